@@ -1,0 +1,3 @@
+# Every key begins with the same letter ...
+def hash(key):
+    return ord(key[0])

@@ -1,0 +1,6 @@
+# The sum of the letters' numbers: a is 97, b is 98, and so on.
+def hash(key):
+    total = 0
+    for letter in key:
+        total = total + ord(letter)
+    return total

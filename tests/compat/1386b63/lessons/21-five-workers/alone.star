@@ -1,0 +1,7 @@
+import simulator
+
+db = Database()
+w1 = Worker(db)
+w2 = Worker(db)
+sim = Simulation(w1)
+sim.run()

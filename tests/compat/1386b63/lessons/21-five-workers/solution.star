@@ -1,0 +1,7 @@
+import simulator
+
+db = Database()
+workers = [Worker(db), Worker(db), Worker(db), Worker(db), Worker(db)]
+balancer = LoadBalancer(workers)
+sim = Simulation(balancer)
+sim.run()

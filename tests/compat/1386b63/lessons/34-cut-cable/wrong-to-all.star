@@ -1,0 +1,17 @@
+# Tells all machines instead of the neighbours: they are behind the same cable.
+def on_start(node):
+    node.state["seen"] = []
+
+def on_message(node, message):
+    if message.type == "broadcast":
+        node.reply(message)
+        learn(node, message)
+    elif message.type == "news":
+        learn(node, message)
+    elif message.type == "read":
+        node.reply(message, {"messages": node.state["seen"]})
+
+def learn(node, message):
+    if message.message not in node.state["seen"]:
+        node.state["seen"].append(message.message)
+        node.broadcast({"type": "news", "message": message.message})

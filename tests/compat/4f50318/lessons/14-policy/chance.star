@@ -1,0 +1,3 @@
+# By lot: each with the same chance.
+def pick(request, workers):
+    return choice(workers)

@@ -5,6 +5,7 @@ use faultline_sim::Span;
 use serde::{Deserialize, Serialize};
 
 use crate::puzzle::Puzzle;
+pub use crate::run::Action;
 use crate::run::{Panes, Run};
 use crate::session::{RunError, listed};
 
@@ -132,27 +133,6 @@ pub struct Step {
     pub by_code: bool,
     /// What holds at the cursor when the step is done, and did not before.
     pub checks: Vec<Check>,
-}
-
-/// A button: what it does, in this order.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
-pub struct Action {
-    /// Its text, e.g. "Add machine D".
-    pub label: String,
-    /// Another run, which takes the place of the one there is; the program stays.
-    pub run: Option<Run>,
-    /// Parameters to set (this starts the run again), as text.
-    pub set: Vec<(String, String)>,
-    /// A program to run instead of the one there is, as text; empty: none.
-    pub code: String,
-    /// Where the cursor goes then, e.g. "9500ms"; empty: it stays.
-    pub from: String,
-    /// Commands to place at the cursor, e.g. "add".
-    pub commands: Vec<String>,
-    /// Then play for this long, e.g. "3s"; empty: stay paused.
-    pub play: String,
-    /// Virtual seconds per real second while that plays; none: the lesson's.
-    pub speed: Option<f64>,
 }
 
 /// A condition over a pane at the cursor.

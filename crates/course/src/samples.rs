@@ -4,44 +4,16 @@
 //! runs, a bite at a time, and keeps what they measure at even intervals. When the run is
 //! changed, what was measured before the change stays.
 
+pub use faultline_run::outcome::Number;
 use faultline_sim::{Span, Time};
 use faultline_systems::{Lab, MetricValue, Metrics};
 use faultline_view::Label;
-use serde::{Deserialize, Serialize};
 
 use crate::run::Run;
 use crate::session::Session;
 
 /// Reading the metrics of a moment takes about as long as so many events.
 pub(crate) const SAMPLE_EVENTS: u64 = 20;
-
-/// A metric that is a number.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
-pub enum Number {
-    /// A count.
-    Int(i64),
-    /// A measure.
-    Float(f64),
-}
-
-impl Number {
-    /// A metric's value, if it is a number.
-    pub fn of(value: &MetricValue) -> Option<Self> {
-        match *value {
-            MetricValue::Int(count) => Some(Self::Int(count)),
-            MetricValue::Float(measure) => Some(Self::Float(measure)),
-            MetricValue::Text(_) => None,
-        }
-    }
-
-    /// As a measure.
-    pub fn value(self) -> f64 {
-        match self {
-            Self::Int(count) => count as f64,
-            Self::Float(measure) => measure,
-        }
-    }
-}
 
 /// Numbers at moments: a row for every pane at every moment, a column for every metric.
 #[derive(Clone, Debug, Default)]

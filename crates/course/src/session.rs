@@ -9,33 +9,28 @@ mod code;
 mod cursor;
 mod difference;
 mod disturbed;
-mod error;
 mod fork;
-mod placing;
 mod progress;
 mod search;
 
 use std::rc::Rc;
 
+use faultline_run::placing::{self, Placed, Refusal, SessionPane};
 use faultline_sim::{Span, Time};
 use faultline_systems::code::{Program, Tape};
 use faultline_systems::{Lab, LogEntry, PlacedCommand, SystemInfo, Values};
 use faultline_view::View;
 
 pub use difference::Difference;
-pub use error::RunError;
-pub(crate) use placing::place_on;
+pub(crate) use faultline_run::error::listed;
+pub use faultline_run::{RunError, SETTLE_EVENTS};
 pub use progress::CheckStatus;
 pub use search::{Search, SearchGoal, SearchResult};
 
 use crate::lesson::{Course, Lesson};
 use crate::run::{Pane, Panes, Run, TimedCommand, over};
 use code::Played;
-use placing::Refusal;
 
-/// Events that a session computes at most to bring its cursor back to where it was, after a
-/// change of the run. A run that takes more is brought there by [`Session::settle`].
-pub const SETTLE_EVENTS: u64 = 5_000_000;
 /// How far a timeline can be extended.
 pub const MAX_END: Time = Time::from_secs(3_600);
 /// Changes that can be undone.
@@ -78,35 +73,6 @@ struct Setup {
     info: &'static SystemInfo,
     /// What the panes' programs answered when the run was recorded last, in the panes' order.
     tapes: Vec<Rc<Tape>>,
-}
-
-/// One pane of a session.
-struct SessionPane {
-    pane: Pane,
-    lab: Lab,
-}
-
-/// A command on the timelines.
-struct Placed {
-    id: u64,
-    at: Time,
-    text: String,
-    /// The panes it is meant for.
-    panes: Panes,
-    /// Its id in each pane; none where the pane does not have it: it is meant for others, or it
-    /// names a node that this one lacks.
-    in_panes: Vec<Option<u64>>,
-}
-
-impl Placed {
-    /// As it would be placed again.
-    fn command(&self) -> TimedCommand {
-        TimedCommand {
-            at: self.at.as_nanos(),
-            text: self.text.clone(),
-            panes: self.panes,
-        }
-    }
 }
 
 impl Session {
@@ -448,15 +414,5 @@ impl From<BuildError> for RunError {
             BuildError::Command(refusal) => refusal.error,
             BuildError::Other(error) => error,
         }
-    }
-}
-
-/// What is allowed, for a message.
-pub(crate) fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    let names: Vec<_> = names.collect();
-    if names.is_empty() {
-        "none".to_owned()
-    } else {
-        names.join(", ")
     }
 }

@@ -6,9 +6,10 @@
 use litemap::LiteMap;
 use std::ops::RangeInclusive;
 
+use faultline_run::outcome::Measured;
+pub use faultline_run::outcome::{Numbers, SeedResult, numbers};
 use faultline_sim::Time;
 use faultline_systems::Lab;
-use serde::{Deserialize, Serialize};
 
 use crate::samples::{Number, seek_all};
 use crate::session::{RunError, Session};
@@ -17,45 +18,10 @@ use crate::statistics::{Summary, summarise};
 /// Starting a run takes about as long as so many events.
 const START_EVENTS: u64 = 200;
 
-/// The numbers that a run came to, apart from its labs.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-pub struct SeedResult {
-    /// The run's seed.
-    pub seed: u64,
-    /// For each pane, its numeric metrics.
-    pub panes: Vec<Numbers>,
-}
-
-/// The metrics of a pane that are numbers, by name.
-pub type Numbers = Vec<(String, Number)>;
-
-/// What a run has come to at its cursor.
-pub fn numbers(lab: &Lab) -> Numbers {
-    let metrics = lab.metrics().into_iter();
-    metrics
-        .filter_map(|(name, value)| Some((name.to_string(), Number::of(&value)?)))
-        .collect()
-}
-
-impl SeedResult {
-    /// Of a session's runs, as they are at its cursor.
-    pub fn of(session: &Session) -> Self {
-        let panes = 0..session.pane_count();
-        Self::at(session.seed(), panes.map(|pane| session.lab(pane)))
-    }
-
-    fn at<'a>(seed: u64, labs: impl Iterator<Item = &'a Lab>) -> Self {
-        Self {
-            seed,
-            panes: labs.map(numbers).collect(),
-        }
-    }
-
-    /// A number of a pane.
-    pub fn number(&self, pane: usize, metric: &str) -> Option<Number> {
-        let metrics = self.panes.get(pane)?;
-        let found = metrics.iter().find(|(name, _)| name == metric);
-        found.map(|(_, number)| *number)
+impl Measured for Session {
+    fn measure(&self) -> SeedResult {
+        let panes = 0..self.pane_count();
+        SeedResult::at(self.seed(), panes.map(|pane| self.lab(pane)))
     }
 }
 

@@ -25,7 +25,7 @@ use crate::meter::{self, over};
 use crate::text::with_article;
 use crate::walk::{self, extent, is_scalar, length};
 use crate::{guard, methods, write};
-use faultline_systems::text::grouped;
+use faultline_runtime::text::grouped;
 
 /// Most numbers of a `range`.
 const RANGE_ITEMS_MAX: i64 = 10_000_000;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_systems::code::{Datum, Entries};
+use faultline_runtime::code::{Datum, Entries};
 use num_bigint::{BigInt, Sign};
 use send_wrapper::SendWrapper;
 use starlark::environment::Module;

@@ -1,9 +1,9 @@
 //! A run that a program drives: it places commands there, and waits in virtual time.
 
+use faultline_runtime::Lab;
+use faultline_runtime::code::{Datum, ProgramCommand, Refusal};
+use faultline_runtime::text::grouped;
 use faultline_sim::{Span, Time};
-use faultline_systems::Lab;
-use faultline_systems::code::{Datum, ProgramCommand, Refusal};
-use faultline_systems::text::grouped;
 
 use crate::meter;
 

@@ -11,8 +11,8 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{self, Poll, Waker};
 
+use faultline_runtime::code::{Answers, Datum, parameters};
 use faultline_sim::Stream;
-use faultline_systems::code::{Answers, Datum, parameters};
 use starlark::environment::Module;
 use starlark::eval::Evaluator;
 use starlark::values::list::{AllocList, ListRef};

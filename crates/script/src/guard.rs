@@ -15,7 +15,7 @@ use starlark::values::{Heap, Value};
 use crate::meter::{self, over};
 use crate::walk::{self, extent, is_scalar, length};
 use crate::write;
-use faultline_systems::text::grouped;
+use faultline_runtime::text::grouped;
 
 /// Elements that are copied or compared in the time of a step.
 const ITEMS_PER_STEP: usize = 8;

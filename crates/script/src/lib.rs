@@ -1,8 +1,8 @@
 //! Learner code: Python syntax on Starlark, bounded and deterministic.
 //!
 //! [`check`] reads a text while it is typed. [`record`] runs something, such as a lab, with a
-//! [`Program`](faultline_systems::code::Program) that can be asked, and gives the
-//! [`Tape`](faultline_systems::code::Tape) of what it answered.
+//! [`Program`](faultline_runtime::code::Program) that can be asked, and gives the
+//! [`Tape`](faultline_runtime::code::Tape) of what it answered.
 //!
 //! A learner's text goes through these stages:
 //!

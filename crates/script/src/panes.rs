@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use faultline_course::sweep::{SeedResult, numbers};
-use faultline_course::{Engine, ProgramError, Recorded, RecordedPane, RecordingRequest, designs};
+use faultline_run::outcome::{SeedResult, numbers};
+use faultline_run::{Engine, ProgramError, Recorded, RecordedPane, RecordingRequest, designs};
+use faultline_runtime::code::{CodeSpec, FunctionSpec, Program, Tape};
+use faultline_runtime::{Lab, SystemInfo};
 use faultline_sim::Time;
-use faultline_systems::code::{CodeSpec, FunctionSpec, Program, Tape};
-use faultline_systems::{Lab, SystemInfo};
 
 use crate::drive::{EVENTS_MAX, too_many_events};
 use crate::{CodeError, Kind, Limits, Source, Stats, record};

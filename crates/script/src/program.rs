@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_systems::code::{Builtin, FunctionSpec};
+use faultline_runtime::code::{Builtin, FunctionSpec};
 use starlark::environment::Globals;
 use starlark::syntax::ast::{AssignTargetP, StmtP};
 use starlark::syntax::{AstModule, Dialect, DialectTypes};

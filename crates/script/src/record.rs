@@ -3,11 +3,11 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_sim::{Purpose, Stream, Time};
-use faultline_systems::Lab;
-use faultline_systems::code::{
+use faultline_runtime::Lab;
+use faultline_runtime::code::{
     Answers, Builtin, Datum, FunctionSpec, Program, Tape, Turn, question,
 };
+use faultline_sim::{Purpose, Stream, Time};
 use litemap::LiteMap;
 
 use crate::drive::DrivenRun;

@@ -1,7 +1,7 @@
 //! Looks at a text before it is parsed: what would make the parser run out of stack, and what
 //! Python has and this language writes otherwise.
 
-use faultline_course::MAX_CODE_BYTES;
+use faultline_run::MAX_CODE_BYTES;
 use starlark::codemap::CodeMap;
 use starlark::syntax::Dialect;
 use starlark_syntax::lexer::{Lexer, Token, TokenInt};
@@ -12,7 +12,7 @@ use crate::limits::Limits;
 use crate::messages;
 use crate::program::MODULE;
 use crate::text::{Part, Text};
-use faultline_systems::text::grouped;
+use faultline_runtime::text::grouped;
 
 /// Operators and brackets around one another in an expression. The parser, the compiler and what
 /// frees their trees call themselves for each: in a browser they share a stack of about 1 MB.

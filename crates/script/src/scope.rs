@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_systems::code::{Builtin, name_of};
+use faultline_runtime::code::{Builtin, name_of};
 use starlark::environment::Globals;
 use starlark::syntax::ast::{
     ArgumentP, AssignTargetP, AstExpr, AstLiteral, AstNoPayload, AstStmt, ClauseP, ExprP,

@@ -9,12 +9,12 @@ use std::fmt;
 use std::rc::Rc;
 
 use allocative::Allocative;
-use faultline_sim::Span;
-use faultline_systems::Lab;
-use faultline_systems::code::{
+use faultline_runtime::Lab;
+use faultline_runtime::code::{
     Builtin, Caller, Datum, Entries, Function, Given, Object, ObjectRef, Refusal, changes, name_of,
     parameters,
 };
+use faultline_sim::Span;
 use litemap::LiteMap;
 use send_wrapper::SendWrapper;
 use starlark::environment::Module;

@@ -1,6 +1,6 @@
 //! Looks at a value as a whole, within limits, before something does so without any.
 
-use faultline_systems::text::grouped;
+use faultline_runtime::text::grouped;
 use starlark::values::dict::DictRef;
 use starlark::values::float::UnpackFloat;
 use starlark::values::list::ListRef;

@@ -79,7 +79,18 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 4] = ["sim", "systems", "view", "course"];
+const CRATES: [&str; 10] = [
+    "sim",
+    "runtime",
+    "protocols/consensus",
+    "protocols/load",
+    "protocols/programmable",
+    "protocols/replication",
+    "systems",
+    "view",
+    "run",
+    "course",
+];
 
 /// What is wrong in a source text: the line's number and the complaint.
 fn faults(source: &str) -> Vec<(usize, String)> {

@@ -53,6 +53,3 @@ pub fn module_name(system: &str) -> String {
         _ => system.replace('-', "_"),
     }
 }
-
-#[cfg(test)]
-mod tests;

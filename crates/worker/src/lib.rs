@@ -4,8 +4,8 @@
 
 use std::cell::{Cell, RefCell};
 
-use faultline_course::explore::{Exploration, ExploreRequest, Explored, Trial};
-use faultline_course::{Engine, EngineReply, EngineRequest, ProgramError, RecordingRequest};
+use faultline_run::explore::{Exploration, ExploreRequest, Explored, Trial};
+use faultline_run::{Engine, EngineReply, EngineRequest, ProgramError, RecordingRequest};
 use faultline_script::{Limits, Source, Starlark, check};
 use faultline_systems::{Lab, find, registry};
 use wasm_bindgen::prelude::*;

@@ -23,10 +23,7 @@ mod csv;
 mod history;
 mod json;
 mod jsonl;
-mod layout;
-mod progress_file;
 mod replay;
-mod run_file;
 mod shiviz;
 mod transactions;
 
@@ -34,12 +31,12 @@ use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
 use serde::Serialize;
 
-pub use history::HistoryLine;
-pub use json::millis;
-pub use progress_file::{
+pub use faultline_run::format::progress_file::{
     LessonSteps, MAX_PROGRESS_BYTES, ProgressFileError, progress_file, read_progress_file,
 };
-pub use run_file::{MAX_FILE_BYTES, RunFileError};
+pub use faultline_run::format::run_file::{MAX_FILE_BYTES, RunFileError};
+pub use history::HistoryLine;
+pub use json::millis;
 pub use transactions::{TransactionRecord, TransactionsLine};
 
 use crate::samples::Table;

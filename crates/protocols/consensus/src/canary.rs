@@ -1,0 +1,282 @@
+//! A new model gets more and more of the predictions, if all machines agree: two-phase commit.
+
+mod commands;
+mod commit;
+mod log;
+mod picture;
+mod process;
+mod typed;
+
+use std::collections::BTreeMap;
+
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::typed::{CommandLine, ReadTyped};
+use faultline_runtime::{
+    NodeState, ReadCommand, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{FaultKind, Monitor, Network, NodeId, World};
+use faultline_view::{Label, View};
+
+use log::{Disk, Routing, Status};
+use process::{COORDINATOR, NODES, Node, Settings, host_name};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "canary",
+    title: "Canary roll-out (two-phase commit)",
+    summary: "Three machines give a new model more and more of the predictions, if all agree.",
+    params: Settings::PARAMS,
+    commands: commands::SPECS,
+    charts: &[
+        "weight_canary",
+        "weight_sampled",
+        "blocked",
+        "messages_sent",
+    ],
+    ..SystemInfo::of::<Canary>()
+};
+
+/// What the run shows of its past.
+#[derive(Clone, Default)]
+pub struct Canary {
+    phases: States<Phase>,
+    blocked: Stopwatch,
+    agreement: Agreement,
+}
+
+/// What a machine does, for the picture of who did what when: the new model gets so much, and what
+/// the machine last said to another share.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Phase {
+    Down,
+    Serves(u32),
+    /// It is A, and waits for votes.
+    Asks(u32, u32),
+    /// It has said yes and knows no decision.
+    Promised(u32, u32),
+    /// It has said no; if it is A, that is the decision.
+    Refused(u32, u32),
+}
+
+fn phase(world: &World<Node>, id: NodeId) -> Phase {
+    let (percent, disk) = (world.node(id).routing.percent, world.disk(id));
+    let is_first = id == COORDINATOR;
+    match (disk.in_doubt(), disk.aborted()) {
+        _ if !world.is_up(id) => Phase::Down,
+        (Some(state), _) if is_first => Phase::Asks(percent, state.percent),
+        (Some(state), _) => Phase::Promised(percent, state.percent),
+        (None, Some((state, said_yes))) if is_first || !said_yes => {
+            Phase::Refused(percent, state.percent)
+        }
+        _ => Phase::Serves(percent),
+    }
+}
+
+/// Who has said yes, and knows no decision.
+fn promised(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    let promised = |id: &NodeId| matches!(phase(world, *id), Phase::Promised(..));
+    world.running().filter(promised)
+}
+
+/// Who of them cannot learn it: A is down, or they have asked in vain.
+fn blocked(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    let cannot = |id: &NodeId| !world.is_up(COORDINATOR) || world.node(*id).asked > 0;
+    promised(world).filter(cannot)
+}
+
+/// The newest state that any machine has committed.
+fn newest(world: &World<Node>) -> Routing {
+    let all = world.ids().map(|id| world.disk(id).last_committed());
+    let newest = all.max_by_key(|state| state.version);
+    newest.unwrap_or(Disk::default().last_committed())
+}
+
+/// Whether the logs fit together.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Agreement {
+    /// How many entries there were at the last look.
+    entries: usize,
+    /// Two states were committed for one version.
+    is_version_broken: bool,
+    /// A proposal was committed by one and aborted by another.
+    is_decision_broken: bool,
+}
+
+impl Agreement {
+    #[cfg(test)]
+    fn is_broken(self) -> bool {
+        self.is_version_broken || self.is_decision_broken
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let logs = || world.ids().map(|id| &world.disk(id).log);
+        let entries = logs().map(Vec::len).sum();
+        if entries == self.entries {
+            return;
+        }
+        self.entries = entries;
+        let (mut versions, mut decisions) = (BTreeMap::new(), BTreeMap::new());
+        for (state, status) in logs().flatten() {
+            if *status == Status::Prepared {
+                continue;
+            }
+            let decision = decisions.entry(state.transaction).or_insert(*status);
+            self.is_decision_broken |= decision != status;
+            if *status == Status::Committed {
+                let percent = versions.entry(state.version).or_insert(state.percent);
+                self.is_version_broken |= *percent != state.percent;
+            }
+        }
+    }
+}
+
+impl System for Canary {
+    type Process = Node;
+    type Command = std::convert::Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// The newest version that was committed; the first is 1.
+        "version" = newest(run).version;
+
+        /// The new model's part of the predictions by that version: 0 to 1.
+        "weight_canary" = f64::from(newest(run).percent) / 100.0;
+
+        /// The part that it got since then.
+        "weight_sampled" = sampled(run);
+
+        /// Machines that have said yes and know no decision yet.
+        "promised" = promised(run).count();
+
+        /// Those of them that cannot learn it.
+        "blocked" = blocked(run).count();
+
+        /// Time during which a machine was blocked.
+        "blocked_ms" ["ms"] = run.system.blocked.total(run.now());
+
+        /// Roll-outs that all have agreed to.
+        "commits" = run.counter("commits");
+
+        /// Proposals that came to nothing.
+        "aborts" = run.counter("aborts");
+
+        /// How often the cluster went back because a machine did badly.
+        "rollbacks" = run.counter("rollbacks");
+
+        /// Predictions of the old model.
+        "predictions_v1" = run.counter("predictions_v1");
+
+        /// Predictions of the new model.
+        "predictions_v2" = run.counter("predictions_v2");
+
+        for (name, id) in (run.ids().map(|id| (run.name(id), id))) {
+            /// The last version that the machine has committed.
+            "node.<name>.version" = run.disk(id).last_committed().version;
+
+            /// How long 95 of 100 of its predictions take at most.
+            "node.<name>.p95_ms" ["ms"] = run.node(id).health.p95;
+
+            /// How many of 100 of its predictions fail.
+            "node.<name>.error_rate_percent" ["%"] = run.node(id).health.error_rate;
+        }
+
+        /// Machines that run.
+        "nodes_up" = run.running().count();
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let network = Network::around(settings.latency);
+        (Self::default(), World::new(settings, NODES, network, seed))
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let settings = world.config();
+        let errors = format!("{} % errors at the start", settings.error_rate_percent);
+        ["All must agree".into(), errors]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        ["A", "B", "C"][node.index()].into()
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        commands::read(words, names)
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        typed::read(run, line)
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let now = world.now();
+        self.phases
+            .record(now, world.ids().map(|id| phase(world, id)));
+        self.blocked.record(now, blocked(world).next().is_some());
+        self.agreement.observe(world);
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "one_state_per_version",
+            "No two machines ever commit different states for one version",
+            FaultKind::BUT_EMPTY,
+            |run| !run.system.agreement.is_version_broken,
+        );
+        monitor.always(
+            "one_decision",
+            "No proposal is committed by one machine and aborted by another",
+            FaultKind::BUT_EMPTY,
+            |run| !run.system.agreement.is_decision_broken,
+        );
+        monitor.eventually(
+            "everyone_agrees",
+            "All running machines go by the same state",
+            |run| run.running().all(|id| run.node(id).routing == newest(run)),
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        let (node, disk) = (run.node(id), run.disk(id));
+        into.state("goes by", &node.routing);
+        into.state("health", &node.health);
+        let [old, new] = node.served;
+        into.state(
+            "predictions since then",
+            &format!("{old} by v1, {new} by v2"),
+        );
+        let open = disk.in_doubt().map(|state| state.to_string());
+        into.disk("no decision on", &open.unwrap_or("nothing".into()));
+        into.disk("last committed", &disk.last_committed());
+        into.disk("log entries", &disk.log.len());
+    }
+
+    /// What the machines said, and what each answers at the end.
+    fn text(run: &Scene<Self>) -> String {
+        run.log_text(|id| host_name(id).into()) + "\n" + &typed::query(run)
+    }
+}
+
+/// The new model's part of the predictions since the newest state was committed.
+fn sampled(run: &World<Node>) -> f64 {
+    let newest = newest(run);
+    let nodes = run.running().map(|id| run.node(id));
+    let served = nodes.filter(|node| node.routing == newest);
+    let [old, new] = served.fold([0, 0], |[old, new], node| {
+        [old + node.served[0], new + node.served[1]]
+    });
+    f64::from(new) / f64::from((old + new).max(1))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,63 @@
+//! What a user can do with the roll-out.
+
+use super::Canary;
+use super::process::{COORDINATOR, Order};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::excerpt;
+use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
+
+pub const SPECS: &[CommandSpec] = &[
+    CommandSpec {
+        usage: "rollout <percent>",
+        label: "Roll out to",
+        help: "A proposes that the new model gets so many of a hundred predictions, 0 to 100.",
+    },
+    CommandSpec {
+        usage: "degrade <node>",
+        label: "Make it do badly",
+        help: "The machine's predictions take too long, and too many fail.",
+    },
+    CommandSpec {
+        usage: "recover <node>",
+        label: "Make it do well",
+        help: "The machine does as well again as at the start.",
+    },
+    CommandSpec {
+        usage: "go-alone <node>",
+        label: "Let it go on alone",
+        help: "The machine commits what it has said yes to, without knowing the decision. Two-phase \
+               commit forbids that.",
+    },
+];
+
+type Own = OwnCommand<Canary>;
+
+pub fn read(words: &Words, names: Names) -> ReadCommand<Canary> {
+    match words.verb() {
+        "rollout" => Some(roll_out(words)),
+        "degrade" => Own::to_node((words, names), "degrade", 0, Order::Degrade),
+        "recover" => Own::to_node((words, names), "recover", 0, Order::Recover),
+        "go-alone" => Own::to_node((words, names), "go-alone", 0, Order::GoAlone),
+        _ => None,
+    }
+}
+
+fn roll_out(words: &Words) -> Result<Own, CommandError> {
+    let [given] = words.arguments("rollout <percent>")?;
+    let percent = given.trim_end_matches('%').parse().ok();
+    let percent: u32 = percent.filter(|percent| *percent <= 100).ok_or_else(|| {
+        let given = excerpt(given);
+        CommandError(format!(
+            "'{given}' is no percentage; use a whole number from 0 to 100"
+        ))
+    })?;
+    let text = format!("rollout {percent}");
+    Ok(Own::new(text, move |run: &mut Scene<Canary>| {
+        if run.is_up(COORDINATOR) && run.disk(COORDINATOR).in_doubt().is_some() {
+            return Err(CommandError(
+                "A still waits for votes; try again in a moment".into(),
+            ));
+        }
+        run.ask(COORDINATOR, Order::RollOut { percent })
+    }))
+}

@@ -1,0 +1,360 @@
+//! The document's runs, schedules with the right outcome, crashes at every step, random faults, and
+//! what happens without the rules.
+
+use std::collections::BTreeSet;
+
+use faultline_runtime::commands::{Names, Words, read_fault};
+use faultline_runtime::testing::{expect_said, is_violated, number, numbers, play, replay, seek};
+use faultline_runtime::{Lab, System, Values};
+use faultline_sim::{Network, NodeId, Purpose, Span, Stream, Time, World};
+use faultline_testing::seeds;
+
+use super::log::{Routing, Status};
+use super::process::{COORDINATOR, Message, NODES, Node, Order, Rules, Settings};
+use super::{Agreement, Canary};
+
+/// All do well at the start.
+const WELL: &str = "error_rate_percent=1";
+/// The same, and nobody proposes anything by itself.
+const CALM: &str = "error_rate_percent=1 steps=false";
+const B: NodeId = NodeId(1);
+const C: NodeId = NodeId(2);
+
+/// What each machine has committed: percent.
+fn percents(lab: &Lab) -> [u32; 3] {
+    let run = lab.scene::<Canary>();
+    [COORDINATOR, B, C].map(|id| run.disk(id).last_committed().percent)
+}
+
+fn expect_safe(lab: &Lab) {
+    for name in ["one_state_per_version", "one_decision"] {
+        assert!(!is_violated(lab, name), "{name}: {}", replay(lab));
+    }
+}
+
+#[track_caller]
+fn expect(lab: &Lab, expected: [u32; 3], blocked: f64) {
+    assert_eq!(percents(lab), expected, "{}", replay(lab));
+    assert_eq!(number(lab, "blocked"), blocked, "{}", replay(lab));
+    expect_safe(lab);
+}
+
+/// With the document's health nobody agrees, and all stay with the old model.
+#[test]
+fn the_documents_run() {
+    let counts = ["commits", "aborts", "predictions_v2"];
+    for seed in seeds(20, 200) {
+        let lab = play::<Canary>("", "", "30s", seed);
+        assert_eq!(numbers(&lab, counts), [0.0, 3.0, 0.0], "{}", replay(&lab));
+        let text = lab.text();
+        for expected in [
+            "[node-a] Coordinator started, listening on 0.0.0.0:60001\n",
+            "[node-a] Data plane on 0.0.0.0:50051\n",
+            "[node-c] Participant started, listening on 0.0.0.0:60003\n",
+            "[node-a] Peers: {'node-a': ('192.168.1.100', 60001), \
+             'node-b': ('192.168.1.101', 60002), 'node-c': ('192.168.1.102', 60003)}\n",
+            "[node-a] Initiating first rollout (5% canary)...\n",
+            "[node-a] Extending to 20% canary...\n",
+            "[node-a] Extending to 50% canary...\n",
+            "[Node A] Routing State v1\n  Status: COMMITTED\n  Weights: {'v1': 1.0, 'v2': 0.0}\n",
+            "[Node A] Health Snapshot\n  P95: 120.0ms, Error Rate: 10.00%\n",
+            "[Node C] Prediction routed to: v1\n",
+        ] {
+            assert!(text.contains(expected), "no {expected:?} in {text}");
+        }
+        let well = play::<Canary>(WELL, "", "30s", seed);
+        assert_eq!(numbers(&well, counts)[..2], [3.0, 0.0], "{}", replay(&well));
+        expect(&well, [50; 3], 0.0);
+        let all = play::<Canary>("error_rate_percent=1 to_all=true", "", "30s", seed);
+        expect(&all, [100; 3], 0.0);
+    }
+}
+
+/// Each machine has its say, the one that counts the votes as well.
+#[test]
+fn one_no_is_enough() {
+    for node in ["A", "B", "C"] {
+        // P01, and the same with another one that says no.
+        let commands = format!("1s rollout 20; 3s degrade {node}; 3100ms rollout 50");
+        let set = format!("{CALM} roll_back=false");
+        let lab = play::<Canary>(&set, &commands, "10s", 1);
+        expect(&lab, [20; 3], 0.0);
+        assert_eq!(number(&lab, "aborts"), 1.0, "{}", replay(&lab));
+        let run = lab.scene::<Canary>();
+        assert!(run.ids().all(|id| run.node(id).routing.percent == 20));
+        expect_said(&lab, &["does badly", "not\u{a0}50\u{a0}%"]);
+        if node != "A" {
+            expect_said(&lab, &["“No”"]);
+        }
+        let back = format!("{commands}; 5s recover {node}; 6s rollout 50");
+        expect(&play::<Canary>(&set, &back, "10s", 1), [50; 3], 0.0);
+    }
+    let dead = play::<Canary>(CALM, "1s crash C; 2s rollout 20", "3900ms", 1);
+    assert_eq!(number(&dead, "aborts"), 0.0, "the votes have 2 s");
+    let dead = play::<Canary>(CALM, "1s crash C; 2s rollout 20", "4100ms", 1);
+    assert_eq!(number(&dead, "aborts"), 1.0);
+}
+
+/// P02 and P05: nobody knows the decision, so B and C wait, however long, and A finds none.
+#[test]
+fn who_has_said_yes_waits() {
+    for seed in seeds(20, 200) {
+        // Messages take up to 75 ms: B and C have said yes, and A has not heard both.
+        let set = "error_rate_percent=1 steps=false latency=100ms";
+        let commands = "1s latency 100-100ms; 2s rollout 20; 2150ms crash A";
+        let lab = play::<Canary>(set, commands, "600s", seed);
+        expect(&lab, [0; 3], 2.0);
+        assert!(number(&lab, "blocked_ms") > 597_000.0, "{}", replay(&lab));
+        expect_said(&lab, &["598 s", "B and C can neither", "A is silent"]);
+        let back = format!("{commands}; 600s restart A");
+        let lab = play::<Canary>(set, &back, "601s", seed);
+        expect(&lab, [0; 3], 0.0);
+        assert_eq!(number(&lab, "aborts"), 1.0, "{}", replay(&lab));
+        // B cannot tell C what it does not know, and A has forgotten all.
+        let empty = format!("{commands}; 600s restart A --empty; 603s rollout 50");
+        expect(&play::<Canary>(set, &empty, "620s", seed), [0; 3], 2.0);
+    }
+}
+
+/// P03: A has decided and nobody has heard; when it is back, all commit.
+#[test]
+fn a_decision_in_the_log_holds() {
+    let commands = "1s latency 100-100ms; 2s rollout 20; 2150ms cut A>B; 2150ms cut A>C; \
+                    2250ms crash A; 3s heal";
+    expect(&play::<Canary>(CALM, commands, "60s", 1), [20, 0, 0], 2.0);
+    let back = format!("{commands}; 60s restart A");
+    expect(&play::<Canary>(CALM, &back, "61s", 1), [20; 3], 0.0);
+}
+
+/// One of them has heard the decision, or has never said yes: then it can help the other.
+#[test]
+fn the_others_may_know() {
+    let heard = "1s latency 100-100ms; 2s rollout 20; 2150ms cut A>C; 2250ms crash A; 3s heal";
+    expect(&play::<Canary>(CALM, heard, "10s", 1), [20; 3], 0.0);
+    let not_asked = "1s latency 100-100ms; 1900ms cut A>C; 2s rollout 20; 2150ms crash A; 3s heal";
+    let lab = play::<Canary>(CALM, not_asked, "10s", 1);
+    expect(&lab, [0; 3], 0.0);
+    let run = lab.scene::<Canary>();
+    let aborted = |id| run.disk(id).status(1) == Some(Status::Aborted);
+    assert!(aborted(B) && aborted(C), "{}", replay(&lab));
+}
+
+/// P06: a copy of an old proposal arrives when all is over, and locks nobody.
+#[test]
+fn an_old_proposal_is_refused() {
+    let settings = Settings::read(
+        &Values::parse(Canary::info().params, &[("error_rate_percent", "1")]).unwrap(),
+    );
+    let mut world: World<Node> =
+        World::new(settings, NODES, Network::constant(Span::from_millis(10)), 1);
+    world.run_until(Time::from_secs(10), u64::MAX);
+    let log = world.disk(B).log.clone();
+    let proposals: Vec<Routing> = log.iter().map(|(state, _)| *state).collect();
+    assert_eq!(proposals.len(), 6, "three, each with its decision");
+    for state in proposals {
+        world.send(COORDINATOR, B, Message::Prepare { state });
+    }
+    world.run_until(Time::from_secs(11), u64::MAX);
+    assert_eq!(world.disk(B).log, log);
+}
+
+/// A machine does badly after a commit: the cluster goes back, step by step while it does.
+#[test]
+fn bad_health_rolls_back() {
+    let degraded = "10s degrade B; 12500ms recover B";
+    let lab = play::<Canary>(WELL, degraded, "30s", 1);
+    expect(&lab, [20; 3], 0.0);
+    assert_eq!(number(&lab, "rollbacks"), 1.0, "{}", replay(&lab));
+    expect(
+        &play::<Canary>(WELL, "10s degrade A", "30s", 1),
+        [0; 3],
+        0.0,
+    );
+    let off = play::<Canary>("error_rate_percent=1 roll_back=false", degraded, "30s", 1);
+    expect(&off, [50; 3], 0.0);
+}
+
+/// A state that was aborted never comes back from the log.
+#[test]
+fn a_restart_finds_the_last_committed_state() {
+    let commands = "1s rollout 20; 3s degrade C; 3100ms rollout 50; 5s crash B; 6s restart B; \
+                    6s crash A; 7s restart A";
+    let lab = play::<Canary>(
+        "error_rate_percent=1 steps=false roll_back=false",
+        commands,
+        "8s",
+        1,
+    );
+    expect(&lab, [20; 3], 0.0);
+    let run = lab.scene::<Canary>();
+    assert_eq!(run.disk(B).log.last().unwrap().1, Status::Aborted);
+    assert!(run.ids().all(|id| run.node(id).routing.percent == 20));
+    let emptied = play::<Canary>(
+        CALM,
+        "1s rollout 20; 3s restart A --empty; 6s rollout 50",
+        "9s",
+        1,
+    );
+    expect(&emptied, [50; 3], 0.0);
+}
+
+/// Predictions follow the weights: 4 000 at 20 %, within four standard deviations.
+#[test]
+fn predictions_follow_the_weights() {
+    for seed in seeds(20, 200) {
+        let set = "error_rate_percent=1 steps=false predict_every=10ms";
+        let lab = play::<Canary>(set, "1s rollout 20", "15s", seed);
+        let sampled = number(&lab, "weight_sampled");
+        assert!((sampled - 0.2).abs() < 0.025, "{sampled}: {}", replay(&lab));
+    }
+}
+
+/// Each machine crashes at each moment of a roll-out at which something happens, and comes back.
+#[test]
+fn a_crash_at_every_step() {
+    let start = || play::<Canary>(WELL, "", "1900ms", 3);
+    let mut lab = start();
+    let mut moments = BTreeSet::new();
+    while lab.now() < Time::from_millis(4_500) && lab.step() {
+        moments.insert(lab.now());
+    }
+    assert!(moments.len() > 50, "{}", moments.len());
+    let mut outcomes = BTreeSet::new();
+    for node in ["A", "B", "C"] {
+        for at in &moments {
+            let mut lab = start();
+            lab.insert(*at, &format!("crash {node}")).unwrap();
+            lab.insert(*at + Span::from_secs(5), &format!("restart {node}"))
+                .unwrap();
+            seek(&mut lab, "25s");
+            let [one, ..] = percents(&lab);
+            expect(&lab, [one; 3], 0.0);
+            outcomes.insert((one, number(&lab, "aborts") as u32));
+        }
+    }
+    assert!(outcomes.len() > 1, "{outcomes:?}");
+}
+
+/// Harm at random.
+fn fault(random: &mut Stream, empties: bool) -> String {
+    let node = ["A", "B", "C"][random.index(3)];
+    let other = ["B", "C", "A"][random.index(3)];
+    match random.index(14) {
+        0..=2 => format!("crash {node}"),
+        3..=6 => format!("restart {node}"),
+        7 => format!("partition {node}"),
+        8 if node != other => format!("cut {node}>{other}"),
+        9 => format!("loss {}", random.index(30)),
+        10 => format!("duplication {}", random.index(30)),
+        11 if empties => format!("restart {node} --empty"),
+        12 => format!("latency 5-{}ms", random.range(50, 900)),
+        _ => "heal".to_owned(),
+    }
+}
+
+#[test]
+fn all_agree_in_the_end_whatever_fails() {
+    for seed in seeds(200, 5_000) {
+        let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
+        let values = Values::parse(Canary::info().params, &[("error_rate_percent", "2")]).unwrap();
+        let mut lab = Lab::start::<Canary>(&values, seed);
+        let mut at = Time::from_secs(1);
+        while at < Time::from_secs(40) {
+            at += random.span(Span::from_millis(20), Span::from_millis(900));
+            seek(&mut lab, &at.to_string());
+            let text = match random.index(4) {
+                0 => format!("rollout {}", random.index(101)),
+                1 => format!("{} B", ["degrade", "recover"][random.index(2)]),
+                _ => fault(random, false),
+            };
+            // A that is down, or waits for votes, takes no orders.
+            let _ = lab.insert(at, &text);
+        }
+        let repairs = ["heal", "loss 0", "duplication 0", "latency 5-15ms"];
+        for text in repairs
+            .into_iter()
+            .chain(["restart A", "restart B", "restart C"])
+        {
+            let _ = lab.insert(at, text);
+        }
+        seek(&mut lab, "60s");
+        let [one, ..] = percents(&lab);
+        expect(&lab, [one; 3], 0.0);
+        for text in ["recover A", "recover B", "recover C"] {
+            lab.insert(lab.now(), text).unwrap();
+        }
+        // A link that was cut while others lost messages goes on losing some, and a lost vote is a no.
+        for second in (60..120).step_by(3) {
+            if percents(&lab) != [33; 3] {
+                lab.insert(lab.now(), "rollout 33").unwrap();
+            }
+            seek(&mut lab, &format!("{}s", second + 3));
+        }
+        expect(&lab, [33; 3], 0.0);
+    }
+}
+
+/// A run without some of the rules, until the machines disagree.
+fn without(rules: Rules, empties: bool, seed: u64) -> Agreement {
+    let values = Values::parse(Canary::info().params, &[("error_rate_percent", "1")]).unwrap();
+    let settings = Settings {
+        rules,
+        ..Settings::read(&values)
+    };
+    let network = Network::around(settings.latency);
+    let mut world: World<Node> = World::new(settings, NODES, network, seed);
+    let mut agreement = Agreement::default();
+    let names = ["A", "B", "C"].map(Into::into);
+    let random = &mut Stream::derive(seed, Purpose::Chaos, 1);
+    let mut at = Time::from_secs(1);
+    while at < Time::from_secs(60) && !agreement.is_broken() {
+        at += random.span(Span::from_millis(20), Span::from_millis(900));
+        while world.next_time().is_some_and(|next| next <= at) {
+            world.run_until(at, 1);
+            agreement.observe(&world);
+        }
+        let percent = random.index(101) as u32;
+        world.command(COORDINATOR, Order::RollOut { percent });
+        let text = fault(random, empties);
+        let fault = read_fault(&Words::new(&text).unwrap(), Names(&names));
+        // Who is up cannot be started.
+        let _ = world.apply(&fault.unwrap().unwrap());
+        agreement.observe(&world);
+    }
+    agreement
+}
+
+/// The canaries: each rule left out must be found out, and none where all hold.
+#[test]
+fn without_its_rules_they_disagree() {
+    let all = Rules::default();
+    let alone = Rules {
+        waits_for_decision: false,
+        ..all
+    };
+    let old = Rules {
+        versions_are_new: false,
+        ..all
+    };
+    let found = (1..=300).any(|seed| without(alone, false, seed).is_decision_broken);
+    assert!(found, "nobody decided wrongly alone");
+    let found = (1..=3_000).any(|seed| without(old, true, seed).is_version_broken);
+    assert!(found, "no version was committed twice");
+    for seed in seeds(200, 5_000) {
+        let agreement = without(all, true, seed);
+        assert!(!agreement.is_broken(), "seed {seed}: {agreement:?}");
+    }
+}
+
+/// What the protocol forbids, done by hand: B commits, A finds no decision and aborts.
+#[test]
+fn going_alone_splits_the_cluster() {
+    let commands = "1s latency 100-100ms; 2s rollout 20; 2150ms crash A; 2500ms crash C; \
+                    3s go-alone B; 4s restart A; 5s restart C";
+    let lab = play::<Canary>(CALM, commands, "20s", 1);
+    assert_eq!(percents(&lab), [0, 20, 0], "{}", replay(&lab));
+    assert!(is_violated(&lab, "one_decision"), "{}", replay(&lab));
+    expect_said(&lab, &["0 or 20 %", "the machines do not agree"]);
+    let again = play::<Canary>(CALM, &format!("{commands}; 10s rollout 50"), "20s", 1);
+    assert_eq!(percents(&again), [50; 3], "{}", replay(&again));
+}

@@ -1,0 +1,80 @@
+//! Whether clients are answered right, by each way to read and whatever fails.
+
+use faultline_linearizability::Verdict;
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{is_violated, number, play, replay, seek, troubles};
+use faultline_testing::seeds;
+
+use super::Kv;
+
+/// The judge of the run has seen what the one of the lab sees, who looks at all operations at once.
+fn expect_verdict(lab: &Lab, is_right: bool) {
+    let all = lab.judge(&lab.operations()).unwrap();
+    assert_eq!(
+        all == Verdict::Linearizable,
+        is_right,
+        "{all:?}: {}",
+        replay(lab)
+    );
+    assert_eq!(
+        number(lab, "linearizable") > 0.0,
+        is_right,
+        "{}",
+        replay(lab)
+    );
+    assert_eq!(
+        is_violated(lab, "linearizable"),
+        !is_right,
+        "{}",
+        replay(lab)
+    );
+}
+
+#[test]
+fn whatever_fails_leader_and_log_answer_right() {
+    for seed in seeds(200, 5_000) {
+        let reads = ["leader", "log"][seed as usize % 2];
+        let set = format!("reads={reads} every=300ms keys=2");
+        let mut lab = play::<Kv>(&set, "", "0s", seed);
+        for (at, text) in troubles(seed, &["1", "2", "3", "Ann", "Bob"], 30) {
+            lab.insert(at, &text)
+                .unwrap_or_else(|error| panic!("{text}: {error}"));
+        }
+        seek(&mut lab, "45s");
+        expect_verdict(&lab, true);
+        assert!(number(&lab, "answered") > 60.0, "{}", replay(&lab));
+    }
+}
+
+/// The broken setting: who is near may not have heard the latest. With a cut cable it never will.
+#[test]
+fn the_nearest_machine_tells_old_values() {
+    for seed in seeds(50, 500) {
+        let lab = play::<Kv>("reads=follower partition=true", "", "30s", seed);
+        expect_verdict(&lab, false);
+        for reads in ["leader", "log"] {
+            let lab = play::<Kv>(&format!("reads={reads} partition=true"), "", "30s", seed);
+            expect_verdict(&lab, true);
+            // Who is on the smaller side waits in vain.
+            assert!(number(&lab, "given_up") > 0.0, "{}", replay(&lab));
+        }
+    }
+}
+
+/// What a right answer costs: the leader must hear from others before it can give one.
+#[test]
+fn the_nearest_machine_answers_sooner() {
+    for seed in seeds(20, 200) {
+        let took = |reads| {
+            number(
+                &play::<Kv>(&format!("reads={reads}"), "", "30s", seed),
+                "read_ms",
+            )
+        };
+        let [near, leader, log] = ["follower", "leader", "log"].map(took);
+        assert!(
+            near * 1.5 < leader.min(log),
+            "{near} {leader} {log}: seed {seed}"
+        );
+    }
+}

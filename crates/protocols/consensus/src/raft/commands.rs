@@ -1,0 +1,364 @@
+//! What a user can do with the cluster and its chat.
+
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::excerpt;
+use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
+use faultline_sim::{Fault, NodeId, Status, World};
+use faultline_view::Label;
+
+use super::chat::{Request, hash};
+use super::process::{Answer, Ask, CLIENT, Node, Order};
+use super::server::Role;
+use super::server::elections::FIRST_LEADER;
+use super::{Raft, leader, nodes};
+
+/// The longest text that can be said, characters.
+const TEXT_CHARS_MAX: usize = 40;
+/// The most nodes there can be.
+pub const NODES_MAX: u32 = 12;
+/// The verb that may bring another node.
+pub const ADD: &str = "add-member";
+/// The verbs that the client answers to its user.
+pub const CHAT: &[&str] = &[
+    "test", "status", "account", "login", "list", "send", "messages", "delete", "write",
+];
+/// The client port of the node before node 1.
+const PORTS_AFTER: u32 = 50_050;
+
+pub const SPECS: &[CommandSpec] = &[
+    CommandSpec {
+        usage: "write <text>",
+        label: "Say to everybody",
+        help: "The client adds a text of up to 40 characters.",
+    },
+    CommandSpec {
+        usage: "read <node>",
+        label: "Read there",
+        help: "Somebody at this machine, or the client, reads all that was said to everybody.",
+    },
+    CommandSpec {
+        usage: "say <node> <text>",
+        label: "Write there",
+        help: "Somebody at this machine adds a text; only a leader takes it.",
+    },
+    CommandSpec {
+        usage: "timeout <node>",
+        label: "Let its time run out",
+        help: "The node waits for the leader no longer, and wants to lead itself.",
+    },
+    CommandSpec {
+        usage: "transfer <node>",
+        label: "Hand over to",
+        help: "The leader lets this node lead, once that has all entries.",
+    },
+    CommandSpec {
+        usage: "snapshot [node]",
+        label: "Shorten its log",
+        help: "The node, or the leader, replaces the entries that it has applied by a snapshot.",
+    },
+    CommandSpec {
+        usage: "add-member [node]",
+        label: "Let it join",
+        help: "The leader adds this node, or a new one, to the cluster: it votes once it has the log.",
+    },
+    CommandSpec {
+        usage: "remove-member <node>",
+        label: "Let it leave",
+        help: "The leader removes this node from the cluster.",
+    },
+    CommandSpec {
+        usage: "test",
+        label: "Test the chat",
+        help: "The client makes the accounts alice and bob, logs in, and sends a message.",
+    },
+    CommandSpec {
+        usage: "status",
+        label: "Status",
+        help: "The client shows which nodes run.",
+    },
+    CommandSpec {
+        usage: "fail <node>",
+        label: "Let it fail",
+        help: "Stops a node as the chat's demonstration does: the first leader only if that is \
+               allowed. crash stops any node.",
+    },
+    CommandSpec {
+        usage: "account <name> <password>",
+        label: "New account",
+        help: "Makes an account in the chat.",
+    },
+    CommandSpec {
+        usage: "login <name> <password>",
+        label: "Log in",
+        help: "Logs in, and tells how many messages are not read yet.",
+    },
+    CommandSpec {
+        usage: "list [pattern]",
+        label: "List accounts",
+        help: "Lists the accounts that match a pattern such as a*.",
+    },
+    CommandSpec {
+        usage: "send <from> <to> <text>",
+        label: "Send a message",
+        help: "Sends a message from one account to another.",
+    },
+    CommandSpec {
+        usage: "messages <name>",
+        label: "Read messages",
+        help: "Reads the messages to somebody, with their numbers.",
+    },
+    CommandSpec {
+        usage: "delete <name> [number]",
+        label: "Delete",
+        help: "Deletes a message to somebody, or without a number the account.",
+    },
+];
+
+type Own = OwnCommand<Raft>;
+
+pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
+    let verb = words.verb();
+    let node = |usage: &'static str| -> Result<(NodeId, String), CommandError> {
+        let [name] = words.arguments(usage)?;
+        let node = names.node(name)?;
+        match node {
+            CLIENT => Err(CommandError(format!(
+                "the client has no log; use {verb} with a number"
+            ))),
+            _ => Ok((node, format!("{verb} {}", names.of(node)))),
+        }
+    };
+    let to_node = |usage, order: Order| node(usage).map(|(node, text)| give(node, order, text));
+    Some(match verb {
+        "write" => text("write <text>", words.rest()).map(|text| {
+            let written = format!("write {text}");
+            ask(CLIENT, Ask::Write(Request::Say { text }), written)
+        }),
+        "read" if words.rest().is_empty() => Ok(ask(CLIENT, Ask::Read, "read".into())),
+        "read" => words.arguments("read <node>").and_then(|[name]| {
+            let node = names.node(name)?;
+            Ok(ask(node, Ask::Read, format!("read {}", names.of(node))))
+        }),
+        "say" => say(words, names),
+        "timeout" => to_node("timeout <node>", Order::Timeout),
+        "snapshot" if words.rest().is_empty() => Ok(Own::new("snapshot".to_owned(), |run| {
+            tell_leader(run, Order::Snapshot)
+        })),
+        "snapshot" => to_node("snapshot [node]", Order::Snapshot),
+        "transfer" => node("transfer <node>").map(|(to, text)| {
+            Own::new(text, move |run: &mut Scene<Raft>| {
+                tell_leader(run, Order::Transfer { to })
+            })
+        }),
+        ADD => match words.rest() {
+            "" => Ok(Own::new(ADD.to_owned(), |run: &mut Scene<Raft>| {
+                join(run, None)
+            })),
+            _ => node("add-member [node]").map(|(node, text)| {
+                Own::new(text, move |run: &mut Scene<Raft>| join(run, Some(node)))
+            }),
+        },
+        "remove-member" => node("remove-member <node>")
+            .map(|(node, text)| Own::new(text, move |run: &mut Scene<Raft>| leave(run, node))),
+        "test" => words
+            .arguments::<0>("test")
+            .map(|_| give(CLIENT, Order::Test, "test".into())),
+        "status" => words
+            .arguments::<0>("status")
+            .map(|_| Own::new("status".to_owned(), show_status)),
+        "fail" => node("fail <node>")
+            .map(|(node, text)| Own::new(text, move |run: &mut Scene<Raft>| fail(run, node))),
+        _ => return chat_request(words),
+    })
+}
+
+/// A user tells a machine to do something.
+fn give(to: NodeId, order: Order, text: String) -> Own {
+    Own::new(text, move |run: &mut Scene<Raft>| {
+        run.ask(to, order.clone())
+    })
+}
+
+fn ask(at: NodeId, ask: Ask, text: String) -> Own {
+    give(at, Order::Ask { ask }, text)
+}
+
+fn tell_leader(run: &mut Scene<Raft>, order: Order) -> Result<(), CommandError> {
+    let (leader, _) = leader(run).ok_or_else(|| CommandError("nobody leads".into()))?;
+    run.ask(leader, order)
+}
+
+/// Somebody at a machine adds a text.
+fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
+    let usage = "say <node> <text>";
+    let (name, rest) = words.rest().split_once(' ').unwrap_or((words.rest(), ""));
+    let (node, text) = (names.node(name)?, text(usage, rest.trim())?);
+    let written = format!("say {} {text}", names.of(node));
+    Ok(Own::new(written, move |run: &mut Scene<Raft>| {
+        let leads = matches!(run.node(node), Node::Server(server) if matches!(server.role, Role::Leader(_)));
+        if run.is_up(node) && !leads {
+            let leader = leader(run).map(|(leader, _)| leader);
+            return Err(CommandError(Answer::NotLeader(leader).to_string()));
+        }
+        let ask = Ask::Write(Request::Say { text: text.clone() });
+        run.ask(node, Order::Ask { ask })
+    }))
+}
+
+/// The members may change one at a time.
+fn check_may_change(run: &Scene<Raft>) -> Result<(), CommandError> {
+    let (id, server) = leader(run).ok_or_else(|| CommandError("nobody leads".into()))?;
+    match server.may_change_members(run.disk(id)) {
+        true => Ok(()),
+        false => Err(CommandError(
+            "the members change one at a time, and the last change is not safe yet".into(),
+        )),
+    }
+}
+
+/// A node joins the cluster: this one, or the first that is no member; one that is new is started.
+fn join(run: &mut Scene<Raft>, node: Option<NodeId>) -> Result<(), CommandError> {
+    check_may_change(run)?;
+    let members = members(run);
+    let free = |node: &NodeId| !members.contains(node);
+    let node = node.or_else(|| (1..=NODES_MAX).map(NodeId).find(free));
+    let node = node.filter(|node| node.0 <= NODES_MAX).ok_or_else(|| {
+        CommandError(format!(
+            "there are {NODES_MAX} nodes already, the most allowed"
+        ))
+    })?;
+    if members.contains(&node) {
+        return Err(CommandError(format!("{node} is a member already")));
+    }
+    while run.node_count() <= node.0 {
+        run.world.spawn();
+    }
+    tell_leader(run, Order::Join { node })
+}
+
+fn leave(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
+    check_may_change(run)?;
+    match &*members(run) {
+        [last] if *last == node => Err(CommandError(format!("{node} is the last member"))),
+        members if members.contains(&node) => tell_leader(run, Order::Leave { node }),
+        _ => Err(CommandError(format!("{node} is no member"))),
+    }
+}
+
+/// The members as the leader knows them.
+fn members(run: &Scene<Raft>) -> Vec<NodeId> {
+    let leader = leader(run).map(|(leader, _)| run.disk(leader).log.members());
+    leader.map_or(Vec::new(), |members| members.nodes().collect())
+}
+
+pub fn check_may_fail(run: &Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
+    match node == FIRST_LEADER && !run.config().fail_leader {
+        false => Ok(()),
+        true => Err(CommandError(format!(
+            "Warning: Initial leader failure (node {node}) is disabled. Use '--fail-leader' if \
+             intended."
+        ))),
+    }
+}
+
+/// What the chat's demonstration does: it protects the first leader unless told otherwise.
+fn fail(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
+    check_may_fail(run, node)?;
+    let done = run.world.apply(&Fault::Crash { node });
+    done.map_err(|error| CommandError(error.to_string()))
+}
+
+/// A line for each node: whether it runs, on which of the two computers, and where it listens.
+fn show_status(run: &mut Scene<Raft>) -> Result<(), CommandError> {
+    let lines: Vec<Label> = nodes(run)
+        .map(|node| status(&run.world, node).into())
+        .collect();
+    for line in lines {
+        run.ask(CLIENT, Order::Show { line })?;
+    }
+    Ok(())
+}
+
+fn status(world: &World<Node>, node: NodeId) -> String {
+    let status = match (world.status(node), world.node(node)) {
+        (Some(Status::Up), Node::Server(server)) if server.leader.is_none() => "◌ Starting...",
+        (Some(Status::Up), _) => "● Online",
+        (Some(Status::Paused), _) => "✗ Failed",
+        _ => "○ Offline",
+    };
+    let place = if node.0 <= 2 { "Local" } else { "Remote" };
+    format!(
+        "Node {node}  {status}  {place:<6}  port {}",
+        PORTS_AFTER + node.0
+    )
+}
+
+/// Reads what is asked of the chat; none if it is nothing of the kind.
+fn chat_request(words: &Words) -> ReadCommand<Raft> {
+    let verb = words.verb();
+    let rest = words.rest();
+    let request = match verb {
+        "account" | "login" => {
+            let usage = match verb {
+                "account" => "account <name> <password>",
+                _ => "login <name> <password>",
+            };
+            words.arguments(usage).map(|[name, password]| {
+                let (name, password) = (name.into(), hash(password));
+                match verb {
+                    "account" => Request::CreateAccount { name, password },
+                    _ => Request::Login { name, password },
+                }
+            })
+        }
+        "list" => Ok(Request::ListAccounts {
+            pattern: if rest.is_empty() { "*" } else { rest }.into(),
+        }),
+        "send" => {
+            let usage = "send <from> <to> <text>";
+            let mut parts = rest.splitn(3, ' ');
+            let mut next = || parts.next().unwrap_or_default().trim();
+            let (from, to, given) = (next(), next(), next());
+            text(usage, given).map(|text| Request::Send {
+                from: from.into(),
+                to: to.into(),
+                text,
+            })
+        }
+        "messages" => words
+            .arguments("messages <name>")
+            .map(|[of]| Request::ReadMessages { of: of.into() }),
+        "delete" => delete(words),
+        _ => return None,
+    };
+    let text = format!("{verb} {rest}").trim().to_owned();
+    Some(request.map(|request| ask(CLIENT, Ask::Write(request), text)))
+}
+
+fn delete(words: &Words) -> Result<Request, CommandError> {
+    let usage = "delete <name> [number]";
+    let Some((name, number)) = words.rest().split_once(' ') else {
+        let [name] = words.arguments(usage)?;
+        return Ok(Request::DeleteAccount { name: name.into() });
+    };
+    let number = number.trim().parse();
+    let number =
+        number.map_err(|_| CommandError(format!("a message has a number; use {usage}")))?;
+    Ok(Request::DeleteMessage {
+        of: name.into(),
+        number,
+    })
+}
+
+/// What a command tells to say.
+fn text(usage: &str, text: &str) -> Result<Label, CommandError> {
+    match text.chars().count() {
+        0 => Err(format!("there is no text; use {usage}")),
+        1..=TEXT_CHARS_MAX => Ok(text.into()),
+        _ => Err(format!(
+            "text '{}' is too long; use at most {TEXT_CHARS_MAX} characters",
+            excerpt(text)
+        )),
+    }
+    .map_err(CommandError)
+}

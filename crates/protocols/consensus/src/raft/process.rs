@@ -1,0 +1,412 @@
+//! What can be set, what the machines say to each other, and what their disks hold.
+
+use std::fmt::{self, Display};
+
+use faultline_derive::{Choice, Params, Payload};
+use faultline_runtime::{Preset, Value};
+use faultline_sim::{NodeId, Outbox, Process, Span, Time};
+use faultline_view::Label;
+
+use super::chat::{Request, Response};
+use super::client::Client;
+use super::log::{Entries, EntryId, Log, Snapshot};
+use super::members::DiskId;
+use super::server::Server;
+use super::server::elections::FIRST_LEADER;
+
+/// The client's number in the kernel; node 1 is number 1, and so on.
+pub const CLIENT: NodeId = NodeId(0);
+
+/// What can be set.
+#[derive(Clone, Debug, Params)]
+pub struct Settings {
+    /// A rule that Raft is not safe without, left out to see what breaks.
+    #[param("Left out", default = Rule::None, presets = LEFT_OUT)]
+    pub left_out: Rule,
+    /// How many nodes hold the log at first. More than half of them must agree.
+    #[param("Nodes", default = 5, range = 1..=9)]
+    pub nodes: u32,
+    /// How long a node that hears of no leader waits before it wants to lead: so long to twice as
+    /// long, by chance, so that seldom two want to at once.
+    #[param("Election time-out", default = "1500ms", range = "100ms"..="60s")]
+    pub election_timeout: Span,
+    /// From one sign of life of the leader to the next.
+    #[param("Heartbeat every", default = "400ms", range = "20ms"..="10s")]
+    pub heartbeat_every: Span,
+    /// Whether a node first asks if it could win, before it begins a new term and disturbs a leader
+    /// who is well.
+    #[param("Pre-vote", default = true)]
+    pub pre_vote: bool,
+    /// Whether a leader that most nodes do not answer gives up, and nodes that hear a leader listen
+    /// to nobody who wants to replace it.
+    #[param("Check quorum", default = true)]
+    pub check_quorum: bool,
+    /// Whether a leader answers reads at once while nobody else can lead yet by its clock, instead of
+    /// asking most nodes each time. It needs clocks that run equally fast, and check quorum.
+    #[param("Read by lease", default = false)]
+    pub lease_reads: bool,
+    /// Whether `fail 2` may stop the first leader.
+    #[param("The first leader may fail", default = false)]
+    pub fail_leader: bool,
+    /// After how many entries a node puts a snapshot in their place.
+    #[param("Snapshot after", unit = "entries", default = 1000, range = 4..=10_000, log)]
+    pub snapshot_after: u32,
+    /// The most entries that one message carries.
+    #[param("Entries per message", unit = "entries", default = 64, range = 1..=1000, log)]
+    pub entries_per_message: u32,
+    /// From one text that the client adds to the next.
+    #[param("Write every", default = "1s", range = "100ms"..="60s")]
+    pub write_every: Span,
+    /// How long a message takes on average; each takes half as much to half as much again.
+    #[param("Message latency", default = "50ms", range = "1ms"..="10s")]
+    pub latency: Span,
+    /// Whether the first two of five nodes run on one computer and the others on a second.
+    #[param("Two computers", default = true)]
+    pub two_hosts: bool,
+    #[param(from = Users::default())]
+    pub users: Users,
+}
+
+/// Who asks, and for what: one client that chats, or several that write and read keys.
+#[derive(Clone, Copy, Debug)]
+pub struct Users {
+    /// How many clients there are. The first is node 0, the others come after those that hold the
+    /// log.
+    pub clients: u32,
+    /// How many keys they write and read; with none they chat.
+    pub keys: u32,
+    pub reads: Reads,
+}
+
+impl Default for Users {
+    fn default() -> Self {
+        Self {
+            clients: 1,
+            keys: 0,
+            reads: Reads::Leader,
+        }
+    }
+}
+
+/// Who says what a key holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Reads {
+    /// The leader, once it knows that it still leads (the dissertation's section 6.4).
+    #[choice("The leader")]
+    Leader,
+    /// A read is an entry of the log, like a write.
+    #[choice("The log")]
+    Log,
+    /// Whoever is near says what it has, which may be old.
+    #[choice("The nearest machine")]
+    Follower,
+}
+
+/// Rules without which Raft is not safe. Who leaves one out sees the damage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Rule {
+    #[choice("None: all rules hold")]
+    None,
+    /// A vote is on the disk before it is given.
+    #[choice("Votes are on the disk first")]
+    SavedVotes,
+    /// A leader counts copies of entries of its own term alone (section 5.4.2).
+    #[choice("A leader counts copies of its own entries alone")]
+    OwnTerm,
+    /// A node whose disk was emptied does not vote, and its copies do not count.
+    #[choice("Who has lost its disk does not vote")]
+    EmptyDisks,
+    /// A leader changes the members only when the last change, and an entry of its own term, are
+    /// committed.
+    #[choice("One change of members at a time")]
+    SingleChanges,
+}
+
+/// With these, the damage shows soon.
+const LEFT_OUT: &[Preset] = &[
+    Preset {
+        option: "saved-votes",
+        sets: &[
+            ("pre_vote", Value::Bool(false)),
+            ("check_quorum", Value::Bool(false)),
+        ],
+    },
+    Preset {
+        option: "own-term",
+        sets: &[
+            ("pre_vote", Value::Bool(false)),
+            ("check_quorum", Value::Bool(false)),
+            ("entries_per_message", Value::Int(1)),
+        ],
+    },
+];
+
+impl Settings {
+    /// The members of the cluster at the start.
+    pub fn first_members(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (1..=self.nodes).map(NodeId)
+    }
+
+    /// All clients.
+    pub fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let others = (self.nodes + 1..self.nodes + self.users.clients).map(NodeId);
+        [CLIENT].into_iter().chain(others)
+    }
+
+    /// Which of the clients a node is, from 0; none if it holds the log.
+    pub fn client(&self, node: NodeId) -> Option<u32> {
+        let place = self.clients().position(|client| client == node)?;
+        Some(place as u32)
+    }
+
+    /// The first members, from the one that leads first.
+    pub fn members_from_leader(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let (nodes, first) = (self.nodes, FIRST_LEADER.0 - 1);
+        (0..nodes).map(move |place| NodeId((first + place) % nodes + 1))
+    }
+
+    /// The member that is nearest to a client: that of the first client leads first.
+    pub fn nearest(&self, client: NodeId) -> NodeId {
+        let place = self.client(client).unwrap_or(0) % self.nodes;
+        let mut members = self.members_from_leader();
+        members.nth(place as usize).unwrap_or(FIRST_LEADER)
+    }
+}
+
+/// What the machines say to each other. The first four are the calls of the paper's figure 2 with
+/// their answers, the next two those of its figure 13 and of the dissertation's section 3.10.
+#[derive(Clone, Debug, Payload)]
+pub enum Message {
+    /// "Vote for me in this term"; with `pre_vote`, "would you?". `last` is the last entry of my log.
+    RequestVote {
+        term: u32,
+        last: EntryId,
+        pre_vote: bool,
+        transfer: bool,
+    },
+    /// The answer, and the disk that remembers it.
+    Vote {
+        term: u32,
+        granted: bool,
+        pre_vote: bool,
+        disk: DiskId,
+    },
+    /// "After the previous entry come these; all up to `leader_commit` are committed." `sent` is the
+    /// leader's time, which comes back with the answer.
+    AppendEntries {
+        term: u32,
+        previous: EntryId,
+        entries: Entries,
+        leader_commit: u32,
+        sent: Time,
+    },
+    /// "My log is the same as yours up to this index" or, without success, "it may be".
+    AppendReply {
+        term: u32,
+        success: bool,
+        index: u32,
+        disk: DiskId,
+        sent: Time,
+    },
+    /// "Your log ends too early for mine: begin with this."
+    InstallSnapshot {
+        term: u32,
+        snapshot: Snapshot,
+        sent: Time,
+    },
+    /// "Lead in my place: you have all that I have."
+    TimeoutNow { term: u32 },
+    /// What a client wants.
+    Request { number: u32, ask: Ask },
+    /// What it is told.
+    Reply { number: u32, answer: Answer },
+}
+
+/// What a client asks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Ask {
+    /// Something that goes through the log.
+    Write(Request),
+    /// All texts that were said to everybody.
+    Read,
+    /// What a key holds.
+    Get(Label),
+}
+
+impl Display for Ask {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Write(request) => write!(f, "{request}"),
+            Self::Read => f.write_str("read"),
+            Self::Get(key) => write!(f, "{key}?"),
+        }
+    }
+}
+
+/// What a client is told.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer {
+    /// What the chat has answered, which is there for good.
+    Done(Response),
+    /// All texts.
+    Texts(Vec<Label>),
+    /// What a key holds; empty if it was never written.
+    Value(Label),
+    /// "I do not lead"; and who does, as far as is known.
+    NotLeader(Option<NodeId>),
+}
+
+impl Display for Answer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Done(Ok(text) | Err(text)) => f.write_str(text),
+            Self::Texts(texts) => write!(f, "{} texts", texts.len()),
+            Self::Value(value) => f.write_str(value),
+            Self::NotLeader(Some(leader)) => {
+                write!(f, "Not the leader. Current leader is {leader}")
+            }
+            Self::NotLeader(None) => f.write_str("Not the leader. There is none"),
+        }
+    }
+}
+
+/// What the machines remind themselves of.
+#[derive(Clone, Debug, Payload)]
+pub enum Timer {
+    /// No leader was heard for long enough.
+    Election,
+    /// The leader's next sign of life.
+    Heartbeat,
+    /// The client's next text.
+    Next,
+    /// The client was not answered.
+    Unanswered { number: u32 },
+    /// The client's test has had its time.
+    TestOver,
+}
+
+/// What a user asks of a machine.
+#[derive(Clone, Debug, Payload)]
+pub enum Order {
+    /// Of a node: to wait no longer, and try to lead.
+    Timeout,
+    /// Of a leader: to let this node lead.
+    Transfer {
+        to: NodeId,
+    },
+    /// Of a node: to replace the entries that it has applied by a snapshot.
+    Snapshot,
+    /// Of a leader: to let this node join the cluster, or leave it.
+    Join {
+        node: NodeId,
+    },
+    Leave {
+        node: NodeId,
+    },
+    /// Of a node: to ask this for somebody who sits at that machine; of the client: for its user.
+    Ask {
+        ask: Ask,
+    },
+    /// Of the client: to see whether the chat works.
+    Test,
+    /// Of the client: to show a line.
+    Show {
+        line: Label,
+    },
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Default)]
+pub struct Disk {
+    /// The latest term that the node has seen.
+    pub term: u32,
+    /// Whom it has voted for in that term.
+    pub voted_for: Option<NodeId>,
+    pub log: Log,
+    /// Which disk it is; none if it was just emptied.
+    pub id: Option<DiskId>,
+}
+
+/// A machine.
+#[derive(Clone, Debug)]
+pub enum Node {
+    Client(Client),
+    Server(Server),
+}
+
+impl Process for Node {
+    type Config = Settings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Command = Order;
+    type Line = Label;
+
+    fn boot(settings: &Settings, id: NodeId) -> Self {
+        match settings.client(id) {
+            Some(_) => Self::Client(Client::default()),
+            None => Self::Server(Server::default()),
+        }
+    }
+
+    fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
+        match self {
+            Self::Client(client) => client.start(out),
+            Self::Server(server) => server.start(out),
+        }
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
+        match (self, message) {
+            (Self::Client(client), Message::Reply { number, answer }) => {
+                client.on_reply(number, &answer, out);
+            }
+            (Self::Server(server), message) => server.on_message(from, message, out),
+            // Only servers are asked.
+            (Self::Client(_), _) => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<'_, Self>) {
+        match (self, timer) {
+            (Self::Server(server), Timer::Election) => server.on_election_timeout(out),
+            (Self::Server(server), Timer::Heartbeat) => server.on_heartbeat(out),
+            (Self::Client(client), Timer::Next) => client.next(out),
+            (Self::Client(client), Timer::Unanswered { number }) => client.try_next(number, out),
+            (Self::Client(client), Timer::TestOver) => client.end_test(false, out),
+            _ => {}
+        }
+    }
+
+    fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
+        match (self, order) {
+            (Self::Server(server), Order::Timeout) => server.start_election(false, false, out),
+            (Self::Server(server), Order::Transfer { to }) => server.transfer_leadership(to, out),
+            (Self::Server(server), Order::Snapshot) => server.take_snapshot(out),
+            (Self::Server(server), Order::Join { node }) => {
+                server.change_members(|members| members.with_learner(node), out);
+            }
+            (Self::Server(server), Order::Leave { node }) => {
+                server.change_members(|members| members.without(node), out);
+            }
+            (Self::Server(server), Order::Ask { ask }) => server.ask(ask, out),
+            (Self::Client(client), Order::Ask { ask }) => client.ask(ask, true, out),
+            (Self::Client(client), Order::Test) => client.test(out),
+            (Self::Client(_), Order::Show { line }) => out.log(line),
+            _ => {}
+        }
+    }
+
+    fn size_bytes(&self) -> usize {
+        let held = match self {
+            Self::Client(client) => client.size_bytes(),
+            Self::Server(server) => server.size_bytes(),
+        };
+        size_of::<Self>() + held
+    }
+
+    fn disk_size_bytes(disk: &Disk) -> usize {
+        let log = &disk.log;
+        size_of::<Disk>() + size_of_val(&*log.entries) + log.snapshot.chat.size_bytes()
+    }
+}

@@ -1,0 +1,265 @@
+//! Schedules with the right outcome, many seeds of random faults, and what happens without each of
+//! the rules that keep Raft safe.
+
+mod schedules;
+
+use faultline_linearizability::{Model, Verdict, check};
+use faultline_runtime::commands::{Names, Words, read_fault};
+use faultline_runtime::testing::{number, play, property, replay, seek};
+use faultline_runtime::{Lab, PropertyState, System, Values};
+use faultline_sim::{Network, Purpose, Span, Stream, Time, World};
+use faultline_testing::seeds;
+
+use super::Raft;
+use super::process::{Node, Rule, Settings};
+use super::safety::{Broken, Safety};
+
+const ALWAYS: [&str; 6] = [
+    "election_safety",
+    "leader_append_only",
+    "log_matching",
+    "leader_completeness",
+    "state_machine_safety",
+    "liveness",
+];
+
+fn expect_promises(lab: &Lab) {
+    for name in ALWAYS {
+        let state = property(lab, name);
+        let is_broken = matches!(state, PropertyState::Violated { .. });
+        assert!(!is_broken, "{name}: {}", replay(lab));
+    }
+}
+
+/// Commands that do harm at random, and repair all at last. With `empties`, disks are emptied, too:
+/// then nobody may be left who remembers.
+fn faults(seed: u64, empties: bool, until: Time) -> Vec<(Time, String)> {
+    let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
+    let mut commands = Vec::new();
+    let mut at = Time::from_secs(2);
+    while at < until {
+        let node = random.range(1, 5);
+        let other = random.range(1, 5);
+        let text = match random.index(16) {
+            0..=2 => format!("crash {node}"),
+            3..=5 => format!("restart {node}"),
+            6 => format!("partition {node},{}|{}", node % 5 + 1, (node + 1) % 5 + 1),
+            7 if node != other => format!("cut {node}>{other}"),
+            8 => "heal".to_owned(),
+            9 => format!("loss {}", random.index(30)),
+            10 => format!("duplication {}", random.index(30)),
+            11 => format!("remove-member {node}"),
+            12 => format!("add-member {node}"),
+            13 => format!("transfer {node}"),
+            14 if empties => format!("restart {node} --empty"),
+            _ => format!("latency 5-{}ms", random.range(50, 900)),
+        };
+        commands.push((at, text));
+        at += random.span(Span::from_millis(50), Span::from_secs(2));
+    }
+    let repairs = ["heal", "loss 0", "duplication 0", "latency 5-15ms"];
+    commands.extend(repairs.map(|text| (until, text.to_owned())));
+    commands.extend((1..=5).map(|node| (until, format!("restart {node}"))));
+    commands
+}
+
+fn troubled(seed: u64, lease: &str, empties: bool) -> Lab {
+    let set = [
+        ("write_every", "300ms"),
+        ("snapshot_after", "8"),
+        ("lease_reads", lease),
+    ];
+    let values = Values::parse(Raft::info().params, &set).unwrap();
+    let mut lab = Lab::start::<Raft>(&values, seed);
+    for (at, text) in faults(seed, empties, Time::from_secs(30)) {
+        lab.insert(at, &text)
+            .unwrap_or_else(|error| panic!("{text}: {error}"));
+    }
+    seek(&mut lab, "45s");
+    lab
+}
+
+fn verdict(lab: &Lab) -> Verdict {
+    check(Model::Kv, &lab.operations(), &mut || true)
+}
+
+#[test]
+fn nothing_that_was_promised_is_lost_whatever_fails() {
+    for seed in seeds(200, 5_000) {
+        let lease = if seed % 2 == 0 { "true" } else { "false" };
+        let empties = seed % 4 > 1;
+        let lab = troubled(seed, lease, empties);
+        expect_promises(&lab);
+        let leads = number(&lab, "leader") > 0.0;
+        assert!(leads || empties, "nobody leads: {}", replay(&lab));
+        assert_eq!(verdict(&lab), Verdict::Linearizable, "{}", replay(&lab));
+    }
+}
+
+/// A leader whose clock is slow takes its lease for valid when others have elected a new one.
+#[test]
+fn a_lease_needs_a_right_clock() {
+    let commands = "4s clock 2 0.1; 5s partition client,1,2|3,4,5; 13s say 3 new; 13s say 4 new; \
+                    13s say 5 new; 14s read 2; 15s heal";
+    let lease = "lease_reads=true write_every=60s";
+    let is_stale = |set: &str, commands: &str, seed| {
+        let lab = play::<Raft>(set, commands, "20s", seed);
+        expect_promises(&lab);
+        !matches!(verdict(&lab), Verdict::Linearizable)
+    };
+    let right_clock = commands.replace("0.1", "1");
+    for seed in seeds(20, 200) {
+        assert!(is_stale(lease, commands, seed), "seed {seed}");
+        assert!(!is_stale(lease, &right_clock, seed), "seed {seed}");
+        assert!(!is_stale("write_every=60s", commands, seed), "seed {seed}");
+    }
+}
+
+/// A node was removed while it was cut off, does not know it, and wants to lead again and again.
+#[test]
+fn who_was_removed_disturbs_nobody() {
+    for seed in seeds(20, 200) {
+        let commands = "5s partition 1; 6s remove-member 1; 10s heal; 11s timeout 1; \
+                        12s timeout 1; 13s timeout 1";
+        let lab = play::<Raft>("", commands, "25s", seed);
+        let begun = number(&play::<Raft>("", "", "5s", seed), "leaderless_ms");
+        assert_eq!(number(&lab, "leaderless_ms"), begun, "{}", replay(&lab));
+        expect_promises(&lab);
+    }
+}
+
+/// Time-outs are drawn by chance, so that seldom two run out together and split the vote.
+#[test]
+fn most_elections_need_one_try() {
+    let tries = |seed| {
+        let lab = play::<Raft>("", "5s crash 2", "15s", seed);
+        assert!(number(&lab, "leader") > 0.0, "{}", replay(&lab));
+        number(&lab, "elections") - 1.0
+    };
+    let split = (1..=200).filter(|seed| tries(*seed) > 1.0).count();
+    assert!(split <= 60, "{split} of 200 votes were split");
+}
+
+/// Time-outs shorter than a message's way and back leave the cluster without a leader.
+#[test]
+fn who_has_no_patience_finds_no_leader() {
+    let lab = play::<Raft>("election_timeout=100ms latency=1s", "", "20s", 1);
+    let state = property(&lab, "liveness");
+    assert!(matches!(state, PropertyState::Violated { .. }), "{state:?}");
+}
+
+/// The chat's story: the test passes with three of five nodes, and with two it cannot.
+#[test]
+fn three_of_five_go_on_and_two_do_not() {
+    let lab = play::<Raft>("", "", "20s", 42);
+    assert_eq!(number(&lab, "leader"), 2.0, "{}", replay(&lab));
+    let three = play::<Raft>("", "5s fail 1; 5s fail 4; 6s write hello", "10s", 42);
+    let two = play::<Raft>(
+        "",
+        "5s fail 1; 5s fail 4; 5s fail 5; 6s write hello",
+        "60s",
+        42,
+    );
+    assert!(number(&three, "answered") > 6.0, "{}", replay(&three));
+    assert!(number(&two, "answered") <= 5.0, "{}", replay(&two));
+    assert_eq!(
+        number(&two, "leader"),
+        0.0,
+        "most do not answer: {}",
+        replay(&two)
+    );
+}
+
+/// A node that was cut off comes back: without pre-vote it makes the leader resign.
+#[test]
+fn pre_vote_keeps_a_returning_node_from_disturbing() {
+    let commands = "5s partition 5; 15s heal";
+    for seed in seeds(20, 200) {
+        let calm = play::<Raft>("", commands, "25s", seed);
+        assert_eq!(
+            [number(&calm, "leader"), number(&calm, "term")],
+            [2.0, 1.0],
+            "{}",
+            replay(&calm)
+        );
+        let rude = play::<Raft>("pre_vote=false check_quorum=false", commands, "25s", seed);
+        assert!(number(&rude, "term") > 1.0, "{}", replay(&rude));
+        expect_promises(&rude);
+    }
+}
+
+/// Leadership goes to one that lags, as soon as it has everything.
+#[test]
+fn a_leader_hands_over() {
+    for seed in seeds(20, 200) {
+        let lab = play::<Raft>(
+            "",
+            "5s partition 3; 8s heal; 8100ms transfer 3",
+            "9500ms",
+            seed,
+        );
+        assert_eq!(number(&lab, "leader"), 3.0, "{}", replay(&lab));
+        expect_promises(&lab);
+    }
+}
+
+/// A run without some of the rules, under many more crashes than [`faults`] brings; with `--empty`,
+/// nodes lose their disks.
+fn without(left_out: Rule, empty: &str, seed: u64) -> Broken {
+    let set = [
+        ("nodes", "3"),
+        ("write_every", "200ms"),
+        ("latency", "150ms"),
+    ];
+    let values = Values::parse(Raft::info().params, &set).unwrap();
+    let settings = Settings {
+        left_out,
+        pre_vote: false,
+        check_quorum: false,
+        ..Settings::read(&values)
+    };
+    let network = Network::around(settings.latency);
+    let mut world: World<Node> = World::new(settings, 4, network, seed);
+    let mut safety = Safety::default();
+    let names = ["client", "1", "2", "3"].map(Into::into);
+    let random = &mut Stream::derive(seed, Purpose::Chaos, 1);
+    let mut at = Time::from_secs(1);
+    while at < Time::from_secs(60) && safety.broken == Broken::default() {
+        at += random.span(Span::from_millis(20), Span::from_millis(900));
+        while world.next_time().is_some_and(|next| next <= at) {
+            world.run_until(at, 1);
+            safety.observe(&world);
+        }
+        let node = random.range(1, 3);
+        let text = match random.index(5) {
+            0 => format!("crash {node}"),
+            1 => format!("restart {node}{empty}"),
+            2 => format!("cut {node}>{}", node % 3 + 1),
+            3 => "heal".to_owned(),
+            _ => format!("partition {node}"),
+        };
+        let fault = read_fault(&Words::new(&text).unwrap(), Names(&names));
+        // Who is up cannot be started.
+        let _ = world.apply(&fault.unwrap().unwrap());
+        safety.observe(&world);
+    }
+    safety.broken
+}
+
+/// The canaries: each rule left out must be found out, and none where all hold. Counting old entries
+/// takes a rarer schedule: see `schedules.rs`.
+#[test]
+fn without_its_rules_raft_breaks_its_promises() {
+    let cases = [(Rule::SavedVotes, ""), (Rule::EmptyDisks, " --empty")];
+    for (left_out, empty) in cases {
+        let breaks = |seed: &u64| without(left_out, empty, *seed) != Broken::default();
+        assert!(
+            (1..=3_000).any(|seed| breaks(&seed)),
+            "{left_out:?}: no damage"
+        );
+    }
+    for seed in 1..=300 {
+        let broken = without(Rule::None, " --empty", seed);
+        assert_eq!(broken, Broken::default(), "seed {seed}");
+    }
+}

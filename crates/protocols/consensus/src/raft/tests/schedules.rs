@@ -1,0 +1,531 @@
+//! Schedules that others' tests and bug reports tell of, and what must come out.
+
+use faultline_linearizability::Action;
+use faultline_runtime::commands::{Names, Words, read_fault};
+use faultline_runtime::{System, Values};
+use faultline_sim::{Network, NodeId, Span, Time, World};
+use faultline_view::Label;
+
+use crate::raft::chat::{Request, hash};
+use crate::raft::log::{Entries, Entry, EntryId, Update};
+use crate::raft::process::{Ask, CLIENT, Message, Node, Order, Rule, Settings};
+use crate::raft::safety::{Broken, Safety};
+use crate::raft::server::{Role, Server};
+use crate::raft::{Raft, leader};
+
+/// A cluster that does what a schedule says, without anything left to chance: each message takes
+/// 10 ms, and nobody wants to lead, or writes, of their own accord.
+struct Schedule {
+    world: World<Node>,
+    safety: Safety,
+}
+
+impl Schedule {
+    /// Plays lines such as "1500 crash 2": milliseconds, and a command.
+    fn play(left_out: Rule, lines: &str) -> Self {
+        Self::with(5, left_out, lines)
+    }
+
+    /// The first so many of five nodes are members.
+    fn with(members: u32, left_out: Rule, lines: &str) -> Self {
+        let set = [("election_timeout", "60s")];
+        let values = Values::parse(Raft::info().params, &set).unwrap();
+        let settings = Settings {
+            left_out,
+            nodes: members,
+            write_every: Span::from_secs(3_600),
+            pre_vote: false,
+            check_quorum: false,
+            entries_per_message: 1,
+            heartbeat_every: Span::from_millis(100),
+            ..Settings::read(&values)
+        };
+        let network = Network::constant(Span::from_millis(10));
+        let mut schedule = Self {
+            world: World::new(settings, 6, network, 1),
+            safety: Safety::default(),
+        };
+        for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
+            let (at, command) = line.split_once(' ').unwrap();
+            schedule.until(Time::from_millis(at.parse().unwrap()));
+            schedule.order(command);
+        }
+        schedule
+    }
+
+    fn until(&mut self, at: Time) {
+        while self.world.next_time().is_some_and(|next| next <= at) {
+            self.world.run_until(at, 1);
+            self.safety.observe(&self.world);
+        }
+        self.world.run_until(at, 1);
+    }
+
+    fn order(&mut self, text: &str) {
+        let words = Words::new(text).unwrap();
+        let names = ["client", "1", "2", "3", "4", "5"].map(Into::into);
+        let node = || NodeId(words.rest().parse().unwrap());
+        let leader = || leader(&self.world).unwrap().0;
+        let name = || Label::from(words.rest());
+        let request = match words.verb() {
+            "write" => Some(Request::Say { text: name() }),
+            "delete" => Some(Request::DeleteAccount { name: name() }),
+            "account" => Some(Request::CreateAccount {
+                name: name(),
+                password: hash("password"),
+            }),
+            _ => None,
+        };
+        if let Some(request) = request {
+            let ask = Ask::Write(request);
+            assert!(self.world.command(CLIENT, Order::Ask { ask }));
+            return self.safety.observe(&self.world);
+        }
+        match words.verb() {
+            "join" => assert!(self.world.command(leader(), Order::Join { node: node() })),
+            "leave" => assert!(self.world.command(leader(), Order::Leave { node: node() })),
+            "timeout" => assert!(self.world.command(node(), Order::Timeout)),
+            "snapshot" => assert!(self.world.command(node(), Order::Snapshot)),
+            "read" => {
+                let at = if name().is_empty() { CLIENT } else { node() };
+                assert!(self.world.command(at, Order::Ask { ask: Ask::Read }));
+            }
+            _ => {
+                let fault = read_fault(&words, Names(&names)).unwrap().unwrap();
+                self.world.apply(&fault).unwrap();
+            }
+        }
+        self.safety.observe(&self.world);
+    }
+
+    /// Starts a node from a disk whose log has entries of these terms.
+    fn set_log(&mut self, id: u32, term: u32, terms: &[u32]) {
+        let node = NodeId(id);
+        self.order(&format!("crash {id}"));
+        let disk = self.world.disk_mut(node);
+        disk.term = term;
+        disk.log.entries = entries(terms).0;
+        self.order(&format!("restart {id}"));
+    }
+
+    /// Sends a message in a node's name, and gives the answer.
+    fn ask(&mut self, from: u32, to: u32, message: Message) -> Message {
+        self.world.send(NodeId(from), NodeId(to), message);
+        self.until(self.world.now() + Span::from_millis(10));
+        let mut answers = self.world.in_flight();
+        let answer = answers.find(|one| (one.from, one.to) == (NodeId(to), NodeId(from)));
+        answer.expect("an answer").message.clone()
+    }
+
+    /// Whether a node votes for another one in a term; `last` is the last entry of that one's log.
+    fn votes(&mut self, node: u32, candidate: u32, term: u32, last: (u32, u32)) -> bool {
+        let request = Message::RequestVote {
+            term,
+            last: entry_id(last),
+            pre_vote: false,
+            transfer: false,
+        };
+        matches!(
+            self.ask(candidate, node, request),
+            Message::Vote { granted: true, .. }
+        )
+    }
+
+    /// A leader's entries arrive, those after `previous`.
+    fn appends(&mut self, node: u32, term: u32, previous: (u32, u32), terms: &[u32], commit: u32) {
+        let message = Message::AppendEntries {
+            term,
+            previous: entry_id(previous),
+            entries: entries(terms),
+            leader_commit: commit,
+            sent: Time::ZERO,
+        };
+        self.ask(1, node, message);
+    }
+
+    fn terms(&self, id: u32) -> Vec<u32> {
+        let log = &self.world.disk(NodeId(id)).log;
+        log.entries.iter().map(|entry| entry.term).collect()
+    }
+
+    fn members(&self, id: u32) -> String {
+        self.world.disk(NodeId(id)).log.members().to_string()
+    }
+
+    fn server(&self, id: u32) -> &Server {
+        match self.world.node(NodeId(id)) {
+            Node::Server(server) => server,
+            Node::Client(_) => panic!("{id} is the client"),
+        }
+    }
+
+    fn texts(&self, id: u32) -> Vec<String> {
+        let texts = self.server(id).chat.texts.iter();
+        texts.map(|text| text.to_string()).collect()
+    }
+}
+
+/// An entry by its term and index.
+fn entry_id((term, index): (u32, u32)) -> EntryId {
+    EntryId { term, index }
+}
+
+fn entries(terms: &[u32]) -> Entries {
+    let entry = |term: &u32| Entry {
+        term: *term,
+        update: Update::NoOp,
+    };
+    Entries(terms.iter().map(entry).collect())
+}
+
+/// What the client's last request was answered, if it was.
+fn last_read(schedule: &Schedule) -> Option<String> {
+    let last = schedule.world.operations().last()?;
+    match &last.action {
+        Action::Read { result } if last.end.is_some() => result.clone(),
+        _ => None,
+    }
+}
+
+/// Reads see all that was confirmed, whoever leads, and get no answer from one that most do not hear.
+#[test]
+fn a_read_never_sees_an_old_chat() {
+    let play = |lines| Schedule::play(Rule::None, lines);
+
+    // The leader dies, and the next one, too.
+    let mut heirs = play(
+        "100 timeout 1 \n 500 write one \n 700 write two \n 900 crash 1 \n 1000 timeout 2
+        1100 read",
+    );
+    heirs.until(Time::from_secs(70));
+    assert_eq!(last_read(&heirs).as_deref(), Some("one\ntwo\n"));
+    heirs.order("crash 2");
+    heirs.order("timeout 3");
+    heirs.order("read");
+    heirs.until(Time::from_secs(200));
+    assert!(leads(&heirs, 3));
+    assert_eq!(last_read(&heirs).as_deref(), Some("one\ntwo\n"));
+
+    // The client sees only the old leader, which does not know that there is another.
+    let mut old = play(
+        "100 timeout 1 \n 500 write one \n 700 partition client,1|2,3,4,5 \n 800 timeout 2
+        1000 read",
+    );
+    old.until(Time::from_secs(50));
+    assert!(leads(&old, 1) && leads(&old, 2));
+    assert_eq!(last_read(&old), None);
+    old.order("heal");
+    old.until(Time::from_secs(200));
+    assert_eq!(last_read(&old).as_deref(), Some("one\n"));
+
+    for all in [heirs, old] {
+        assert_eq!(all.safety.broken, Broken::default());
+    }
+}
+
+fn leads(schedule: &Schedule, id: u32) -> bool {
+    matches!(schedule.server(id).role, Role::Leader(_))
+}
+
+fn term(schedule: &Schedule, id: u32) -> u32 {
+    schedule.world.disk(NodeId(id)).term
+}
+
+/// What others' tests and bug reports tell: a schedule, and what must come out.
+#[test]
+fn known_schedules_come_out_right() {
+    let play = |lines| Schedule::play(Rule::None, lines);
+
+    // The first leader's own entry is everywhere without any client having written.
+    let first = play("100 timeout 1 \n 500 heal");
+    assert!(leads(&first, 1) && (1..=5).all(|id| first.server(id).commit_index == 1));
+    assert_eq!(term(&first, 5), 1);
+
+    // Two run out together, and one more is down: two votes each, and the next try succeeds.
+    let split = "100 crash 5 \n 200 cut 1>4 \n 200 cut 2>3 \n 201 timeout 1 \n 201 timeout 2";
+    let mut split = play(split);
+    split.until(Time::from_secs(1));
+    assert!((1..=4).all(|id| !leads(&split, id)));
+    split.order("heal");
+    split.order("timeout 1");
+    split.until(Time::from_secs(2));
+    assert!(leads(&split, 1) && term(&split, 1) == 2);
+
+    // A majority first, then the answer.
+    let few = "100 timeout 1 \n 500 partition client,1,2|3,4,5 \n 600 write hello \n 900 heal";
+    let mut few = play(few);
+    assert_eq!(
+        (few.server(1).commit_index, few.world.counter("answered")),
+        (1, 0)
+    );
+    few.until(Time::from_secs(2));
+    assert_eq!(
+        (few.server(1).commit_index, few.world.counter("answered")),
+        (2, 1)
+    );
+
+    // A leader among the few writes, and what it wrote is gone once it hears of the others.
+    let mut other = play(
+        "100 timeout 1 \n 500 partition client,1,2|3,4,5 \n 600 write lost \n 700 timeout 3
+        1000 crash client \n 1000 heal",
+    );
+    other.until(Time::from_secs(3));
+    assert!(leads(&other, 3) && !leads(&other, 1) && other.texts(1).is_empty());
+    assert_eq!(
+        other.world.disk(NodeId(1)).log.last(),
+        other.world.disk(NodeId(3)).log.last()
+    );
+
+    // Too far behind for the log: the snapshot comes, and takes the place of all that was there.
+    let mut late = play(
+        "100 timeout 1 \n 300 partition 5 \n 400 write one \n 500 write two \n 600 write three
+        800 snapshot 1 \n 900 heal \n 1000 write four",
+    );
+    late.until(Time::from_secs(3));
+    assert_eq!(late.texts(5), ["one", "two", "three", "four"]);
+    assert_eq!(late.world.disk(NodeId(5)).log.snapshot.last.index, 4);
+
+    // Sent twice, said once: the leader dies after the text was committed, before it answers.
+    let mut twice = play(
+        "100 timeout 1 \n 500 cut 1>client \n 501 write hello \n 700 crash 1 \n 800 timeout 2",
+    );
+    twice.until(Time::from_secs(100));
+    assert_eq!(twice.texts(2), ["hello"]);
+    assert_eq!(
+        twice.world.counter("answered"),
+        1,
+        "the second try has the first one's answer"
+    );
+
+    // And when the next leader has started from a snapshot.
+    let mut again = play(
+        "100 timeout 1 \n 500 cut 1>client \n 501 write hello \n 650 snapshot 2 \n 660 crash 2
+        670 restart 2 \n 700 crash 1 \n 800 timeout 2",
+    );
+    again.until(Time::from_secs(100));
+    assert_eq!(again.world.disk(NodeId(2)).log.snapshot.last.index, 2);
+    assert_eq!(
+        (again.texts(2).len(), again.world.counter("answered")),
+        (1, 1)
+    );
+
+    for all in [first, split, few, other, late, twice, again] {
+        assert_eq!(all.safety.broken, Broken::default());
+    }
+}
+
+/// Figure 8 of the paper: a text is on three of five nodes, and lost all the same.
+const FIGURE_8: &str = "
+    100 timeout 1
+    500 partition client,1,2|3,4,5
+    600 write hello
+    700 crash 1
+    800 timeout 5
+    815 cut 5>3
+    815 cut 5>4
+    900 crash 5
+    1000 heal
+    1000 restart 1
+    1050 timeout 1
+    1100 timeout 1
+    1115 cut 1>2
+    1155 cut 1>3
+    1155 cut 1>4
+    1200 crash 1
+    1300 heal
+    1300 restart 5
+    1400 timeout 5
+    1500 timeout 5
+    2000 restart 1
+";
+
+#[test]
+fn a_text_on_most_nodes_can_still_be_lost() {
+    let mut kept = Schedule::play(Rule::None, FIGURE_8);
+    kept.until(Time::from_secs(4));
+    assert_eq!(kept.safety.broken, Broken::default());
+    assert_eq!(
+        kept.world.counter("answered"),
+        0,
+        "nobody was told that it is safe"
+    );
+    assert!(matches!(kept.server(5).role, Role::Leader(_)));
+    assert!((1..=5).all(|id| kept.texts(id).is_empty()), "it is gone");
+    let broken = Schedule::play(Rule::OwnTerm, FIGURE_8).safety.broken;
+    assert!(broken.leader_completeness, "{broken:?}");
+}
+
+/// One vote a term, for a log that is good enough, whatever comes late and whoever restarts.
+#[test]
+fn a_node_votes_once_a_term_for_a_log_as_new_as_its_own() {
+    let mut run = Schedule::play(Rule::None, "");
+    assert!(run.votes(3, 1, 2, (0, 0)));
+    assert!(!run.votes(3, 2, 2, (0, 0)) && run.votes(3, 1, 2, (0, 0)));
+    run.order("crash 3");
+    run.order("restart 3");
+    assert!(!run.votes(3, 2, 2, (0, 0)), "it remembers");
+
+    // The last entry's term counts first, the length only if those are equal.
+    run.set_log(4, 2, &[1, 1]);
+    assert!(
+        !run.votes(4, 1, 3, (1, 1)) && run.votes(4, 1, 4, (1, 2)) && run.votes(4, 1, 5, (2, 1))
+    );
+    run.set_log(4, 5, &[2]);
+    assert!(!run.votes(4, 1, 6, (1, 2)));
+
+    // A heartbeat does not make it forget its vote, so a late request of that term gets none.
+    assert!(run.votes(5, 1, 7, (1, 1)));
+    run.appends(5, 7, (0, 0), &[], 0);
+    assert!(!run.votes(5, 2, 7, (1, 9)));
+}
+
+/// Late and empty messages neither delete what is committed nor commit what is not.
+#[test]
+fn a_message_proves_no_more_than_it_says() {
+    // "We agree up to 2, and 4 are committed": the third entry here is another one.
+    let mut run = Schedule::play(Rule::None, "");
+    run.set_log(3, 1, &[1, 1, 1]);
+    run.appends(3, 2, (1, 2), &[], 4);
+    assert_eq!(
+        (run.server(3).commit_index, run.terms(3)),
+        (2, vec![1, 1, 1])
+    );
+
+    // It starts from a snapshot, and a late message has entries from before it.
+    run.appends(3, 2, (1, 3), &[2, 2, 2], 5);
+    run.order("snapshot 3");
+    run.order("crash 3");
+    run.order("restart 3");
+    run.appends(3, 2, (1, 1), &[1, 1], 3);
+    let log = &run.world.disk(NodeId(3)).log;
+    assert_eq!(
+        (log.snapshot.last, log.last()),
+        (entry_id((2, 5)), entry_id((2, 6)))
+    );
+}
+
+/// Figure 7 of the paper: all logs differ, and become those of the leader.
+#[test]
+fn four_wrong_logs_become_right() {
+    let mut run = Schedule::play(Rule::None, "");
+    let logs: [&[u32]; 5] = [
+        &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
+        &[1, 1, 1, 4],
+        &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
+        &[1, 1, 1, 4, 4, 4, 4],
+        &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+    ];
+    for (id, log) in (1..).zip(logs) {
+        run.set_log(id, 7, log);
+    }
+    run.order("timeout 1");
+    run.until(Time::from_millis(100));
+    let votes = |id: u32| run.world.disk(NodeId(id)).voted_for == Some(NodeId(1));
+    assert_eq!([2, 3, 4, 5].map(votes), [true, false, true, true]);
+    run.order("write hello");
+    run.until(Time::from_secs(70));
+    let all = [logs[0], &[8, 8]].concat();
+    assert!((1..=5).all(|id| run.terms(id) == all));
+}
+
+/// Entries of an older term wait for one of the leader's own.
+#[test]
+fn old_entries_wait_for_a_new_one() {
+    let mut run = Schedule::play(
+        Rule::None,
+        "100 timeout 1 \n 500 partition client,1,2|3,4,5 \n 600 write one \n 650 crash client
+        700 heal \n 700 crash 1 \n 700 timeout 2",
+    );
+    // Node 2 has entry 2 of term 1 and its own, 3. Both go out one after the other.
+    while run.terms(3).len() < 2 || run.terms(4).len() < 2 {
+        run.until(run.world.now() + Span::from_millis(1));
+    }
+    let has_old = |id: u32| run.terms(id) == [1, 1];
+    assert!(has_old(3) && has_old(4));
+    run.until(run.world.now() + Span::from_millis(15));
+    assert_eq!(run.server(2).commit_index, 1, "three of five have it");
+    run.until(run.world.now() + Span::from_millis(30));
+    assert_eq!(run.server(2).commit_index, 3, "and now its own entry");
+}
+
+/// A new leader does not know yet what is committed, and lets a read wait until it does.
+#[test]
+fn a_new_leader_reads_what_was_confirmed() {
+    let mut run = Schedule::play(
+        Rule::None,
+        "100 timeout 2 \n 500 write hello \n 550 crash 2 \n 560 timeout 1 \n 585 cut 3>1
+        585 cut 4>1 \n 585 cut 5>1 \n 600 read 1",
+    );
+    run.until(Time::from_secs(1));
+    assert!(leads(&run, 1) && run.server(1).commit_index < 2);
+    assert_eq!(last_read(&run), None);
+    run.order("heal");
+    run.until(Time::from_secs(70));
+    assert_eq!(last_read(&run).as_deref(), Some("hello\n"));
+}
+
+/// A snapshot replaces what was there: what was deleted does not come back.
+#[test]
+fn a_snapshot_replaces() {
+    let mut run = Schedule::play(
+        Rule::None,
+        "100 timeout 1 \n 300 account x \n 500 partition 5 \n 600 delete x \n 700 snapshot 1
+        800 heal",
+    );
+    assert!(run.server(5).chat != run.server(1).chat);
+    run.until(Time::from_secs(2));
+    assert!(run.server(5).chat == run.server(1).chat);
+}
+
+/// The members change one at a time, and the next leader knows that, too.
+#[test]
+fn members_change_one_at_a_time() {
+    let run = |lines| Schedule::with(3, Rule::None, lines);
+    let cut = "100 timeout 1 \n 400 partition 1,4,5|2,3,client \n 500 join 4 \n 600 join 5";
+    let mut cut = run(cut);
+    assert_eq!(cut.members(1), "1, 2, 3 (4 learns)");
+    cut.order("heal");
+    cut.until(Time::from_secs(1));
+    assert_eq!(cut.members(1), "1, 2, 3, 4");
+
+    // The change was written, and is not known to be committed: the next leader waits, too.
+    let mut next = run(
+        "100 timeout 1 \n 500 join 4 \n 505 cut 2>1 \n 505 cut 3>1 \n 530 crash 1 \n 540 timeout 2
+        561 join 5",
+    );
+    assert!(leads(&next, 2));
+    assert_eq!(next.members(2), "1, 2, 3 (4 learns)");
+    next.until(Time::from_secs(1));
+    next.order("join 5");
+    next.until(Time::from_secs(2));
+    assert_eq!(next.members(2), "1, 2, 3, 4, 5");
+}
+
+/// Two leaders change the members at the same time (Ongaro, "Bug in single-server membership
+/// changes", 2015): each has a majority of its own list.
+const TWO_CHANGES: &str = "
+    100 timeout 1
+    500 partition 1,5|client,2,3,4
+    600 join 5
+    700 timeout 2
+    715 cut 2>4
+    800 leave 1
+    900 write hello
+    1000 heal
+    1000 partition 1,4,5|client,2,3
+    1010 timeout 1
+    1100 timeout 1
+    1200 heal
+";
+
+#[test]
+fn a_change_of_members_too_early_loses_what_was_confirmed() {
+    let outcome = |left_out| {
+        let mut run = Schedule::with(4, left_out, TWO_CHANGES);
+        run.until(Time::from_secs(3));
+        run.safety.broken
+    };
+    assert_eq!(outcome(Rule::None), Broken::default());
+    let broken = outcome(Rule::SingleChanges);
+    assert!(broken.leader_completeness, "{broken:?}");
+}

@@ -1,0 +1,293 @@
+//! Accounts on several shards, and transactions that change more than one: two-phase commit.
+
+mod bank;
+mod commands;
+mod coordinator;
+mod crash;
+mod group;
+mod picture;
+mod process;
+mod shard;
+
+use std::rc::Rc;
+
+use faultline_isolation::{Action, Level, Operation, Outcome, Transaction, check};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::{
+    Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Time, World};
+use faultline_view::{Label, View};
+
+use bank::{AT_START, Account};
+use group::Role;
+use process::{Id, Line, Node, Settings, Without, coordinator_name};
+use shard::Shard;
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "transactions",
+    title: "Transactions (two-phase commit)",
+    summary: "Money moves between accounts on several machines: all of a transfer happens, or nothing.",
+    params: Settings::PARAMS,
+    commands: commands::SPECS,
+    charts: &["total", "commits", "aborts", "prepared", "messages_sent"],
+    ..SystemInfo::of::<Transactions>()
+};
+
+/// The most transactions that are judged, the first.
+const JUDGED_MAX: usize = 1_000;
+/// How often a judge may ask whether to go on: a bound in work, not in time, so that everybody sees the
+/// same.
+const QUESTIONS_MAX: u32 = 8;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Transactions {
+    /// What clients asked and were answered.
+    history: Vec<(Id, Rc<Transaction>)>,
+    /// How long shards have waited for a coordinator that is down, the last time.
+    blocked: Elapsed,
+    crash: Option<(Time, NodeId)>,
+    settings: Settings,
+}
+
+/// The newest state of a shard that any machine holds.
+fn shard(world: &World<Node>, shard: u32) -> &Shard {
+    let copies = world.config().group(shard).map(|id| &world.disk(id).copy);
+    let newest = copies.max_by_key(|copy| copy.version);
+    &newest.expect("a shard has copies").shard
+}
+
+fn shards(world: &World<Node>) -> impl Iterator<Item = &Shard> {
+    (0..world.config().shards).map(|number| shard(world, number))
+}
+
+fn coordinators(world: &World<Node>) -> impl Iterator<Item = NodeId> + use<> {
+    (0..world.config().coordinators).map(NodeId)
+}
+
+fn shard_name(shard: u32) -> &'static str {
+    ["A", "B", "C", "D", "E", "F"][shard as usize]
+}
+
+/// Who leads a shard, if it runs.
+fn leader(world: &World<Node>, shard: u32) -> Option<NodeId> {
+    let leads = |id: &NodeId| matches!(world.node(*id), Node::Replica(replica) if matches!(replica.role, Role::Leads(_)));
+    let group = world.config().group(shard).filter(|id| world.is_up(*id));
+    group.filter(leads).max_by_key(|id| world.disk(*id).view)
+}
+
+/// What an account holds, once the shard has done all that is decided.
+fn coins(world: &World<Node>, account: Account) -> i64 {
+    let shard = shard(world, account.shard(world.config().shards));
+    let held = shard.held.iter().find(|(other, _)| *other == account);
+    let held = held.map_or(0, |(_, balance)| balance.coins);
+    let decisions = coordinators(world).flat_map(|id| &world.disk(id).decisions);
+    let open = decisions.filter(|decision| shard.prepared().any(|open| open.id == decision.id));
+    let writes = open.flat_map(|decision| &decision.writes.0);
+    let last = writes.filter(|(written, _)| *written == account).last();
+    last.map_or(held, |(_, balance)| balance.coins)
+}
+
+/// What all accounts hold together, and what they should.
+fn totals(world: &World<Node>) -> [i64; 2] {
+    let paid_in: i64 = coordinators(world).map(|id| world.disk(id).paid_in).sum();
+    let accounts = || world.config().accounts();
+    let held = accounts().map(|account| coins(world, account)).sum();
+    [held, AT_START * accounts().count() as i64 + paid_in]
+}
+
+/// Transactions that a shard has promised to end as a coordinator decides that is down.
+fn blocked(world: &World<Node>) -> impl Iterator<Item = Id> {
+    let prepared = shards(world).flat_map(Shard::prepared).map(|open| open.id);
+    prepared.filter(|id| !world.is_up(id.by))
+}
+
+/// Whether some order of the transactions, one after another, explains what clients have read.
+fn is_serializable(run: &Scene<Transactions>) -> bool {
+    let mut questions = 0;
+    let verdict = check(&Transactions::transactions(run), &mut || {
+        questions += 1;
+        questions < QUESTIONS_MAX
+    });
+    verdict.allows(Level::Serializable) == Some(true)
+}
+
+/// All accounts hold something before the first client comes.
+fn opening(settings: &Settings) -> Transaction {
+    let by = Id::START;
+    let operation = |account: Account| Operation {
+        key: account.to_string(),
+        action: Action::Write(
+            bank::Balance {
+                coins: AT_START,
+                by,
+            }
+            .to_string(),
+        ),
+    };
+    Transaction {
+        outcome: Outcome::Committed,
+        operations: settings.accounts().map(operation).collect(),
+        start: 0,
+        end: Some(0),
+    }
+}
+
+impl System for Transactions {
+    type Process = Node;
+    type Command = std::convert::Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// Whether no money has appeared or vanished: 1 or 0.
+        "conserved" = totals(run)[0] == totals(run)[1];
+
+        /// Whether some order of the transactions, one after another, explains what clients have
+        /// read: 1 or 0.
+        "serializable" = is_serializable(run);
+
+        /// What all accounts hold together.
+        "total" = totals(run)[0] as f64;
+
+        /// Transactions that were done.
+        "commits" = run.counter("commits");
+
+        /// Attempts that came to nothing.
+        "aborts" = run.counter("aborts");
+
+        /// Transactions that shards have promised to end as it is decided.
+        "prepared" = shards(run).flat_map(Shard::prepared).count();
+
+        /// Those of them whose coordinator is down.
+        "blocked" = blocked(run).count();
+
+        /// How long shards have waited for such a coordinator, the last time.
+        "blocked_ms" ["ms"] = run.system.blocked.span(run.now()).unwrap_or(Span::ZERO);
+
+        /// How often another machine took over a shard.
+        "takeovers" = run.counter("takeovers");
+
+        for (name, coins) in (run.config().accounts().map(|one| (one.name(), coins(run, one)))) {
+            /// What an account holds.
+            "account.<name>.coins" = coins as f64;
+        }
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let (machines, network) = (settings.machines(), Network::around(settings.latency));
+        let world = World::new(settings.clone(), machines, network, seed);
+        let system = Self {
+            history: vec![(Id::START, Rc::new(opening(&settings)))],
+            blocked: Elapsed::default(),
+            crash: crash::moment(&world),
+            settings,
+        };
+        (system, world)
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let title = match world.config().without {
+            Without::Nothing => "All or nothing",
+            Without::Locks => "Nobody locks an account",
+            Without::Waiting => "Who hears nothing gives up",
+            Without::WaitDie => "Everybody waits for a lock",
+        };
+        [title.into(), "two-phase commit".into()]
+    }
+
+    /// The machine that crashes in the middle of a transfer.
+    fn script(&self, _: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        let commands = |(at, node)| crash::commands(at, node, self.settings.back_after);
+        self.crash.into_iter().flat_map(commands).collect()
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        let Some(shard) = self.settings.shard_of(node) else {
+            return coordinator_name(node).into();
+        };
+        let first = self.settings.group(shard).next().unwrap_or(node);
+        match self.settings.copies {
+            1 => shard_name(shard).into(),
+            _ => format!("{}{}", shard_name(shard), node.0 - first.0 + 1).into(),
+        }
+    }
+
+    fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
+        commands::read(words, &self.settings)
+    }
+
+    fn on_line(&mut self, world: &World<Node>, _: NodeId, line: &Line) {
+        match line {
+            Line::Decided { id, record } if self.history.len() < JUDGED_MAX => {
+                self.history.push((*id, Rc::clone(record)));
+            }
+            Line::Answered { id } => {
+                if let Some((_, record)) = self.history.iter_mut().find(|(other, _)| other == id) {
+                    let record = Rc::make_mut(record);
+                    record.outcome = Outcome::Committed;
+                    record.end = Some(world.now().as_nanos());
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn transactions(run: &Scene<Self>) -> Vec<Transaction> {
+        let history = run.system.history.iter();
+        history.map(|(_, one)| (**one).clone()).collect()
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        match blocked(world).next() {
+            None => self.blocked.end(world.now()),
+            Some(_) if self.blocked.goes_on() => {}
+            Some(_) => self.blocked.begin(world.now()),
+        }
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "money_is_conserved",
+            "No money appears or vanishes",
+            FaultKind::BUT_EMPTY,
+            |run| {
+                let [held, expected] = totals(run);
+                held == expected
+            },
+        );
+        monitor.eventually("a_transfer", "A transaction is done", |run| {
+            run.counter("commits") > 0
+        });
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        picture::inspect(run, id, into);
+    }
+
+    /// What the machines said, and what all accounts hold.
+    fn text(run: &Scene<Self>) -> String {
+        let [held, expected] = totals(run);
+        let log = run.log_text(|node| run.name(node));
+        format!("{log}\nAll accounts hold {held} coins; {expected} were paid in.\n")
+    }
+
+    fn size_bytes(&self) -> usize {
+        size_of::<Self>() + self.history.len() * size_of::<(Id, Rc<Transaction>)>()
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,137 @@
+//! What a user can ask for, as any client.
+
+use super::bank::{Account, Accounts, Request};
+use super::process::{Node, Order, Settings};
+use super::{Transactions, coordinators};
+use faultline_runtime::commands::Words;
+use faultline_runtime::text::excerpt;
+use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
+
+pub static SPECS: &[CommandSpec] = &[
+    CommandSpec {
+        usage: "get <one> <other>",
+        label: "Read accounts",
+        help: "A client wants to know what some accounts hold, at one moment; without a name, all of them.",
+    },
+    CommandSpec {
+        usage: "put <one>=<number> <other>=<number>",
+        label: "Set accounts",
+        help: "A client has some accounts hold this: all of them or none.",
+    },
+    CommandSpec {
+        usage: "swap <one> <other>",
+        label: "Swap two accounts",
+        help: "A client exchanges what two accounts hold.",
+    },
+    CommandSpec {
+        usage: "transfer <one> <other> <number>",
+        label: "Move money",
+        help: "A client moves so many coins from the first account to the second, if it has them.",
+    },
+];
+
+/// The most coins that can be named.
+const COINS_MAX: i64 = 1_000_000;
+
+pub fn read(words: &Words, settings: &Settings) -> ReadCommand<Transactions> {
+    let names = Names(settings.accounts().collect());
+    let request = match words.verb() {
+        "get" => names.get(words),
+        "put" => names.put(words),
+        "swap" => names.swap(words),
+        "transfer" => names.transfer(words),
+        _ => return None,
+    };
+    Some(request.map(|request| {
+        OwnCommand::new(request.to_string(), move |run: &mut Scene<Transactions>| {
+            // The first that is free, else the first that runs.
+            let running = || coordinators(run).filter(|id| run.is_up(*id));
+            let is_free =
+                |id: &_| matches!(run.node(*id), Node::Coordinator(one) if one.open.is_none());
+            let free = running().find(is_free).or_else(|| running().next());
+            let free = free.ok_or_else(|| CommandError("no coordinator runs".into()))?;
+            run.ask(
+                free,
+                Order {
+                    request: request.clone(),
+                },
+            )
+        })
+    }))
+}
+
+/// The accounts that can be named.
+struct Names(Vec<Account>);
+
+impl Names {
+    fn get(&self, words: &Words) -> Result<Request, CommandError> {
+        let named = self.read(words.rest().split_whitespace())?;
+        let accounts = if named.is_empty() {
+            self.0.clone()
+        } else {
+            named
+        };
+        Ok(Request::Get(Accounts(accounts)))
+    }
+
+    fn put(&self, words: &Words) -> Result<Request, CommandError> {
+        let usage = "put <one>=<number> <other>=<number>";
+        let pairs = words.rest().split_whitespace();
+        let pairs: Option<Vec<_>> = pairs.map(|pair| pair.split_once('=')).collect();
+        let pairs = pairs.filter(|pairs| !pairs.is_empty());
+        let pairs = pairs.ok_or_else(|| {
+            let given = excerpt(words.rest());
+            CommandError(format!("'put {given}' is not complete; use {usage}"))
+        })?;
+        let accounts = self.read(pairs.iter().map(|(name, _)| *name))?;
+        let coins = pairs.iter().map(|(_, number)| coins(number));
+        let coins: Vec<i64> = coins.collect::<Result<_, _>>()?;
+        Ok(Request::Put(accounts.into_iter().zip(coins).collect()))
+    }
+
+    fn swap(&self, words: &Words) -> Result<Request, CommandError> {
+        let [one, other] = words.arguments("swap <one> <other>")?;
+        let accounts = self.read([one, other].into_iter())?;
+        Ok(Request::Swap([accounts[0], accounts[1]]))
+    }
+
+    fn transfer(&self, words: &Words) -> Result<Request, CommandError> {
+        let [from, to, number] = words.arguments("transfer <one> <other> <number>")?;
+        let accounts = self.read([from, to].into_iter())?;
+        Ok(Request::Transfer(
+            [accounts[0], accounts[1]],
+            coins(number)?,
+        ))
+    }
+
+    /// Accounts, each named once.
+    fn read<'a>(&self, names: impl Iterator<Item = &'a str>) -> Result<Vec<Account>, CommandError> {
+        let mut named = Vec::new();
+        for name in names {
+            let is_it = |account: &&Account| account.name().eq_ignore_ascii_case(name);
+            let account = *self.0.iter().find(is_it).ok_or_else(|| {
+                let allowed = Accounts(self.0.clone()).to_string().replace(' ', ", ");
+                let name = excerpt(name);
+                CommandError(format!("there is no account '{name}'; there are {allowed}"))
+            })?;
+            if named.contains(&account) {
+                return Err(CommandError(format!("{account} is named twice")));
+            }
+            named.push(account);
+        }
+        Ok(named)
+    }
+}
+
+fn coins(number: &str) -> Result<i64, CommandError> {
+    let coins = number
+        .parse()
+        .ok()
+        .filter(|coins| (0..=COINS_MAX).contains(coins));
+    coins.ok_or_else(|| {
+        let number = excerpt(number);
+        CommandError(format!(
+            "'{number}' is no number of coins from 0 to {COINS_MAX}"
+        ))
+    })
+}

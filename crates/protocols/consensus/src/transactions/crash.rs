@@ -1,0 +1,80 @@
+//! A crash in the middle of a transfer: who, when, and how it comes back.
+
+use faultline_runtime::OwnCommand;
+use faultline_sim::{Fault, NodeId, Span, Time, World};
+
+use super::bank::Request;
+use super::process::{Crash, Node};
+use super::{Transactions, leader, shard};
+
+/// Before it some transactions have gone well.
+const NOT_BEFORE: Time = Time::from_secs(3);
+/// It does not take longer than that until the moment has come.
+const EVENTS_MAX: u64 = 100_000;
+
+/// When the machine is to crash that the settings name. A run with the same settings and seed comes to
+/// the same moment, so this one goes ahead to find it.
+pub fn moment(world: &World<Node>) -> Option<(Time, NodeId)> {
+    if world.config().crash == Crash::None {
+        return None;
+    }
+    let mut ahead = world.clone();
+    for _ in 0..EVENTS_MAX {
+        let before = ahead.now();
+        ahead.step();
+        if let Some(victim) = victim(&ahead).filter(|_| ahead.now() > NOT_BEFORE) {
+            let is_before = matches!(ahead.config().crash, Crash::CoordinatorBeforePrepare);
+            return Some((if is_before { before } else { ahead.now() }, victim));
+        }
+    }
+    None
+}
+
+/// Who crashes now, if this is the moment: the first coordinator moves money between two shards, and is
+/// at that step.
+fn victim(world: &World<Node>) -> Option<NodeId> {
+    let coordinator = NodeId(0);
+    let Node::Coordinator(node) = world.node(coordinator) else {
+        return None;
+    };
+    let open = node.open.as_ref()?;
+    let shards = open.shards(world.config());
+    if shards.len() < 2 || !matches!(open.wish.request, Request::Transfer(..)) {
+        return None;
+    }
+    let is_prepared = |number: &u32| {
+        shard(world, *number)
+            .prepared()
+            .any(|one| one.id == open.id)
+    };
+    let prepared = shards.iter().filter(|number| is_prepared(number)).count();
+    let is_decided = world
+        .disk(coordinator)
+        .decisions
+        .iter()
+        .any(|one| one.id == open.id);
+    let last = leader(world, shards[1]);
+    match world.config().crash {
+        Crash::None => None,
+        Crash::CoordinatorBeforePrepare => Some(coordinator),
+        Crash::CoordinatorAfterPrepare => {
+            (prepared == shards.len() && !is_decided).then_some(coordinator)
+        }
+        Crash::CoordinatorAfterDecision => is_decided.then_some(coordinator),
+        Crash::ParticipantBeforePrepare => last.filter(|_| prepared == 0),
+        Crash::ParticipantAfterPrepare => last.filter(|_| is_prepared(&shards[1]) && !is_decided),
+        Crash::ParticipantAfterDecision => last.filter(|_| is_decided),
+    }
+}
+
+/// The crash, and the restart some time later.
+pub fn commands(at: Time, node: NodeId, back_after: Span) -> [(Time, OwnCommand<Transactions>); 2] {
+    let restart = Fault::Restart {
+        node,
+        empty_disk: false,
+    };
+    [
+        (at, OwnCommand::fault("crash", Fault::Crash { node })),
+        (at + back_after, OwnCommand::fault("restart", restart)),
+    ]
+}

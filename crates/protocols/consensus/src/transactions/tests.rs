@@ -1,0 +1,352 @@
+//! Schedules with the right outcome, crashes at every step, random faults, and what happens without
+//! each of the rules.
+
+use faultline_isolation::{Level, check};
+use faultline_runtime::testing::{is_violated, number, numbers, play, replay, seek};
+use faultline_runtime::{Lab, Scene};
+use faultline_sim::{NodeId, Purpose, Span, Stream, Time};
+use faultline_testing::seeds;
+
+use super::bank::{Account, Accounts};
+use super::process::Message;
+use super::{Id, Transactions, coins, shard};
+
+/// Nobody comes by chance, and each shard is one machine.
+const CALM: &str = "every=60s copies=1";
+const K: NodeId = NodeId(0);
+const A: NodeId = NodeId(2);
+
+/// Steps at which a machine can crash in the middle of a transfer.
+const STEPS: [&str; 6] = [
+    "coordinator-before-prepare",
+    "coordinator-after-prepare",
+    "coordinator-after-decision",
+    "participant-before-prepare",
+    "participant-after-prepare",
+    "participant-after-decision",
+];
+
+/// What Ann, Ben and Cleo have, who live on A, B and C.
+fn have(lab: &Lab) -> [i64; 3] {
+    let run = lab.scene::<Transactions>();
+    [0, 1, 2].map(|account| coins(run, Account(account)))
+}
+
+/// What the machines of the shards themselves say that they have.
+fn hold(lab: &Lab) -> [i64; 3] {
+    let run = lab.scene::<Transactions>();
+    [0, 1, 2].map(|number| shard(run, number).held[0].1.coins)
+}
+
+/// Goes on until something has happened.
+#[track_caller]
+fn until(lab: &mut Lab, happened: impl Fn(&Scene<Transactions>) -> bool) {
+    let end = lab.now() + Span::from_secs(30);
+    while !happened(lab.scene::<Transactions>()) {
+        assert!(lab.step() && lab.now() < end, "{}", replay(lab));
+    }
+}
+
+fn command(lab: &mut Lab, text: &str) {
+    lab.insert(lab.now(), text)
+        .unwrap_or_else(|error| panic!("{text}: {error}"));
+}
+
+fn prepared(run: &Scene<Transactions>, numbers: &[u32]) -> bool {
+    numbers
+        .iter()
+        .all(|number| shard(run, *number).prepared().next().is_some())
+}
+
+#[track_caller]
+fn expect_safe(lab: &Lab) {
+    assert!(!is_violated(lab, "money_is_conserved"), "{}", replay(lab));
+    let verdict = check(&lab.transactions(), &mut || true);
+    assert_eq!(
+        verdict.allows(Level::Strict),
+        Some(true),
+        "{verdict:?}: {}",
+        replay(lab)
+    );
+    assert_eq!(
+        numbers(lab, ["conserved", "serializable"]),
+        [1.0; 2],
+        "{}",
+        replay(lab)
+    );
+}
+
+/// P01: A and B say yes, C says no, for an older transaction has locked Cleo's account.
+#[test]
+fn one_no_is_enough() {
+    let mut lab = play::<Transactions>(CALM, "1s get Cleo", "1s", 1);
+    until(&mut lab, |run| prepared(run, &[2]));
+    command(&mut lab, "crash K");
+    command(&mut lab, "put Ann=1 Ben=2 Cleo=3");
+    until(&mut lab, |run| prepared(run, &[0, 1]));
+    until(&mut lab, |run| {
+        run.counter("aborts") > 0 && !prepared(run, &[0]) && !prepared(run, &[1])
+    });
+    assert_eq!((have(&lab), hold(&lab)), ([100; 3], [100; 3]));
+    seek(&mut lab, "20s");
+    assert_eq!(number(&lab, "commits"), 0.0, "{}", replay(&lab));
+    command(&mut lab, "restart K");
+    seek(&mut lab, "25s");
+    assert_eq!(hold(&lab), [1, 2, 3], "{}", replay(&lab));
+    expect_safe(&lab);
+}
+
+/// P02: K crashes before it has decided. All stay prepared and wait, and so do others that want the same
+/// accounts. K is back, finds no decision, and says so.
+#[test]
+fn who_has_said_yes_waits() {
+    let mut lab = play::<Transactions>(CALM, "1s transfer Ann Ben 30", "1s", 1);
+    until(&mut lab, |run| prepared(run, &[0, 1]));
+    command(&mut lab, "crash K");
+    command(&mut lab, "transfer Ben Cleo 5");
+    seek(&mut lab, "40s");
+    assert!(prepared(lab.scene(), &[0, 1]), "{}", replay(&lab));
+    assert_eq!(
+        numbers(&lab, ["commits", "blocked"]),
+        [0.0, 2.0],
+        "{}",
+        replay(&lab)
+    );
+    command(&mut lab, "restart K");
+    seek(&mut lab, "45s");
+    assert_eq!(hold(&lab), [100, 95, 105], "{}", replay(&lab));
+    expect_safe(&lab);
+}
+
+/// P03: K has decided, and crashes before it tells anybody. When it is back, all commit.
+#[test]
+fn a_decision_on_the_disk_holds() {
+    let mut lab = play::<Transactions>(CALM, "1s transfer Ann Ben 30", "1s", 1);
+    until(&mut lab, |run| !run.disk(K).decisions.is_empty());
+    command(&mut lab, "crash K");
+    seek(&mut lab, "40s");
+    assert_eq!(hold(&lab), [100; 3], "{}", replay(&lab));
+    command(&mut lab, "restart K");
+    seek(&mut lab, "45s");
+    assert_eq!(hold(&lab), [70, 130, 100], "{}", replay(&lab));
+    expect_safe(&lab);
+}
+
+/// P04: A has heard the decision and B cannot be reached. Who reads both waits, and sees both new.
+#[test]
+fn nobody_sees_half_of_it() {
+    let half = |set: &str| {
+        let set = format!("{CALM} {set}");
+        let mut lab = play::<Transactions>(&set, "1s transfer Ann Ben 30", "1s", 1);
+        until(&mut lab, |run| !run.disk(K).decisions.is_empty());
+        command(&mut lab, "cut K>B");
+        until(&mut lab, |run| !prepared(run, &[0]));
+        assert_eq!(hold(&lab), [70, 100, 100]);
+        // So it is L that reads.
+        command(&mut lab, "crash K");
+        command(&mut lab, "get Ann Ben");
+        seek(&mut lab, "20s");
+        lab
+    };
+    let mut lab = half("");
+    assert_eq!(
+        number(&lab, "commits"),
+        1.0,
+        "nobody reads yet: {}",
+        replay(&lab)
+    );
+    command(&mut lab, "heal");
+    command(&mut lab, "restart K");
+    seek(&mut lab, "30s");
+    assert_eq!(number(&lab, "commits"), 2.0, "{}", replay(&lab));
+    expect_safe(&lab);
+    // Without locks the reader misses 30 coins.
+    let lab = half("without=locks");
+    assert_eq!(
+        numbers(&lab, ["commits", "serializable"]),
+        [2.0, 0.0],
+        "{}",
+        replay(&lab)
+    );
+}
+
+/// P05: who has said yes and hears nothing asks K, and does not decide alone.
+#[test]
+fn who_hears_nothing_asks() {
+    for (set, conserved) in [
+        (CALM.to_owned(), 1.0),
+        (format!("{CALM} without=waiting"), 0.0),
+    ] {
+        let mut lab = play::<Transactions>(&set, "1s transfer Ann Ben 30", "1s", 1);
+        until(&mut lab, |run| !run.disk(K).decisions.is_empty());
+        command(&mut lab, "cut K>B");
+        seek(&mut lab, "10s");
+        assert_eq!(hold(&lab), [70, 100, 100], "{}", replay(&lab));
+        command(&mut lab, "heal");
+        seek(&mut lab, "20s");
+        assert_eq!(number(&lab, "conserved"), conserved, "{}", replay(&lab));
+    }
+}
+
+/// P06: a request to prepare arrives once more when all is over, and locks nothing.
+#[test]
+fn an_old_request_is_refused() {
+    let mut lab = play::<Transactions>(CALM, "1s transfer Ann Ben 30", "10s", 1);
+    let mut world = lab.scene::<Transactions>().world.clone();
+    let id = Id {
+        by: K,
+        life: 0,
+        number: 1,
+    };
+    let message = Message::Prepare {
+        id,
+        since: Time::from_secs(1),
+        accounts: Accounts(vec![Account(0)]),
+    };
+    assert_eq!(world.disk(A).copy.shard.held[0].1.by, id, "it is over");
+    world.send(K, A, message);
+    world.run_until(Time::from_secs(20), u64::MAX);
+    assert_eq!(world.disk(A).copy.shard.open, []);
+    // The same on its way there: the first request is held up, and the second one does.
+    lab = play::<Transactions>(CALM, "1s transfer Ann Ben 30", "1s", 1);
+    until(&mut lab, |run| run.in_flight().any(|flight| flight.to == A));
+    let first = lab.trace(0, 100_000).into_iter().rev();
+    let first = first
+        .filter(|entry| entry.peer.as_deref() == Some("A"))
+        .find_map(|entry| entry.message);
+    command(
+        &mut lab,
+        &format!("delay {} 10s", first.expect("a message to A")),
+    );
+    seek(&mut lab, "20s");
+    assert_eq!(
+        (hold(&lab), number(&lab, "prepared")),
+        ([70, 130, 100], 0.0),
+        "{}",
+        replay(&lab)
+    );
+    expect_safe(&lab);
+}
+
+#[test]
+fn a_crash_at_any_step_loses_no_money() {
+    for seed in seeds(20, 300) {
+        for step in STEPS {
+            for copies in [1, 3] {
+                let set = format!("crash={step} copies={copies}");
+                let lab = play::<Transactions>(&set, "", "20s", seed);
+                expect_safe(&lab);
+                let [commits, prepared] = numbers(&lab, ["commits", "blocked"]);
+                assert!(
+                    commits > 8.0 && prepared == 0.0,
+                    "{commits}: {}",
+                    replay(&lab)
+                );
+            }
+        }
+    }
+}
+
+/// A copy of a shard takes over, and what the shard had promised holds.
+#[test]
+fn a_shard_outlives_one_of_its_machines() {
+    for seed in seeds(20, 300) {
+        let lab =
+            play::<Transactions>("", "3s crash A1; 10s crash B1; 10s restart A1", "30s", seed);
+        expect_safe(&lab);
+        let [commits, takeovers] = numbers(&lab, ["commits", "takeovers"]);
+        assert!(
+            commits > 15.0 && takeovers >= 2.0,
+            "{commits} {takeovers}: {}",
+            replay(&lab)
+        );
+        // One machine of three is not enough.
+        let alone = play::<Transactions>("", "3s crash A1; 3s crash A2; 3s get Ann", "30s", seed);
+        let commits = number(&alone, "commits");
+        assert!(commits < 8.0, "{commits}: {}", replay(&alone));
+    }
+}
+
+/// Two transfers cross: each holds what the other wants. The younger one gives way.
+#[test]
+fn nobody_waits_in_a_circle() {
+    let crossing = "1s transfer Ann Ben 10; 1s transfer Ben Ann 10";
+    let crosses = |set: &str, seed| {
+        let set = format!("{CALM} timeout=10s {set}");
+        let mut lab = play::<Transactions>(&set, crossing, "9s", seed);
+        let commits = number(&lab, "commits");
+        seek(&mut lab, "50s");
+        expect_safe(&lab);
+        commits
+    };
+    let all = |set: &str| {
+        seeds(20, 200)
+            .map(|seed| crosses(set, seed))
+            .fold(2.0, f64::min)
+    };
+    assert_eq!(all(""), 2.0);
+    assert_eq!(
+        all("without=wait-die"),
+        0.0,
+        "somewhere both wait for each other"
+    );
+}
+
+/// Commands that do harm at random, and repair all at last.
+fn faults(seed: u64, until: Time) -> Vec<(Time, String)> {
+    const NAMES: [&str; 11] = [
+        "K", "L", "A1", "A2", "A3", "B1", "B2", "B3", "C1", "C2", "C3",
+    ];
+    let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
+    let mut commands = Vec::new();
+    let mut at = Time::from_secs(2);
+    while at < until {
+        let [node, other] = [0; 2].map(|_| NAMES[random.index(NAMES.len())]);
+        let text = match random.index(12) {
+            0..=2 => format!("crash {node}"),
+            3..=5 => format!("restart {node}"),
+            6 if node != other => format!("partition {node},{other}"),
+            7 if node != other => format!("cut {node}>{other}"),
+            8 => "heal".to_owned(),
+            9 => format!("loss {}", random.index(30)),
+            10 => format!("duplication {}", random.index(30)),
+            _ => format!("latency 5-{}ms", random.range(20, 500)),
+        };
+        commands.push((at, text));
+        at += random.span(Span::from_millis(50), Span::from_secs(2));
+    }
+    let repairs = ["heal", "loss 0", "duplication 0", "latency 5-15ms"];
+    commands.extend(repairs.map(|text| (until, text.to_owned())));
+    commands.extend(NAMES.map(|node| (until, format!("restart {node}"))));
+    commands
+}
+
+#[test]
+fn whatever_fails_it_is_all_or_nothing() {
+    for seed in seeds(200, 5_000) {
+        let mut lab = play::<Transactions>("every=300ms", "", "0s", seed);
+        for (at, text) in faults(seed, Time::from_secs(30)) {
+            lab.insert(at, &text)
+                .unwrap_or_else(|error| panic!("{text}: {error}"));
+        }
+        seek(&mut lab, "30s");
+        let before = number(&lab, "commits");
+        seek(&mut lab, "50s");
+        expect_safe(&lab);
+        let [after, blocked] = numbers(&lab, ["commits", "blocked"]);
+        assert!(
+            after > before + 10.0 && blocked == 0.0,
+            "{before} {after}: {}",
+            replay(&lab)
+        );
+    }
+}
+
+#[test]
+fn canary_without_locks_money_is_lost() {
+    for seed in seeds(20, 200) {
+        let lab = play::<Transactions>("without=locks every=100ms", "", "20s", seed);
+        let found = numbers(&lab, ["conserved", "serializable"]);
+        assert_eq!(found, [0.0; 2], "{}", replay(&lab));
+    }
+}

@@ -1,0 +1,391 @@
+//! The circuit breaker: after a few failures in a row calls fail at once.
+//!
+//! Without one, a server that has just recovered is kept busy with calls whose callers have given
+//! up ("Metastable failures in distributed systems", Bronson and others, 2021).
+
+mod circuit_breaker;
+mod client;
+mod picture;
+mod process;
+mod server;
+
+use std::convert::Infallible;
+use std::fmt::Write;
+
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::excerpt;
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    Buckets, CommandError, CommandSpec, NodeState, OwnCommand, ReadCommand, Scene, States, System,
+    SystemInfo, Values, metrics,
+};
+use faultline_sim::{Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_view::{Label, View};
+
+use circuit_breaker::{CircuitBreaker, State};
+use process::{Ask, Node, Outage, SERVER, SHOWN, Settings};
+use server::Server;
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "breaker",
+    title: "Circuit breaker",
+    summary: "After a few failures in a row calls fail at once, and the server gets time to \
+              recover.",
+    params: Settings::PARAMS,
+    commands: &[
+        CommandSpec {
+            usage: "fail",
+            label: "Let the server fail",
+            help: "The server fails from now on. Also: curl -X POST http://localhost:9001/fail.",
+        },
+        CommandSpec {
+            usage: "recover",
+            label: "Let it recover",
+            help: "The server works again. Also: curl -X POST http://localhost:9001/recover.",
+        },
+    ],
+    charts: &["spared", "ok_percent", "attempts", "queue", "clients_open"],
+    ..SystemInfo::of::<Breaker>()
+};
+
+/// The server's port, as in the workshop.
+const PORT: u32 = 9_001;
+/// The server and the first clients, whose past is shown.
+const RECORDED_MAX: usize = 7;
+/// The most clients that the text names.
+const ROWS_MAX: usize = 10;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Breaker {
+    /// Whether there is one client only.
+    alone: bool,
+    roles: States<Role>,
+    /// Second by second: calls that succeeded, messages sent, messages spared, late replies.
+    calls: Buckets<4>,
+    queue_max: usize,
+    /// When the server last recovered, and when a call last failed since.
+    recovered_at: Option<Time>,
+    failed_at: Option<Time>,
+    /// The counters of recoveries and of failed calls at the last look.
+    seen: [u64; 2],
+}
+
+/// What a machine is, for the picture of what it was when.
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    /// A client whose breaker is in this state.
+    Breaker(State),
+    /// A client without a breaker, or the server while it works.
+    Works,
+    Fails,
+    Paused,
+    Down,
+}
+
+fn role(world: &World<Node>, node: NodeId) -> Role {
+    match (world.status(node), world.node(node)) {
+        (Some(Status::Down) | None, _) => Role::Down,
+        (Some(Status::Paused), _) => Role::Paused,
+        (_, Node::Server(server)) if server.failing => Role::Fails,
+        (_, Node::Server(_)) => Role::Works,
+        (_, Node::Client(client)) => match client.breaker {
+            Some(breaker) => Role::Breaker(breaker.state()),
+            None => Role::Works,
+        },
+    }
+}
+
+fn server(world: &World<Node>) -> &Server {
+    match world.node(SERVER) {
+        Node::Server(server) => server,
+        Node::Client(_) => unreachable!("the first machine is the server"),
+    }
+}
+
+/// A client's breaker; none if clients have none.
+fn breaker(world: &World<Node>, client: NodeId) -> Option<&CircuitBreaker> {
+    world.node(client).client()?.breaker.as_ref()
+}
+
+/// How many clients have their breaker in a state.
+fn clients_in(world: &World<Node>, state: State) -> usize {
+    let breakers = world.ids().filter_map(|id| breaker(world, id));
+    breakers.filter(|breaker| breaker.state() == state).count()
+}
+
+/// Share of the calls that are over which succeeded; all while none is over.
+fn ok_percent(run: &Scene<Breaker>) -> f64 {
+    let ok = run.counter("ok");
+    match ok + run.counter("failed") {
+        0 => 100.0,
+        over => ok as f64 * 100.0 / over as f64,
+    }
+}
+
+impl System for Breaker {
+    type Process = Node;
+    type Command = Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// The first client's breaker: closed, open, half-open, or none.
+        "state" = breaker(run, SHOWN).map_or("none", |breaker| breaker.state().name());
+
+        /// Failures in a row that the first client's breaker counts.
+        "failures" = breaker(run, SHOWN).map_or(0, CircuitBreaker::failures);
+
+        /// Clients whose circuit is open.
+        "clients_open" = clients_in(run, State::Open);
+
+        /// How often a circuit opened.
+        "opened" = run.counter("opened");
+
+        /// How often a circuit closed again.
+        "closed" = run.counter("closed");
+
+        /// Calls that clients began.
+        "calls" = run.counter("calls");
+
+        /// Calls that succeeded.
+        "ok" = run.counter("ok");
+
+        /// Calls that failed, at once or after a while.
+        "failed" = run.counter("failed");
+
+        /// Share of the calls that are over which succeeded.
+        "ok_percent" ["%"] = ok_percent(run);
+
+        /// Calls and retries that failed fast, so that the server was not asked.
+        "spared" = run.counter("spared");
+
+        /// Calls and retries that were sent to the server.
+        "attempts" = run.counter("attempts");
+
+        /// Times that a call was tried again.
+        "retries" = run.counter("retries");
+
+        /// Times that a client heard nothing in time.
+        "timeouts" = run.counter("timeouts");
+
+        /// Replies that came when nobody waited for them any more.
+        "late" = run.counter("late");
+
+        /// Calls that wait at the server.
+        "queue" = server(run).station.waiting();
+
+        /// The most calls that waited there at once.
+        "queue_max" = run.system.queue_max;
+
+        /// How long callers waited for calls that failed, all together.
+        "waited_ms" ["ms"] = Span(run.counter("waited_ns"));
+
+        /// How long after the server's last recovery calls still failed, so far.
+        "failed_after_recovery_ms" ["ms"] = run.system.failed_after_recovery().unwrap_or_default();
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let (clients, network) = (settings.clients, Network::around(settings.latency));
+        let system = Self {
+            alone: clients == 1,
+            roles: States::default(),
+            calls: Buckets::new(Span::from_secs(1)),
+            queue_max: 0,
+            recovered_at: None,
+            failed_at: None,
+            seen: [0; 2],
+        };
+        (system, World::new(settings, clients + 1, network, seed))
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        picture::titles(world.config())
+    }
+
+    /// The server fails and recovers.
+    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        let (fails, recovers) = match Settings::read(values).outage {
+            Outage::None => return Vec::new(),
+            Outage::Guide => (2, 13),
+            Outage::Short => (5, 8),
+        };
+        vec![
+            (Time::from_secs(fails), ask(Ask::Fail)),
+            (Time::from_secs(recovers), ask(Ask::Recover)),
+        ]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        match node {
+            SERVER => "server".into(),
+            _ if self.alone => "client".into(),
+            client => format!("c{}", client.0).into(),
+        }
+    }
+
+    /// Also the workshop's way: `curl -X POST http://localhost:9001/fail`.
+    fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
+        let asked = match words.verb() {
+            // With a node it is the common command, which crashes that node.
+            "fail" if words.rest().is_empty() => Ok(Ask::Fail),
+            "recover" => words.arguments::<0>("recover").map(|_| Ask::Recover),
+            "curl" => match words
+                .request()
+                .filter(|one| one.is_post && one.port == PORT)
+            {
+                Some(request) if request.path == "fail" => Ok(Ask::Fail),
+                Some(request) if request.path == "recover" => Ok(Ask::Recover),
+                _ => Err(CommandError(format!(
+                    "'curl {}' does nothing here; use curl -X POST http://localhost:{PORT}/fail \
+                     or http://localhost:{PORT}/recover",
+                    excerpt(words.rest())
+                ))),
+            },
+            _ => return None,
+        };
+        Some(asked.map(ask))
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        Some(Ok(match &*line.program {
+            "flaky_server.py" => {
+                Typed::starts(run, SERVER, format!("The server runs on port {PORT}."))
+            }
+            "visualize_breaker.py" => Typed::screen(),
+            "curl" => {
+                let request = line.request().filter(|request| request.port == PORT)?;
+                if run.is_down(SERVER) {
+                    return Some(Ok(Typed::text(request.refused())));
+                }
+                Typed::answer([line.text.clone()], |lab| {
+                    let mode = server(&lab.scene::<Self>().world).mode();
+                    format!(r#"{{"status":"{mode}"}}"#)
+                })
+            }
+            _ => return None,
+        }))
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let now = world.now();
+        let recorded = world.ids().take(RECORDED_MAX);
+        self.roles.record(now, recorded.map(|id| role(world, id)));
+        let count = |name| world.counter(name);
+        self.calls
+            .record(now, ["ok", "attempts", "spared", "late"].map(count));
+        self.queue_max = self.queue_max.max(server(world).station.waiting());
+        let [recoveries, failed] = ["recoveries", "failed"].map(count);
+        if recoveries != self.seen[0] {
+            (self.recovered_at, self.failed_at) = (Some(now), None);
+        }
+        if failed != self.seen[1] {
+            self.failed_at = self.recovered_at.and(Some(now));
+        }
+        self.seen = [recoveries, failed];
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "nothing_in_vain",
+            "The server works on no call whose caller has given up",
+            &[],
+            |run| run.counter("late") == 0,
+        );
+        monitor.sometimes("circuit_opens", "A circuit opens", |run| {
+            run.counter("opened") > 0
+        });
+        monitor.sometimes("circuit_closes_again", "A circuit closes again", |run| {
+            run.counter("closed") > 0
+        });
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        match run.node(id) {
+            Node::Server(server) => {
+                let station = &server.station;
+                into.state("mode", &server.mode());
+                into.state("in service", &(station.active() - station.waiting() as u32));
+                into.state("queue", &station.waiting());
+                into.state("of them in vain", &server.waiting_in_vain(run));
+            }
+            Node::Client(client) => {
+                if let Some(breaker) = client.breaker {
+                    into.state("breaker", &breaker.state().name());
+                    into.state("failures in a row", &breaker.failures());
+                    into.state("since", &breaker.since());
+                    if let Some(left) = breaker.remaining(run.clock_of(id)) {
+                        into.state("no call passes for", &left);
+                    }
+                }
+                into.state("calls begun", &client.begun);
+                into.state("waits for replies", &client.calls.open());
+                if let Some((_, since, _)) = client.calls.iter().next() {
+                    into.state("the oldest since", &since);
+                }
+            }
+        }
+    }
+
+    /// The clients' logs, and the rows of the workshop's visualiser at the end.
+    fn text(run: &Scene<Self>) -> String {
+        let mut out = run.log_text(|node| run.name(node));
+        let _ = writeln!(out, "\nserver | {PORT} | {}", server(run).mode());
+        for id in run.ids().skip(1).take(ROWS_MAX) {
+            let breaker = breaker(run, id);
+            let row = match breaker.map(CircuitBreaker::state) {
+                Some(State::Closed) => "🟢 CLOSED (Healthy)",
+                Some(State::Open) => "🔴 OPEN (Failing - Fast Fail)",
+                Some(State::HalfOpen) => "🟡 HALF-OPEN (Testing Recovery)",
+                None => "no circuit breaker",
+            };
+            let failures = breaker.map_or(0, CircuitBreaker::failures);
+            let _ = writeln!(out, "{} | {row} | failures: {failures}", run.name(id));
+        }
+        if let Some(more @ 1..) = run.ids().count().checked_sub(ROWS_MAX + 1) {
+            let _ = writeln!(out, "and {more} more clients");
+        }
+        let [calls, ok, failed, spared] =
+            ["calls", "ok", "failed", "spared"].map(|name| run.counter(name));
+        out + &format!("\n{calls} calls, {ok} ok, {failed} failed, {spared} spared\n")
+    }
+}
+
+impl Breaker {
+    /// How long after the server's last recovery calls still failed; none if it never recovered.
+    fn failed_after_recovery(&self) -> Option<Span> {
+        let recovered = self.recovered_at?;
+        Some(self.failed_at.map_or(Span::ZERO, |at| at.since(recovered)))
+    }
+}
+
+/// A user asks the server to fail or to recover.
+fn ask(ask: Ask) -> OwnCommand<Breaker> {
+    let text = match ask {
+        Ask::Fail => "fail",
+        Ask::Recover => "recover",
+    };
+    OwnCommand::new(text, move |run| {
+        let refused = match (ask, server(run).failing) {
+            (Ask::Fail, true) => "the server fails already",
+            (Ask::Recover, false) => "the server does not fail",
+            _ if run.world.command(SERVER, ask) => return Ok(()),
+            _ => "the server is down",
+        };
+        Err(CommandError(refused.into()))
+    })
+}
+
+#[cfg(test)]
+mod tests;

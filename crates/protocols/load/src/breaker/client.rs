@@ -1,0 +1,217 @@
+//! A client: it makes calls, through its breaker if it has one, and tries again what failed.
+
+use faultline_runtime::traffic::{Answer, Calls, Demand, Source};
+use faultline_sim::{Outbox, Purpose, Span, Stream, TimerId};
+
+use super::circuit_breaker::{CircuitBreaker, Permit, State};
+use super::process::{Backoff, End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
+use super::process::{Timer, Try};
+
+/// A program that sleeps between calls wakes a little late.
+const LATE_WAKING: (Span, Span) = (Span::from_micros(100), Span::from_millis(1));
+/// The longest wait before another try, in first waits.
+const WAITS_MAX: u64 = 64;
+
+/// A message to the server that has no reply so far.
+#[derive(Clone, Copy, Debug)]
+pub struct Attempt {
+    of: Try,
+    permit: Option<Permit>,
+}
+
+/// A client.
+#[derive(Clone, Debug)]
+pub struct Client {
+    source: Source,
+    /// Draws when calls are made and how much work they are, and nothing else: so a retry moves
+    /// no later call.
+    workload: Stream,
+    /// Its messages without a reply so far.
+    pub calls: Calls<Attempt>,
+    /// How many calls it has begun.
+    pub begun: u32,
+    pub breaker: Option<CircuitBreaker>,
+    deadline: Option<TimerId>,
+}
+
+impl Client {
+    pub fn new(settings: &Settings) -> Self {
+        Self {
+            source: Source::new(settings.arrivals()),
+            workload: Stream::derive(0, Purpose::Workload, 0),
+            calls: Calls::new(settings.timeout),
+            begun: 0,
+            breaker: settings
+                .breaker
+                .then(|| CircuitBreaker::new(settings.rules)),
+            deadline: None,
+        }
+    }
+
+    pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
+        let index = u64::from(out.life()) << 32 | u64::from(out.me().0);
+        self.workload = out.stream(Purpose::Workload, index);
+        self.calls = Calls::new(out.config().timeout).numbered_after(out.first_number());
+        let first = self.source.first(&mut self.workload);
+        // Clients are not started at one moment; the first is the one that begins.
+        let offset = self.workload.span(Span::ZERO, out.config().pause);
+        let after = if out.me() == SHOWN || first > Span::ZERO {
+            first
+        } else {
+            offset
+        };
+        if after == Span::ZERO {
+            self.next(out);
+        } else {
+            out.set_timer(Timer::Next, after);
+        }
+    }
+
+    /// The time for a call has come.
+    pub fn next(&mut self, out: &mut Outbox<'_, Node>) {
+        let due = self.source.due(&mut self.workload);
+        if let Some(next) = due.next {
+            out.set_timer(Timer::Next, next);
+        }
+        for _ in 0..due.requests {
+            self.begun = self.begun.wrapping_add(1);
+            out.count("calls", 1);
+            let one = Try {
+                call: self.begun,
+                r#try: 1,
+                began: out.now(),
+                work: Demand::Constant(out.config().work).draw(&mut self.workload),
+            };
+            self.attempt(one, out);
+        }
+    }
+
+    /// Asks the server, if the breaker lets it.
+    fn attempt(&mut self, one: Try, out: &mut Outbox<'_, Node>) {
+        let clock = out.clock();
+        let mut permit = None;
+        if self.breaker.is_some() {
+            permit = self.through_breaker(|breaker| breaker.ask(clock), out);
+            if permit.is_none() {
+                out.count("spared", 1);
+                return self.end_call(one, one.r#try - 1, End::FastFail, out);
+            }
+        }
+        let number = self
+            .calls
+            .send(out.now(), clock, Attempt { of: one, permit });
+        out.count("attempts", 1);
+        let work = one.work;
+        out.send(SERVER, Message::Call { number, work });
+        self.watch_deadline(out);
+    }
+
+    /// One timer watches over the oldest message.
+    fn watch_deadline(&mut self, out: &mut Outbox<'_, Node>) {
+        if self.deadline.is_none()
+            && let Some(deadline) = self.calls.deadline()
+        {
+            let after = deadline.since(out.clock());
+            self.deadline = Some(out.set_timer(Timer::Deadline, after));
+        }
+    }
+
+    pub fn on_reply(&mut self, number: u32, outcome: Outcome, out: &mut Outbox<'_, Node>) {
+        match self.calls.answer(out.now(), number) {
+            Answer::InTime { call, .. } => {
+                self.end_attempt(call.about, End::Replied(outcome), out);
+            }
+            Answer::Late { .. } if outcome == Outcome::Healthy => out.count("late", 1),
+            Answer::Late { .. } | Answer::Unknown => {}
+        }
+    }
+
+    /// The oldest message may be too old.
+    pub fn on_deadline(&mut self, out: &mut Outbox<'_, Node>) {
+        self.deadline = None;
+        while let Some(call) = self.calls.expired(out.clock()) {
+            out.count("timeouts", 1);
+            self.end_attempt(call.about, End::TimedOut, out);
+        }
+        self.watch_deadline(out);
+    }
+
+    /// The breaker hears how it went, and the call is over or tried again.
+    fn end_attempt(&mut self, attempt: Attempt, end: End, out: &mut Outbox<'_, Node>) {
+        let (clock, one) = (out.clock(), attempt.of);
+        if let Some(permit) = attempt.permit {
+            let tell = |breaker: &mut CircuitBreaker| match end.is_ok() {
+                true => breaker.succeed(permit, clock),
+                false => breaker.fail(permit, clock),
+            };
+            self.through_breaker(tell, out);
+        }
+        if end.is_ok() || one.r#try > out.config().retries {
+            self.end_call(one, one.r#try, end, out);
+        } else {
+            let after = wait(one.r#try - 1, out);
+            let r#try = one.r#try + 1;
+            out.set_timer(Timer::Retry(Try { r#try, ..one }), after);
+        }
+    }
+
+    /// The wait before another try is over.
+    pub fn retry(&mut self, one: Try, out: &mut Outbox<'_, Node>) {
+        out.count("retries", 1);
+        self.attempt(one, out);
+    }
+
+    /// A call is over, after so many messages.
+    fn end_call(&mut self, one: Try, tries: u32, end: End, out: &mut Outbox<'_, Node>) {
+        let took = out.now().since(one.began);
+        if end.is_ok() {
+            out.count("ok", 1);
+        } else {
+            out.count("failed", 1);
+            out.count("waited_ns", took.as_nanos());
+        }
+        out.log(Line::Over { end, tries, took });
+        let (least, most) = LATE_WAKING;
+        let late = out.random().span(least, most);
+        if let Some(pause) = self.source.over() {
+            out.set_timer(Timer::Next, pause + late);
+        }
+    }
+
+    /// Does something with the breaker, and says when its state has changed.
+    fn through_breaker<R: Default>(
+        &mut self,
+        act: impl FnOnce(&mut CircuitBreaker) -> R,
+        out: &mut Outbox<'_, Node>,
+    ) -> R {
+        let Some(breaker) = &mut self.breaker else {
+            return R::default();
+        };
+        let from = breaker.state();
+        let result = act(breaker);
+        let (to, failures) = (breaker.state(), breaker.failures());
+        if from != to {
+            match to {
+                State::Open => out.count("opened", 1),
+                State::Closed => out.count("closed", 1),
+                State::HalfOpen => {}
+            }
+            out.log(Line::Change { to, failures });
+        }
+        result
+    }
+}
+
+/// How long to wait before another try, after so many.
+fn wait(before: u32, out: &mut Outbox<'_, Node>) -> Span {
+    // One draw in every case, so that another policy moves no later draw.
+    let share = out.random().unit();
+    let times = 1_u64.checked_shl(before).unwrap_or(WAITS_MAX);
+    let first = out.config().retry_pause;
+    let whole = Span(first.as_nanos().saturating_mul(times.min(WAITS_MAX)));
+    match out.config().backoff {
+        Backoff::None => Span::ZERO,
+        Backoff::Exponential => whole,
+        Backoff::Jitter => whole.scaled(share),
+    }
+}

@@ -1,0 +1,332 @@
+//! The machines of the breaker system: a flaky server, and clients that call it.
+
+use std::fmt::{self, Display};
+
+use faultline_derive::{Choice, Params, Payload};
+use faultline_runtime::traffic::Arrivals;
+use faultline_sim::{NodeId, Outbox, Process, Span, Time};
+
+use super::circuit_breaker::{Rules, State};
+use super::client::Client;
+use super::server::Server;
+
+/// The server's number in the kernel; the clients follow.
+pub const SERVER: NodeId = NodeId(0);
+/// The client whose breaker is drawn.
+pub const SHOWN: NodeId = NodeId(1);
+
+/// What can be set.
+#[derive(Clone, Debug, Params)]
+pub struct Settings {
+    /// Whether clients call through a circuit breaker, or without any.
+    #[param("Circuit breaker", default = true)]
+    pub breaker: bool,
+    /// So many failures in a row open the circuit.
+    #[param("Failure threshold", unit = "failures", default = 3, range = 1..=20)]
+    pub threshold: u32,
+    /// How long an open circuit lets no call through; the first call after more than that is a
+    /// probe.
+    #[param("Recovery time-out", default = "5s", range = "100ms"..="60s")]
+    pub recovery: Span,
+    /// So many calls may try the server while the circuit is half-open, and all of them must
+    /// succeed to close it.
+    #[param("Probes", default = 1, range = 1..=10)]
+    pub probes: u32,
+    /// Whether the server, while it fails, answers every call with an error, or takes calls into
+    /// its queue and works on none.
+    #[param("A failing server", default = Failing::Error)]
+    pub failing: Failing,
+    /// Whether the server fails only when you say so, or also by itself: as in the workshop, or
+    /// for a short while.
+    #[param("It fails", default = Outage::None)]
+    pub outage: Outage,
+    /// How many clients call the server, each with a breaker of its own.
+    #[param("Clients", default = 1, range = 1..=200, log)]
+    pub clients: u32,
+    /// Whether a client waits for the end of a call before it pauses and makes the next, or
+    /// makes calls at random moments, whatever becomes of them, as many users do.
+    #[param("Calls come", default = Calling::InTurn)]
+    pub arrivals: Calling,
+    /// The pause of a client between its calls; if they come at random, their mean gap.
+    #[param("Between calls", default = "1s", range = "10ms"..="60s")]
+    pub pause: Span,
+    /// How long a client waits for a reply.
+    #[param("Time-out", default = "1s", range = "10ms"..="60s")]
+    pub timeout: Span,
+    /// How often a client tries a call again that failed; what failed fast is not tried again.
+    #[param("Retries", default = 0, range = 0..=10)]
+    pub retries: u32,
+    /// Nothing, twice as long after each try, or a random part of that.
+    #[param("Wait before a retry", default = Backoff::None)]
+    pub backoff: Backoff,
+    /// The wait before the first retry, where there is one.
+    #[param("First wait", default = "200ms", range = "1ms"..="10s")]
+    pub retry_pause: Span,
+    /// How long the server works on a call.
+    #[param("Work", default = "10ms", range = "100us"..="1s")]
+    pub work: Span,
+    /// How many calls the server works on at once.
+    #[param("Workers", default = 1, range = 1..=64, log)]
+    pub workers: u32,
+    /// How many calls may wait at the server; it refuses those beyond.
+    #[param("Queue", unit = "calls", default = 200, range = 1..=10_000, log)]
+    pub queue: u32,
+    /// How long a message takes on average; each takes half as much to half as much again.
+    #[param("Message latency", default = "5ms", range = "1ms"..="1s")]
+    pub latency: Span,
+    #[param(from = Rules { threshold, recovery, probes })]
+    pub rules: Rules,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Failing {
+    #[choice("Answers with errors")]
+    Error,
+    #[choice("Hangs")]
+    Hang,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Outage {
+    #[choice("When you say so")]
+    None,
+    #[choice("From 2 to 13 s")]
+    Guide,
+    #[choice("From 5 to 8 s")]
+    Short,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Calling {
+    #[choice("One after another")]
+    InTurn,
+    #[choice("At random")]
+    Poisson,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Backoff {
+    #[choice("None")]
+    None,
+    #[choice("Doubles each time")]
+    Exponential,
+    /// "Full jitter" (Brooker, "Exponential Backoff and Jitter", 2015).
+    #[choice("Doubles, with jitter")]
+    Jitter,
+}
+
+impl Settings {
+    /// When each client makes calls.
+    pub fn arrivals(&self) -> Arrivals {
+        let pause = self.pause;
+        match self.arrivals {
+            Calling::InTurn => Arrivals::Batches { size: 1, pause },
+            Calling::Poisson => Arrivals::Poisson(pause),
+        }
+    }
+}
+
+/// What clients and the server say to each other. Clients number their messages.
+#[derive(Clone, Debug, Payload)]
+pub enum Message {
+    /// "Do this for me", which takes so long.
+    Call { number: u32, work: Span },
+    /// "It is done."
+    Reply { number: u32, outcome: Outcome },
+    /// "It is not."
+    Error { number: u32, outcome: Outcome },
+}
+
+/// What a reply says.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Healthy,
+    Failing,
+    /// The server's queue is full.
+    Busy,
+}
+
+impl Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Healthy => "I am healthy!",
+            Self::Failing => "500 Internal Server Error",
+            Self::Busy => "503 Service Unavailable",
+        })
+    }
+}
+
+/// What clients and the server remind themselves of.
+#[derive(Clone, Debug, Payload)]
+pub enum Timer {
+    /// A client's next call.
+    Next,
+    /// A client's oldest message has been answered by now, or never will be.
+    Deadline,
+    /// A client tries a call again.
+    Retry(Try),
+    /// The server is done with a call.
+    Done,
+}
+
+/// A try of a client's call.
+#[derive(Clone, Copy, Debug, Payload)]
+#[payload(skip(began, work))]
+pub struct Try {
+    pub call: u32,
+    /// Which try, from 1.
+    pub r#try: u32,
+    /// When the call began.
+    pub began: Time,
+    /// How long the server works on it.
+    pub work: Span,
+}
+
+/// What a user asks of the server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Payload)]
+pub enum Ask {
+    Fail,
+    Recover,
+}
+
+/// How a call ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum End {
+    Replied(Outcome),
+    /// Nothing was heard in time.
+    TimedOut,
+    /// The circuit was open: the server was not asked.
+    FastFail,
+}
+
+impl End {
+    pub fn is_ok(self) -> bool {
+        self == Self::Replied(Outcome::Healthy)
+    }
+}
+
+impl Display for End {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Replied(outcome) => outcome.fmt(f),
+            Self::TimedOut => f.write_str("Timed out"),
+            Self::FastFail => f.write_str("Circuit is OPEN (Fast Fail)"),
+        }
+    }
+}
+
+/// A line of a client's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Line {
+    /// A call is over, after so many messages and so long.
+    Over { end: End, tries: u32, took: Span },
+    /// The breaker is in another state, after so many failures in a row.
+    Change { to: State, failures: u32 },
+}
+
+impl Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Over { tries, end, .. } => {
+                let mark = if end.is_ok() { "" } else { "❌ " };
+                write!(f, "{mark}{end}")?;
+                match tries {
+                    0 | 1 => Ok(()),
+                    many => write!(f, " ({many} tries)"),
+                }
+            }
+            Self::Change { to, failures } => match to {
+                State::Open => write!(
+                    f,
+                    "💥 Circuit split: Entering OPEN state (Failures: {failures})"
+                ),
+                State::HalfOpen => write!(f, "⚡ Circuit semi-closed: Entering HALF_OPEN"),
+                State::Closed => write!(f, "✅ Circuit closed: Recovery successful!"),
+            },
+        }
+    }
+}
+
+/// A machine.
+#[derive(Clone, Debug)]
+pub enum Node {
+    Server(Server),
+    Client(Client),
+}
+
+impl Node {
+    pub fn client(&self) -> Option<&Client> {
+        match self {
+            Self::Server(_) => None,
+            Self::Client(client) => Some(client),
+        }
+    }
+}
+
+impl Process for Node {
+    type Config = Settings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = ();
+    type Command = Ask;
+    type Line = Line;
+
+    fn boot(settings: &Settings, id: NodeId) -> Self {
+        if id == SERVER {
+            Self::Server(Server::new(settings))
+        } else {
+            Self::Client(Client::new(settings))
+        }
+    }
+
+    fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
+        if let Self::Client(client) = self {
+            client.start(out);
+        }
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
+        match (self, message) {
+            (Self::Server(server), Message::Call { number, work }) => {
+                server.on_call(from, number, work, out);
+            }
+            (
+                Self::Client(client),
+                Message::Reply { number, outcome } | Message::Error { number, outcome },
+            ) => client.on_reply(number, outcome, out),
+            // Nobody sends the rest.
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<'_, Self>) {
+        match (self, timer) {
+            (Self::Server(server), _) => server.on_done(out),
+            (Self::Client(client), Timer::Next) => client.next(out),
+            (Self::Client(client), Timer::Deadline) => client.on_deadline(out),
+            (Self::Client(client), Timer::Retry(one)) => client.retry(one, out),
+            // Only the server has this one.
+            (Self::Client(_), Timer::Done) => {}
+        }
+    }
+
+    fn on_command(&mut self, ask: Ask, out: &mut Outbox<'_, Self>) {
+        if let Self::Server(server) = self {
+            server.on_command(ask, out);
+        }
+    }
+
+    fn on_pace(&mut self, out: &mut Outbox<'_, Self>) {
+        if let Self::Server(server) = self {
+            server.schedule(out);
+        }
+    }
+
+    fn size_bytes(&self) -> usize {
+        let held = match self {
+            Self::Server(server) => server.station.size_bytes(),
+            Self::Client(client) => client.calls.size_bytes(),
+        };
+        size_of::<Self>() + held
+    }
+}

@@ -1,0 +1,102 @@
+//! The flaky server: it works off its queue, or fails as it is told to.
+
+use faultline_runtime::traffic::{Discipline, Plan, Station};
+use faultline_sim::{NodeId, Outbox, Span, TimerId, World};
+
+use super::process::{Ask, Failing, Message, Node, Outcome, Settings, Timer};
+
+/// A server that hangs is so many times as slow: the most that a station can be.
+const HANGING: f64 = 10_000.0;
+
+/// The server.
+#[derive(Clone, Debug)]
+pub struct Server {
+    pub failing: bool,
+    /// Its workers and its queue: who called, and the message's number.
+    pub station: Station<(NodeId, u32)>,
+    timer: Option<TimerId>,
+}
+
+impl Server {
+    pub fn new(settings: &Settings) -> Self {
+        let plan = Plan {
+            discipline: Discipline::Fifo,
+            workers: settings.workers,
+            cores: settings.workers,
+            limit: Some(settings.queue + settings.workers),
+        };
+        Self {
+            failing: false,
+            station: Station::new(plan),
+            timer: None,
+        }
+    }
+
+    pub fn mode(&self) -> &'static str {
+        match self.failing {
+            true => "failing",
+            false => "healthy",
+        }
+    }
+
+    /// How many calls wait in its queue for callers who have given up.
+    pub fn waiting_in_vain(&self, world: &World<Node>) -> usize {
+        let waits = |(caller, number): (NodeId, u32)| {
+            let caller = world.node(caller).client();
+            caller.is_some_and(|caller| caller.calls.get(number).is_some())
+        };
+        let line = self.station.line();
+        line.filter(|job| !waits(job.about)).count()
+    }
+
+    pub fn on_call(&mut self, from: NodeId, number: u32, work: Span, out: &mut Outbox<'_, Node>) {
+        let refused = if self.failing && out.config().failing == Failing::Error {
+            Some(Outcome::Failing)
+        } else {
+            let taken = self.station.arrive(out.own_time(), work, (from, number));
+            taken.err().map(|_| Outcome::Busy)
+        };
+        if let Some(outcome) = refused {
+            out.send(from, Message::Error { number, outcome });
+        }
+        self.schedule(out);
+    }
+
+    /// A call may be done.
+    pub fn on_done(&mut self, out: &mut Outbox<'_, Node>) {
+        self.timer = None;
+        while let Some(done) = self.station.finish(out.own_time()) {
+            let (to, number) = done.job.about;
+            let outcome = Outcome::Healthy;
+            out.send(to, Message::Reply { number, outcome });
+        }
+        self.schedule(out);
+    }
+
+    pub fn on_command(&mut self, ask: Ask, out: &mut Outbox<'_, Node>) {
+        self.failing = ask == Ask::Fail;
+        if self.failing {
+            out.note(|| "Fails from now on");
+        } else {
+            out.count("recoveries", 1);
+            out.note(|| "Works again");
+        }
+        self.schedule(out);
+    }
+
+    /// Sets the timer for the next call that is done; also when the pace has changed.
+    pub fn schedule(&mut self, out: &mut Outbox<'_, Node>) {
+        let hangs = self.failing && out.config().failing == Failing::Hang;
+        let slowness = if hangs { HANGING } else { out.slowness() };
+        self.station.set_slowness(out.own_time(), slowness);
+        let Some(next) = self.station.next().filter(|_| !hangs) else {
+            if let Some(timer) = self.timer.take() {
+                out.cancel_timer(timer);
+            }
+            return;
+        };
+        let after = out.until_own_time(next);
+        let timer = self.timer.filter(|timer| out.reset_timer(*timer, after));
+        self.timer = timer.or_else(|| Some(out.set_timer(Timer::Done, after)));
+    }
+}

@@ -1,0 +1,242 @@
+//! The breaker as the workshop's was measured, and what a storm of retries does without one.
+
+use faultline_runtime::testing::{Pairs, is_violated, number, replay, run, seek};
+use faultline_runtime::{Lab, MetricValue};
+use faultline_sim::Span;
+use faultline_testing::seeds;
+use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::picture::Stage;
+
+use super::Breaker;
+use super::circuit_breaker::State;
+use super::process::{End, Line, Outcome};
+
+const GUIDE: Pairs = &[("2s", "fail"), ("13s", "recover")];
+
+fn state(lab: &Lab) -> MetricValue {
+    lab.metrics().swap_remove(0).1
+}
+
+/// Each line of the log with the second it begins in.
+fn lines(lab: &Lab) -> Vec<(u64, Line)> {
+    let log = lab.scene::<Breaker>().log();
+    log.map(|(at, _, line)| (at.as_nanos() / 1_000_000_000, *line))
+        .collect()
+}
+
+/// Measured on the workshop's program, see the lesson's sources: failures at 2, 3 and 4 s open
+/// it; calls fail fast from 5 to 8 s; the probe just after 9 s fails and the one just after 14 s
+/// succeeds.
+#[test]
+fn it_goes_as_it_was_measured() {
+    for seed in seeds(20, 100) {
+        let lab = run::<Breaker>(&[], GUIDE, "20s", seed);
+        let lines = lines(&lab);
+        let change = |line: &(u64, Line)| match *line {
+            (second, Line::Change { to, failures }) => Some((second, to, failures)),
+            _ => None,
+        };
+        let changes: Vec<_> = lines.iter().filter_map(change).collect();
+        let expected = [
+            (4, State::Open, 3),
+            (9, State::HalfOpen, 3),
+            (9, State::Open, 4),
+            (14, State::HalfOpen, 4),
+            (14, State::Closed, 0),
+        ];
+        assert_eq!(changes, expected, "{}", replay(&lab));
+        let ends = |wanted: End| -> Vec<u64> {
+            let is_wanted = |line: &Line| matches!(line, Line::Over { end, .. } if *end == wanted);
+            let found = lines.iter().filter(|(_, line)| is_wanted(line));
+            found.map(|(second, _)| *second).collect()
+        };
+        assert_eq!(ends(End::Replied(Outcome::Failing)), [2, 3, 4, 9]);
+        assert_eq!(ends(End::FastFail), [5, 6, 7, 8, 10, 11, 12, 13]);
+        assert_eq!(state(&lab), "closed".into());
+        assert_eq!(
+            (number(&lab, "spared"), number(&lab, "failures")),
+            (8.0, 0.0)
+        );
+        let by_itself = run::<Breaker>(&[("outage", "guide")], &[], "20s", seed);
+        assert_eq!(self::lines(&by_itself), lines);
+    }
+}
+
+#[test]
+fn who_fails_fast_does_not_wait_and_sends_nothing() {
+    let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE[..1], "8s", 1);
+    // Three calls of one second each: what a hanging server costs its callers.
+    let waited = number(&lab, "waited_ms");
+    assert!((2_999.0..3_001.0).contains(&waited), "{waited}");
+    assert_eq!(
+        (number(&lab, "timeouts"), state(&lab)),
+        (3.0, "open".into())
+    );
+    let sent = number(&lab, "messages_sent");
+    seek(&mut lab, "12s");
+    let after = ["messages_sent", "waited_ms"].map(|name| number(&lab, name));
+    assert_eq!(after, [sent, waited]);
+    let without = [("failing", "hang"), ("breaker", "off")];
+    let lab = run::<Breaker>(&without, &GUIDE[..1], "20s", 1);
+    assert_eq!(
+        (number(&lab, "timeouts"), state(&lab)),
+        (9.0, "none".into())
+    );
+    // A slow server is found out too.
+    let lab = run::<Breaker>(&[("work", "100ms")], &[("2s", "slow server 20")], "12s", 1);
+    assert_eq!(state(&lab), "open".into());
+}
+
+/// Twenty clients keep a server busy for 67 % of its time; it hangs for three seconds.
+fn storm(set: Pairs, until: &str, seed: u64) -> Lab {
+    let storm = [
+        ("failing", "hang"),
+        ("clients", "20"),
+        ("arrivals", "poisson"),
+        ("pause", "300ms"),
+        ("retries", "3"),
+        ("outage", "short"),
+    ];
+    run::<Breaker>(&[&storm, set].concat(), &[], until, seed)
+}
+
+#[test]
+fn a_storm_of_retries_outlives_its_cause_and_a_breaker_ends_it() {
+    for seed in 1..=5 {
+        // Most of what the server does is for callers who have given up: it never catches up.
+        let without = |backoff| storm(&[("breaker", "off"), ("backoff", backoff)], "60s", seed);
+        for lab in ["none", "exponential", "jitter"].map(without) {
+            let failed = number(&lab, "failed_after_recovery_ms");
+            assert!(failed > 51_000.0, "{failed}: {}", replay(&lab));
+            assert!(number(&lab, "late") > 4_000.0, "{}", replay(&lab));
+            assert!(is_violated(&lab, "nothing_in_vain"), "{}", replay(&lab));
+        }
+        // With breakers it ends with the recovery time-out, and when every client has made
+        // another call; without retries, the calls alone are fewer than the server can do.
+        for set in [[].as_slice(), &[("breaker", "off"), ("retries", "0")]] {
+            let lab = storm(set, "60s", seed);
+            let failed = number(&lab, "failed_after_recovery_ms");
+            assert!(failed < 8_000.0, "{failed}: {}", replay(&lab));
+            assert_eq!(number(&lab, "clients_open"), 0.0, "{}", replay(&lab));
+        }
+    }
+    // Where the server could do even all retries, waiting before them is what helps.
+    let queue = |backoff| {
+        let set = [("breaker", "off"), ("pause", "1s"), ("backoff", backoff)];
+        number(&storm(&set, "60s", 1), "queue_max")
+    };
+    let [at_once, doubling, jitter] = ["none", "exponential", "jitter"].map(queue);
+    assert!(doubling < at_once && jitter < at_once);
+}
+
+#[test]
+fn both_get_the_same_calls() {
+    let calls = |set: Pairs| ["4s", "20s", "30s"].map(|at| number(&storm(set, at, 7), "calls"));
+    let with = calls(&[]);
+    for set in [
+        [("breaker", "off")].as_slice(),
+        &[("breaker", "off"), ("retries", "0")],
+        &[("backoff", "jitter"), ("retries", "10")],
+        &[("threshold", "1"), ("probes", "5")],
+        &[("failing", "error")],
+    ] {
+        assert_eq!(calls(set), with, "{set:?}");
+    }
+}
+
+#[test]
+fn retries_wait_twice_as_long_each_time_unless_they_fail_fast() {
+    let took = |backoff: &str| {
+        let set = [("breaker", "off"), ("retries", "3"), ("backoff", backoff)];
+        let lab = run::<Breaker>(&set, &[("0s", "fail")], "1.9s", 3);
+        match lines(&lab)[..] {
+            [(_, Line::Over { took, tries: 4, .. }), ..] => took,
+            ref other => panic!("{other:?}"),
+        }
+    };
+    let [at_once, doubling, jitter] = ["none", "exponential", "jitter"].map(took);
+    assert!(at_once < Span::from_millis(70), "{at_once}");
+    // 0.2, 0.4 and 0.8 s.
+    let expected = Span::from_millis(1_400)..Span::from_millis(1_470);
+    assert!(expected.contains(&doubling), "{doubling}");
+    assert!(jitter > at_once && jitter < doubling, "{jitter}");
+    let lab = run::<Breaker>(&[("retries", "3")], &GUIDE[..1], "12s", 1);
+    let tries = |(_, line)| match line {
+        Line::Over {
+            end: End::FastFail,
+            tries: tries @ 1..,
+            ..
+        } => Some(tries),
+        _ => None,
+    };
+    // The call that opens the circuit, and the probe that fails, is spared its next try.
+    let tries: Vec<u32> = lines(&lab).into_iter().filter_map(tries).collect();
+    assert_eq!(tries, [3, 1]);
+}
+
+#[test]
+fn the_server_fails_as_it_is_told_and_crashes_when_named() {
+    let commands = [
+        ("1s", "curl -X POST http://localhost:9001/fail"),
+        ("2s", "fail"),
+        ("3s", "fail server"),
+        ("4s", "recover"),
+        ("5s", "restart server"),
+    ];
+    let mut lab = run::<Breaker>(&[], &commands, "6s", 1);
+    let placed = lab.commands();
+    let texts: Vec<&str> = placed.iter().map(|placed| &*placed.text).collect();
+    assert_eq!(
+        texts,
+        ["fail", "fail", "crash server", "recover", "restart server"]
+    );
+    let refused = |index: usize| placed[index].refused.as_deref();
+    assert_eq!(refused(1), Some("the server fails already"));
+    assert_eq!(refused(3), Some("the server is down"));
+    assert!(
+        !super::server(lab.scene::<Breaker>()).failing,
+        "it starts healthy"
+    );
+    let error = lab
+        .insert(lab.now(), "curl http://example.com")
+        .unwrap_err();
+    assert!(error.to_string().contains("http://localhost:9001/recover"));
+    assert!(lab.insert(lab.now(), "recover now").is_err());
+}
+
+#[test]
+fn a_client_that_restarts_begins_with_a_closed_circuit() {
+    for restart in ["start client", "restart client --empty"] {
+        let commands = [("2s", "fail"), ("5s", "crash client"), ("6s", restart)];
+        let mut lab = run::<Breaker>(&[], &commands, "5.5s", 1);
+        assert_eq!(number(&lab, "opened"), 1.0);
+        seek(&mut lab, "6s");
+        assert_eq!(state(&lab), "closed".into());
+        seek(&mut lab, "9s");
+        assert_eq!(number(&lab, "opened"), 2.0);
+    }
+}
+
+/// From the little room of two stages on a phone to a large screen.
+#[test]
+fn the_state_is_named_at_every_size() {
+    let view = run::<Breaker>(&[], GUIDE, "3500ms", 1).view();
+    let mut list = DisplayList::new();
+    for width in (320..1_400).step_by(7) {
+        for height in [220.3, 300.0, 371.7, 600.0] {
+            let size = Size::new(width as f32, height);
+            Stage::new([(&view, size)], &[]).paint([&mut list]);
+            let texts = list
+                .shapes()
+                .iter()
+                .filter_map(|shape| match &shape.geometry {
+                    Geometry::Text(text) => Some(list.str(text.content)),
+                    _ => None,
+                });
+            let texts: Vec<&str> = texts.collect();
+            for name in ["all pass", "works"] {
+                assert!(texts.contains(&name), "no {name} at {size:?}: {texts:?}");
+            }
+        }
+    }
+}

@@ -1,0 +1,11 @@
+//! Protocols for serving requests under load and failure.
+
+// The derives emit paths that start with `faultline_systems`.
+extern crate faultline_runtime as faultline_systems;
+
+pub mod breaker;
+pub mod rate_limit;
+pub mod registry;
+pub mod rpc;
+pub mod service;
+pub mod stampede;

@@ -1,0 +1,346 @@
+//! Rate limiting: a server holds each client to a quota, by one of five algorithms, and answers
+//! 429 to what goes beyond it.
+
+mod client;
+mod history;
+mod limiter;
+mod picture;
+mod process;
+mod server;
+
+use std::convert::Infallible;
+use std::fmt::Write;
+use std::rc::Rc;
+
+use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::traffic::{Latencies, Percentiles};
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    CommandError, CommandSpec, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
+    System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, World};
+use faultline_view::{Label, View};
+
+use history::History;
+use limiter::{Algorithm, Gate};
+use process::{Burst, CLIENTS, Key, Line, Node, Response, SERVER, Settings};
+use server::{ALLOW, Server};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "rate-limit",
+    title: "Rate limiting",
+    summary: "A server lets each client make so many requests a second, and answers 429 to more.",
+    params: Settings::PARAMS,
+    commands: &[CommandSpec {
+        usage: "burst <node>",
+        label: "Burst",
+        help: "Makes a client send 12 requests at once.",
+    }],
+    charts: &[
+        "client.<name>.allowed",
+        "client.<name>.rejected",
+        "passed_at_once_max",
+        "latency_ms_p95",
+    ],
+    duration: Span::from_secs(20),
+    code: Some(CodeSpec {
+        functions: &[FunctionSpec {
+            usage: "allow(client, now)",
+            help: "Gets the client's name and the time in seconds, and returns True, False, or the \
+                   seconds after which to try again. It is asked if the algorithm is your own.",
+        }],
+        builtins: &[],
+        needs: |values| (values.choice("algorithm") == "custom").then_some(ALLOW),
+        rank_by: None,
+        start: Lab::start_with::<RateLimit>,
+    }),
+    ..SystemInfo::of::<RateLimit>()
+};
+
+/// Requests of the command `burst`.
+const BURST: Burst = Burst { requests: 12 };
+/// The text has the last decisions, up to so many.
+const DECISIONS_MAX: usize = 24;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct RateLimit {
+    /// Of each client.
+    histories: Vec<History>,
+    latencies: Latencies,
+}
+
+impl RateLimit {
+    fn history(&self, client: NodeId) -> &History {
+        &self.histories[client.index() - 1]
+    }
+
+    /// The most requests of one client that passed within a tenth of a window's length.
+    fn at_once_max(&self) -> u32 {
+        let most = self.histories.iter().map(|one| one.at_once.max());
+        most.max().unwrap_or(0)
+    }
+
+    fn percentiles(&self) -> Percentiles {
+        self.latencies.percentiles().unwrap_or_default()
+    }
+}
+
+fn server(world: &World<Node>) -> &Server {
+    match world.node(SERVER) {
+        Node::Server(server) => server,
+        Node::Client(_) => unreachable!("the first node is the server"),
+    }
+}
+
+/// The clients with their names.
+fn clients(run: &Scene<RateLimit>) -> impl Iterator<Item = (Label, NodeId)> {
+    run.ids().skip(1).map(move |id| (run.name(id), id))
+}
+
+fn count(run: &Scene<RateLimit>, client: &str, what: &str) -> u64 {
+    run.counter(&format!("client.{client}.{what}"))
+}
+
+/// How many requests of a client were sent, allowed and rejected.
+fn tally(run: &Scene<RateLimit>, client: &str) -> [u64; 3] {
+    ["sent", "allowed", "rejected"].map(|what| count(run, client, what))
+}
+
+/// How many requests one client can have had passed at most until now.
+fn allowance(run: &Scene<RateLimit>) -> f64 {
+    let settings = run.config();
+    f64::from(settings.capacity) + f64::from(settings.refill) * run.clock_of(SERVER).as_secs_f64()
+}
+
+/// What a gate's level counts, and to how many decimals that is worth telling.
+fn wording(algorithm: Algorithm) -> (&'static str, usize) {
+    match algorithm {
+        Algorithm::TokenBucket => ("tokens", 1),
+        Algorithm::LeakyBucket => ("queued", 1),
+        Algorithm::FixedWindow | Algorithm::SlidingLog => ("counted", 0),
+        Algorithm::SlidingCounter => ("estimated", 1),
+        Algorithm::Custom => ("this second", 0),
+    }
+}
+
+/// The level of a client's gate in words: "0.5 of 5 tokens".
+fn level(run: &Scene<RateLimit>, client: NodeId) -> String {
+    let (what, decimals) = wording(run.config().algorithm);
+    let level = run.system.history(client).gate.level(run.clock_of(SERVER));
+    format!("{level:.decimals$} of {} {what}", run.config().capacity)
+}
+
+fn start(settings: Settings, seed: u64) -> (RateLimit, World<Node>) {
+    let (quota, network) = (settings.quota, Network::around(settings.latency));
+    let clients = if settings.burst > 0 { 3 } else { 2 };
+    let history = History::new(Gate::new(settings.algorithm, quota), quota.window());
+    let system = RateLimit {
+        histories: vec![history; clients],
+        latencies: Latencies::new(Span::MAX),
+    };
+    let nodes = clients as u32 + 1;
+    (system, World::new(settings, nodes, network, seed))
+}
+
+impl Programmable for RateLimit {
+    fn build_with(values: &Values, seed: u64, program: Rc<dyn Program>) -> (Self, World<Node>) {
+        let mut settings = Settings::read(values);
+        settings.program = Some(program);
+        start(settings, seed)
+    }
+}
+
+impl System for RateLimit {
+    type Process = Node;
+    type Command = Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        for (name, _) in (clients(run)) {
+            /// Requests that a client made.
+            "client.<name>.sent" = count(run, &name, "sent");
+
+            /// Requests of a client that were answered 200.
+            "client.<name>.allowed" = count(run, &name, "allowed");
+
+            /// Requests of a client that were answered 429.
+            "client.<name>.rejected" = count(run, &name, "rejected");
+        }
+
+        /// How many requests a client can have had passed until now: the capacity and the refill
+        /// since the start.
+        "allowance" ["requests"] = allowance(run);
+
+        /// The most requests of one client that passed within a window's length.
+        "passed_per_window_max" =
+            run.system.histories.iter().map(|one| one.per_window.max()).max().unwrap_or(0);
+
+        /// The most requests of one client that passed within a tenth of a window's length.
+        "passed_at_once_max" = run.system.at_once_max();
+
+        /// Requests that clients did not make because they had been told to wait.
+        "held" = run.counter("held");
+
+        /// Requests without an answer for 5 s.
+        "timed_out" = run.counter("timed_out");
+
+        /// Half of the requests that passed were answered within this time.
+        "latency_ms_p50" ["ms"] = run.system.percentiles().p50;
+
+        /// 95 % of the requests that passed were answered within this time.
+        "latency_ms_p95" ["ms"] = run.system.percentiles().p95;
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        start(Settings::read(values), seed)
+    }
+
+    /// E.g. "Token bucket" and "capacity 5, 5/s, one for each user".
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let settings = world.config();
+        let whose = match settings.key {
+            Key::User => "for each user",
+            Key::Address => "for all",
+        };
+        let (capacity, refill) = (settings.capacity, settings.refill);
+        let quota = format!("capacity {capacity}, {refill}/s, one {whose}");
+        [settings.algorithm.label().into(), quota]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        match node {
+            SERVER => "server".into(),
+            client => CLIENTS[client.index() - 1].0.into(),
+        }
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        (words.verb() == "burst").then(|| {
+            let [node] = words.arguments("burst <node>")?;
+            match names.node(node)? {
+                SERVER => Err(CommandError(format!(
+                    "the server makes no requests; use burst {}",
+                    listed(&names.0[1..], "or")
+                ))),
+                client => {
+                    let text = format!("burst {}", names.of(client));
+                    Ok(OwnCommand::new(text, move |run| run.ask(client, BURST)))
+                }
+            }
+        })
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        Some(Ok(match &*line.program {
+            "node.py" => Typed::starts(run, SERVER, "The server runs, with its rate limit."),
+            "visualize_rate_limit.py" => Typed::screen(),
+            _ => return None,
+        }))
+    }
+
+    fn on_line(&mut self, world: &World<Node>, _: NodeId, line: &Line) {
+        match *line {
+            Line::Answered(Response::Ok(latency)) => self.latencies.record(world.now(), latency),
+            Line::Answered(_) => {}
+            Line::Decided { client, decision } => {
+                let (now, gate) = (world.clock_of(SERVER), server(world).gate(client));
+                let shared = world.config().key == Key::Address;
+                for (id, history) in (1..).map(NodeId).zip(&mut self.histories) {
+                    if shared || id == client {
+                        history.follow(now, gate);
+                    }
+                    if id == client {
+                        history.decide(now, decision);
+                    }
+                }
+            }
+        }
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "good_user_served",
+            "The good user never hears 429",
+            &[],
+            |run| run.counter("client.good.rejected") == 0,
+        );
+        monitor.always(
+            "no_double_burst",
+            "No client gets more through at once than the capacity",
+            // The server counts in its memory, and by its own clock.
+            &[
+                FaultKind::Pause,
+                FaultKind::Latency,
+                FaultKind::Partition,
+                FaultKind::Loss,
+                FaultKind::Duplicate,
+                FaultKind::Slow,
+            ],
+            |run| {
+                // What a bucket gains within a tenth of a window comes on top.
+                let capacity = run.config().capacity;
+                run.system.at_once_max() <= capacity + capacity / 10
+            },
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        match run.node(id) {
+            Node::Server(server) => {
+                for (name, client) in clients(run) {
+                    into.state("gate", &format!("{name}: {}", level(run, client)));
+                }
+                into.state("waiting requests", &server.waiting);
+                into.disk("disk", &"none: a restart forgets all counts");
+            }
+            Node::Client(client) => {
+                into.state("open requests", &client.calls.open());
+                into.state("heard", &client.last_answer());
+                if let Some(until) = client.held_until.filter(|until| *until > run.clock_of(id)) {
+                    into.state("holds back until", &until);
+                }
+            }
+        }
+    }
+
+    /// What the workshop's visualiser prints, and each client's sums.
+    fn text(run: &Scene<Self>) -> String {
+        let lines = run.log().rev().map(|(.., line)| line);
+        let decisions = lines.filter(|line| matches!(line, Line::Decided { .. }));
+        let last: Vec<_> = decisions.take(DECISIONS_MAX).collect();
+        let mut out = String::new();
+        if let earlier @ 1.. = run.counter("decisions") - last.len() as u64 {
+            let _ = writeln!(out, "... {} earlier requests ...", grouped(earlier));
+        }
+        for line in last.iter().rev() {
+            let _ = writeln!(out, "{line}");
+        }
+        out.push('\n');
+        for ((name, _), (_, title)) in clients(run).zip(CLIENTS) {
+            let [sent, allowed, rejected] = tally(run, &name).map(grouped);
+            let _ = writeln!(
+                out,
+                "{title} | {sent} sent | {allowed} allowed (200) | {rejected} rejected (429)"
+            );
+        }
+        out
+    }
+}
+
+#[cfg(test)]
+mod tests;

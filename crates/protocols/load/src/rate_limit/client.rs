@@ -1,0 +1,161 @@
+//! A client: it makes requests at its own pace, and is answered 200 or 429.
+
+use faultline_runtime::traffic::{Answer, Arrivals, Calls, Source};
+use faultline_sim::{NodeId, Outbox, Span, Time};
+
+use super::process::{BurstTiming, CLIENTS, Line, Message, Node, Pace, Response, SERVER};
+use super::process::{Settings, Timer};
+
+/// How long a client waits for an answer.
+const TIMEOUT: Span = Span::from_secs(5);
+/// A burst is aimed at the end of the first window that ends after this.
+const BURST_AFTER: Span = Span::from_secs(2);
+/// So many mean latencies before a window's end a request is sent that must arrive before it.
+const AHEAD_LATENCIES: f64 = 2.0;
+/// The same when a burst sweeps over all moments, in tenths of a window: nearly one, so that
+/// both halves come within a tenth although latencies differ.
+const SWEEP_AHEAD: f64 = 0.9;
+
+#[derive(Clone, Debug)]
+pub struct Client {
+    /// When it makes a request by itself, if it does.
+    source: Option<Source>,
+    /// Its requests without an answer so far.
+    pub calls: Calls<()>,
+    /// Until when it makes no requests, because it was told so.
+    pub held_until: Option<Time>,
+    /// What became of its last request.
+    response: Option<Response>,
+}
+
+impl Client {
+    pub fn new(settings: &Settings, id: NodeId) -> Self {
+        let gap = match CLIENTS[id.index() - 1].0 {
+            "good" => Some(settings.good_every),
+            "bad" => Some(settings.bad_every),
+            _ => None,
+        };
+        let source = |gap| {
+            Source::new(match settings.arrivals {
+                Pace::Even => Arrivals::Every(gap),
+                Pace::Poisson => Arrivals::Poisson(gap),
+            })
+        };
+        Self {
+            source: gap.map(source),
+            calls: Calls::new(TIMEOUT),
+            held_until: None,
+            response: None,
+        }
+    }
+
+    /// What became of its last request, in words.
+    pub fn last_answer(&self) -> String {
+        let response = self.response.as_ref();
+        response.map_or("nothing yet".into(), Response::to_string)
+    }
+
+    pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
+        self.calls = Calls::new(TIMEOUT).numbered_after(out.first_number());
+        if let Some(source) = &self.source {
+            // Users begin at random moments, or all would meet a window at the same place for ever.
+            let share = out.random().unit();
+            let first = source.first(out.random());
+            let first = match out.config().arrivals {
+                Pace::Even => first.scaled(share),
+                Pace::Poisson => first,
+            };
+            out.set_timer(Timer::Next, first);
+        } else if out.life() == 0 {
+            for (after, requests) in bursts(out.config()) {
+                out.set_timer(Timer::Burst { requests }, after);
+            }
+        }
+    }
+
+    /// The time for a request has come.
+    pub fn next(&mut self, out: &mut Outbox<'_, Node>) {
+        let due = self.source.as_mut().map(|source| source.due(out.random()));
+        if let Some(next) = due.and_then(|due| due.next) {
+            out.set_timer(Timer::Next, next);
+        }
+        self.burst(1, out);
+    }
+
+    /// Makes so many requests at once.
+    pub fn burst(&mut self, requests: u32, out: &mut Outbox<'_, Node>) {
+        for _ in 0..requests {
+            if self.held_until.is_some_and(|until| out.clock() < until) {
+                out.count("held", 1);
+                continue;
+            }
+            let number = self.calls.send(out.now(), out.clock(), ());
+            count("sent", out);
+            out.send(SERVER, Message::Request { number });
+            self.calls.watch(Timer::Timeout, out);
+        }
+    }
+
+    pub fn on_ok(&mut self, number: u32, out: &mut Outbox<'_, Node>) {
+        if let Answer::InTime { latency, .. } | Answer::Late { latency } =
+            self.calls.answer(out.now(), number)
+        {
+            count("allowed", out);
+            self.end_request(Response::Ok(latency), out);
+        }
+    }
+
+    pub fn on_too_many(&mut self, number: u32, retry_after: u64, out: &mut Outbox<'_, Node>) {
+        if self.calls.answer(out.now(), number) == Answer::Unknown {
+            return;
+        }
+        count("rejected", out);
+        if out.config().honour_retry_after {
+            let until = out.clock() + Span::from_secs(retry_after);
+            self.held_until = self.held_until.max(Some(until));
+        }
+        self.end_request(Response::TooMany(retry_after), out);
+    }
+
+    /// The oldest request has waited long enough, unless it was answered.
+    pub fn on_timeout(&mut self, out: &mut Outbox<'_, Node>) {
+        for _ in self.calls.give_up(out.clock()) {
+            out.count("timed_out", 1);
+            self.end_request(Response::TimedOut, out);
+        }
+        self.calls.watch(Timer::Timeout, out);
+    }
+
+    fn end_request(&mut self, response: Response, out: &mut Outbox<'_, Node>) {
+        self.response = Some(response);
+        out.report(Line::Answered(response));
+    }
+}
+
+/// Adds to one of the client's counters.
+fn count(what: &str, out: &mut Outbox<'_, Node>) {
+    let (name, _) = CLIENTS[out.me().index() - 1];
+    out.count(format!("client.{name}.{what}"), 1);
+}
+
+/// When the third client makes how many requests.
+fn bursts(settings: &Settings) -> Vec<(Span, u32)> {
+    let Span(window) = settings.quota.window();
+    let end = window * BURST_AFTER.0.div_ceil(window);
+    let around = |end: u64, ahead: Span| {
+        let half = settings.burst / 2;
+        let before = Span(end.saturating_sub(ahead.0));
+        [(before, half), (Span(end), settings.burst - half)]
+    };
+    match settings.burst_timing {
+        BurstTiming::AtOnce => vec![(Span(end + window / 2), settings.burst)],
+        BurstTiming::Boundary => around(end, settings.latency.scaled(AHEAD_LATENCIES)).into(),
+        BurstTiming::Sweep => {
+            // A window may begin at any moment: each of these ends a tenth of one later.
+            let tenth = window / 10;
+            let ends = (0..10).map(|turn| end + turn * (window + tenth));
+            let ahead = Span(tenth).scaled(SWEEP_AHEAD);
+            ends.flat_map(|end| around(end, ahead)).collect()
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! What the picture shows of a client's past: its requests over the level of its gate.
+
+use std::collections::VecDeque;
+
+use faultline_runtime::traffic::Peak;
+use faultline_sim::{Span, Time};
+
+use super::limiter::{Decision, Gate};
+
+/// The most corners of the level and the most decisions that are kept, the latest.
+const CORNERS_MAX: usize = 400;
+const DECISIONS_MAX: usize = 250;
+/// What passes within this share of a window passes at once.
+const AT_ONCE: f64 = 0.1;
+
+#[derive(Clone, Debug)]
+pub struct History {
+    /// The gate as the last request left it, and when that was.
+    pub gate: Gate,
+    at: Time,
+    level: VecDeque<(Time, f64)>,
+    pub decisions: VecDeque<(Time, Decision)>,
+    /// The most requests that passed within a window's length, and at once.
+    pub per_window: Peak,
+    pub at_once: Peak,
+}
+
+impl History {
+    pub fn new(gate: Gate, window: Span) -> Self {
+        Self {
+            level: VecDeque::from([(Time::ZERO, gate.level(Time::ZERO))]),
+            gate,
+            at: Time::ZERO,
+            decisions: VecDeque::new(),
+            per_window: Peak::within(window),
+            at_once: Peak::within(window.scaled(AT_ONCE)),
+        }
+    }
+
+    /// A request came to the gate, and this is what it is like now.
+    pub fn follow(&mut self, now: Time, gate: &Gate) {
+        self.level.extend(self.corners(now));
+        self.level.push_back((now, gate.level(now)));
+        let surplus = self.level.len().saturating_sub(CORNERS_MAX);
+        self.level.drain(..surplus);
+        (self.gate, self.at) = (gate.clone(), now);
+    }
+
+    /// A request of the client was decided on.
+    pub fn decide(&mut self, now: Time, decision: Decision) {
+        if self.decisions.len() == DECISIONS_MAX {
+            self.decisions.pop_front();
+        }
+        self.decisions.push_back((now, decision));
+        if matches!(decision, Decision::Pass { .. }) {
+            self.per_window.record(now);
+            self.at_once.record(now);
+        }
+    }
+
+    /// The level from the last request up to a moment.
+    fn corners(&self, to: Time) -> Vec<(Time, f64)> {
+        let bends = self.gate.bends(self.at, to).into_iter();
+        // Just before a bend and at it: the level may jump.
+        let times = bends.flat_map(|bend| [Time(bend.0.saturating_sub(1)).max(self.at), bend]);
+        let corner = |at| (at, self.gate.level(at));
+        times.chain([to]).map(corner).collect()
+    }
+
+    /// The corners of the level's line from a moment up to now, and one before it: seconds and
+    /// requests.
+    pub fn line(&self, from: f64, now: Time) -> Vec<(f64, f64)> {
+        let corners = self.level.iter().copied().chain(self.corners(now));
+        let mut line: Vec<_> = corners
+            .map(|(at, level)| (at.as_secs_f64(), level))
+            .collect();
+        let before = line.partition_point(|(at, _)| *at < from);
+        line.drain(..before.saturating_sub(1));
+        line
+    }
+}

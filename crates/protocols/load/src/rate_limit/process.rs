@@ -1,0 +1,267 @@
+//! The nodes of the rate limiter: a server that holds its clients to a quota, and the clients.
+
+use std::fmt::{self, Display};
+use std::rc::Rc;
+
+use faultline_derive::{Choice, Params, Payload};
+use faultline_runtime::code::Program;
+use faultline_sim::{Fingerprint, NodeId, Outbox, Process, Span};
+
+use super::client::Client;
+use super::limiter::{Algorithm, Decision, Quota};
+use super::server::Server;
+
+/// The server's number in the kernel; the clients follow.
+pub const SERVER: NodeId = NodeId(0);
+/// The clients as commands name them, and as the workshop's visualiser does.
+pub const CLIENTS: [(&str, &str); 3] = [
+    ("good", "😇 Good User"),
+    ("bad", "😈 Bad Actor"),
+    ("burst", "💥 Burst"),
+];
+
+/// What can be set.
+#[derive(Clone, Debug, Params)]
+pub struct Settings {
+    /// How requests are held to the quota.
+    #[param("Algorithm", default = Algorithm::TokenBucket)]
+    pub algorithm: Algorithm,
+    /// How many requests may pass at once: a full bucket, or the limit of a window, which is as
+    /// long as a bucket takes to fill.
+    #[param("Capacity", unit = "requests", default = 5, range = 1..=1_000, log)]
+    pub capacity: u32,
+    /// How many requests may pass a second in the long run.
+    #[param("Refill", unit = "requests/s", default = 5, range = 1..=1_000, log)]
+    pub refill: u32,
+    /// Whether each user has a bucket of its own, or all share one, as users behind one address
+    /// do.
+    #[param("Counted by", default = Key::User)]
+    pub key: Key,
+    /// Whether a client that hears 429 makes no request for as long as it is told.
+    #[param("Honour retry_after", default = false)]
+    pub honour_retry_after: bool,
+    /// From one request of the good user to its next.
+    #[param("Good user: one every", default = "1s", range = "10ms"..="60s")]
+    pub good_every: Span,
+    /// From one request of the bad actor to its next.
+    #[param("Bad actor: one every", default = "100ms", range = "1ms"..="60s")]
+    pub bad_every: Span,
+    /// Whether requests come like clockwork, or at random with that mean gap.
+    #[param("Arrivals", default = Pace::Even)]
+    pub arrivals: Pace,
+    /// How many requests a third client makes at once, after a window or two; 0 means there is
+    /// none.
+    #[param("Burst", unit = "requests", default = 0, range = 0..=1_000)]
+    pub burst: u32,
+    /// Whether the burst comes all at once, in the middle of a window, or half just before the end
+    /// of one and half just after, once or around ten moments in turn.
+    #[param("Burst timing", default = BurstTiming::AtOnce)]
+    pub burst_timing: BurstTiming,
+    /// How long a message takes on average; each takes half as much to half as much again.
+    #[param("Message latency", default = "10ms", range = "1ms"..="10s")]
+    pub latency: Span,
+    #[param(from = Quota { capacity, per_s: refill })]
+    pub quota: Quota,
+    /// What decides if the algorithm is a learner's own.
+    #[param(from = None)]
+    pub program: Option<Rc<dyn Program>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Key {
+    #[choice("User")]
+    User,
+    #[choice("Address: all share one")]
+    Address,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Pace {
+    #[choice("Like clockwork")]
+    Even,
+    #[choice("At random")]
+    Poisson,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum BurstTiming {
+    #[choice("All at once")]
+    AtOnce,
+    #[choice("Around the end of a window")]
+    Boundary,
+    #[choice("Around ten moments in turn")]
+    Sweep,
+}
+
+/// What clients and the server say to each other. Clients number their requests.
+#[derive(Clone, Copy, Debug, Payload)]
+#[payload(fold = fold)]
+pub enum Message {
+    /// "Do this."
+    Request { number: u32 },
+    /// "Done."
+    OK { status: u32, number: u32 },
+    /// "Not now": another try may pass after so many seconds. HTTP has whole ones.
+    TooManyRequests {
+        status: u32,
+        retry_after: u64,
+        number: u32,
+    },
+}
+
+/// By numbers, for there may be thousands a second.
+fn fold(message: &Message, into: &mut Fingerprint) {
+    let (status, number, seconds) = match *message {
+        Message::Request { number } => (0, number, 0),
+        Message::OK { status, number } => (status, number, 0),
+        Message::TooManyRequests {
+            status,
+            retry_after,
+            number,
+        } => (status, number, retry_after),
+    };
+    into.word(status.into());
+    into.word(number.into());
+    into.word(seconds);
+}
+
+/// What clients and the server remind themselves of.
+#[derive(Clone, Copy, Debug, Payload)]
+pub enum Timer {
+    /// A client's next request.
+    Next,
+    /// So many requests at once.
+    Burst { requests: u32 },
+    /// A client's oldest request has waited long enough.
+    Timeout,
+    /// A request has waited in the server's bucket.
+    Serve { client: NodeId, number: u32 },
+}
+
+/// A user asks a client for so many requests at once.
+#[derive(Clone, Copy, Debug, Payload)]
+pub struct Burst {
+    pub requests: u32,
+}
+
+/// What became of a client's request.
+#[derive(Clone, Copy, Debug)]
+pub enum Response {
+    /// 200, after this time.
+    Ok(Span),
+    /// 429, with so many seconds to wait.
+    TooMany(u64),
+    TimedOut,
+}
+
+impl Display for Response {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Ok(latency) => write!(f, "200 after {:.0} ms", latency.as_millis_f64()),
+            Self::TooMany(seconds) => write!(f, "429, retry after {seconds} s"),
+            Self::TimedOut => f.write_str("no answer"),
+        }
+    }
+}
+
+/// A line of a node's log.
+#[derive(Clone, Copy, Debug)]
+pub enum Line {
+    /// The server has decided on a client's request.
+    Decided { client: NodeId, decision: Decision },
+    /// A client has its answer.
+    Answered(Response),
+}
+
+/// As the workshop's visualiser prints it.
+impl Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (client, decision) = match self {
+            Self::Decided { client, decision } => (client, decision),
+            Self::Answered(response) => return response.fmt(f),
+        };
+        let (name, title) = CLIENTS[client.index() - 1];
+        let what = match decision {
+            Decision::Refuse { .. } => "⛔ BLOCKED (429) - Rate Limit Working!",
+            Decision::Pass { .. } if name == "bad" => "✅ SUCCESS (200) - Server Vulnerable!",
+            Decision::Pass { .. } => "✅ SUCCESS (200)",
+        };
+        write!(f, "{title}: {what}")
+    }
+}
+
+#[derive(Clone, Debug)]
+pub enum Node {
+    Server(Server),
+    Client(Client),
+}
+
+impl Process for Node {
+    type Config = Settings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = ();
+    type Command = Burst;
+    type Line = Line;
+
+    fn boot(settings: &Settings, id: NodeId) -> Self {
+        match id {
+            SERVER => Self::Server(Server::new(settings)),
+            client => Self::Client(Client::new(settings, client)),
+        }
+    }
+
+    fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
+        match self {
+            Self::Server(server) => server.start(out),
+            Self::Client(client) => client.start(out),
+        }
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
+        match (self, message) {
+            (Self::Server(server), Message::Request { number }) => {
+                server.on_request(from, number, out);
+            }
+            (Self::Client(client), Message::OK { number, .. }) => client.on_ok(number, out),
+            (
+                Self::Client(client),
+                Message::TooManyRequests {
+                    number,
+                    retry_after,
+                    ..
+                },
+            ) => client.on_too_many(number, retry_after, out),
+            // Only clients ask, and only the server answers.
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<'_, Self>) {
+        match (self, timer) {
+            (Self::Server(server), Timer::Serve { client, number }) => {
+                server.waiting -= 1;
+                server.serve(client, number, out);
+            }
+            (Self::Client(client), Timer::Next) => client.next(out),
+            (Self::Client(client), Timer::Burst { requests }) => client.burst(requests, out),
+            (Self::Client(client), Timer::Timeout) => client.on_timeout(out),
+            // Each has timers of its own.
+            _ => {}
+        }
+    }
+
+    fn on_command(&mut self, Burst { requests }: Burst, out: &mut Outbox<'_, Self>) {
+        if let Self::Client(client) = self {
+            client.burst(requests, out);
+        }
+    }
+
+    fn size_bytes(&self) -> usize {
+        let held = match self {
+            Self::Server(server) => server.size_bytes(),
+            Self::Client(client) => client.calls.size_bytes(),
+        };
+        size_of::<Self>() + held
+    }
+}

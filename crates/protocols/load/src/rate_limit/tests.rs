@@ -1,0 +1,106 @@
+//! Who passes and who does not, whom a shared bucket hurts, and bursts around a boundary.
+
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{self, expect_said, is_violated, number, numbers, replay};
+use faultline_sim::Time;
+use faultline_testing::seeds;
+
+use super::RateLimit;
+
+const ALGORITHMS: [&str; 5] = [
+    "token-bucket",
+    "leaky-bucket",
+    "fixed-window",
+    "sliding-log",
+    "sliding-counter",
+];
+
+fn run(set: &str, commands: &str, until: &str) -> Lab {
+    testing::play::<RateLimit>(set, commands, until, 1)
+}
+
+#[test]
+fn the_good_user_always_passes_and_about_half_of_the_bad_actor_does() {
+    for seed in seeds(5, 20) {
+        let lab = testing::play::<RateLimit>("", "", "10s", seed);
+        let [refused, sent] = numbers(&lab, ["client.good.rejected", "client.bad.sent"]);
+        assert_eq!((refused, sent), (0.0, 100.0));
+        let [allowed, allowance] = numbers(&lab, ["client.bad.allowed", "allowance"]);
+        // Five at first and five a second; what is on its way may be missing.
+        assert!((52.0..=allowance).contains(&allowed), "{}", replay(&lab));
+    }
+}
+
+#[test]
+fn five_of_a_burst_pass_unless_it_is_around_the_end_of_a_fixed_window() {
+    for algorithm in ALGORITHMS {
+        for timing in ["at-once", "boundary"] {
+            let set = format!("burst=10 algorithm={algorithm} burst_timing={timing}");
+            let lab = run(&set, "", "20s");
+            let doubled = algorithm == "fixed-window" && timing == "boundary";
+            let expected = if doubled { [10.0, 0.0] } else { [5.0; 2] };
+            let found = numbers(&lab, ["client.burst.allowed", "client.burst.rejected"]);
+            assert_eq!(found, expected, "{}", replay(&lab));
+            assert_eq!(is_violated(&lab, "no_double_burst"), doubled);
+        }
+    }
+}
+
+#[test]
+fn in_a_shared_bucket_the_good_user_suffers() {
+    for algorithm in ALGORITHMS {
+        let set = format!("key=address arrivals=poisson algorithm={algorithm}");
+        let lab = run(&set, "", "600s");
+        let [refused, sent] = numbers(&lab, ["client.good.rejected", "client.good.sent"]);
+        // About half of all requests are refused, its own among them.
+        let share = refused / sent;
+        assert!((0.4..0.65).contains(&share), "{share}: {}", replay(&lab));
+    }
+}
+
+#[test]
+fn who_honours_retry_after_is_hardly_ever_refused() {
+    let of_bad = |honours| {
+        let lab = run(&format!("honour_retry_after={honours}"), "", "20s");
+        numbers(&lab, ["client.bad.allowed", "client.bad.rejected", "held"])
+    };
+    let ([rude, refused, none], [polite, fewer, held]) = (of_bad("off"), of_bad("on"));
+    assert!(fewer * 5.0 < refused && polite > 0.75 * rude);
+    assert!(held > 50.0 && none == 0.0);
+}
+
+#[test]
+fn a_leaky_bucket_makes_what_passes_wait() {
+    let leaky = run("algorithm=leaky-bucket", "", "20s");
+    assert!(number(&leaky, "latency_ms_p95") > 750.0);
+    assert!(number(&run("", "", "20s"), "latency_ms_p95") < 31.0);
+    expect_said(&leaky, &["4.3 of 5 queued"]);
+}
+
+#[test]
+fn a_command_makes_a_client_burst() {
+    let mut lab = run("", "5500ms burst good", "10s");
+    let of_good = numbers(&lab, ["client.good.sent", "client.good.rejected"]);
+    assert_eq!(of_good, [22.0, 7.0]);
+    let error = lab.insert(Time::ZERO, "burst server").unwrap_err();
+    let expected = "the server makes no requests; use burst good or bad";
+    assert_eq!(error.to_string(), expected);
+}
+
+#[test]
+fn a_restart_forgets_what_was_counted_and_what_was_asked() {
+    let bursts = "3s burst good; 3100ms crash server; 3200ms restart server; 3300ms burst good";
+    let lab = run("", bursts, "3900ms");
+    assert_eq!(number(&lab, "passed_per_window_max"), 10.0);
+    let restart = "2s latency 100-100ms; 2150ms crash bad; 2160ms restart bad";
+    let lab = run("good_every=60s", restart, "2500ms");
+    let names = [
+        "client.bad.sent",
+        "client.bad.allowed",
+        "client.bad.rejected",
+    ];
+    let [sent, allowed, rejected] = numbers(&lab, names);
+    // Those in flight when it crashed, and those since, have no answer.
+    let open = sent - allowed - rejected;
+    assert!((3.0..=6.0).contains(&open), "{open}: {}", replay(&lab));
+}

@@ -1,0 +1,382 @@
+//! Service discovery: nodes register, heartbeats keep their entries alive, and who falls silent
+//! is struck out.
+
+mod client;
+mod picture;
+mod process;
+mod service;
+mod table;
+mod theory;
+
+use std::convert::Infallible;
+use std::fmt::Write;
+
+use faultline_runtime::text::grouped;
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    Curve, Integral, Latest, NodeState, OwnCommand, Scene, States, System, SystemInfo, Values,
+    metrics,
+};
+use faultline_sim::{Fault, Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_view::{Label, View};
+use litemap::LiteMap;
+
+use client::Call;
+use process::{HttpStatus, Line, Node, REGISTRY, Scenario, Settings, name, port};
+
+/// The catalogue's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "registry",
+    title: "Service discovery",
+    summary: "Nodes register and send heartbeats; the registry strikes out who falls silent.",
+    params: Settings::PARAMS,
+    charts: &[
+        "registered",
+        "dead_entries",
+        "missing",
+        "expired_running",
+        "calls_failed",
+    ],
+    duration: Span::from_secs(45),
+    ..SystemInfo::of::<Registry>()
+};
+
+/// When the scenario's node freezes, and when it goes on.
+const FREEZE: (Time, Time) = (Time::from_secs(22), Time::from_secs(32));
+/// What the visualiser shows when nobody is listed.
+const NOBODY: &str = "No active nodes registered.";
+/// The most lines of the log, and the most rows, of the text.
+const LINES_MAX: usize = 24;
+const ROWS_MAX: usize = 50;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Registry {
+    client: NodeId,
+    /// What each node was when, from node1 on.
+    states: States<State>,
+    listed: Curve,
+    running: Curve,
+    /// Entries that expired although their nodes ran, and how many theory expects.
+    expired_running: u32,
+    expected: Integral,
+    /// How many nodes could expire wrongly, and the share of messages lost, at the last look.
+    at_risk: (usize, f64),
+    /// How long the last entry that expired rightly had outlived its node.
+    detected: Span,
+    calls_to_dead: u32,
+    /// Whom clients called, and whether that node ran.
+    calls: Latest<(NodeId, bool)>,
+    /// The counters of entries that expired and of calls to nodes at the last look.
+    seen: [u64; 2],
+}
+
+/// A node as it is, and as the registry has it.
+#[derive(Clone, Copy, PartialEq)]
+struct State {
+    runs: bool,
+    listed: bool,
+}
+
+impl State {
+    fn is_missing(self) -> bool {
+        self.runs && !self.listed
+    }
+
+    fn is_dead(self) -> bool {
+        self.listed && !self.runs
+    }
+}
+
+/// When the registry last heard of each node that it lists. While it is down it lists none.
+fn entries(world: &World<Node>) -> &LiteMap<NodeId, Time> {
+    static NONE: LiteMap<NodeId, Time> = LiteMap::new_vec();
+    match world.node(REGISTRY) {
+        Node::Registry(table) if world.status(REGISTRY) != Some(Status::Down) => &table.last_seen,
+        _ => &NONE,
+    }
+}
+
+/// How long ago something was: "1.3s ago".
+fn age(now: Time, then: Time) -> String {
+    format!("{:.1}s ago", now.since(then).as_secs_f64())
+}
+
+impl Registry {
+    /// How many nodes are so.
+    fn count(&self, is: impl Fn(State) -> bool) -> usize {
+        let states = self.states.current().iter();
+        states.filter(|(state, _)| is(*state)).count()
+    }
+
+    /// An entry expired: wrongly, or some time after its node had stopped.
+    fn on_expiry(&mut self, node: NodeId, now: Time) {
+        let mut stopped = None;
+        for (state, from, _) in self.states.of(NodeId(node.0 - 1), now) {
+            stopped = (!state.runs).then_some(stopped.unwrap_or(from));
+        }
+        match stopped {
+            Some(at) => self.detected = now.since(at),
+            None => self.expired_running += 1,
+        }
+    }
+
+    /// How many nodes may expire although they run decides what theory expects.
+    fn expect(&mut self, world: &World<Node>) {
+        let nodes = match world.config().unknown_heartbeat {
+            _ if !world.is_up(REGISTRY) => 0,
+            // Theory's cycle holds the time until a node is listed again.
+            HttpStatus::NotFound => self.count(|one| one.runs),
+            HttpStatus::Ok => self.count(|one| one.runs && one.listed),
+        };
+        let at_risk = (nodes, world.network().default_link().loss_percent);
+        if at_risk != self.at_risk {
+            self.at_risk = at_risk;
+            let per_s = theory::expiries_per_s(world.config(), at_risk.1 / 100.0);
+            self.expected.record(world.now(), per_s * nodes as f64);
+        }
+    }
+}
+
+impl System for Registry {
+    type Process = Node;
+    type Command = Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// Nodes that the registry lists.
+        "registered" = run.system.count(|one| one.listed);
+
+        /// Nodes that run; one that is paused does not.
+        "running" = run.system.count(|one| one.runs);
+
+        /// Nodes that are listed and do not run.
+        "dead_entries" = run.system.count(State::is_dead);
+
+        /// Nodes that run and are not listed.
+        "missing" = run.system.count(State::is_missing);
+
+        /// Entries that the registry took out because no heartbeat came.
+        "expired" = run.counter("expired");
+
+        /// Those of them whose node ran: false positives.
+        "expired_running" = run.system.expired_running;
+
+        /// How many false positives theory expects from the share of messages that were lost.
+        "expired_running_expected" = run.system.expected.total(run.now());
+
+        /// Registrations that arrived.
+        "registrations" = run.counter("registrations");
+
+        /// How long the last entry that expired stayed after its node had stopped; 0 before any.
+        "detected_ms" ["ms"] = run.system.detected;
+
+        /// Calls that the client began with a look-up.
+        "calls" = run.counter("calls");
+
+        /// Calls that a node answered.
+        "calls_ok" = run.counter("calls_ok");
+
+        /// Calls that failed: no answer, or nobody listed.
+        "calls_failed" = run.counter("calls_failed");
+
+        /// Calls to nodes that did not run when they were called.
+        "calls_to_dead" = run.system.calls_to_dead;
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let mut network = Network::around(settings.latency);
+        let mut link = *network.default_link();
+        link.loss_percent = settings.loss;
+        network.set_default_link(link);
+        let system = Self {
+            client: settings.client(),
+            states: States::default(),
+            listed: Curve::default(),
+            running: Curve::default(),
+            expired_running: 0,
+            expected: Integral::default(),
+            at_risk: (0, 0.0),
+            detected: Span::ZERO,
+            calls_to_dead: 0,
+            calls: Latest::default(),
+            seen: [0; 2],
+        };
+        let machines = settings.nodes + 2;
+        (system, World::new(settings, machines, network, seed))
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let settings = world.config();
+        let (ttl, every) = (settings.ttl, settings.heartbeat_every);
+        [
+            // Two registries side by side differ in this.
+            format!("{} to unknown nodes", settings.unknown_heartbeat.name()),
+            format!("TTL {ttl}, a heartbeat every {every}"),
+        ]
+    }
+
+    /// The last node freezes for a while.
+    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        if Settings::read(values).scenario == Scenario::None {
+            return Vec::new();
+        }
+        let node = NodeId(self.client.0 - 1);
+        vec![
+            (FREEZE.0, OwnCommand::fault("pause", Fault::Pause { node })),
+            (
+                FREEZE.1,
+                OwnCommand::fault("resume", Fault::Resume { node }),
+            ),
+        ]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        match node {
+            REGISTRY => "registry".into(),
+            _ if node == self.client => "client".into(),
+            _ => name(node).into(),
+        }
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        Some(match &*line.program {
+            "registry.py" => Ok(Typed::starts(
+                run,
+                REGISTRY,
+                "The registry runs on port 5000.",
+            )),
+            "heartbeat_node.py" => line.node("--id", run).map(|node| {
+                let (name, port) = (run.name(node), port(node));
+                Typed::starts(run, node, format!("Node {name} runs on port {port}."))
+            }),
+            "visualize_membership.py" => Ok(Typed::screen()),
+            _ => return None,
+        })
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let now = world.now();
+        let counters = ["expired", "calls_sent"].map(|name| world.counter(name));
+        let expired = (counters[0] - self.seen[0]) as usize;
+        for (.., line) in world.log().rev().take(expired).rev() {
+            if let Line::Expired(node) = *line {
+                self.on_expiry(node, now);
+            }
+        }
+        if counters[1] != self.seen[1]
+            && let Node::Client(client) = world.node(self.client)
+            && let Call::Calls(node) = client.last_call
+        {
+            self.calls_to_dead += u32::from(!world.is_up(node));
+            self.calls.record(now, (node, world.is_up(node)));
+        }
+        self.seen = counters;
+        let entries = entries(world);
+        let state = |id| State {
+            runs: world.is_up(id),
+            listed: entries.contains_key(&id),
+        };
+        let states = world.config().services().map(state);
+        self.states.record(now, states);
+        self.listed.record(now, self.count(|one| one.listed) as f64);
+        self.running.record(now, self.count(|one| one.runs) as f64);
+        self.expect(world);
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "no_false_expiry",
+            "No node expires while it runs",
+            &[],
+            |run| run.system.expired_running == 0,
+        );
+        monitor.always(
+            "nobody_forgotten",
+            "A node that runs is listed again within three heartbeats",
+            // Not even crashes: there is one registry.
+            &[],
+            |run| {
+                // The next heartbeat tells it, and a lost one or a lost answer costs one more each.
+                let patience = run.config().heartbeat_every.scaled(3.0) + run.config().timeout;
+                let mut states = run.system.states.current().iter();
+                !states.any(|(one, since)| one.is_missing() && run.now().since(*since) > patience)
+            },
+        );
+        monitor.eventually("everyone_listed", "All nodes that run are listed", |run| {
+            let missing = run.system.count(State::is_missing);
+            missing == 0 && run.system.count(|one| one.runs) > 0
+        });
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        match run.node(id) {
+            Node::Registry(table) => {
+                into.state("entries", &table.last_seen.len());
+                for (node, last_seen) in table.last_seen.iter() {
+                    let seen = age(run.clock_of(REGISTRY), *last_seen);
+                    into.state("entry", &format!("{} seen {seen}", name(*node)));
+                }
+            }
+            Node::Service(service) => {
+                let words = match (service.retry, service.listed) {
+                    (Some(_), _) => "waits for the registry",
+                    (None, true) => "it is listed",
+                    (None, false) => "it is not listed",
+                };
+                into.state("believes that", &words);
+            }
+            Node::Client(client) => {
+                into.state("calls under way", &client.open.len());
+                into.state("last call", &client.last_call);
+            }
+        }
+        into.disk("disk", &"none: all is in memory");
+    }
+
+    /// What the workshop's registry has printed, and then the visualiser's rows.
+    fn text(run: &Scene<Self>) -> String {
+        let mut out = String::new();
+        let count = |name| run.counter(name);
+        let lines = count("registrations") + count("expired");
+        if let Some(earlier @ 1..) = lines.checked_sub(LINES_MAX as u64) {
+            let _ = writeln!(out, "... {} earlier lines ...", grouped(earlier));
+        }
+        for (.., line) in run.log().rev().take(LINES_MAX).rev() {
+            let _ = writeln!(out, "{line}");
+        }
+        out.push('\n');
+        let entries = entries(run);
+        if entries.is_empty() {
+            let _ = writeln!(out, "{NOBODY}");
+        }
+        for (&node, last_seen) in entries.iter().take(ROWS_MAX) {
+            let seen = age(run.clock_of(REGISTRY), *last_seen);
+            let _ = writeln!(out, "{} | {} | {seen}", name(node), port(node));
+        }
+        if let Some(more @ 1..) = entries.len().checked_sub(ROWS_MAX) {
+            let _ = writeln!(out, "... and {more} more nodes");
+        }
+        let [expired, calls, failed] =
+            ["expired", "calls", "calls_failed"].map(|name| grouped(count(name)));
+        let running = grouped(run.system.expired_running.into());
+        out + &format!(
+            "\nExpired: {expired}, of which {running} were running. \
+             Calls: {calls}, of which {failed} failed.\n"
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,183 @@
+//! Who is struck out when, who comes back, and false positives beside theory.
+
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{Pairs, is_violated, number, replay, run, seek};
+use faultline_view::Panel;
+
+use super::Registry;
+
+/// What some metrics are at the end of a run.
+fn check(set: Pairs, commands: Pairs, until: &str, seed: u64, expected: &[(&str, f64)]) -> Lab {
+    let lab = run::<Registry>(set, commands, until, seed);
+    for (name, value) in expected {
+        assert_eq!(number(&lab, name), *value, "{name}: {}", replay(&lab));
+    }
+    lab
+}
+
+const CALM: (&str, &str) = ("scenario", "none");
+const NEVER_TOLD: (&str, &str) = ("unknown_heartbeat", "200");
+
+#[test]
+fn a_killed_node_is_struck_out_three_to_six_seconds_later() {
+    let expected = [
+        ("registered", 1.0),
+        ("expired", 1.0),
+        ("expired_running", 0.0),
+    ];
+    let detected = |seed| {
+        let lab = check(&[], &[("10s", "kill node1")], "20s", seed, &expected);
+        number(&lab, "detected_ms")
+    };
+    let found: Vec<f64> = (1..=40).map(detected).collect();
+    // Two seconds between heartbeats, and one between looks.
+    let all = found.iter().all(|ms| (3_000.0..=6_050.0).contains(ms));
+    assert!(all, "{found:?}");
+    let some = |low: f64, high: f64| found.iter().any(|ms| (low..high).contains(ms));
+    assert!(some(3_000.0, 4_100.0) && some(4_900.0, 6_050.0));
+}
+
+#[test]
+fn who_was_struck_out_comes_back_if_it_is_told() {
+    for seed in 1..=10 {
+        // Frozen past its time.
+        let expected = [("registered", 2.0), ("registrations", 3.0)];
+        let told = check(&[], &[], "45s", seed, &expected);
+        assert!(!is_violated(&told, "nobody_forgotten"), "{}", replay(&told));
+        let expected = [("registered", 1.0), ("missing", 1.0)];
+        let never = check(&[NEVER_TOLD], &[], "45s", seed, &expected);
+        assert!(
+            is_violated(&never, "nobody_forgotten"),
+            "{}",
+            replay(&never)
+        );
+        // A short pause costs a node nothing.
+        let pause = [("10s", "pause node1"), ("12s", "resume node1")];
+        let expected = [("expired", 0.0), ("registrations", 2.0)];
+        check(&[CALM], &pause, "30s", seed, &expected);
+    }
+    // A node that starts again registers at once.
+    let restart = [("10s", "kill node1"), ("11s", "start node1")];
+    let expected = [
+        ("expired", 0.0),
+        ("registrations", 3.0),
+        ("registered", 2.0),
+    ];
+    check(&[CALM], &restart, "30s", 1, &expected);
+}
+
+#[test]
+fn a_registry_that_restarts_knows_nobody_until_they_register_again() {
+    let restart = [("10s", "kill registry"), ("11s", "restart registry")];
+    check(&[CALM], &restart, "10500ms", 3, &[("registered", 0.0)]);
+    let expected = [("registered", 2.0), ("expired", 0.0)];
+    check(&[CALM], &restart, "14s", 3, &expected);
+    let expected = [("registered", 0.0)];
+    let never = check(&[CALM, NEVER_TOLD], &restart, "60s", 3, &expected);
+    assert!(never.text().contains("No active nodes registered."));
+}
+
+/// Renewal theory, for a life that holds two heartbeats, three, and one more for half the nodes;
+/// and where nobody comes back, so that a node expires once.
+#[test]
+fn false_positives_agree_with_theory() {
+    for (unknown, ttl, loss, nodes, until, seeds) in [
+        ("404", "5s", "10", "40", "8000s", 1),
+        ("404", "5s", "20", "40", "3000s", 1),
+        ("404", "7s", "40", "40", "3000s", 1),
+        ("404", "5500ms", "30", "40", "3000s", 1),
+        ("404", "3s", "10", "40", "2000s", 1),
+        ("200", "5s", "10", "200", "200s", 10),
+    ] {
+        let set = [
+            ("unknown_heartbeat", unknown),
+            ("ttl", ttl),
+            ("loss", loss),
+            ("nodes", nodes),
+            ("call_every", "0s"),
+            CALM,
+        ];
+        let (mut measured, mut expected) = (0.0, 0.0);
+        for seed in 1..=seeds {
+            let lab = run::<Registry>(&set, &[], until, seed);
+            measured += number(&lab, "expired_running");
+            expected += number(&lab, "expired_running_expected");
+        }
+        // Four standard errors of a count, and what theory leaves out.
+        let margin = 4.0 * expected.sqrt() + 0.03 * expected;
+        let off = (measured - expected).abs();
+        assert!(off < margin, "{set:?}: {measured}, expected {expected}");
+        assert!(expected > 300.0, "too few to tell: {expected}");
+    }
+}
+
+#[test]
+fn a_longer_life_makes_fewer_false_positives_and_later_true_ones() {
+    let wrong = |ttl| {
+        let set = [("ttl", ttl), ("loss", "20"), ("nodes", "20"), CALM];
+        number(&run::<Registry>(&set, &[], "1000s", 1), "expired_running")
+    };
+    assert!(wrong("5s") > 20.0 * wrong("15s").max(1.0));
+    let detected = |ttl| {
+        let lab = run::<Registry>(&[("ttl", ttl)], &[("10s", "kill node1")], "40s", 1);
+        number(&lab, "detected_ms")
+    };
+    assert!(detected("15s") > detected("5s") + 9_000.0);
+}
+
+#[test]
+fn the_client_calls_the_dead_only_while_they_are_listed() {
+    let set = [("call_every", "100ms"), CALM];
+    let mut lab = check(
+        &set,
+        &[("10s", "kill node1")],
+        "10s",
+        1,
+        &[("calls_to_dead", 0.0)],
+    );
+    // Before the first node has registered there is nobody to call.
+    let nobody = number(&lab, "calls_failed");
+    seek(&mut lab, "18s");
+    let dead = number(&lab, "calls_to_dead");
+    // Half of ten calls a second, for three to six seconds.
+    assert!((10.0..40.0).contains(&dead), "{dead}");
+    assert_eq!(
+        number(&lab, "calls_failed"),
+        nobody + dead,
+        "{}",
+        replay(&lab)
+    );
+    seek(&mut lab, "40s");
+    assert_eq!(number(&lab, "calls_to_dead"), dead);
+}
+
+#[test]
+fn text_and_table_are_the_workshops() {
+    let mut lab = run::<Registry>(&[], &[("10s", "kill node1")], "12s", 1);
+    let seen = |lab: &Lab| {
+        let Some(Panel::Table(table)) = lab
+            .view()
+            .panels
+            .into_iter()
+            .find(|panel| matches!(panel, Panel::Table(_)))
+        else {
+            panic!("no table")
+        };
+        let cell = table.rows[0][2].trim_end_matches("s ago").parse::<f64>();
+        cell.unwrap()
+    };
+    let before = seen(&lab);
+    seek(&mut lab, "13500ms");
+    assert!((seen(&lab) - before - 1.5).abs() < 0.11, "the times count");
+    seek(&mut lab, "20s");
+    let text = lab.text();
+    for line in [
+        "✅ Node node1 registered on port 6001\n",
+        "✅ Node node2 registered on port 6002\n",
+        "💀 Node node1 expired (No heartbeat)\n\nnode2 | 6002 | ",
+        "\nExpired: 1, of which 0 were running. Calls: 20, of which ",
+    ] {
+        assert!(text.contains(line), "no {line:?} in\n{text}");
+    }
+    assert!(!text.contains("node1 | 6001"), "{text}");
+}

@@ -1,0 +1,215 @@
+//! Remote procedure calls: what becomes of an order when the network loses it, or loses its answer.
+
+mod client;
+mod picture;
+mod process;
+mod server;
+
+use std::convert::Infallible;
+
+use faultline_runtime::{Latest, NodeState, Scene, System, SystemInfo, Values, metrics};
+use faultline_sim::{FaultKind, Link, MessageId, Monitor, Network, NodeId, Time, World};
+use faultline_view::{Label, View};
+use litemap::LiteMap;
+
+use process::{Dedup, Line, Node, Order, SERVER, Semantics, Settings};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "rpc",
+    title: "Remote calls on a lossy network",
+    summary: "Clients order, answers get lost, and a server may do an order twice, or never.",
+    params: Settings::PARAMS,
+    charts: &["duplicates_applied", "lost", "wrong", "cache_size"],
+    duration: faultline_sim::Span::from_secs(120),
+    ..SystemInfo::of::<Rpc>()
+};
+
+/// What the run shows of its past.
+#[derive(Clone, Debug, Default)]
+pub struct Rpc {
+    orders: LiteMap<Order, Fate>,
+    /// Messages that are on their way, and the latest of those that are not any more.
+    under_way: Vec<Letter>,
+    letters: Latest<Letter>,
+    /// Questions and answers that were lost.
+    lost: [u64; 2],
+}
+
+/// What became of an order.
+#[derive(Clone, Copy, Debug, Default)]
+struct Fate {
+    /// How often the server has done it.
+    times: u32,
+    /// Whether its client waits no more.
+    is_over: bool,
+    /// Whether the answer was its own; none if the client has none.
+    answered: Option<bool>,
+}
+
+/// A message as the picture shows it.
+#[derive(Clone, Copy, Debug)]
+struct Letter {
+    id: MessageId,
+    client: NodeId,
+    is_answer: bool,
+    sent: Time,
+    is_lost: bool,
+}
+
+impl Rpc {
+    fn count(&self, is_it: impl Fn(&Fate) -> bool) -> usize {
+        self.orders.values().filter(|fate| is_it(fate)).count()
+    }
+}
+
+impl System for Rpc {
+    type Process = Node;
+    type Command = Infallible;
+
+    metrics! { |run|
+        /// Orders that clients have made.
+        "orders" = run.system.orders.len();
+
+        /// Orders that were answered.
+        "answered" = run.system.count(|fate| fate.answered.is_some());
+
+        /// Times that the server did an order that it had done before.
+        "duplicates_applied" = run.system.orders.values().map(|fate| fate.times.saturating_sub(1)).sum::<u32>();
+
+        /// Orders whose client waits no more, and that were never done.
+        "lost" = run.system.count(|fate| fate.is_over && fate.times == 0);
+
+        /// Orders that were done, though their client has given up and does not know.
+        "unknown" = run.system.count(|fate| fate.is_over && fate.times > 0 && fate.answered.is_none());
+
+        /// Answers that were about another client's order.
+        "wrong" = run.system.count(|fate| fate.answered == Some(false));
+
+        /// Answers that the server keeps, in case an order comes again.
+        "cache_size" = run.disk(SERVER).store.kept();
+
+        /// Questions that were lost: the server has done nothing.
+        "questions_lost" = run.system.lost[0];
+
+        /// Answers that were lost: the server has done it, and the client does not know.
+        "answers_lost" = run.system.lost[1];
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let mut network = Network::around(settings.latency);
+        let loss_percent = settings.loss_percent;
+        let link = Link {
+            loss_percent,
+            ..*network.default_link()
+        };
+        network.set_default_link(link);
+        let nodes = settings.clients + 1;
+        (Self::default(), World::new(settings, nodes, network, seed))
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let settings = world.config();
+        let [title, term] = match (settings.semantics, settings.dedup) {
+            (Semantics::AtLeastOnce, _) => ["Ask again", "at least once"],
+            (Semantics::AtMostOnce, _) => ["Never ask again", "at most once"],
+            (_, Dedup::ClientAndSequence) => ["Ask again, and remember", "exactly once"],
+            (_, Dedup::SequenceOnly) => ["Remember numbers alone", "not even once"],
+        };
+        [title.into(), term.into()]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        process::name(node).into()
+    }
+
+    fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
+        let (id, client, is_answer) = match *line {
+            Line::Asked(order, _, message) => {
+                self.orders.entry(order).or_default();
+                (message, node, false)
+            }
+            Line::Done(receipt, message) => {
+                self.orders.entry(receipt.order).or_default().times += 1;
+                (message, receipt.order.client, true)
+            }
+            Line::Repeated(order, _, message) => (message, order.client, true),
+            Line::Over(order, receipt) => {
+                let fate = self.orders.entry(order).or_default();
+                fate.is_over = true;
+                fate.answered = receipt.map(|receipt| receipt.order == order);
+                return;
+            }
+        };
+        self.under_way.push(Letter {
+            id,
+            client,
+            is_answer,
+            sent: world.now(),
+            is_lost: false,
+        });
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let is_under_way = |letter: &Letter| world.in_flight().any(|flight| flight.id == letter.id);
+        let (under_way, over) = std::mem::take(&mut self.under_way)
+            .into_iter()
+            .partition(is_under_way);
+        self.under_way = under_way;
+        for mut letter in over {
+            letter.is_lost = world.losses().any(|loss| loss.id == letter.id);
+            self.lost[usize::from(letter.is_answer)] += u64::from(letter.is_lost);
+            self.letters.record(world.now(), letter);
+        }
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "never_twice",
+            "No order is done twice",
+            FaultKind::BUT_EMPTY,
+            |run| run.system.count(|fate| fate.times > 1) == 0,
+        );
+        monitor.always(
+            "answers_are_true",
+            "Who is told that an order is done has had it done",
+            FaultKind::BUT_EMPTY,
+            |run| run.system.count(|fate| fate.answered == Some(false)) == 0,
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        let disk = run.disk(id);
+        if id != SERVER {
+            into.disk("last order", &disk.last);
+            return into.state("waits for its answer", &disk.waits);
+        }
+        into.state("orders done", &disk.store.list.len());
+        for (client, kept) in disk.store.kept.iter() {
+            let whose = match *client {
+                SERVER => "answers kept".into(),
+                client => format!("answers kept for {}", run.name(client)),
+            };
+            into.disk(&whose, &kept.len());
+        }
+    }
+
+    fn size_bytes(&self) -> usize {
+        size_of::<Self>() + self.orders.len() * size_of::<(Order, Fate)>() + 30_000
+    }
+}
+
+#[cfg(test)]
+mod tests;

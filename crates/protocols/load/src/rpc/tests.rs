@@ -1,0 +1,97 @@
+//! What becomes of orders under each rule, whatever the network and the machines do.
+
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{
+    expect_said, is_violated, number, numbers, play, replay, seek, troubles,
+};
+use faultline_testing::seeds;
+
+use super::Rpc;
+
+fn troubled(set: &str, seed: u64) -> Lab {
+    let set = format!("clients=3 every=500ms timeout=1s {set}");
+    let mut lab = play::<Rpc>(&set, "", "0s", seed);
+    for (at, text) in troubles(seed, &["server", "Ann", "Bob", "Cem"], 60) {
+        lab.insert(at, &text)
+            .unwrap_or_else(|error| panic!("{text}: {error}"));
+    }
+    // Time enough for the last order to be asked for again.
+    seek(&mut lab, "90s");
+    lab
+}
+
+#[test]
+fn whatever_fails_no_order_is_done_twice_or_answered_falsely() {
+    for seed in seeds(200, 5_000) {
+        let keep = ["until-seen", "for-ever"][seed as usize % 2];
+        for (semantics, may_lose) in [("exactly-once", false), ("at-most-once", true)] {
+            let lab = troubled(&format!("semantics={semantics} keep={keep}"), seed);
+            let broken = ["never_twice", "answers_are_true"].map(|name| is_violated(&lab, name));
+            assert_eq!(broken, [false; 2], "{}", replay(&lab));
+            let [orders, answered, lost] = numbers(&lab, ["orders", "answered", "lost"]);
+            assert!(may_lose || lost == 0.0, "{}", replay(&lab));
+            // One of each client may be under way.
+            assert!(may_lose || answered + 3.0 >= orders, "{}", replay(&lab));
+            assert!(answered > 60.0, "{}", replay(&lab));
+        }
+    }
+}
+
+/// The canaries: what each of the other rules does wrong, and nothing else.
+#[test]
+fn each_other_rule_has_its_own_damage() {
+    let metrics = ["duplicates_applied", "lost", "unknown", "wrong"];
+    for (set, damage) in [
+        ("semantics=at-least-once", [true, false, false, false]),
+        ("semantics=at-most-once", [false, true, true, false]),
+        ("dedup=sequence-only", [false, true, false, true]),
+        ("keep=for-a-time", [true, false, false, false]),
+        ("semantics=exactly-once", [false; 4]),
+    ] {
+        for seed in seeds(20, 500) {
+            let lab = play::<Rpc>(&format!("{set} loss_percent=20"), "", "300s", seed);
+            let found = numbers(&lab, metrics).map(|count| count > 0.0);
+            assert_eq!(found, damage, "{}", replay(&lab));
+        }
+    }
+}
+
+/// The client hears the same silence, and two different things have happened.
+#[test]
+fn a_lost_question_and_a_lost_answer_are_two_stories() {
+    let alone = "clients=1 loss_percent=0 every=60s";
+    for (lost, counts, words) in [
+        (
+            "0s drop Ann.1",
+            [1.0, 0.0, 0.0],
+            "0× the server did order A1",
+        ),
+        (
+            "70ms drop server.1",
+            [0.0, 1.0, 1.0],
+            "1× the server did order A1",
+        ),
+    ] {
+        // The way takes 25 to 75 ms: at 70 ms the answer has been sent, and is still on its way.
+        let seed = (1..100).find(|seed| {
+            let lab = play::<Rpc>(alone, "", "70ms", *seed);
+            number(&lab, "messages_sent") == 2.0 && number(&lab, "answered") == 0.0
+        });
+        let lab = play::<Rpc>(alone, lost, "4s", seed.unwrap());
+        let found = numbers(&lab, ["questions_lost", "answers_lost", "cache_size"]);
+        assert_eq!(found, counts, "{}", replay(&lab));
+        expect_said(&lab, &[words]);
+    }
+}
+
+/// An answer goes when its client says that it has it: so one is left for each client.
+#[test]
+fn the_cache_holds_an_answer_for_each_client_or_for_each_order() {
+    for seed in seeds(20, 200) {
+        let lab = play::<Rpc>("clients=10", "", "120s", seed);
+        assert_eq!(number(&lab, "cache_size"), 10.0, "{}", replay(&lab));
+        let lab = play::<Rpc>("clients=10 keep=for-ever", "", "120s", seed);
+        let done = number(&lab, "orders") - number(&lab, "cache_size");
+        assert!((0.0..10.0).contains(&done), "{}", replay(&lab));
+    }
+}

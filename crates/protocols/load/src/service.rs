@@ -1,0 +1,604 @@
+//! The service: key-value stores over RPC, one client that asks them, and a balancer that hands
+//! its requests on by one of several policies.
+//!
+//! The client draws gaps and work from its own stream, the balancer its choices from its own: so
+//! all policies get the same requests.
+
+mod balancer;
+mod client;
+mod commands;
+mod picture;
+mod policy;
+mod process;
+mod server;
+mod settings;
+mod theory;
+mod typed;
+
+use std::cmp::Reverse;
+use std::convert::Infallible;
+use std::fmt::Write;
+use std::rc::Rc;
+
+use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::{Latencies, Percentiles, Shares};
+use faultline_runtime::typed::{CommandLine, ReadTyped};
+use faultline_runtime::{
+    Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{Monitor, Network, NodeId, Span, Status, Summary, Time, World};
+use faultline_view::{Label, View};
+use litemap::LiteMap;
+
+use balancer::Balancer;
+use client::Client;
+use commands::{COMMANDS, SERVERS_MAX};
+use policy::{PICK, Policy};
+use process::{BALANCER, Body, CLIENT, Ended, Node, Reply, url};
+use server::Server;
+use settings::{Pace, Phase, Settings};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "service",
+    title: "Nodes, RPC and load balancing",
+    summary: "A client asks key-value stores over RPC, and a balancer decides which of them.",
+    params: Settings::PARAMS,
+    commands: COMMANDS,
+    charts: &[
+        "latency_ms_p50",
+        "latency_ms_p99",
+        "throughput_per_s",
+        "timeouts",
+        "node.<id>.share_percent",
+        "node.<id>.active",
+    ],
+    code: Some(CodeSpec {
+        functions: &[FunctionSpec {
+            usage: "pick(request, workers)",
+            help: "Gets a request (number, kind, key) and the workers that take requests (each \
+                   with id, active, average_ms, weight), and returns one of them, or None to turn \
+                   the request away. It is asked if the policy is your own.",
+        }],
+        builtins: &[],
+        needs: |values| (values.choice("policy") == "custom").then_some(PICK),
+        rank_by: Some("latency_ms_p95"),
+        start: Lab::start_with::<Service>,
+    }),
+    ..SystemInfo::of::<Service>()
+};
+
+/// The most keys whose puts are remembered.
+const KEYS_MAX: usize = 64;
+/// From one look at the latest latencies to the next.
+const LATENCIES_EVERY: Span = Span::from_millis(250);
+/// So many of a balancer's nodes, and of a server's keys, are listed by the inspector.
+const LISTED_MAX: usize = 12;
+/// The text has the last answers, up to so many, and the servers with the most requests.
+const ANSWERS_MAX: usize = 20;
+const ROWS_MAX: usize = 20;
+/// In the text, a block of a bar is so many percent.
+const PERCENT_PER_BLOCK: f64 = 2.0;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Service {
+    settings: Rc<Settings>,
+    /// Without refusals; what was given up counts as its time-out.
+    latencies: Latencies,
+    latest: Sampled<Option<Percentiles>>,
+    /// Answers in the moving window, refusals left out.
+    answers: Shares,
+    /// How many requests each server was given in the moving window, up to which number.
+    given: Shares,
+    last_given: u32,
+    /// How long each server's answers took, milliseconds.
+    of_server: Vec<Summary>,
+    /// The most requests in progress at a server that an answer told of.
+    active_max: u32,
+    /// When a put of a key was last acknowledged, and how many gets did not find one.
+    puts: LiteMap<Label, Time>,
+    lost_gets: u64,
+    /// How the last request by hand ended.
+    by_hand: Option<Ended>,
+}
+
+/// A server beside the others.
+struct Member<'a> {
+    id: NodeId,
+    name: Label,
+    server: &'a Server,
+    down: bool,
+    /// It gets no requests from the balancer.
+    out: bool,
+    /// Its part of the requests in the moving window, 0 to 1, and what theory expects of it.
+    count: u32,
+    share: f64,
+    expected: Option<f64>,
+}
+
+impl Member<'_> {
+    fn active(&self) -> u32 {
+        if self.down {
+            0
+        } else {
+            self.server.station.active()
+        }
+    }
+}
+
+fn client(world: &World<Node>) -> &Client {
+    match world.node(CLIENT) {
+        Node::Client(client) => client,
+        _ => unreachable!("the first node is the client"),
+    }
+}
+
+fn balancer(world: &World<Node>) -> Option<&Balancer> {
+    match world.node(BALANCER) {
+        Node::Balancer(balancer) => Some(balancer),
+        _ => None,
+    }
+}
+
+/// All servers, in the order of ids.
+fn members(run: &Scene<Service>) -> Vec<Member<'_>> {
+    let (settings, balancer) = (run.config(), balancer(run));
+    let first = settings.first_server().0;
+    let counts = run
+        .system
+        .given
+        .counts(run.now(), (run.node_count() - first) as usize);
+    let all: f64 = counts.iter().map(|count| f64::from(*count)).sum();
+    let weight = |node| match settings.policy {
+        Policy::Weighted => 1.0 / settings.slowness_of(node),
+        _ => 1.0,
+    };
+    let has_theory = match settings.policy {
+        Policy::Random | Policy::RoundRobin | Policy::Weighted => true,
+        // Of equals, each gets the same.
+        Policy::LeastConnections | Policy::PowerOfTwo | Policy::Adaptive => settings.slow_node == 0,
+        Policy::Custom | Policy::None => false,
+    };
+    let workers = balancer.into_iter().flat_map(|balancer| &balancer.workers);
+    let weights: f64 = workers.map(|worker| weight(worker.node)).sum();
+    let servers = (first..)
+        .map(NodeId)
+        .zip(counts)
+        .zip(&run.nodes()[first as usize..]);
+    let members = servers.map(|((id, count), node)| {
+        let Node::Server(server) = node else {
+            unreachable!("only servers follow the first");
+        };
+        let out = balancer.is_some_and(|balancer| !balancer.is_in(id));
+        let expected = if out { 0.0 } else { weight(id) / weights };
+        Member {
+            id,
+            name: run.name(id),
+            server,
+            down: run.status(id) == Some(Status::Down),
+            out,
+            count,
+            share: f64::from(count) / all.max(1.0),
+            expected: has_theory.then_some(expected),
+        }
+    });
+    members.collect()
+}
+
+impl Service {
+    fn start(settings: Settings, seed: u64) -> (Self, World<Node>) {
+        let (window, network) = (settings.window, Network::around(settings.latency));
+        let settings = Rc::new(settings);
+        let system = Self {
+            settings: Rc::clone(&settings),
+            latencies: Latencies::new(window),
+            latest: Sampled::new(LATENCIES_EVERY),
+            answers: Shares::new(window),
+            given: Shares::new(window),
+            last_given: 0,
+            of_server: Vec::new(),
+            active_max: 0,
+            puts: LiteMap::new(),
+            lost_gets: 0,
+            by_hand: None,
+        };
+        let nodes = settings.first_server().0 + settings.nodes;
+        (system, World::new(settings, nodes, network, seed))
+    }
+
+    /// The percentiles of all latencies; 0 before any.
+    fn percentiles(&self) -> Percentiles {
+        self.latencies.percentiles().unwrap_or_default()
+    }
+
+    /// How long a server's answers took; none before any.
+    fn of_server(&self, server: NodeId) -> Option<&Summary> {
+        self.of_server.get(self.index(server))
+    }
+
+    fn index(&self, server: NodeId) -> usize {
+        (server.0 - self.settings.first_server().0) as usize
+    }
+
+    /// Answers a second in the moving window.
+    fn throughput(&self, now: Time) -> f64 {
+        let window = self.settings.window.as_secs_f64().min(now.as_secs_f64());
+        match f64::from(self.answers.counts(now, 1)[0]) {
+            0.0 => 0.0,
+            answers => answers / window,
+        }
+    }
+
+    /// What the last request by hand was answered, if it was.
+    fn last_reply(&self) -> Option<&Reply> {
+        self.by_hand.as_ref()?.reply.as_ref()
+    }
+}
+
+/// A policy as the guide writes it.
+fn policy_name(policy: Policy) -> &'static str {
+    match policy {
+        Policy::RoundRobin => "Round-Robin",
+        Policy::LeastConnections => "Least Connections",
+        Policy::PowerOfTwo => "Power of Two Choices",
+        Policy::Weighted => "Weighted",
+        Policy::Custom => "Your Own",
+        Policy::Random | Policy::Adaptive | Policy::None => policy.label(),
+    }
+}
+
+impl Programmable for Service {
+    fn build_with(values: &Values, seed: u64, program: Rc<dyn Program>) -> (Self, World<Node>) {
+        let mut settings = Settings::read(values);
+        settings.program = Some(program);
+        Self::start(settings, seed)
+    }
+}
+
+impl System for Service {
+    type Process = Node;
+    type Command = Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// Half of all requests took no longer; what is given up counts as its time-out, refusals
+        /// are left out; 0 before any.
+        "latency_ms_p50" ["ms"] = run.system.percentiles().p50;
+
+        /// 95 % of all requests took no longer.
+        "latency_ms_p95" ["ms"] = run.system.percentiles().p95;
+
+        /// 99 % of all requests took no longer.
+        "latency_ms_p99" ["ms"] = run.system.percentiles().p99;
+
+        /// The mean latency of all requests, counted so.
+        "latency_ms_mean" ["ms"] = run.system.latencies.mean().unwrap_or_default();
+
+        /// The mean latency that queueing theory expects; 0 where it has no formula.
+        "latency_expected_ms" ["ms"] =
+            theory::latency(run.config()).map_or(Span::ZERO, |(_, latency)| latency);
+
+        /// The most requests that were in progress at one node at once.
+        "active_max" = {
+            let peak = members(run).iter().map(|one| one.server.peak).max();
+            peak.unwrap_or(0).max(run.system.active_max)
+        };
+
+        /// Requests that the client sent.
+        "requests_sent" = run.counter("requests_sent");
+
+        /// Requests that were answered by a 200.
+        "requests_ok" = run.counter("requests_ok");
+
+        /// Requests that were answered by a 404.
+        "misses" = run.counter("misses");
+
+        /// Requests that were answered by a 503.
+        "refused" = run.counter("refused");
+
+        /// Requests that the client gave up.
+        "timeouts" = run.counter("timeouts");
+
+        /// Answers that came after that.
+        "late" = run.counter("late");
+
+        /// Answers a second in the moving window, refusals left out.
+        "throughput_per_s" ["1/s"] = run.system.throughput(run.now());
+
+        /// Nodes that the balancer gives requests to.
+        "nodes_in" = balancer(run).map_or(1, |balancer| balancer.workers.len());
+
+        for (name, one) in (members(run).iter().map(|one| (&one.name, one))) {
+            /// The node's part of the requests in the moving window.
+            "node.<id>.share_percent" ["%"] = one.share * 100.0;
+
+            /// Half of the node's answers took no longer; 0 before any.
+            "node.<id>.latency_ms_p50" =
+                run.system.of_server(one.id).and_then(|all| all.quantile(0.5)).unwrap_or(0.0);
+
+            /// Requests in progress at the node now, served or waiting.
+            "node.<id>.active" = one.active();
+        }
+
+        /// How the last request by hand ended: 200, 404, 503, or timed out; empty before any.
+        "answer" = run.system.by_hand.as_ref().map(Ended::status).unwrap_or_default().as_str();
+
+        /// Which node answered it; empty if none did.
+        "answer_node" = run.system.last_reply().map(|reply| run.name(reply.node)).unwrap_or_default();
+
+        /// The value that it returned, if any.
+        "answer_value" = match run.system.last_reply().map(|reply| &reply.body) {
+            Some(Body::Data { value, .. }) => value.clone(),
+            _ => Label::default(),
+        };
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        Self::start(Settings::read(values), seed)
+    }
+
+    /// E.g. "Round-robin" and "3 nodes, 1 worker each, 60 requests/s".
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let settings = world.config();
+        let nodes = match settings.nodes {
+            1 => "one machine".to_owned(),
+            many => format!("{} machines", grouped(many.into())),
+        };
+        let workers = match settings.workers {
+            1 => "1 worker".into(),
+            many => format!("{many} workers"),
+        };
+        let each = if settings.nodes == 1 { "" } else { " each" };
+        let rest = format!("{workers}{each}, {}", settings.traffic());
+        // What tells runs side by side apart stands first.
+        let [title, term] = match settings.policy {
+            Policy::None => return [nodes, rest],
+            Policy::RoundRobin => ["Everyone in turn", "round-robin"],
+            Policy::Random => ["By chance", "random"],
+            Policy::LeastConnections => ["Shortest line first", "least connections"],
+            Policy::PowerOfTwo => ["The shorter of two lines", "power of two choices"],
+            Policy::Weighted => ["The quick get more", "weighted"],
+            Policy::Adaptive => ["By how quick they were", "adaptive"],
+            Policy::Custom => ["Your program", "pick(request, workers)"],
+        };
+        [title.into(), term.into()]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        match node {
+            CLIENT => "client".into(),
+            BALANCER if self.settings.is_balanced() => "balancer".into(),
+            server => self.settings.number(server).to_string().into(),
+        }
+    }
+
+    fn node_count(&self, at_start: u32, placed: &[&str]) -> u32 {
+        let added = placed.iter().filter(|command| **command == "add");
+        let most = self.settings.first_server().0 + SERVERS_MAX;
+        (at_start + added.count() as u32).min(most)
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        commands::read(&self.settings, words, names).transpose()
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        typed::read(run, line)
+    }
+
+    fn is_awaited(run: &Scene<Self>) -> bool {
+        client(run).calls.iter().any(|(_, _, asked)| asked.by_hand)
+    }
+
+    fn on_line(&mut self, world: &World<Node>, _: NodeId, ended: &Ended) {
+        let (now, latency) = (world.now(), ended.latency);
+        let is_refused = ended
+            .reply
+            .as_ref()
+            .is_some_and(|reply| reply.status() == 503);
+        if ended.by_hand {
+            self.by_hand = Some(ended.clone());
+        } else if !is_refused {
+            // A time-out took that long at least: to leave it out would flatter who answers least.
+            self.latencies.record(now, latency);
+        }
+        let Some(reply) = ended.reply.as_ref().filter(|_| !is_refused) else {
+            return;
+        };
+        match &reply.body {
+            Body::Missing { key } => {
+                let put = self.puts.get(key);
+                self.lost_gets += u64::from(put.is_some_and(|put| *put + latency <= now));
+            }
+            Body::Stored { key, .. }
+                if self.puts.len() < KEYS_MAX || self.puts.contains_key(key) =>
+            {
+                self.puts.insert(key.clone(), now);
+            }
+            _ => {}
+        }
+        self.active_max = self.active_max.max(reply.active);
+        if !ended.by_hand {
+            self.answers.record(now, 0);
+            let index = self.index(reply.node);
+            if self.of_server.len() <= index {
+                self.of_server.resize(index + 1, Summary::default());
+            }
+            self.of_server[index].add(latency.as_millis_f64());
+        }
+    }
+
+    /// Looks to whom the balancer has handed requests on; without one, whom the client has asked.
+    fn observe(&mut self, world: &World<Node>) {
+        let (now, last) = (world.now(), self.last_given);
+        let new: Vec<(u32, NodeId)> = match balancer(world) {
+            Some(Balancer { calls, .. }) => {
+                let calls = calls.after(last);
+                calls.map(|(number, call)| (number, call.node)).collect()
+            }
+            None => {
+                let calls = client(world).calls.after(last);
+                calls.map(|(number, call)| (number, call.to)).collect()
+            }
+        };
+        for (number, node) in new {
+            self.last_given = self.last_given.max(number);
+            self.given.record(now, self.index(node));
+        }
+        let latencies = &self.latencies;
+        self.latest.record(now, || latencies.recent(now));
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "answered_in_time",
+            "Every request is answered before its time-out",
+            &[],
+            |run| run.counter("timeouts") == 0,
+        );
+        monitor.always("none_refused", "No request is refused", &[], |run| {
+            run.counter("refused") == 0
+        });
+        monitor.always(
+            "puts_are_found",
+            "Who asks for a key that was stored gets its value",
+            &[],
+            |run| run.system.lost_gets == 0,
+        );
+        monitor.eventually("a_request_succeeds", "A request succeeds", |run| {
+            run.counter("requests_ok") > 0
+        });
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        match run.node(id) {
+            Node::Client(client) => {
+                into.state("makes", &run.config().traffic());
+                into.state("waits for", &client.calls.open());
+                into.state("sent", &client.calls.sent());
+                into.state("answered in time", &client.calls.answered());
+                into.state("given up", &client.calls.timed_out());
+            }
+            Node::Balancer(balancer) => {
+                let servers = run.node_count() - run.config().first_server().0;
+                let taking = format!("{} of {servers}", balancer.workers.len());
+                into.state("policy", &policy_name(run.config().policy));
+                into.state("nodes in", &taking);
+                for worker in balancer.workers.iter().take(LISTED_MAX) {
+                    let (name, active) = (run.name(worker.node), worker.active);
+                    let average = format!("{:.1} ms on average", worker.average_ms);
+                    into.state(
+                        "knows",
+                        &format!("node {name}: {active} under way, {average}"),
+                    );
+                }
+            }
+            Node::Server(server) => {
+                let (station, workers) = (&server.station, server.station.plan().workers);
+                into.state("load factor", &server.load_factor(id, run.config()));
+                into.state("workers busy", &format!("{} of {workers}", station.busy()));
+                into.state("in progress", &station.active());
+                into.state("in line", &station.waiting());
+                into.state("most at once", &server.peak);
+                into.state("served", &server.served);
+                into.state("refused", &server.refused);
+                for (worker, store) in (1..).zip(&server.stores) {
+                    let whose = match server.stores.len() {
+                        1 => String::new(),
+                        _ => format!("worker {worker}: "),
+                    };
+                    for (key, value) in store.iter().take(LISTED_MAX) {
+                        into.state("holds", &format!("{whose}{key} = {value}"));
+                    }
+                }
+            }
+        }
+        into.disk("keeps", &"nothing of use: all is in memory");
+    }
+
+    /// What the guide's programs print: the client's lines, and the bars of the load balancing
+    /// view.
+    fn text(run: &Scene<Self>) -> String {
+        let (settings, members) = (run.config(), members(run));
+        let mut out = match settings.arrivals {
+            Pace::None => String::new(),
+            Pace::Closed => {
+                let threads = settings.concurrency;
+                format!("🚀 Starting Client with {threads} threads.\n")
+            }
+            Pace::Poisson | Pace::Even => {
+                format!("🚀 Starting Client with {}.\n", settings.traffic())
+            }
+        };
+        out += &match settings.policy {
+            Policy::None => format!("🎯 Targeting: {}\n", url(settings.number(BALANCER))),
+            policy => format!(
+                "🔄 {} across {} nodes.\n",
+                policy_name(policy),
+                members.len()
+            ),
+        };
+        let ends = ["requests_ok", "misses", "refused", "timeouts"].map(|name| run.counter(name));
+        let last: Vec<_> = run.log().rev().take(ANSWERS_MAX).collect();
+        if let earlier @ 1.. = ends.iter().sum::<u64>() - last.len() as u64 {
+            let _ = writeln!(out, "... {} earlier requests ...", grouped(earlier));
+        }
+        for (.., ended) in last.iter().rev() {
+            let _ = writeln!(out, "{}", ended.line());
+        }
+        // In the scaling journey the text is the client's alone.
+        if settings.phase != Phase::Off {
+            return out;
+        }
+        if settings.is_balanced() {
+            out.push('\n');
+            rows(settings, members, &mut out);
+        }
+        let [ok, misses, refused, timeouts] = ends.map(grouped);
+        let _ = writeln!(
+            out,
+            "\nRequests: {ok} ok, {misses} not found, {refused} refused, {timeouts} timed out."
+        );
+        if let Some(all) = run.system.latencies.percentiles() {
+            let [p50, p95, p99] = [all.p50, all.p95, all.p99].map(Span::as_millis_f64);
+            let _ = writeln!(
+                out,
+                "Latency: p50 {p50:.1}ms, p95 {p95:.1}ms, p99 {p99:.1}ms."
+            );
+        }
+        out
+    }
+}
+
+/// A row for each server: its requests in the moving window as a bar.
+fn rows(settings: &Settings, mut members: Vec<Member<'_>>, out: &mut String) {
+    let more = members.len().saturating_sub(ROWS_MAX);
+    if more > 0 {
+        members.sort_by_key(|one| (Reverse(one.count), one.id));
+        members.truncate(ROWS_MAX);
+    }
+    for one in members {
+        let (url, percent) = (url(settings.number(one.id)), one.share * 100.0);
+        let bar = "█".repeat(libm::round(percent / PERCENT_PER_BLOCK) as usize);
+        let _ = writeln!(out, "{url} | {:3} reqs ({percent:5.1}%) | {bar}", one.count);
+    }
+    if more > 0 {
+        let _ = writeln!(out, "... and {} more nodes", grouped(more as u64));
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,255 @@
+//! What a user can ask of the service, also in the workshop's way: by `curl`.
+
+use std::ops::RangeInclusive;
+
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::excerpt;
+use faultline_runtime::{CommandError, CommandSpec, OwnCommand, Scene};
+use faultline_sim::{Fault, NodeId, Status};
+use faultline_view::Label;
+
+use super::Service;
+use super::process::{BALANCER, CLIENT, Command, Rpc, port, url};
+use super::settings::Settings;
+
+/// The most servers there can be, those that are added included.
+pub const SERVERS_MAX: u32 = 1_000;
+/// The longest key and the longest value, characters.
+const TEXT_CHARS_MAX: usize = 40;
+/// Outside its container, the workshop reaches node 1 at port 8001 instead of 5001.
+pub const HOST_PORTS: u32 = 3_000;
+
+pub const COMMANDS: &[CommandSpec] = &[
+    CommandSpec {
+        usage: "health <node>",
+        label: "Health",
+        help: "The client asks a node how it is; curl http://localhost:5001/health does the \
+               same.",
+    },
+    CommandSpec {
+        usage: "stats <node>",
+        label: "Stats",
+        help: "The client asks a node for its figures; curl http://localhost:5001/stats does \
+               the same.",
+    },
+    CommandSpec {
+        usage: "put <key> <value>",
+        label: "Put",
+        help: "The client stores a value under a key; curl -X POST http://localhost:5001/data \
+               -d '{\"key\": \"user_123\", \"value\": \"Alice\"}' stores it on a node.",
+    },
+    CommandSpec {
+        usage: "get <key>",
+        label: "Get",
+        help: "The client asks for a key's value; curl http://localhost:5001/data/user_123 \
+               asks a node for it.",
+    },
+    CommandSpec {
+        usage: "requests <number> [node]",
+        label: "Make requests",
+        help: "The client makes so many requests at a time, of this node or of all; 0 ends that.",
+    },
+    CommandSpec {
+        usage: "launch <node> <load-factor> <workers>",
+        label: "Start with options",
+        help: "Starts a node anew: how heavy its requests are, 0 to 40, and how many workers it has, \
+               1 to 64.",
+    },
+    CommandSpec {
+        usage: "add",
+        label: "Add a node",
+        help: "One more node starts, and the balancer learns of it.",
+    },
+];
+
+/// Reads a command; none if it is not one of the service's own.
+pub fn read(
+    settings: &Settings,
+    words: &Words,
+    names: Names,
+) -> Result<Option<OwnCommand<Service>>, CommandError> {
+    let server = |usage| {
+        let [name] = words.arguments(usage)?;
+        server(settings, names, name).map(Some)
+    };
+    let (to, rpc) = match words.verb() {
+        "health" => (server("health <node>")?, Rpc::Health),
+        "stats" => (server("stats <node>")?, Rpc::Stats),
+        "get" => {
+            let [key] = words.arguments("get <key>")?.map(short);
+            (None, Rpc::Get { key: key? })
+        }
+        "put" => {
+            let [key, value] = words.arguments("put <key> <value>")?.map(short);
+            let (key, value) = (key?, value?);
+            (None, Rpc::Put { key, value })
+        }
+        "curl" => read_curl(settings, words, names)?,
+        "requests" => return repeat(settings, words, names).map(Some),
+        "launch" => return launch(settings, words, names).map(Some),
+        "add" => {
+            words.arguments::<0>("add")?;
+            return Ok(Some(OwnCommand::new("add", add)));
+        }
+        _ => return Ok(None),
+    };
+    let text = text(settings, to, &rpc);
+    Ok(Some(OwnCommand::new(text, move |run| {
+        if let Some(node) = to.filter(|node| node.0 >= run.node_count()) {
+            let name = run.name(node);
+            return Err(CommandError(format!("there is no node {name} yet")));
+        }
+        let rpc = rpc.clone();
+        run.ask(CLIENT, Command::Call { to, rpc })
+    })))
+}
+
+fn server(settings: &Settings, names: Names, name: &str) -> Result<NodeId, CommandError> {
+    match names.node(name)? {
+        node if node >= settings.first_server() => Ok(node),
+        _ => Err(CommandError(format!(
+            "'{name}' is no server; use the number of one"
+        ))),
+    }
+}
+
+fn number(text: &str, range: RangeInclusive<u32>) -> Result<u32, CommandError> {
+    let number = text.parse().ok().filter(|number| range.contains(number));
+    number.ok_or_else(|| {
+        let (text, least, most) = (excerpt(text), range.start(), range.end());
+        CommandError(format!(
+            "'{text}' is not allowed; use a whole number from {least} to {most}"
+        ))
+    })
+}
+
+/// The client repeats requests, as the workshop's client does.
+fn repeat(
+    settings: &Settings,
+    words: &Words,
+    names: Names,
+) -> Result<OwnCommand<Service>, CommandError> {
+    let mut given = words.rest().split_whitespace();
+    let at_once = given.next().ok_or_else(|| {
+        CommandError("'requests' is not complete; use requests <number> [node]".into())
+    })?;
+    let at_once = number(at_once, 0..=1_000)?;
+    let to = given.next().map(|name| server(settings, names, name));
+    let to = to.transpose()?;
+    let whom = to.map_or_else(String::new, |node| format!(" {}", names.of(node)));
+    let text = format!("requests {at_once}{whom}");
+    Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
+        run.ask(CLIENT, Command::Repeat { at_once, to })
+    }))
+}
+
+/// A server starts anew with options, as the workshop's node does.
+fn launch(
+    settings: &Settings,
+    words: &Words,
+    names: Names,
+) -> Result<OwnCommand<Service>, CommandError> {
+    let [name, load_factor, workers] = words.arguments("launch <node> <load-factor> <workers>")?;
+    let node = server(settings, names, name)?;
+    let load_factor = number(load_factor, 0..=40)?;
+    let workers = number(workers, 1..=64)?;
+    let text = format!("launch {} {load_factor} {workers}", names.of(node));
+    Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
+        if node.0 >= run.node_count() {
+            let name = run.name(node);
+            return Err(CommandError(format!("there is no node {name} yet")));
+        }
+        // One that is down already does not stop once more.
+        let _ = run.world.apply(&Fault::Crash { node });
+        let empty_disk = false;
+        let started = run.world.apply(&Fault::Restart { node, empty_disk });
+        started.map_err(|error| CommandError(error.to_string()))?;
+        run.ask(
+            node,
+            Command::Launch {
+                load_factor,
+                workers,
+            },
+        )
+    }))
+}
+
+/// The normal form of a request by hand.
+fn text(settings: &Settings, to: Option<NodeId>, rpc: &Rpc) -> String {
+    let number = settings.number(to.unwrap_or(BALANCER));
+    let url = url(number);
+    match rpc {
+        Rpc::Health => format!("health {number}"),
+        Rpc::Stats => format!("stats {number}"),
+        Rpc::Get { key } if to.is_none() => format!("get {key}"),
+        Rpc::Put { key, value } if to.is_none() => format!("put {key} {value}"),
+        Rpc::Get { key } => format!("curl {url}/data/{key}"),
+        Rpc::Put { key, value } => {
+            format!(r#"curl -X POST {url}/data -d '{{"key": "{key}", "value": "{value}"}}'"#)
+        }
+    }
+}
+
+/// Reads the workshop's ways to ask a node: `curl http://localhost:5001/health`, and `/stats`,
+/// `/data/user_123`, and a POST to `/data` with a key and a value as JSON.
+fn read_curl(
+    settings: &Settings,
+    words: &Words,
+    names: Names,
+) -> Result<(Option<NodeId>, Rpc), CommandError> {
+    let first = settings.first_server();
+    let refused = || {
+        CommandError(format!(
+            "'curl {}' is not known; use curl {url}/health, {url}/stats, {url}/data/user_123 or \
+             -X POST {url}/data -d '{{\"key\": \"user_123\", \"value\": \"Alice\"}}'",
+            excerpt(words.rest()),
+            url = url(settings.number(first)),
+        ))
+    };
+    let request = words.request().ok_or_else(refused)?;
+    let is_at = |node: &NodeId| {
+        let port = port(settings.number(*node));
+        [port, port + HOST_PORTS].contains(&request.port)
+    };
+    let mut servers = (first.0..names.0.len() as u32).map(NodeId);
+    let node = servers.find(is_at).ok_or_else(refused)?;
+    let rpc = match (request.is_post, request.path.split_once('/')) {
+        (false, None) if request.path == "health" => Rpc::Health,
+        (false, None) if request.path == "stats" => Rpc::Stats,
+        (false, Some(("data", key))) if !key.is_empty() => Rpc::Get { key: short(key)? },
+        (true, None) if request.path == "data" => {
+            let field = |name| short(request.field(name).ok_or_else(refused)?);
+            let (key, value) = (field("key")?, field("value")?);
+            Rpc::Put { key, value }
+        }
+        _ => return Err(refused()),
+    };
+    Ok((Some(node), rpc))
+}
+
+/// A key or a value.
+fn short(text: &str) -> Result<Label, CommandError> {
+    let odd = |c: char| matches!(c, '"' | '\'' | '\\' | '/');
+    if text.chars().count() > TEXT_CHARS_MAX || text.chars().any(odd) {
+        return Err(CommandError(format!(
+            "'{}' is not allowed; use at most {TEXT_CHARS_MAX} characters without quotes or \
+             slashes",
+            excerpt(text)
+        )));
+    }
+    Ok(text.into())
+}
+
+/// One more server starts, and the balancer learns of it.
+fn add(run: &mut Scene<Service>) -> Result<(), CommandError> {
+    if run.node_count() >= run.config().first_server().0 + SERVERS_MAX {
+        return Err(CommandError(format!(
+            "there are {SERVERS_MAX} servers already, the most allowed"
+        )));
+    }
+    let node = run.world.spawn();
+    if run.config().is_balanced() && run.status(BALANCER) != Some(Status::Down) {
+        run.world.command(BALANCER, Command::Join { node });
+    }
+    Ok(())
+}

@@ -1,0 +1,582 @@
+//! What there is to see: who is asked and answers, how requests share a machine, who waits in line,
+//! and how long it takes.
+
+use std::cmp::Reverse;
+
+use faultline_runtime::panels::{line, seconds, series, table};
+use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::Percentiles;
+use faultline_runtime::{Scene, topology};
+use faultline_sim::{Flight, NodeId, Span, Time};
+use faultline_view::picture::*;
+use faultline_view::{Label, Panel, Tone, Topology, TopologyNode, View};
+
+use super::process::{BALANCER, Body, CLIENT, Ended, Message, Rpc};
+use super::settings::Pace;
+use super::{Member, Service, client, members};
+
+/// Up to so many servers each has a row or a box of its own.
+const ROWS_MAX: usize = 12;
+/// Of no more servers, each has words beside its number.
+const FEW: usize = 6;
+/// So many of the last answers are listed.
+const ANSWERS_MAX: usize = 8;
+/// Requests of a batch that are drawn.
+const BARS_MAX: usize = 40;
+/// Of machines that take turns, so much time is shown.
+const TURNS_SHOWN: Span = Span::from_millis(4_700);
+/// An answer that takes so many times as long as messages do is missed.
+const SILENT_LATENCIES: f64 = 2.6;
+/// Questions to one server that are looked at for those of the same moment.
+const AT_ONCE_MAX: usize = 10;
+
+pub(super) fn view(run: &Scene<Service>) -> View {
+    let (settings, members) = (run.config(), members(run));
+    let by_hand = settings.arrivals == Pace::None;
+    let in_batches = settings.arrivals == Pace::Closed;
+    let mut view = match (settings.is_balanced(), members.len()) {
+        (false, _) if by_hand => asked(run, &members),
+        (false, 1) if in_batches => batch(run),
+        (_, 2..) if in_batches => turns(run, &members),
+        _ => lines(run, &members),
+    };
+    if by_hand {
+        view.panels.push(answers(run));
+    } else {
+        view.panels.extend([latencies(run), nodes(run, members)]);
+    }
+    view.cluster = cluster_of(run);
+    view
+}
+
+fn tone(index: usize) -> Tone {
+    Tone::Series(index as u8 % 6)
+}
+
+/// A length of time in milliseconds, rounded for reading.
+fn ms(span: Span) -> String {
+    match span.as_millis_f64() {
+        ms if ms >= 100.0 => grouped(libm::round(ms) as u64),
+        ms => format!("{ms:.1}"),
+    }
+}
+
+/// What a user asked a server.
+struct Question {
+    asked: Time,
+    /// How long it took, and the answer; none of that if the client still waits.
+    over: Option<(Span, Option<Body>)>,
+}
+
+/// What a user asked a server last, with what was asked at the same moment.
+fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Question> {
+    let open = client(run).calls.iter();
+    let open = open.filter(|(.., call)| call.to == member.id);
+    let open = open.map(|(_, asked, _)| Question { asked, over: None });
+    let number = run.config().number(member.id);
+    let over = run
+        .log()
+        .rev()
+        .filter(|(.., ended)| ended.server == Some(number));
+    let over = over.map(|(at, _, ended)| {
+        let body = ended.reply.as_ref().map(|reply| reply.body.clone());
+        Question {
+            asked: Time(at.0 - ended.latency.as_nanos()),
+            over: Some((ended.latency, body)),
+        }
+    });
+    let mut questions: Vec<_> = open
+        .take(AT_ONCE_MAX)
+        .chain(over.take(AT_ONCE_MAX))
+        .collect();
+    let last = questions.iter().map(|one| one.asked).max();
+    questions.retain(|one| Some(one.asked) == last);
+    questions
+}
+
+/// The answer that came when the client had given up on this question, if it did.
+fn late_answer(run: &Scene<Service>, question: &Question) -> Option<(Span, Body)> {
+    let (at, took, reply) = client(run).late.as_ref()?;
+    let asked = Time(at.0 - took.as_nanos());
+    (asked == question.asked).then(|| (*took, reply.body.clone()))
+}
+
+/// Questions that go down to a server and answers that come up, or do not.
+fn asked(run: &Scene<Service>, members: &[Member]) -> View {
+    let shown = &members[..members.len().min(ROWS_MAX)];
+    let questions: Vec<_> = shown.iter().map(|one| last_questions(run, one)).collect();
+    let lasted = |question: &Question| match &question.over {
+        Some((took, None)) => late_answer(run, question).map_or(*took, |(took, _)| took),
+        Some((took, _)) => *took,
+        None => run.now().since(question.asked),
+    };
+    let longest = questions
+        .iter()
+        .flatten()
+        .map(lasted)
+        .max()
+        .unwrap_or_default();
+    let least = run.config().latency.scaled(2.5);
+    let to = longest.max(least).as_secs_f64() * 1.12;
+    let mut rows = Rows {
+        run,
+        to,
+        picture: Picture::default(),
+    };
+    let lines = shown.iter().zip(&questions).enumerate();
+    let lines: Vec<_> = lines
+        .map(|(index, (one, asked))| rows.row(index, one, asked))
+        .collect();
+    rows.picture.root = grid(lines).gap(1.4);
+    View {
+        stage: rows.picture,
+        ..View::default()
+    }
+}
+
+/// A row for each server, with lines between them.
+struct Rows<'a> {
+    run: &'a Scene<Service>,
+    /// Where the rows end, seconds after the question.
+    to: f64,
+    picture: Picture,
+}
+
+impl Rows<'_> {
+    fn row(&mut self, index: usize, one: &Member, questions: &[Question]) -> [Block; 2] {
+        let way = self.run.config().latency.as_secs_f64();
+        let (tone, name) = (tone(index), &one.name);
+        let (you, there) = (format!("you {name}"), format!("at {name}"));
+        let machine = text(name.clone()).strong().round();
+        let machine = match one.down {
+            true => machine.line(Line::Dashed).quiet(),
+            false => machine.filled(tone),
+        };
+        let machine = machine.node(name.clone());
+        let mut above = Vec::new();
+        let mut said: Vec<(String, u32)> = Vec::new();
+        let mut value = ("–".to_owned(), "not asked yet");
+        let mut answered = Span::ZERO;
+        for (number, question) in questions.iter().enumerate() {
+            // One of several lines that lie close together says what they are.
+            let named = |words| if number == 0 { words } else { "" };
+            let (lasted, is_open) = match &question.over {
+                Some((took, _)) => (*took, false),
+                None => (self.run.now().since(question.asked), true),
+            };
+            let ends = lasted.as_secs_f64();
+            let sent = link((you.clone(), 0.0), (there.clone(), way));
+            let sent = sent.line(Line::Thick).label(named("question"));
+            self.link(match ends < way {
+                true => sent.message("", (ends / way) as f32),
+                false => sent,
+            });
+            if let Some((_, Some(body))) = &question.over {
+                let answer = link((there.clone(), way), (you.clone(), ends));
+                self.link(answer.line(Line::Thick).tone(tone).label(named("answer")));
+                let words = in_words(body);
+                match said.iter_mut().find(|(other, _)| *other == words) {
+                    Some((_, times)) => *times += 1,
+                    None => said.push((words, 1)),
+                }
+                answered = answered.max(lasted);
+                value = (seconds(answered), "until it answered");
+                continue;
+            }
+            if ends > way * SILENT_LATENCIES {
+                let silence = text("silence").strong().size(TextSize::Huge).centred();
+                let silence = band([you.clone(), there.clone()], silence.hatched(Tone::Muted));
+                self.picture.bands.push(silence.span(way, ends));
+            }
+            value = match is_open {
+                true => (seconds(lasted), "and it goes on"),
+                false => (seconds(lasted), "and no answer"),
+            };
+            if let Some((took, body)) = late_answer(self.run, question) {
+                let came = took.as_secs_f64();
+                let answer = link((there.clone(), came - way), (you.clone(), came));
+                self.link(answer.line(Line::Dashed).tone(tone).label("too late"));
+                let words = text(format!("“{}”", in_words(&body)))
+                    .strong()
+                    .size(TextSize::Large);
+                above.push((came, came, words.tone(tone)));
+            } else if !is_open {
+                above.push((ends, ends, sign(Sign::Cross, Tone::Bad)));
+            }
+        }
+        if !said.is_empty() {
+            let times = |(words, times): &(String, u32)| match times {
+                1 => format!("“{words}”"),
+                times => format!("{times} × “{words}”"),
+            };
+            let words: Vec<_> = said.iter().map(times).collect();
+            let words = text(words.join(", "))
+                .strong()
+                .size(TextSize::Large)
+                .tone(tone);
+            let at = answered.as_secs_f64();
+            above.push((at, self.to.max(at + way), words));
+        }
+        let title = text(format!("Machine {name}")).strong();
+        let lanes = [
+            track(0.0, self.to, above).named(you).high(1.0),
+            track(0.0, self.to, [(way, way, machine)])
+                .named(there)
+                .high(1.0),
+        ];
+        let head = column([title, figure(value.0), text(value.1)]).gap(0.2);
+        [head, column(lanes).gap(0.0).wide(1.0)]
+    }
+
+    fn link(&mut self, link: Link) {
+        self.picture.links.push(link);
+    }
+}
+
+/// What a server says, in a few words.
+fn in_words(body: &Body) -> String {
+    match body {
+        Body::Health => "Fine.".into(),
+        Body::Stats { .. } => "Here are my figures.".into(),
+        Body::Stored { .. } => "Stored.".into(),
+        Body::Data { value, .. } => value.to_string(),
+        Body::Missing { .. } => "404: not here".into(),
+        Body::Refused => "503: too busy".into(),
+    }
+}
+
+/// How long the requests of the last batch took; of one under way, have taken so far.
+fn last_batch(run: &Scene<Service>) -> Vec<Span> {
+    let size = run.config().concurrency as usize;
+    let began = |(at, _, ended): &(Time, NodeId, Ended)| Time(at.0 - ended.latency.as_nanos());
+    let over: Vec<_> = run
+        .log()
+        .rev()
+        .filter(|(.., one)| !one.by_hand)
+        .take(3 * size)
+        .collect();
+    for (index, one) in over.iter().enumerate() {
+        let began_with = over[index..]
+            .iter()
+            .filter(|other| began(other) == began(one));
+        let batch: Vec<Span> = began_with.map(|(.., ended)| ended.latency).collect();
+        if batch.len() == size {
+            return batch;
+        }
+    }
+    let open = client(run).calls.iter();
+    open.map(|(_, sent, _)| run.now().since(sent)).collect()
+}
+
+/// The last batch of requests as bars: each has its share of the machine for as long as it takes,
+/// so that bars of equal work are of equal area.
+fn batch(run: &Scene<Service>) -> View {
+    let settings = run.config();
+    let mut batch = last_batch(run);
+    batch.sort();
+    let median = batch.get(batch.len() / 2).copied().unwrap_or_default();
+    let busy = (batch.len() as u32)
+        .min(settings.workers)
+        .min(settings.cores);
+    let to = settings.timeout.as_secs_f64();
+    let shown = batch.len().min(BARS_MAX);
+    let bars = batch
+        .iter()
+        .take(BARS_MAX)
+        .enumerate()
+        .map(|(index, took)| {
+            let is_followed = index == shown * 4 / 5;
+            let bar = space().filled(tone(if is_followed { 2 } else { 0 }));
+            track(0.0, to, [(0.0, took.as_secs_f64(), bar)]).high(1.0)
+        });
+    let idle = settings.cores - busy;
+    let words = match (idle, settings.cores) {
+        (0, 1) => "Its core is busy".to_owned(),
+        (0, cores) => format!("All {cores} cores are busy"),
+        (1, _) => "One core is idle.".to_owned(),
+        (idle, cores) => format!("{idle} of its {cores} cores are idle."),
+    };
+    let words = match idle {
+        0 => text(words).strong(),
+        _ => text(words).high(idle as f32).soft().wide(1.0),
+    };
+    let bars = column(bars).gap(0.08).high(busy.max(1) as f32);
+    let until = if batch.len() == 1 {
+        "until it is answered"
+    } else {
+        "until each is answered"
+    };
+    View {
+        headline: figure(seconds(median)).and(until),
+        legend: text("Each bar is a request; its height is its share of the machine."),
+        stage: Picture::new(column([bars, words]).gap(0.2)),
+        ..View::default()
+    }
+}
+
+/// When each of several machines that get the requests of a batch in turn was at work.
+fn turns(run: &Scene<Service>, members: &[Member]) -> View {
+    let now = run.now();
+    let from = now.since(Time::ZERO + TURNS_SHOWN).as_secs_f64();
+    let to = from + TURNS_SHOWN.as_secs_f64();
+    let rows = members
+        .iter()
+        .take(ROWS_MAX)
+        .enumerate()
+        .map(|(index, one)| {
+            let number = run.config().number(one.id);
+            let ended = run.log().filter(|(.., ended)| ended.server == Some(number));
+            let mut spans: Vec<(f64, f64)> = ended
+                .map(|(at, _, ended)| {
+                    (
+                        at.as_secs_f64() - ended.latency.as_secs_f64(),
+                        at.as_secs_f64(),
+                    )
+                })
+                .filter(|(_, until)| *until > from)
+                .collect();
+            if !one.down && one.active() > 0 {
+                let open = client(run).calls.iter().map(|(_, sent, _)| sent).min();
+                spans.extend(open.map(|sent| (sent.as_secs_f64(), now.as_secs_f64())));
+            }
+            spans.sort_by(|one, other| one.0.total_cmp(&other.0));
+            let mut busy: Vec<(f64, f64)> = Vec::new();
+            for (since, until) in spans {
+                match busy.last_mut() {
+                    Some(last) if since <= last.1 => last.1 = last.1.max(until),
+                    _ => busy.push((since, until)),
+                }
+            }
+            let bars = busy
+                .into_iter()
+                .map(|(since, until)| (since, until, space().filled(tone(index))));
+            let took = run
+                .system
+                .of_server(one.id)
+                .and_then(|all| all.quantile(0.5));
+            let took = took.map_or("–".to_owned(), |ms| {
+                seconds(Span::from_millis(1).scaled(ms))
+            });
+            let title = match one.down {
+                true => text(format!("Machine {} is down", one.name))
+                    .strong()
+                    .tone(Tone::Bad),
+                false => text(format!("Machine {}", one.name)).strong(),
+            };
+            [
+                column([title.node(one.name.clone()), figure(took)]).gap(0.2),
+                track(from, to, bars.collect::<Vec<_>>())
+                    .soft()
+                    .wide(1.0)
+                    .high(1.0),
+            ]
+        });
+    let throughput = libm::round(run.system.throughput(now));
+    let words = format!("Together they answer about {throughput} requests a second.");
+    View {
+        legend: text("The next requests come when all are answered."),
+        stage: Picture::new(column([grid(rows).gap(1.2).high(1.0), text(words)]).gap(0.5)),
+        ..View::default()
+    }
+}
+
+/// How many of a server's requests nobody waits for any more.
+fn given_up(run: &Scene<Service>, member: &Member) -> u32 {
+    let (station, now) = (&member.server.station, run.own_time(member.id));
+    let workers = 0..station.plan().workers;
+    let served = workers.flat_map(|worker| station.serving(worker, now).map(|(job, _)| job));
+    let jobs = station.line().chain(served);
+    jobs.filter(|job| job.about.is_given_up(run)).count() as u32
+}
+
+/// People in line at each machine.
+fn lines(run: &Scene<Service>, members: &[Member]) -> View {
+    let all = members.len();
+    let mut shown: Vec<(usize, &Member)> = members.iter().enumerate().collect();
+    if all > ROWS_MAX {
+        shown.sort_by_key(|(_, one)| (Reverse(one.active()), one.id));
+        shown.truncate(ROWS_MAX);
+    }
+    let home = |(index, one): &(usize, &Member)| {
+        let (tone, active) = (tone(*index), one.active());
+        let people = match one.down {
+            true => dots([]).hatched(Tone::Bad).outlined(Tone::Bad),
+            false => {
+                let given_up = given_up(run, one);
+                let people = [
+                    group(given_up, Tone::Bad).sign(Sign::Cross).hollow(),
+                    group(active - given_up.min(active), tone).sign(Sign::Person),
+                ];
+                dots(people).boxed()
+            }
+        };
+        let words = match (one.down, one.out) {
+            (true, _) => " is down".to_owned(),
+            (_, true) => " gets none".to_owned(),
+            _ => format!(
+                " {}",
+                grouped(u64::from(active - given_up(run, one).min(active)))
+            ),
+        };
+        let name = text(one.name.clone()).strong().size(TextSize::Large);
+        let in_line = if one.down || one.out || all > FEW {
+            ""
+        } else {
+            " in line"
+        };
+        let name = name.and(words).strong().and(in_line).quiet();
+        let part = text(format!("gets {:.0} %", one.share * 100.0));
+        let bar = space().filled(tone);
+        let track = track(0.0, 1.0, [(0.0, one.share, bar)]).high(0.0);
+        [
+            people.node(one.name.clone()).high(1.0).wide(1.0),
+            name.centred(),
+            column([track, part.centred()]).gap(0.1).optional(),
+        ]
+    };
+    let more = (all > shown.len()).then(|| {
+        let more = grouped((all - shown.len()) as u64);
+        text(format!("and {more} more machines with fewer in line")).quiet()
+    });
+    let homes: Vec<[Block; 3]> = shown.iter().map(home).collect();
+    let rows = if run.config().is_balanced() && all <= FEW {
+        3
+    } else {
+        2
+    };
+    let rows = (0..rows).map(|row| homes.iter().map(move |home| home[row].clone()));
+    let boxes = grid(rows).gap(0.6).high(1.0);
+    let latencies = run.system.latencies.percentiles();
+    let headline = latencies.map(|latencies| {
+        figure(seconds(latencies.p95))
+            .and("for the unlucky ")
+            .and("1 in 20")
+            .strong()
+            .and(format!("\nhalf wait {} or less", seconds(latencies.p50)))
+    });
+    View {
+        headline: headline.unwrap_or_default(),
+        legend: row([
+            sign(Sign::Person, tone(0)),
+            text("waiting"),
+            text("✕").strong().tone(Tone::Bad),
+            text("has given up"),
+        ]),
+        stage: Picture::new(column([boxes].into_iter().chain(more)).gap(0.4)),
+        ..View::default()
+    }
+}
+
+/// The client, the balancer and the servers, and what they say to each other.
+fn cluster_of(run: &Scene<Service>) -> Topology {
+    let first = run.config().first_server();
+    let node = |id: NodeId| {
+        let (label, tone): (Label, Tone) = match id {
+            CLIENT => ("?".into(), Tone::Ink),
+            BALANCER if run.config().is_balanced() => ("⇉".into(), Tone::Ink),
+            server => (run.name(server), tone((server.0 - first.0) as usize)),
+        };
+        Some(TopologyNode {
+            label,
+            tone,
+            ..TopologyNode::default()
+        })
+    };
+    let message = |flight: &Flight<'_, Message>| match flight.message {
+        Message::Request(_) => Tone::Accent,
+        Message::Reply(reply) if reply.status() != 200 => Tone::Bad,
+        Message::Reply(_) => Tone::Ok,
+        Message::Check { .. } | Message::Alive { .. } => Tone::Muted,
+    };
+    let mut picture = topology(run, &run.names, Label::default(), node, message);
+    // Servers do not speak to each other.
+    picture.links.retain(|link| link.a < first.0);
+    picture
+}
+
+/// What is asked, in a few words: "GET user_7".
+fn request(rpc: &Rpc) -> String {
+    match rpc {
+        Rpc::Health => "GET /health".into(),
+        Rpc::Stats => "GET /stats".into(),
+        Rpc::Get { key } => format!("GET {key}"),
+        Rpc::Put { key, .. } => format!("PUT {key}"),
+    }
+}
+
+/// The percentiles in the moving window, over time.
+fn latencies(run: &Scene<Service>) -> Panel {
+    let percentile = |label, tone, of: fn(Percentiles) -> Span| {
+        let ms = |latest: &Option<Percentiles>| Some(of((*latest)?).as_millis_f64());
+        line(label, Tone::Series(tone), run.system.latest.line(ms))
+    };
+    let lines = vec![
+        percentile("p50", 0, |all| all.p50),
+        percentile("p95", 5, |all| all.p95),
+        percentile("p99", 2, |all| all.p99),
+    ];
+    let title = format!("Latency in the last {}", run.config().window);
+    Panel::Series(series(&title, "ms", lines))
+}
+
+/// Each server in a row; of many those with the most requests.
+fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
+    let title = if members.len() > ROWS_MAX {
+        members.sort_by_key(|one| (Reverse(one.server.station.active()), one.id));
+        members.truncate(ROWS_MAX);
+        "The busiest nodes"
+    } else {
+        "Nodes"
+    };
+    let row_of = |one: Member<'_>| {
+        let latencies = run.system.of_server(one.id);
+        let quantile = |share| {
+            let found = latencies.and_then(|all| all.quantile(share));
+            found.map_or("–".into(), |found| ms(Span::from_millis(1).scaled(found)))
+        };
+        let state = match (one.down, one.out) {
+            (true, _) => "down".into(),
+            (_, true) => "out".into(),
+            _ => one.active().to_string(),
+        };
+        [
+            format!("Node {}", one.name),
+            state,
+            format!("{:.1}", one.share * 100.0),
+            one.expected
+                .map_or("–".into(), |part| format!("{:.1}", part * 100.0)),
+            quantile(0.5),
+            quantile(0.95),
+        ]
+        .map(Label::from)
+    };
+    let columns = [
+        ("node", false),
+        ("active", true),
+        ("share %", true),
+        ("expected %", true),
+        ("p50 ms", true),
+        ("p95 ms", true),
+    ];
+    table(title, columns, members.into_iter().map(row_of))
+}
+
+/// The last requests that are over, the latest first.
+fn answers(run: &Scene<Service>) -> Panel {
+    let row_of = |(.., ended): &(Time, NodeId, Ended)| {
+        let (latency, status) = (ms(ended.latency), ended.status());
+        let server = ended.server.map(|server| server.to_string());
+        let active = ended.reply.as_ref().map(|reply| reply.active.to_string());
+        let (server, active) = (server.unwrap_or_default(), active.unwrap_or("–".into()));
+        [request(&ended.rpc), server, status, latency, active].map(Label::from)
+    };
+    let columns = [
+        ("request", false),
+        ("node", true),
+        ("answer", false),
+        ("ms", true),
+        ("Active", true),
+    ];
+    let last = run.log().rev().take(ANSWERS_MAX);
+    table("Last answers", columns, last.map(row_of))
+}

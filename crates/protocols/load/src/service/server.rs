@@ -1,0 +1,177 @@
+//! A server: a key-value store over RPC, whose workers take their time.
+
+use faultline_runtime::traffic::{Done, Plan, Station};
+use faultline_sim::{NodeId, Outbox, Span, TimerId, World};
+use faultline_view::Label;
+use litemap::LiteMap;
+
+use super::process::{Body, Message, Node, Reply, Request, Rpc, Timer};
+use super::settings::{Memory, Settings};
+
+/// A request in a server.
+#[derive(Clone, Debug)]
+pub struct Pending {
+    from: NodeId,
+    number: u32,
+    rpc: Rpc,
+}
+
+impl Pending {
+    /// Whether nobody waits for its answer any more.
+    pub fn is_given_up(&self, world: &World<Node>) -> bool {
+        match world.node(self.from) {
+            Node::Client(client) => client.calls.get(self.number).is_none(),
+            Node::Balancer(balancer) => balancer.calls.get(self.number).is_none(),
+            Node::Server(_) => false,
+        }
+    }
+}
+
+/// What a key-value store holds.
+pub type Store = LiteMap<Label, Label>;
+
+/// A server. All that it holds is in memory, as in the workshop's node.
+#[derive(Clone, Debug)]
+pub struct Server {
+    /// Its workers.
+    pub station: Station<Pending>,
+    /// One for all workers, or one for each.
+    pub stores: Vec<Store>,
+    /// How heavy its requests are, if it was started with that as an option.
+    pub own_load_factor: Option<u32>,
+    /// The timer of the next request that is done.
+    timer: Option<TimerId>,
+    /// The most requests that were in progress at once, in this life.
+    pub peak: u32,
+    pub served: u64,
+    pub refused: u64,
+}
+
+impl Server {
+    pub fn new(settings: &Settings) -> Self {
+        let stores = match settings.memory {
+            Memory::Shared => 1,
+            Memory::PerWorker => settings.workers as usize,
+        };
+        Self {
+            station: Station::new(settings.plan),
+            stores: vec![Store::new(); stores],
+            own_load_factor: None,
+            timer: None,
+            peak: 0,
+            served: 0,
+            refused: 0,
+        }
+    }
+
+    /// Takes the options that it is started with.
+    pub fn launch(&mut self, load_factor: u32, workers: u32, settings: &Settings) {
+        self.own_load_factor = Some(load_factor);
+        self.station = Station::new(Plan {
+            workers,
+            ..settings.plan
+        });
+    }
+
+    pub fn load_factor(&self, me: NodeId, settings: &Settings) -> u32 {
+        self.own_load_factor
+            .unwrap_or_else(|| settings.load_factor_of(me))
+    }
+
+    fn store(&mut self, worker: u32) -> &mut Store {
+        let last = self.stores.len() - 1;
+        &mut self.stores[last.min(worker as usize)]
+    }
+
+    pub fn on_request(&mut self, from: NodeId, request: Request, out: &mut Outbox<'_, Node>) {
+        let Request { number, rpc, work } = request;
+        let quick = match rpc {
+            Rpc::Health => Some(Body::Health),
+            Rpc::Stats => Some(Body::Stats {
+                load_factor: self.load_factor(out.me(), out.config()),
+            }),
+            Rpc::Get { .. } | Rpc::Put { .. } => None,
+        };
+        if let Some(body) = quick {
+            let active = self.station.active() + 1;
+            return respond(from, number, active, body, out);
+        }
+        self.keep_pace(out);
+        // What is not there costs nothing to look up.
+        let worker = self.station.next_worker();
+        let missing = matches!(&rpc, Rpc::Get { key } if !self.store(worker).contains_key(key));
+        let work = if missing { Span::ZERO } else { work };
+        let pending = Pending { from, number, rpc };
+        if self.station.arrive(out.own_time(), work, pending).is_ok() {
+            self.peak = self.peak.max(self.station.active());
+        } else {
+            self.refused += 1;
+            respond(from, number, self.station.active(), Body::Refused, out);
+        }
+        self.on_done(out);
+    }
+
+    /// Answers what is done, and sets the timer for what is done next.
+    pub fn on_done(&mut self, out: &mut Outbox<'_, Node>) {
+        while let Some(done) = self.station.finish(out.own_time()) {
+            let active = self.station.active() + 1;
+            let (from, number) = (done.job.about.from, done.job.about.number);
+            let body = self.serve(done);
+            self.served += 1;
+            respond(from, number, active, body, out);
+        }
+        if let Some(next) = self.station.next() {
+            let after = out.until_own_time(next);
+            let timer = self.timer.filter(|timer| out.reset_timer(*timer, after));
+            self.timer = timer.or_else(|| Some(out.set_timer(Timer::Done, after)));
+        } else if let Some(timer) = self.timer.take() {
+            out.cancel_timer(timer);
+        }
+    }
+
+    fn serve(&mut self, done: Done<Pending>) -> Body {
+        let store = self.store(done.worker);
+        match done.job.about.rpc {
+            Rpc::Put { key, value } => {
+                store.insert(key.clone(), value.clone());
+                Body::Stored { key, value }
+            }
+            Rpc::Get { key } => match store.get(&key).cloned() {
+                Some(value) => Body::Data { key, value },
+                None => Body::Missing { key },
+            },
+            // These are answered at once.
+            Rpc::Health | Rpc::Stats => Body::Health,
+        }
+    }
+
+    /// Works as slowly as it is told to from now on.
+    fn keep_pace(&mut self, out: &Outbox<'_, Node>) {
+        let settings = out.config();
+        let own = settings.slowness(self.load_factor(out.me(), settings));
+        let slowness = out.slowness() * own;
+        self.station.set_slowness(out.own_time(), slowness);
+    }
+
+    pub fn on_pace(&mut self, out: &mut Outbox<'_, Node>) {
+        self.keep_pace(out);
+        self.on_done(out);
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        let entries: usize = self.stores.iter().map(LiteMap::len).sum();
+        self.station.size_bytes()
+            + self.stores.len() * size_of::<Store>()
+            + entries * size_of::<(Label, Label)>() * 3 / 2
+    }
+}
+
+fn respond(to: NodeId, number: u32, active: u32, body: Body, out: &mut Outbox<'_, Node>) {
+    let reply = Reply {
+        number,
+        node: out.me(),
+        active,
+        body,
+    };
+    out.send(to, Message::Reply(reply));
+}

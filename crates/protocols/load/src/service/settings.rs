@@ -1,0 +1,305 @@
+//! What can be set of the service, and what follows from it.
+
+use std::rc::Rc;
+
+use faultline_derive::{Choice, Params};
+use faultline_runtime::code::Program;
+use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::{Arrivals, Demand, Discipline, Plan};
+use faultline_runtime::{Preset, Value};
+use faultline_sim::{NodeId, Span};
+
+use super::policy::Policy;
+use super::process::BALANCER;
+
+/// What a request without any load takes.
+const HANDLING: Span = Span::from_millis(1);
+/// What the workshop's `fib(35)` takes on one core, on top of that.
+const FIB_35_MS: f64 = 885.0;
+/// Each step of the load factor takes so many times as long as the one before: the golden
+/// ratio, as calls of the recursive Fibonacci function do.
+const GOLDEN_RATIO: f64 = 1.618_033_988_749_895;
+
+/// What can be set.
+#[derive(Clone, Debug, Params)]
+pub struct Settings {
+    /// A phase of the scaling journey: it sets nodes, workers, load factor, requests at once and
+    /// policy, where you do not set them yourself.
+    #[param("Phase", default = Phase::Off, presets = PHASES)]
+    pub phase: Phase,
+    /// How many servers there are at the start; they are called 1, 2 and so on.
+    #[param("Nodes", default = 3, range = 1..=1_000, log)]
+    pub nodes: u32,
+    /// Who gets the next request; with none there is no balancer, and all requests go to the first
+    /// node.
+    #[param("Policy", default = Policy::Random)]
+    pub policy: Policy,
+    /// Whether requests come at random moments, evenly, in a closed loop (so many at once, and the
+    /// next when all are over), or only when you ask for one.
+    #[param("Arrivals", default = Pace::Poisson)]
+    pub arrivals: Pace,
+    /// How many requests the client makes, unless it runs a closed loop.
+    #[param("Rate", unit = "requests/s", default = 60.0, range = 0.1..=10_000.0, log)]
+    pub rate: f64,
+    /// How many requests are in a batch of the closed loop.
+    #[param("Requests at once", unit = "requests", default = 5, range = 1..=1_000, log)]
+    pub concurrency: u32,
+    /// From the end of a batch of the closed loop to the next.
+    #[param("Pause", default = "100ms", range = "1ms"..="10s")]
+    pub pause: Span,
+    /// How heavy a request is: the n of a recursive fib(n), so each step takes 1.6 times as long;
+    /// 35 takes 886 ms, 28 takes 31 ms, 0 takes 1 ms.
+    #[param("Load factor", default = 28, range = 0..=40)]
+    pub load_factor: u32,
+    /// Whether every request is the same work, or exponentially distributed with the same mean.
+    #[param("Work", default = Work::Constant)]
+    pub demand: Work,
+    /// How many workers each node has.
+    #[param("Workers", default = 1, range = 1..=64, log)]
+    pub workers: u32,
+    /// How many processors each node has for its workers.
+    #[param("Cores", default = 8, range = 1..=64, log)]
+    pub cores: u32,
+    /// Whether a worker shares its processor among its requests, as a Python process does, or
+    /// serves one after the other from a line.
+    #[param("Discipline", default = Discipline::Sharing)]
+    pub discipline: Discipline,
+    /// How many requests a node takes, served or waiting; it refuses more with a 503.
+    #[param("Limit per node", unit = "requests", default = 2_048, range = 1..=10_000, log)]
+    pub queue_limit: u32,
+    /// The number of a node with a load factor of its own; 0 means none.
+    #[param("Slow node", default = 0, range = 0..=1_000)]
+    pub slow_node: u32,
+    /// The load factor of the slow node.
+    #[param("Its load factor", default = 32, range = 0..=40)]
+    pub slow_load_factor: u32,
+    /// Whether the client stores values, or stores one and then asks for it again and again.
+    #[param("Requests", default = Requests::Puts)]
+    pub requests: Requests,
+    /// Whether the workers of a node share its store, or each has a store of its own, which loses
+    /// values.
+    #[param("Memory", default = Memory::Shared)]
+    pub memory: Memory,
+    /// How long the client waits for an answer before it gives up.
+    #[param("Time-out", default = "5s", range = "10ms"..="60s")]
+    pub timeout: Span,
+    /// How often the balancer asks every node how it is; two questions without an answer take a
+    /// node out. 0s means never.
+    #[param("Health check", default = "1s", range = "0s"..="60s")]
+    pub health_check: Span,
+    /// How long a message takes on average; each takes half as much to half as much again.
+    #[param("Message latency", default = "2ms", range = "100us"..="1s")]
+    pub latency: Span,
+    /// How far back shares and the chart's percentiles look.
+    #[param("Window", default = "10s", range = "1s"..="60s")]
+    pub window: Span,
+    /// What serving a request takes, alone and at full speed; the mean, if they differ.
+    #[param(from = cost(load_factor))]
+    pub work: Span,
+    /// What a server's workers are like.
+    #[param(from = Plan { discipline, workers, cores, limit: Some(queue_limit) })]
+    pub plan: Plan,
+    /// What is asked if the policy is a learner's own.
+    #[param(from = None)]
+    pub program: Option<Rc<dyn Program>>,
+}
+
+/// The four phases of the scaling journey are settings of the same service.
+const PHASES: &[Preset] = &[
+    phase("1", &one_server(1, 5)),
+    phase("2", &one_server(10, 5)),
+    phase("3", &one_server(10, 20)),
+    phase(
+        "4",
+        &[
+            ("nodes", Value::Int(3)),
+            ("policy", Value::Choice("round-robin")),
+            ("arrivals", Value::Choice("closed")),
+            ("workers", Value::Int(10)),
+            ("load_factor", Value::Int(0)),
+            ("slow_node", Value::Int(2)),
+            ("slow_load_factor", Value::Int(35)),
+            ("concurrency", Value::Int(20)),
+        ],
+    ),
+];
+
+const fn phase(option: &'static str, sets: &'static [(&'static str, Value)]) -> Preset {
+    Preset { option, sets }
+}
+
+/// One server, with so many workers, and so many requests at once.
+const fn one_server(workers: i64, concurrency: i64) -> [(&'static str, Value); 6] {
+    [
+        ("nodes", Value::Int(1)),
+        ("policy", Value::Choice("none")),
+        ("arrivals", Value::Choice("closed")),
+        ("workers", Value::Int(workers)),
+        ("load_factor", Value::Int(35)),
+        ("concurrency", Value::Int(concurrency)),
+    ]
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Phase {
+    #[choice("As set below")]
+    Off,
+    #[choice("1: one worker", "1")]
+    One,
+    #[choice("2: ten workers", "2")]
+    Two,
+    #[choice("3: twenty at once", "3")]
+    Three,
+    #[choice("4: three nodes", "4")]
+    Four,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Pace {
+    #[choice("At random (Poisson)")]
+    Poisson,
+    #[choice("Evenly")]
+    Even,
+    #[choice("Closed loop")]
+    Closed,
+    #[choice("Only by hand")]
+    None,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Work {
+    #[choice("All the same")]
+    Constant,
+    #[choice("Exponential")]
+    Exponential,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Requests {
+    #[choice("Puts")]
+    Puts,
+    #[choice("One put, then gets")]
+    Gets,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Memory {
+    #[choice("Shared")]
+    Shared,
+    #[choice("One per worker")]
+    PerWorker,
+}
+
+impl Settings {
+    /// When the client makes requests.
+    pub fn arrivals(&self) -> Arrivals {
+        let (size, pause) = (self.concurrency, self.pause);
+        match self.arrivals {
+            Pace::Poisson => Arrivals::poisson(self.rate),
+            Pace::Even => Arrivals::Every(Span::from_secs(1).scaled(1.0 / self.rate)),
+            Pace::Closed => Arrivals::Batches { size, pause },
+            // Batches of nobody: the client only does what it is asked.
+            Pace::None => Arrivals::Batches { size: 0, pause },
+        }
+    }
+
+    /// That in words: "5 at a time", "60 requests/s", or "asks by hand".
+    pub fn traffic(&self) -> String {
+        match self.arrivals {
+            Pace::None => "asks by hand".into(),
+            Pace::Closed => format!("{} at a time", self.concurrency),
+            _ if self.rate >= 10.0 => {
+                format!("{} requests/s", grouped(libm::round(self.rate) as u64))
+            }
+            // Two digits are enough, and 2.5 reads better than 2.50.
+            _ => format!("{} requests/s", libm::round(self.rate * 100.0) / 100.0),
+        }
+    }
+
+    /// How much work requests are.
+    pub fn demand(&self) -> Demand {
+        match self.demand {
+            Work::Constant => Demand::Constant(self.work),
+            Work::Exponential => Demand::Exponential(self.work),
+        }
+    }
+
+    pub fn is_balanced(&self) -> bool {
+        self.policy != Policy::None
+    }
+
+    /// The first server's number in the kernel.
+    pub fn first_server(&self) -> NodeId {
+        NodeId(BALANCER.0 + u32::from(self.is_balanced()))
+    }
+
+    /// What a server is called: 1, 2 and so on; but the scaling journey begins with node 2 alone.
+    pub fn number(&self, server: NodeId) -> u32 {
+        let begins_with_two = matches!(self.phase, Phase::One | Phase::Two | Phase::Three);
+        match server.0.saturating_sub(self.first_server().0) {
+            0 if begins_with_two => 2,
+            1 if begins_with_two => 1,
+            index => index + 1,
+        }
+    }
+
+    /// How heavy a server's requests are.
+    pub fn load_factor_of(&self, server: NodeId) -> u32 {
+        match self.number(server) == self.slow_node {
+            true => self.slow_load_factor,
+            false => self.load_factor,
+        }
+    }
+
+    /// How many times as long a server takes as the usual one, whatever a user does to it.
+    pub fn slowness_of(&self, server: NodeId) -> f64 {
+        self.slowness(self.load_factor_of(server))
+    }
+
+    /// How many times as long a request takes where it is this heavy.
+    pub fn slowness(&self, load_factor: u32) -> f64 {
+        cost(load_factor).as_nanos() as f64 / self.work.as_nanos() as f64
+    }
+}
+
+/// What serving a request takes, alone and at full speed.
+fn cost(load_factor: u32) -> Span {
+    if load_factor == 0 {
+        return HANDLING;
+    }
+    let steps = |from, to| (from..to).fold(1.0, |product, _| product * GOLDEN_RATIO);
+    let ms = FIB_35_MS * steps(35, load_factor) / steps(load_factor, 35);
+    HANDLING + Span::from_millis(1).scaled(ms)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use faultline_runtime::Values;
+
+    #[test]
+    fn costs_grow_as_the_golden_ratio() {
+        let ms = |load_factor| cost(load_factor).as_millis_f64();
+        assert_eq!([ms(0), ms(35)], [1.0, 886.0]);
+        assert!((ms(28) - 31.5).abs() < 0.1, "{}", ms(28));
+        assert!(((ms(36) - 1.0) / (ms(35) - 1.0) - GOLDEN_RATIO).abs() < 1e-6);
+    }
+
+    #[test]
+    fn a_phase_sets_what_a_user_has_left_alone() {
+        let settings = |given: &[(&str, &str)]| {
+            let settings = Settings::read(&Values::parse(Settings::PARAMS, given).unwrap());
+            let first = settings.number(settings.first_server());
+            (
+                settings.nodes,
+                settings.workers,
+                settings.load_factor,
+                first,
+            )
+        };
+        assert_eq!(settings(&[("phase", "2")]), (1, 10, 35, 2));
+        // Also if it is the default that is set.
+        assert_eq!(settings(&[("phase", "2"), ("workers", "1")]), (1, 1, 35, 2));
+        assert_eq!(settings(&[("phase", "4")]), (3, 10, 0, 1));
+    }
+}

@@ -1,0 +1,317 @@
+//! The thundering herd: a popular key expires, and everybody who asks for it goes to the
+//! database.
+//!
+//! Either all clients ask once, at the same moment, for a key that has just expired: the
+//! workshop's herd. Or each asks again and again, for keys that were all cached at the start and so
+//! expire together: there jitter and early expiry show what they are for.
+
+mod app;
+mod cache;
+mod clients;
+mod database;
+mod picture;
+mod process;
+
+use std::convert::Infallible;
+use std::fmt::Write;
+
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::Percentiles;
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    CommandError, CommandSpec, Curve, NodeState, OwnCommand, ReadCommand, Sampled, Scene, System,
+    SystemInfo, Values, metrics,
+};
+use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, World};
+use faultline_view::{Label, View};
+
+use app::App;
+use clients::Clients;
+use database::Database;
+use process::{APP, Asks, CLIENTS, Command, Key, Node, Protection, Settings};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "stampede",
+    title: "Thundering herd",
+    summary: "A popular key expires, and everybody who asks for it goes to the database.",
+    params: Settings::PARAMS,
+    commands: &[
+        CommandSpec {
+            usage: "ask",
+            label: "All ask at once",
+            help: "Every client asks for user_42 now.",
+        },
+        CommandSpec {
+            usage: "expire",
+            label: "Let all expire",
+            help: "Every cached value expires now.",
+        },
+        CommandSpec {
+            usage: "flush",
+            label: "Empty the cache",
+            help: "Every cached value is forgotten, so that there is no old one to give away \
+                   either.",
+        },
+    ],
+    charts: &["db_queries", "db_queue", "latency_ms_p99", "stale_served"],
+    duration: Span::from_secs(10),
+    ..SystemInfo::of::<Stampede>()
+};
+
+/// From one measurement of the latest latencies to the next.
+const LATENCY_EVERY: Span = Span::from_millis(250);
+/// Keys that the inspector shows one by one.
+const KEYS_MAX: usize = 8;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Stampede {
+    /// Queries that the database works on.
+    running: Curve,
+    /// Queries in line at the database.
+    waiting: Curve,
+    /// The most of both together.
+    active_max: u32,
+    latency: Sampled<Option<Percentiles>>,
+}
+
+/// The three nodes.
+fn nodes(world: &World<Node>) -> (&Clients, &App, &Database) {
+    match world.nodes() {
+        [
+            Node::Clients(clients),
+            Node::App(app),
+            Node::Database(database),
+        ] => (clients, app, database),
+        _ => unreachable!("there are always these three"),
+    }
+}
+
+/// How many queries the database works on, and how many are in line.
+fn at_database(world: &World<Node>) -> (u32, u32) {
+    let (.., Database { station, .. }) = nodes(world);
+    let waiting = station.waiting() as u32;
+    (station.active() - waiting, waiting)
+}
+
+/// The latency in milliseconds that this share of all answers did not exceed; 0 before the first.
+fn latency_ms(world: &World<Node>, share: f64) -> f64 {
+    let all = world.samples().get("latency_ms");
+    all.and_then(|all| all.quantile(share)).unwrap_or(0.0)
+}
+
+impl System for Stampede {
+    type Process = Node;
+    type Command = Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// Queries that the application made.
+        "db_queries" = run.counter("db_queries");
+
+        /// How long the slowest request took, or has taken so far: the whole herd's time where all
+        /// ask at once.
+        "total_ms" ["ms"] = nodes(run).0.longest_wait(run.now());
+
+        /// Queries for a key that was being queried already.
+        "duplicate_queries" = run.counter("duplicates");
+
+        /// Queries made before the value expired.
+        "early_queries" = run.counter("early");
+
+        /// Requests of all clients.
+        "requests" = run.counter("requests");
+
+        /// Requests that were answered.
+        "answered" = run.counter("answered");
+
+        /// Requests that found a fresh value in the cache.
+        "hits" = run.counter("hits");
+
+        /// Requests that waited for another one's query.
+        "waited" = run.counter("waited");
+
+        /// Requests that got an old value.
+        "stale_served" = run.counter("stale");
+
+        /// Keys whose cached value is fresh.
+        "keys_fresh" = nodes(run).1.fresh(run.clock_of(APP));
+
+        /// Queries that the database works on.
+        "db_active" = at_database(run).0;
+
+        /// Queries in line at the database.
+        "db_queue" = at_database(run).1;
+
+        /// The most queries that were in line at once.
+        "db_queue_max" = run.system.waiting.max() as u64;
+
+        /// The most queries that were at the database at once, in line or worked on.
+        "db_active_max" = run.system.active_max;
+
+        /// Half of all answers took no longer.
+        "latency_ms_p50" ["ms"] = latency_ms(run, 0.50);
+
+        /// 95 % of all answers took no longer.
+        "latency_ms_p95" ["ms"] = latency_ms(run, 0.95);
+
+        /// 99 % of all answers took no longer.
+        "latency_ms_p99" ["ms"] = latency_ms(run, 0.99);
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let network = Network::around(settings.latency);
+        let system = Self {
+            running: Curve::default(),
+            waiting: Curve::default(),
+            active_max: 0,
+            latency: Sampled::new(LATENCY_EVERY),
+        };
+        (system, World::new(settings, 3, network, seed))
+    }
+
+    /// E.g. "Single flight" and "5 clients ask for user_42 at once".
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let settings = world.config();
+        let title = match settings.protection {
+            Protection::None => "Everyone asks",
+            other => Protection::OPTIONS[other as usize].1,
+        };
+        let clients = match settings.clients {
+            1 => "one client asks".to_owned(),
+            many => format!("{} clients ask", grouped(many.into())),
+        };
+        let what = match settings.key_count {
+            1 => Key(0).to_string(),
+            many => format!("{} keys", grouped(many.into())),
+        };
+        let when = match settings.asks {
+            Asks::Once => "at once".to_owned(),
+            Asks::Again => format!("every {}", settings.gap),
+        };
+        [title.into(), format!("{clients} for {what} {when}")]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        match node {
+            CLIENTS => "clients".into(),
+            APP => "app".into(),
+            _ => "db".into(),
+        }
+    }
+
+    fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
+        let (node, down, command) = match words.verb() {
+            "ask" => (CLIENTS, "the clients are down", Command::Ask),
+            "expire" => (APP, "the application is down", Command::Expire),
+            "flush" => (APP, "the application is down", Command::Flush),
+            _ => return None,
+        };
+        let ask = move |run: &mut Scene<Self>| match run.world.command(node, command) {
+            true => Ok(()),
+            false => Err(CommandError(down.into())),
+        };
+        let verb = words.verb();
+        let read = words.arguments::<0>(verb);
+        Some(read.map(|_| OwnCommand::new(verb, ask)))
+    }
+
+    /// The workshop's program lets the herd come twice: without protection, and with single flight.
+    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        (line.program == "cache_stampede.py").then(|| {
+            let ways = ["none", "single-flight"];
+            let runs = ways.map(|way| Typed::of_new_run::<Self>(&[("protection", way)]));
+            Ok(Typed::text(runs.join("\n")))
+        })
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let (now, (running, waiting)) = (world.now(), at_database(world));
+        self.running.record(now, running.into());
+        self.waiting.record(now, waiting.into());
+        self.active_max = self.active_max.max(running + waiting);
+        let latencies = &nodes(world).0.latencies;
+        self.latency.record(now, || latencies.recent(now));
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "nothing_stale",
+            "Nobody gets a value that has expired",
+            FaultKind::BUT_EMPTY,
+            |run| run.counter("stale") == 0,
+        );
+        monitor.sometimes(
+            "herd",
+            "A key is queried while it is being queried already",
+            |run| run.counter("duplicates") > 0,
+        );
+        monitor.eventually(
+            "all_answered",
+            "All who have asked have their answer",
+            |run| {
+                let asked = run.counter("requests");
+                asked > 0 && run.counter("answered") == asked
+            },
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        let (now, settings) = (run.now(), run.config());
+        match run.node(id) {
+            Node::Clients(clients) => {
+                into.state("clients", &settings.clients);
+                into.state("wait for answers", &clients.calls.open());
+                into.state("longest wait", &clients.longest_wait(now));
+            }
+            Node::App(app) => {
+                for (key, entry) in (0..).map(Key).zip(&app.cache).take(KEYS_MAX) {
+                    let held = match entry.map(|entry| entry.fresh_until) {
+                        Some(until) if run.clock_of(id) < until => format!("fresh until {until}"),
+                        Some(until) => format!("expired at {until}"),
+                        None => "not cached".into(),
+                    };
+                    into.state("key", &format!("{key}: {held}"));
+                }
+                let waiters = app.queries().map(|query| query.waiters.len());
+                let queries = app.queries().filter(|query| !query.lost);
+                into.state("queries under way", &queries.count());
+                into.state("requests that wait for them", &waiters.sum::<usize>());
+            }
+            Node::Database(_) => {
+                let (running, waiting) = at_database(run);
+                let busy = format!("{running} of {}", settings.connections);
+                into.state("connections busy", &busy);
+                into.state("in line", &waiting);
+            }
+        }
+    }
+
+    /// The application's log, and the workshop's totals.
+    fn text(run: &Scene<Self>) -> String {
+        let [title, subtitle] = run.system.titles(run);
+        let mut out = format!("{title}: {subtitle}\n\n");
+        for (at, _, line) in run.log() {
+            let _ = writeln!(out, "{:8.3} s   {line}", at.as_secs_f64());
+        }
+        let queries = run.counter("db_queries");
+        let time = nodes(run).0.longest_wait(run.now()).as_secs_f64();
+        out + &format!("\nTOTAL DB QUERIES: {queries}\nTOTAL TIME: {time:.2}s\n")
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,103 @@
+//! What a request finds in the cache.
+
+use faultline_sim::{Span, Time};
+
+use super::process::{Protection, Settings};
+
+/// A cached value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Entry {
+    pub fresh_until: Time,
+    /// How long the query took that brought it.
+    pub cost: Span,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Found {
+    Fresh,
+    /// A fresh value that this request is to renew.
+    Early,
+    /// A value that has expired and may be given away.
+    Stale,
+    /// Nothing that may be given away.
+    Nothing,
+}
+
+/// What a request finds. `draw` is random, above 0 and at most 1.
+pub fn look(entry: Option<Entry>, now: Time, settings: &Settings, draw: f64) -> Found {
+    let Some(Entry { fresh_until, cost }) = entry else {
+        return Found::Nothing;
+    };
+    match settings.protection {
+        Protection::Early if now < fresh_until => {
+            // The paper's algorithm 2, "XFetch".
+            let ahead = cost.scaled(-settings.beta * libm::log(draw));
+            match now + ahead >= fresh_until {
+                true => Found::Early,
+                false => Found::Fresh,
+            }
+        }
+        _ if now < fresh_until => Found::Fresh,
+        Protection::StaleLock if now < fresh_until + settings.stale_for => Found::Stale,
+        _ => Found::Nothing,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_sim::{Purpose, Stream};
+
+    use super::*;
+    use faultline_runtime::Values;
+    use faultline_runtime::testing::Pairs;
+
+    /// What a request finds of a value that is fresh until 10 s and took 2 s.
+    fn found(set: Pairs, millis: u64, draw: f64) -> Found {
+        let entry = Entry {
+            fresh_until: Time::from_secs(10),
+            cost: Span::from_secs(2),
+        };
+        let settings = Settings::read(&Values::parse(Settings::PARAMS, set).unwrap());
+        look(Some(entry), Time::from_millis(millis), &settings, draw)
+    }
+
+    #[test]
+    fn a_request_finds_what_its_protection_allows() {
+        let stale: Pairs = &[("protection", "stale-lock"), ("stale_for", "5s")];
+        let early: Pairs = &[("protection", "early")];
+        let eager: Pairs = &[("protection", "early"), ("beta", "4")];
+        // Renews exactly the cost ahead of the expiry.
+        let draw = libm::exp(-1.0);
+        for (set, millis, draw, expected) in [
+            (&[] as Pairs, 9_999, draw, Found::Fresh),
+            (&[], 10_000, draw, Found::Nothing),
+            (&[("protection", "jitter")], 10_000, draw, Found::Nothing),
+            (stale, 9_999, draw, Found::Fresh),
+            (stale, 10_000, draw, Found::Stale),
+            (stale, 14_999, draw, Found::Stale),
+            (stale, 15_000, draw, Found::Nothing),
+            (early, 7_999, draw, Found::Fresh),
+            (early, 8_001, draw, Found::Early),
+            (early, 9_999, 1.0, Found::Fresh),
+            (early, 1, 0.005, Found::Early),
+            (early, 10_000, 1.0, Found::Nothing),
+            (eager, 2_001, draw, Found::Early),
+        ] {
+            assert_eq!(found(set, millis, draw), expected, "{set:?} at {millis} ms");
+        }
+    }
+
+    /// The gap before the expiry in which a value is renewed is exponential: 4 s ahead, at twice
+    /// the cost, are e^-2 of all requests.
+    #[test]
+    fn the_nearer_the_end_the_likelier_it_is_renewed() {
+        let mut random = Stream::derive(42, Purpose::Workload, 0);
+        for (millis, expected) in [(6_000, 0.135), (8_000, 0.368), (9_000, 0.607)] {
+            let draws = (0..20_000).map(|_| 1.0 - random.unit());
+            let early = draws
+                .filter(|draw| found(&[("protection", "early")], millis, *draw) == Found::Early);
+            let share = early.count() as f64 / 20_000.0;
+            assert!((share - expected).abs() < 0.01, "{millis} ms: {share}");
+        }
+    }
+}

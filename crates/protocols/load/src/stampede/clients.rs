@@ -1,0 +1,104 @@
+//! All clients together: they ask at the same moment, or each again and again.
+
+use faultline_runtime::traffic::{Answer, Calls, Latencies};
+use faultline_sim::{Outbox, Purpose, Span, Stream, Time};
+
+use super::process::{APP, Asks, Key, Message, Node, Request, Source, Timer};
+
+/// When they ask that ask once.
+const HERD_AT: Span = Span::from_millis(1_500);
+/// The latencies of so much time are shown.
+pub const WINDOW: Span = Span::from_secs(5);
+
+#[derive(Clone, Debug)]
+pub struct Clients {
+    /// Draws when they ask, who asks and for what, and nothing else: so every protection gets
+    /// the same requests.
+    workload: Stream,
+    /// The requests without an answer so far. Nobody gives up.
+    pub calls: Calls<()>,
+    pub latencies: Latencies,
+    /// How long the slowest answer took.
+    longest: Span,
+}
+
+impl Clients {
+    pub fn new() -> Self {
+        Self {
+            workload: Stream::derive(0, Purpose::Workload, 0),
+            calls: Calls::new(Span::MAX),
+            latencies: Latencies::new(WINDOW),
+            longest: Span::ZERO,
+        }
+    }
+
+    pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
+        self.workload = out.stream(Purpose::Workload, out.life().into());
+        self.calls = Calls::new(Span::MAX).numbered_after(out.first_number());
+        if out.config().asks == Asks::Again {
+            self.set_next(out);
+        } else if out.life() == 0 {
+            out.set_timer(Timer::Next, HERD_AT);
+        }
+    }
+
+    /// Many Poisson processes together are one that is as much denser.
+    fn set_next(&mut self, out: &mut Outbox<'_, Node>) {
+        let clients = f64::from(out.config().clients);
+        let mean = out.config().gap.scaled(1.0 / clients);
+        out.set_timer(Timer::Next, mean.scaled(self.workload.exp(1.0)));
+    }
+
+    pub fn on_next(&mut self, out: &mut Outbox<'_, Node>) {
+        if out.config().asks == Asks::Once {
+            return self.ask_all(out);
+        }
+        let client = self.workload.index(out.config().clients as usize) as u32 + 1;
+        let key = self.workload.index(out.config().key_count as usize) as u32;
+        self.ask(client, Key(key), out);
+        self.set_next(out);
+    }
+
+    pub fn ask_all(&mut self, out: &mut Outbox<'_, Node>) {
+        for client in 1..=out.config().clients {
+            self.ask(client, Key(0), out);
+        }
+    }
+
+    fn ask(&mut self, client: u32, key: Key, out: &mut Outbox<'_, Node>) {
+        out.count("requests", 1);
+        let number = self.calls.send(out.now(), out.clock(), ());
+        let request = Request {
+            key,
+            client,
+            number,
+        };
+        out.send(APP, Message::Get(request));
+    }
+
+    pub fn on_value(&mut self, from: Source, number: u32, out: &mut Outbox<'_, Node>) {
+        let Answer::InTime { latency, .. } = self.calls.answer(out.now(), number) else {
+            return;
+        };
+        out.count("answered", 1);
+        match from {
+            Source::Cache => out.count("hits", 1),
+            Source::Stale => out.count("stale", 1),
+            Source::Query | Source::Flight => {}
+        }
+        out.sample("latency_ms", latency.as_millis_f64());
+        self.latencies.record(out.now(), latency);
+        self.longest = self.longest.max(latency);
+    }
+
+    /// The longest wait so far, with an answer or without.
+    pub fn longest_wait(&self, now: Time) -> Span {
+        let oldest = self.calls.iter().next();
+        let waits = oldest.map_or(Span::ZERO, |(_, sent, _)| now.since(sent));
+        self.longest.max(waits)
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        size_of::<Self>() + self.calls.size_bytes() + self.latencies.size_bytes()
+    }
+}

@@ -1,0 +1,202 @@
+//! What there is to see: the herd before the database, its queue and the latencies over time, and
+//! what the application did last.
+
+use faultline_runtime::panels::{line, seconds, series, steps, table};
+use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::Percentiles;
+use faultline_runtime::{Scene, topology};
+use faultline_sim::{NodeId, Span, Time};
+use faultline_view::picture::*;
+use faultline_view::{Label, Panel, Tone, Topology, TopologyNode, View};
+
+use super::process::{APP, Asks, CLIENTS, DATABASE, Line as LogLine, Request};
+use super::{Stampede, at_database, latency_ms, nodes};
+
+/// Lines of the log that are shown, the latest.
+const LOG_ROWS: usize = 8;
+/// The name of who has waited for longest in line.
+const LAST: &str = "last";
+
+pub(super) fn view(run: &Scene<Stampede>) -> View {
+    let (now, system) = (run.now(), &run.system);
+    let queries = vec![
+        steps("run", Tone::Accent, system.running.line(now)),
+        steps("in line", Tone::Bad, system.waiting.line(now)),
+    ];
+    let percentile = |label, tone, of: fn(Percentiles) -> Span| {
+        let seconds = |latest: &Option<Percentiles>| Some(of((*latest)?).as_secs_f64());
+        line(label, Tone::Series(tone), system.latency.line(seconds))
+    };
+    let latencies = vec![
+        percentile("p50", 0, |all| all.p50),
+        percentile("p95", 1, |all| all.p95),
+        percentile("p99", 2, |all| all.p99),
+    ];
+    let columns = [("time (s)", true), ("who", false), ("what", false)];
+    let earlier = run.log().len().saturating_sub(LOG_ROWS);
+    let rows = run.log().skip(earlier).map(log_row);
+    View {
+        headline: headline(run),
+        legend: row([
+            sign(Sign::Person, Tone::Series(0)),
+            text("asks the database"),
+            queue(1, [group(1, Tone::Ink).sign(Sign::Person).hollow()]),
+            text("waits for that answer"),
+        ]),
+        stage: stage(run),
+        cluster: cluster_of(run),
+        panels: vec![
+            Panel::Series(series("Queries at the database", "queries", queries)),
+            Panel::Series(series("Latency of the last 5 s", "s", latencies)),
+            table("At the application", columns, rows),
+        ],
+        ..View::default()
+    }
+}
+
+/// Requests that wait for the answer to another one's query.
+fn sharing(run: &Scene<Stampede>) -> usize {
+    let waiters = nodes(run).1.queries().map(|query| query.waiters.len());
+    waiters.map(|waiters| waiters.saturating_sub(1)).sum()
+}
+
+/// Requests whose query died with the database: nobody will answer them.
+fn lost(run: &Scene<Stampede>) -> usize {
+    let queries = || nodes(run).1.queries();
+    let (running, waiting) = at_database(run);
+    let between = run.in_flight();
+    let between = between.filter(|one| [one.from, one.to].contains(&DATABASE));
+    match (running + waiting) as usize + between.count() {
+        0 => queries().map(|query| query.waiters.len()).sum(),
+        alive => queries().count().saturating_sub(alive),
+    }
+}
+
+/// How often the database was asked or, where people ask again and again, how long they wait.
+fn headline(run: &Scene<Stampede>) -> Block {
+    if run.config().asks == Asks::Again {
+        let usual = Span::from_nanos((latency_ms(run, 0.95) * 1e6) as u64);
+        return figure(seconds(usual)).and("or less until\n95 of 100 have their answer");
+    }
+    let (queries, sharing) = (run.counter("db_queries"), sharing(run));
+    let figure = figure(grouped(queries));
+    let asked = if queries == 1 {
+        "question"
+    } else {
+        "questions"
+    };
+    match (sharing, run.counter("duplicates")) {
+        (1.., _) => {
+            let sharing = grouped(sharing as u64);
+            figure.and(format!("{asked}, and {sharing}\nwait for its answer"))
+        }
+        (0, 1..) if run.config().key_count == 1 => {
+            figure.and(format!("{asked},\nall the same one"))
+        }
+        _ => figure.and(format!("{asked}\nto the database")),
+    }
+}
+
+/// The database with those whom it answers, and the crowd before it.
+fn stage(run: &Scene<Stampede>) -> Picture {
+    let (running, waiting) = at_database(run);
+    let settings = run.config();
+    let person = |count, tone| group(count, tone).sign(Sign::Person);
+    let room = match settings.connections {
+        1 => "room for one".to_owned(),
+        many => format!("room for {} at a time", grouped(many.into())),
+    };
+    let room = format!("{room}, {} each", settings.query_time).replace(' ', "\u{a0}");
+    let name = match run.is_up(DATABASE) {
+        true => text("The\u{a0}database").strong(),
+        false => text("The database is down").strong().tone(Tone::Bad),
+    };
+    let name = name.size(TextSize::Large);
+    let with_room = column([name.clone(), text(room).quiet()]).gap(0.0);
+    let places = queue(settings.connections, [person(running, Tone::Series(0))]);
+    let database = row([either([with_room, name]), places.wide(1.0)]);
+    let database = database.soft().outlined(Tone::Ink);
+    let lost = lost(run) as u32;
+    // Who shares a query that is lost is lost as well.
+    let sharing = (sharing(run) as u32).saturating_sub(lost);
+    let (waits, shares) = (
+        person(waiting, Tone::Series(0)),
+        person(sharing, Tone::Ink).hollow(),
+    );
+    let crowd = dots([person(lost, Tone::Bad).hollow(), shares, waits.named(LAST)]);
+    let words = match (waiting, sharing, running) {
+        (0, 0, 0) if lost > 0 => {
+            let words = format!(
+                "{} wait for an answer that will never come",
+                grouped(lost.into())
+            );
+            text(words).strong().tone(Tone::Bad)
+        }
+        (1.., ..) => text("the last one").strong().points_to(LAST),
+        (0, 1.., _) => text("They wait for the one who asks."),
+        (0, 0, _) if run.config().asks == Asks::Again => text(grouped(run.counter("db_queries")))
+            .strong()
+            .size(TextSize::Huge)
+            .and(" questions to the database")
+            .size(TextSize::Large),
+        (0, 0, 1..) => text("Nobody else waits."),
+        (0, 0, 0) => {
+            let longest = nodes(run).0.longest_wait(run.now());
+            let answered = grouped(run.counter("answered"));
+            text(format!("{answered} answered, the last after "))
+                .size(TextSize::Large)
+                .and(seconds(longest).replace(' ', "\u{a0}"))
+                .strong()
+                .size(TextSize::Huge)
+        }
+    };
+    let database = database.node(run.name(DATABASE));
+    // Where nobody waits, the words have the room.
+    let rest = match waiting + sharing + lost {
+        0 => vec![words.centred().high(1.0)],
+        _ => vec![crowd.high(1.0), words.centred()],
+    };
+    Picture::new(column([database].into_iter().chain(rest)).gap(0.6))
+}
+
+/// A line of the application's log.
+fn log_row((at, _, line): &(Time, NodeId, LogLine)) -> [Label; 3] {
+    let client = |request: &Request| format!("client {}", request.client);
+    let (who, what) = match line {
+        LogLine::Queries { request, query, .. } => {
+            (client(request), format!("makes query {query}"))
+        }
+        LogLine::Waits(request) => (client(request), "waits for that".into()),
+        LogLine::Stale(request) => (client(request), "gets the old value".into()),
+        LogLine::Cached { query, answers, .. } => {
+            let what = format!("query {query} is back: {answers} answered");
+            ("db".into(), what)
+        }
+    };
+    [format!("{:.3}", at.as_secs_f64()), who, what].map(Label::from)
+}
+
+/// The clients, the application and the database, and what they say to each other.
+fn cluster_of(run: &Scene<Stampede>) -> Topology {
+    let node = |node: NodeId| {
+        let (label, caption) = match node {
+            CLIENTS => (
+                "?",
+                format!("{} wait", grouped(nodes(run).0.calls.open() as u64)),
+            ),
+            APP => (
+                "app",
+                format!("{} fresh", nodes(run).1.fresh(run.clock_of(APP))),
+            ),
+            _ => ("db", format!("{} in line", at_database(run).1)),
+        };
+        Some(TopologyNode {
+            label: label.into(),
+            caption: caption.into(),
+            tone: Tone::Series(0),
+            place: Some((node.0 as f32 * 0.5, 0.5)),
+            ..TopologyNode::default()
+        })
+    };
+    topology(run, &run.names, Label::default(), node, |_| Tone::Accent)
+}

@@ -1,0 +1,249 @@
+//! The workshop's herd, larger ones, and what each protection is for.
+
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{Pairs, expect_said, number, replay, run, seek};
+use faultline_testing::seeds;
+
+use super::{Stampede, nodes};
+
+fn numbers<const N: usize>(lab: &Lab, names: [&str; N]) -> [f64; N] {
+    names.map(|name| number(lab, name))
+}
+
+#[test]
+fn the_workshops_herd() {
+    for seed in seeds(20, 50) {
+        for (protection, queries, total) in [
+            ("none", 5.0, 2_000.0),
+            ("single-flight", 1.0, 2_000.0),
+            ("stale-lock", 1.0, 0.0),
+            // These are for keys that have not expired yet.
+            ("jitter", 5.0, 2_000.0),
+            ("early", 5.0, 2_000.0),
+        ] {
+            let lab = run::<Stampede>(&[("protection", protection)], &[], "10s", seed);
+            let found = numbers(&lab, ["db_queries", "answered"]);
+            assert_eq!(found, [queries, 5.0], "{}", replay(&lab));
+            let longest = number(&lab, "total_ms");
+            assert!((longest - total).abs() < 5.0, "{longest}: {}", replay(&lab));
+        }
+    }
+}
+
+/// Ten connections, two seconds each: a thousand queries take two hundred seconds.
+#[test]
+fn a_thousand_queue_at_the_database_and_one_flight_answers_all() {
+    for (protection, counts, total) in [
+        ("none", [1_000.0, 990.0, 0.0, 0.0], 200_000.0),
+        ("single-flight", [1.0, 0.0, 999.0, 0.0], 2_000.0),
+        ("stale-lock", [1.0, 0.0, 0.0, 1_000.0], 0.0),
+    ] {
+        let set = [("clients", "1000"), ("protection", protection)];
+        let lab = run::<Stampede>(&set, &[], "300s", 1);
+        let names = ["db_queries", "db_queue_max", "waited", "stale_served"];
+        assert_eq!(numbers(&lab, names), counts, "{protection}");
+        assert_eq!(number(&lab, "answered"), 1_000.0, "{protection}");
+        let longest = number(&lab, "total_ms");
+        assert!((longest - total).abs() < 100.0, "{protection}: {longest}");
+    }
+}
+
+#[test]
+fn the_picture_shows_what_is_at_the_database() {
+    let lab = run::<Stampede>(&[("connections", "4")], &[], "2500ms", 1);
+    expect_said(
+        &lab,
+        &[
+            "room\u{a0}for\u{a0}4\u{a0}at\u{a0}a\u{a0}time",
+            "the last one",
+            "in line: from 0 to 1",
+        ],
+    );
+}
+
+/// Clients that ask again and again.
+fn again(protection: &str, set: Pairs, until: &str) -> Lab {
+    let again = [("asks", "again"), ("protection", protection)];
+    run::<Stampede>(&[&again, set].concat(), &[], until, 3)
+}
+
+#[test]
+fn everybody_gets_the_same_requests() {
+    let requests = |protection| {
+        let at = |until| number(&again(protection, &[("clients", "50")], until), "requests");
+        ["7s", "15s", "30s"].map(at)
+    };
+    let none = requests("none");
+    for protection in ["single-flight", "stale-lock", "jitter", "early"] {
+        assert_eq!(requests(protection), none, "{protection}");
+    }
+}
+
+#[test]
+fn a_popular_key_is_queried_once_by_who_is_protected() {
+    let popular = |protection| {
+        let lab = again(protection, &[("clients", "50"), ("ttl", "30s")], "195s");
+        let names = [
+            "db_queries",
+            "duplicate_queries",
+            "total_ms",
+            "latency_ms_p99",
+            "stale_served",
+        ];
+        numbers(&lab, names)
+    };
+    let [queries, _, longest, ..] = popular("none");
+    assert!(queries > 300.0 && longest > 15_000.0, "{queries} {longest}");
+    // It expires after 30 s and two for the query, so six times; and all wait for it.
+    let [queries, duplicates, _, p99, _] = popular("single-flight");
+    assert_eq!([queries, duplicates], [6.0, 0.0]);
+    assert!(p99 > 1_000.0, "{p99}");
+    let [queries, _, longest, _, stale] = popular("stale-lock");
+    assert_eq!(queries, 6.0);
+    assert!(longest < 5.0 && stale > 500.0, "{longest} {stale}");
+}
+
+/// The chance to renew grows by the factor e in beta times the time that a query takes. While
+/// the first who renews waits for its query, about e^(1/beta) - 1 others do the same.
+#[test]
+fn early_expiry_renews_a_few_times_and_before_the_end() {
+    for (beta, expected) in [("1", 1.5..5.0), ("4", 1.0..2.2)] {
+        let set = [
+            ("clients", "50"),
+            ("ttl", "60s"),
+            ("beta", beta),
+            ("connections", "100"),
+        ];
+        let set = [&[("asks", "again"), ("protection", "early")], &set[..]].concat();
+        let (mut all, mut renewals) = (0.0, 0.0);
+        for seed in 1..=5 {
+            let lab = run::<Stampede>(&set, &[], "195s", seed);
+            let names = ["db_queries", "duplicate_queries", "early_queries"];
+            let [queries, duplicates, early] = numbers(&lab, names);
+            assert_eq!(early, queries, "none came too late: {}", replay(&lab));
+            // Only who renews waits: two seconds, and nobody in line.
+            assert!(number(&lab, "latency_ms_p99") < 5.0, "{}", replay(&lab));
+            all += queries;
+            renewals += queries - duplicates;
+        }
+        let each = all / renewals;
+        assert!(expected.contains(&each), "beta {beta}: {each}");
+    }
+}
+
+/// Many keys that were cached together expire together, unless their lives differ.
+#[test]
+fn jitter_spreads_what_was_cached_together() {
+    let many = |protection, keys, until| {
+        let set = [("clients", "100"), ("keys", keys), ("query_time", "200ms")];
+        again(protection, &set, until)
+    };
+    let names = ["db_queue_max", "latency_ms_p99"];
+    let [queue, p99] = numbers(&many("none", "200", "60s"), names);
+    assert!(queue > 40.0 && p99 > 1_000.0, "{queue} {p99}");
+    let [queue, p99] = numbers(&many("jitter", "200", "60s"), names);
+    assert!(queue < 10.0 && p99 < 250.0, "{queue} {p99}");
+    let lab = many("jitter", "1000", "0s");
+    let entries = nodes(lab.scene::<Stampede>()).1.cache.iter().flatten();
+    let lives: Vec<f64> = entries.map(|one| one.fresh_until.as_secs_f64()).collect();
+    assert!(lives.iter().all(|life| (10.0..=20.0).contains(life)));
+    let mean = lives.iter().sum::<f64>() / 1_000.0;
+    assert!((mean - 15.0).abs() < 0.3, "{mean}");
+}
+
+#[test]
+fn a_herd_can_be_called_again() {
+    let commands = [
+        ("4s", "ask"),
+        ("5s", "expire"),
+        ("6s", "ask"),
+        ("9s", "flush"),
+        ("10s", "ask"),
+    ];
+    let mut lab = run::<Stampede>(&[("protection", "stale-lock")], &commands, "0s", 1);
+    for (until, expected) in [
+        ("3.9s", [5.0, 0.0, 5.0, 0.0, 1.0]),
+        // It is fresh.
+        ("4.9s", [10.0, 5.0, 5.0, 0.0, 1.0]),
+        // It has expired.
+        ("8.9s", [15.0, 5.0, 10.0, 0.0, 2.0]),
+        // It is gone. Without an old value the lock makes them wait, as a single flight does.
+        ("13s", [20.0, 5.0, 10.0, 4.0, 3.0]),
+    ] {
+        seek(&mut lab, until);
+        let names = ["requests", "hits", "stale_served", "waited", "db_queries"];
+        assert_eq!(numbers(&lab, names), expected, "{until}");
+    }
+    assert!(lab.insert(lab.now(), "ask twice").is_err());
+}
+
+#[test]
+fn a_lost_query_blocks_nobody_for_longer_than_its_lease() {
+    let set = [("protection", "single-flight"), ("lease", "3s")];
+    let commands = [
+        ("2s", "crash db"),
+        ("3s", "restart db"),
+        ("4s", "ask"),
+        ("5s", "ask"),
+    ];
+    let mut lab = run::<Stampede>(&set, &commands, "4.5s", 1);
+    // They wait for what is lost.
+    assert_eq!(number(&lab, "db_queries"), 1.0);
+    seek(&mut lab, "8s");
+    assert_eq!(numbers(&lab, ["db_queries", "answered"]), [2.0, 5.0]);
+}
+
+#[test]
+fn an_application_that_restarts_has_a_cold_cache() {
+    let set = [
+        ("asks", "again"),
+        ("clients", "50"),
+        ("protection", "stale-lock"),
+    ];
+    let commands = [("5s", "crash app"), ("6s", "restart app")];
+    let lab = run::<Stampede>(&set, &commands, "7.9s", 1);
+    assert_eq!(numbers(&lab, ["db_queries", "stale_served"]), [1.0, 0.0]);
+    assert!(number(&lab, "waited") > 50.0);
+}
+
+/// The query has a second left when the database is paused, or slowed down to half its speed.
+#[test]
+fn a_query_waits_with_its_database() {
+    let pause: Pairs = &[("2.5s", "pause db"), ("3.5s", "resume db")];
+    for commands in [pause, &[("2.5s", "slow db 2")]] {
+        let lab = run::<Stampede>(&[], commands, "10s", 1);
+        let longest = number(&lab, "total_ms");
+        assert!(
+            (longest - 3_000.0).abs() < 5.0,
+            "{longest}: {}",
+            replay(&lab)
+        );
+    }
+}
+
+/// A query whose answer never comes is under way until one that was sent later is answered.
+#[test]
+fn a_lost_answer_makes_no_later_query_a_duplicate() {
+    let set = [
+        ("protection", "single-flight"),
+        ("asks", "again"),
+        ("ttl", "1s"),
+        ("query_time", "100ms"),
+        ("lease", "500ms"),
+    ];
+    for (begin, end) in [
+        ("crash db", "restart db"),
+        ("crash db", "restart db --empty"),
+        ("partition app|db", "heal"),
+        ("loss 100", "loss 0"),
+    ] {
+        let mut lab = run::<Stampede>(&set, &[("3s", begin), ("4s", end)], "8s", 1);
+        let during = number(&lab, "duplicate_queries");
+        assert!(during <= 5.0, "{during}: {}", replay(&lab));
+        seek(&mut lab, "60s");
+        assert_eq!(number(&lab, "duplicate_queries"), during, "{begin}");
+        let queries = nodes(lab.scene::<Stampede>()).1.queries();
+        let under_way = queries.filter(|query| !query.lost).count();
+        assert!(under_way <= 1, "{under_way}: {}", replay(&lab));
+    }
+}

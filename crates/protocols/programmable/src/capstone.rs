@@ -1,0 +1,420 @@
+//! Survive chaos: a program keeps values on three machines, and a monkey crashes one after the
+//! other.
+
+mod judge;
+mod picture;
+mod process;
+mod program;
+
+use std::convert::Infallible;
+
+use faultline_linearizability::{Action, Model};
+use faultline_runtime::code::{CodeSpec, FunctionSpec};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::typed::{CommandLine, Prints, ReadTyped, Typed};
+use faultline_runtime::{
+    CommandError, CommandSpec, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene, States,
+    System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{Fault, Monitor, Network, NodeId, Purpose, Span, Time, World};
+use faultline_view::{Label, View};
+
+use judge::{Call, Judge, Over};
+use process::{Ask, CLIENT, MACHINES, Node, Return, Settings, Versioned, name};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "capstone",
+    title: "Survive chaos",
+    summary: "Your program keeps values on three machines, and a monkey crashes one after the other.",
+    params: Settings::PARAMS,
+    commands: &[
+        CommandSpec {
+            usage: "monkey on",
+            label: "Let the monkey in",
+            help: "The chaos monkey crashes machines again.",
+        },
+        CommandSpec {
+            usage: "monkey off",
+            label: "Stop the monkey",
+            help: "The chaos monkey crashes no more machines.",
+        },
+    ],
+    charts: &["writes_ok", "writes_failed", "reads_wrong", "kills"],
+    duration: Span::from_secs(120),
+    code: Some(CodeSpec {
+        functions: &[FunctionSpec::MAIN],
+        builtins: program::BUILTINS,
+        needs: |_| None,
+        rank_by: None,
+        start: |values, seed, _| Lab::start::<Capstone>(values, seed),
+    }),
+    store: Some(Model::Register),
+    ..SystemInfo::of::<Capstone>()
+};
+
+/// How long a message takes, at least and at most.
+const LATENCY: (Span, Span) = (Span::from_millis(5), Span::from_millis(15));
+/// How often the monkey comes, at most.
+const VISITS_MAX: u32 = 200;
+
+/// What the run shows of its past.
+#[derive(Clone, Debug)]
+pub struct Capstone {
+    judge: Judge,
+    /// What the program does now, or has done last.
+    call: Option<Call>,
+    /// Whether each node is up, and since when.
+    up: States<bool>,
+    monkey: Monkey,
+}
+
+/// What crashes the machines.
+#[derive(Clone, Debug, Default)]
+struct Monkey {
+    is_off: bool,
+    /// Whom it crashed at each of its visits.
+    killed: Vec<Option<NodeId>>,
+    /// What it printed.
+    lines: Latest<String>,
+}
+
+impl Monkey {
+    fn kills(&self) -> usize {
+        self.killed.iter().flatten().count()
+    }
+
+    /// What its program prints.
+    fn screen(&self) -> String {
+        let lines = self.lines.iter().map(|(_, line)| format!("\n{line}"));
+        "😈 Chaos Script Started... (Press Ctrl+C to stop)".to_owned() + &lines.collect::<String>()
+    }
+}
+
+/// The monkey crashes one of the machines that run, by chance; none once more before all others.
+fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
+    let mut alive: Vec<_> = MACHINES
+        .into_iter()
+        .filter(|id| !run.is_down(*id))
+        .collect();
+    let killed = run.system.monkey.killed.iter().flatten();
+    let deaths = MACHINES.map(|id| killed.clone().filter(|one| **one == id).count());
+    let fewest = alive.iter().map(|id| deaths[id.index() - 1]).min();
+    alive.retain(|id| Some(deaths[id.index() - 1]) == fewest);
+    let victim = match alive.len() {
+        _ if run.system.monkey.is_off => None,
+        0 => None,
+        count => {
+            let mut random = run.stream(Purpose::Chaos, visit.into());
+            Some(alive.swap_remove(random.index(count)))
+        }
+    };
+    let now = run.now();
+    let monkey = &mut run.system.monkey;
+    monkey.killed.push(victim);
+    let line = match victim {
+        Some(node) => format!("🔫 Killing process {node} (machine {})", name(node)),
+        None if monkey.is_off => return Ok(()),
+        None => "No nodes found to kill! (Is your cluster running?)".into(),
+    };
+    monkey.lines.record(now, line);
+    match victim {
+        Some(node) => fault(run, &Fault::Crash { node }),
+        None => Ok(()),
+    }
+}
+
+/// Whom the monkey crashed at a visit comes back.
+fn bring_back(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
+    let empty_disk = run.config().returns == Return::Empty;
+    match run.system.monkey.killed.get(visit as usize) {
+        Some(Some(node)) if run.is_down(*node) => {
+            let node = *node;
+            fault(run, &Fault::Restart { node, empty_disk })
+        }
+        _ => Ok(()),
+    }
+}
+
+fn fault(run: &mut Scene<Capstone>, fault: &Fault) -> Result<(), CommandError> {
+    let refused = |error: faultline_sim::FaultError| CommandError(error.to_string());
+    run.world.apply(fault).map_err(refused)
+}
+
+impl System for Capstone {
+    type Process = Node;
+    type Command = Infallible;
+
+    metrics! { |run|
+        /// 1 if the store has survived: 20 writes and 5 deaths without a wrong answer, else 0.
+        "passed" = run.system.judge.passes(run.system.monkey.kills());
+
+        /// Why it has survived, or not.
+        "reason" = run.system.judge.reason(run.system.monkey.kills());
+
+        /// Writes that the program took for stored.
+        "writes_ok" = run.system.judge.writes_ok();
+
+        /// Writes that it gave up.
+        "writes_failed" = run.system.judge.writes.len() - run.system.judge.writes_ok();
+
+        /// Reads that returned the right value.
+        "reads_ok" = run.system.judge.reads_ok;
+
+        /// Reads that found nothing while fewer than two machines were up.
+        "reads_failed" = run.system.judge.reads_failed;
+
+        /// Reads that returned an old value, or none although there was one.
+        "reads_wrong" = run.system.judge.wrong_reads.len();
+
+        /// Machines that the monkey has crashed.
+        "kills" = run.system.monkey.kills();
+
+        /// Machines that run.
+        "alive" = MACHINES.iter().filter(|id| run.is_up(**id)).count();
+
+        for (name, id) in (MACHINES.map(|id| (run.name(id), id))) {
+            /// Keys on the machine's disk.
+            "node.<name>.keys" = run.disk(id).len();
+        }
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let system = Self {
+            judge: Judge::default(),
+            call: None,
+            up: States::default(),
+            monkey: Monkey::default(),
+        };
+        let network = Network::uniform(LATENCY.0, LATENCY.1);
+        let machines = MACHINES.len() as u32 + 1;
+        (
+            system,
+            World::new(Settings::read(values), machines, network, seed),
+        )
+    }
+
+    fn titles(&self, _: &World<Node>) -> [String; 2] {
+        ["Your store".into(), String::new()]
+    }
+
+    /// The monkey's visits.
+    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        let settings = Settings::read(values);
+        let mut script = Vec::new();
+        let mut at = Time::ZERO;
+        for visit in 0..VISITS_MAX {
+            at += settings.period;
+            script.push((at, OwnCommand::new("kill", move |run| kill(run, visit))));
+            if settings.returns != Return::Never {
+                let back = OwnCommand::new("bring back", move |run| bring_back(run, visit));
+                script.push((at + settings.after, back));
+            }
+        }
+        script.sort_by_key(|(at, _)| *at);
+        script
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        name(node).into()
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        Some(match words.verb() {
+            "monkey" => match words.rest() {
+                "on" => Ok(monkey(true)),
+                "off" => Ok(monkey(false)),
+                _ => Err(CommandError("use monkey on or monkey off".into())),
+            },
+            "put" | "get" => request(words, names),
+            "write" | "written" | "unwritten" | "read" | "found" => Ok(call(words)),
+            _ => return None,
+        })
+    }
+
+    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        Some(Ok(match &*line.program {
+            "kill_script.py" => Typed {
+                commands: vec!["monkey on".into()],
+                prints: Prints::Live(
+                    std::rc::Rc::new(|lab| lab.scene::<Self>().system.monkey.screen()),
+                    Some("monkey off".into()),
+                ),
+                ..Typed::text("")
+            },
+            "capstone_client.py" => Typed::screen(),
+            _ => return None,
+        }))
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let up = world.ids().map(|id| world.is_up(id));
+        self.up.record(world.now(), up);
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "no_wrong_read",
+            "Every read returns the last value that was stored",
+            // No more than the monkey's crashes: with two machines down no read finds a quorum.
+            &[],
+            |run| run.system.judge.wrong_reads.is_empty(),
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        if let Node::Client(client) = run.node(id) {
+            let alive = MACHINES.len() - client.down.len();
+            into.state("machines that answer", &alive);
+        } else {
+            into.state("keys", &run.disk(id).len());
+        }
+        for (key, held) in run.disk(id).iter() {
+            into.disk(key, held);
+        }
+    }
+
+    /// What the workshop's client prints.
+    fn text(run: &Scene<Self>) -> String {
+        let lines = run.log().map(|(.., line)| format!("{line}\n"));
+        let reason = run.system.judge.reason(run.system.monkey.kills());
+        lines.collect::<String>() + &format!("\n{reason}\n")
+    }
+}
+
+fn monkey(is_on: bool) -> OwnCommand<Capstone> {
+    let text = if is_on { "monkey on" } else { "monkey off" };
+    OwnCommand::new(text, move |run: &mut Scene<Capstone>| {
+        run.system.monkey.is_off = !is_on;
+        Ok(())
+    })
+}
+
+/// `put A 3 test_key_1 value_1` and `get A test_key_1`: the client asks a machine.
+fn request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, CommandError> {
+    let text = format!("{} {}", words.verb(), words.rest());
+    let usage =
+        || CommandError("use put <node> <version> <key> <value>, or get <node> <key>".into());
+    let mut rest = words.rest().splitn(4, ' ');
+    let mut next = || rest.next().ok_or_else(usage);
+    let node = names.node(next()?)?;
+    let ask = if words.verb() == "get" {
+        let key = next()?.into();
+        Ask::Get { from: node, key }
+    } else {
+        let version = next()?.parse().map_err(|_| usage())?;
+        let (key, value) = (next()?.into(), next()?.into());
+        let new = Versioned { version, value };
+        Ask::Put { to: node, key, new }
+    };
+    Ok(OwnCommand::new(text, move |run| {
+        run.ask(CLIENT, ask.clone())
+    }))
+}
+
+/// The client calls one of the program's functions, `write 7 test_key_7 value_7` or
+/// `read test_key_7`, or has its answer: `written`, `unwritten`, or `found value_7`.
+fn call(words: &Words) -> OwnCommand<Capstone> {
+    let text = format!("{} {}", words.verb(), words.rest());
+    OwnCommand::new(text.trim().to_owned(), move |run: &mut Scene<Capstone>| {
+        let words = Words::new(&text)?;
+        match words.verb() {
+            "write" => {
+                let [iteration, key, value] = words.arguments("write <number> <key> <value>")?;
+                let number = iteration.parse().unwrap_or(0);
+                begin(run, key, Some((value.into(), number)))
+            }
+            "read" => begin(run, words.rest(), None),
+            _ => end(run, &words),
+        }
+    })
+}
+
+fn begin(
+    run: &mut Scene<Capstone>,
+    key: &str,
+    written: Option<(Label, u64)>,
+) -> Result<(), CommandError> {
+    let action = match &written {
+        Some((value, _)) => Action::Write {
+            value: Some(value.to_string()),
+        },
+        None => Action::Read { result: None },
+    };
+    run.system.call = None;
+    run.ask(CLIENT, Ask::Begin(key.into(), action))?;
+    let call = Call {
+        key: key.into(),
+        written,
+        began: run.now(),
+        is_over: false,
+    };
+    run.system.judge.begin(&call);
+    run.system.call = Some(call);
+    Ok(())
+}
+
+/// A function of the program's is over: the judge looks at what it did.
+fn end(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
+    let begun = run.system.call.as_mut().filter(|call| !call.is_over);
+    let begun = begun.ok_or_else(|| CommandError("nothing has begun".into()))?;
+    begun.is_over = true;
+    let call = begun.clone();
+    let key = &call.key;
+    let Node::Client(client) = run.node(CLIENT) else {
+        return Ok(());
+    };
+    // Those that the client can reach, and that were there all the time.
+    let is_there = |id: &NodeId| {
+        let (is_up, since) = run.system.up.current()[id.index()];
+        is_up && since <= call.began && !client.down.contains(id)
+    };
+    let over = Over {
+        at: run.now(),
+        up: MACHINES.into_iter().filter(is_there).collect(),
+    };
+    let judge = &mut run.system.judge;
+    let (answer, line) = if let Some((value, number)) = &call.written {
+        let has_it = |id: &&NodeId| {
+            let held = run.world.disk(**id).get(key);
+            held.is_some_and(|held| held.value == *value)
+        };
+        let copies = MACHINES.iter().filter(has_it).count();
+        let stored = words.verb() == "written";
+        judge.wrote(&call, &over, stored, copies);
+        let line = match stored {
+            true => format!("✅ Write Success (Iteration {number}): {key} = {value}"),
+            false => format!("❌ Error: {key} = {value} was not stored"),
+        };
+        let value = Some(value.to_string());
+        (stored.then_some(Action::Write { value }), line)
+    } else {
+        let found = Some(words.rest()).filter(|found| !found.is_empty());
+        let found = found.map(Label::from);
+        let wrong = judge.wrong_reads.len();
+        let loses = run.world.config().returns == Return::Empty;
+        let counts = judge.read(&call, &over, found.as_ref(), loses);
+        let line = match (judge.wrong_reads.len() > wrong, &found) {
+            (false, _) => String::new(),
+            (true, Some(found)) => format!("❌ Error: {key} is not {found} any more"),
+            (true, None) => format!("❌ Error: nothing was found for {key}"),
+        };
+        let result = found.map(|found| found.to_string());
+        (counts.then_some(Action::Read { result }), line)
+    };
+    run.ask(CLIENT, Ask::End(answer, line))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,162 @@
+//! Whether a store that a program keeps has survived, and what was wrong first.
+
+use faultline_runtime::text::listed;
+use faultline_sim::{NodeId, Time};
+use faultline_view::Label;
+use litemap::LiteMap;
+
+use super::process::{MACHINES, name};
+
+/// A value has to be on so many machines: most of them.
+const QUORUM: usize = MACHINES.len() / 2 + 1;
+/// So many writes have to succeed, and so many machines to die, before a store has survived.
+const WRITES_MIN: usize = 20;
+const KILLS_MIN: usize = 5;
+
+/// One of the program's functions, while it runs.
+#[derive(Clone, Debug)]
+pub struct Call {
+    pub key: Label,
+    /// What is written, and how many writes there were with it; none for a read.
+    pub written: Option<(Label, u64)>,
+    pub began: Time,
+    pub is_over: bool,
+}
+
+/// How things stand when a call is over.
+pub struct Over {
+    pub at: Time,
+    /// The machines that were there all the time.
+    pub up: Vec<NodeId>,
+}
+
+/// What clients may be answered, and how often they were answered right.
+#[derive(Clone, Debug, Default)]
+pub struct Judge {
+    keys: LiteMap<Label, Known>,
+    /// When each write was over, and whether it succeeded.
+    pub writes: Vec<(Time, bool)>,
+    pub reads_ok: u64,
+    /// Reads that found nothing while too few machines were up.
+    pub reads_failed: u64,
+    /// Reads that returned an old value, or none although there was one.
+    pub wrong_reads: Vec<Time>,
+    /// What was wrong first.
+    pub fault: Option<Label>,
+}
+
+/// What a key may hold.
+#[derive(Clone, Debug, Default)]
+struct Known {
+    value: Option<Label>,
+    /// Writes that failed: each may still take effect, once.
+    perhaps: Vec<Label>,
+}
+
+impl Judge {
+    pub fn begin(&mut self, call: &Call) {
+        if let Some((value, _)) = &call.written {
+            self.known(&call.key).perhaps.push(value.clone());
+        }
+    }
+
+    fn known(&mut self, key: &Label) -> &mut Known {
+        self.keys.entry(key.clone()).or_default()
+    }
+
+    /// The last value that a client knows to be stored.
+    pub fn newest(&self, key: &str) -> Option<&Label> {
+        self.keys.get(key)?.value.as_ref()
+    }
+
+    pub fn writes_ok(&self) -> usize {
+        self.writes.iter().filter(|(_, stored)| *stored).count()
+    }
+
+    fn blame(&mut self, why: String) {
+        self.fault.get_or_insert(why.into());
+    }
+
+    /// `write_quorum` is over, and so many machines have the value.
+    pub fn wrote(&mut self, call: &Call, over: &Over, stored: bool, copies: usize) {
+        let (Some((value, _)), key) = (&call.written, &call.key) else {
+            return;
+        };
+        self.writes.push((over.at, stored));
+        if stored {
+            let known = self.known(key);
+            known.perhaps.retain(|one| one != value);
+            known.value = Some(value.clone());
+            if copies < QUORUM {
+                let few = ["no machine has it", "only one machine has it"][copies];
+                self.blame(format!(
+                    "write_quorum() said that {key} is stored, but {few}: count the machines whose \
+                     put() returned True, and wait for {QUORUM}."
+                ));
+            }
+        } else if over.up.len() >= QUORUM {
+            let up = listed(over.up.iter().map(|node| name(*node)), "and");
+            self.blame(format!(
+                "write_quorum() gave up on {key}, though {up} were up: ask every machine, and go on \
+                 if one does not answer."
+            ));
+        }
+    }
+
+    /// `read_quorum` is over. `loses` says whether machines lose their disks. Whether it gave an
+    /// answer that counts: who finds nothing while too few machines are up has not answered.
+    pub fn read(&mut self, call: &Call, over: &Over, found: Option<&Label>, loses: bool) -> bool {
+        let known = self.known(&call.key);
+        if found.is_none() && known.value.is_some() && over.up.len() < QUORUM {
+            self.reads_failed += 1;
+            return false;
+        }
+        let late = known.perhaps.iter().position(|one| Some(one) == found);
+        if let Some(late) = late {
+            known.value = Some(known.perhaps.remove(late));
+        }
+        if known.value.as_ref() == found {
+            self.reads_ok += 1;
+            return true;
+        }
+        self.wrong_reads.push(over.at);
+        let what = match found {
+            Some(_) => "returned an old value of",
+            None => "found nothing for",
+        };
+        let advice = match loses {
+            true => {
+                "a disk was lost, and with it a copy. When you read, put the value on the machines \
+                 that miss it"
+            }
+            false => {
+                "ask two machines at least, and return the value with the highest version. Each \
+                 write needs a higher one"
+            }
+        };
+        self.blame(format!("read_quorum() {what} {}: {advice}.", call.key));
+        true
+    }
+
+    /// Whether the store has survived.
+    pub fn passes(&self, kills: usize) -> bool {
+        self.fault.is_none() && self.writes_ok() >= WRITES_MIN && kills >= KILLS_MIN
+    }
+
+    /// Why it has, or has not.
+    pub fn reason(&self, kills: usize) -> Label {
+        match &self.fault {
+            Some(why) => why.clone(),
+            None if self.passes(kills) => "It survived.".into(),
+            None if self.writes.is_empty() => {
+                "Nobody writes: end your program with survive(write_quorum, read_quorum).".into()
+            }
+            None => format!(
+                "{} writes succeeded and {kills} machines died. The goal is {WRITES_MIN} writes and \
+                 {KILLS_MIN} deaths.",
+                self.writes_ok()
+            )
+            .into(),
+        }
+    }
+}

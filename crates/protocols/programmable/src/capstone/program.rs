@@ -1,0 +1,196 @@
+//! What a program finds that keeps a store alive: requests to single machines, and the client that
+//! calls its two functions.
+
+use faultline_runtime::Lab;
+use faultline_runtime::code::{Builtin, Caller, Datum, Function, Refusal, look};
+use faultline_runtime::text::listed;
+use faultline_sim::Span;
+
+use super::Capstone;
+use super::process::{CLIENT, Client, MACHINES, Node, Reply, name};
+
+/// What `get` returns if there was no answer in time.
+const NO_ANSWER: &str = "no answer";
+/// The longest key or value, characters.
+const CHARS_MAX: usize = 80;
+/// The client writes so many keys, in turn.
+const KEYS: i64 = 10;
+/// How long the client waits after a write that succeeded, and after one that failed.
+const PAUSE: [Span; 2] = [Span::from_secs(2), Span::from_secs(1)];
+
+/// The machines, and the client.
+pub const BUILTINS: &[Builtin] = &[
+    Builtin {
+        usage: "nodes",
+        help: "The names of the three machines.",
+        call: |_, _| Ok(Datum::from(MACHINES.map(name))),
+    },
+    Builtin {
+        usage: "no_answer",
+        help: "What get() returns if the machine did not answer in time.",
+        call: |_, _| Ok(Datum::Text(NO_ANSWER.into())),
+    },
+    Builtin {
+        usage: "alive()",
+        help: "The names of the machines that answered when they were last asked, a second ago at \
+               most.",
+        call: |program, _| {
+            look(program, |lab| {
+                let down = client(lab).map_or(&MACHINES[..], |client| &client.down);
+                let alive = MACHINES.iter().filter(|node| !down.contains(node));
+                Datum::List(alive.map(|node| Datum::Text(name(*node).into())).collect())
+            })
+        },
+    },
+    Builtin {
+        usage: "put(node, key, value, version)",
+        help: "Has a machine store a value, and returns whether it did so in time. It refuses a \
+               version that is lower than the one it has.",
+        call: |program, arguments| {
+            let [node, key, value] = [0, 1, 2].map(|place| &arguments[place]);
+            let (node, key) = (node_name(node)?, key_text(key)?);
+            let value = text(value, "a value")?;
+            let version = match &arguments[3] {
+                Datum::Int(version) if *version >= 0 => version,
+                other => {
+                    let what = other.describe();
+                    return Err(format!("a version is a whole number from 0, not {what}").into());
+                }
+            };
+            let stored = ask(program, &format!("put {node} {version} {key} {value}"))?;
+            Ok(stored.unwrap_or(Datum::Bool(false)))
+        },
+    },
+    Builtin {
+        usage: "get(node, key)",
+        help: "Asks a machine for a key: returns a record with its value and version, None if it \
+               does not have the key, or no_answer.",
+        call: |program, arguments| {
+            let (node, key) = (node_name(&arguments[0])?, key_text(&arguments[1])?);
+            let held = ask(program, &format!("get {node} {key}"))?;
+            Ok(held.unwrap_or_else(|| Datum::Text(NO_ANSWER.into())))
+        },
+    },
+    Builtin {
+        usage: "survive(write_quorum, read_quorum)",
+        help: "Has the client write and read with your two functions until the run is over.",
+        call: |program, arguments| {
+            let [Datum::Function(write), Datum::Function(read)] = arguments else {
+                return Err("survive() takes the names of your two functions".into());
+            };
+            let reads = look(program, |lab| lab.values().int("reads"))?;
+            for iteration in 1.. {
+                let key = |number| format!("test_key_{}", number % KEYS);
+                let stored = have_written(program, write, iteration, &key(iteration))?;
+                for number in iteration..iteration + reads {
+                    // Of the others, those that were written at all.
+                    if number == iteration || number > KEYS {
+                        have_read(program, read, &key(number))?;
+                    }
+                }
+                program.wait(PAUSE[usize::from(!stored)], &mut |_| None)?;
+            }
+            Ok(Datum::None)
+        },
+    },
+];
+
+/// Calls `write_quorum`.
+fn have_written(
+    program: &mut dyn Caller,
+    write: &Function,
+    iteration: i64,
+    key: &str,
+) -> Result<bool, Refusal> {
+    let value = format!("value_{iteration}");
+    program.command(&format!("write {iteration} {key} {value}"))?;
+    let arguments = [key.into(), value].map(Datum::Text);
+    match program.call(write, &arguments)? {
+        Datum::Bool(stored) => {
+            program.command(if stored { "written" } else { "unwritten" })?;
+            Ok(stored)
+        }
+        other => Err(format!(
+            "the function that writes returned {}; it has to return True if the value is stored, \
+             else False",
+            other.describe()
+        )
+        .into()),
+    }
+}
+
+/// Calls `read_quorum`.
+fn have_read(program: &mut dyn Caller, read: &Function, key: &str) -> Result<(), Refusal> {
+    program.command(&format!("read {key}"))?;
+    match program.call(read, &[Datum::Text(key.into())])? {
+        Datum::None => program.command("found"),
+        value @ Datum::Text(_) => program.command(&format!("found {}", text(&value, "a value")?)),
+        other => Err(format!(
+            "the function that reads returned {}; it has to return the value, or None",
+            other.describe()
+        )
+        .into()),
+    }
+}
+
+/// Has the client ask a machine, and gives the answer; none if there is none in time.
+fn ask(program: &mut dyn Caller, command: &str) -> Result<Option<Datum>, Refusal> {
+    let (last, most) = look(program, |lab| {
+        let last = client(lab).map_or(0, |client| client.request);
+        (last, lab.values().span("timeout"))
+    })?;
+    program.command(command)?;
+    program.wait(most, &mut |lab| {
+        let client = client(lab).filter(|client| client.request != last)?;
+        Some(match client.reply.as_ref()? {
+            Reply::Stored(stored) => Datum::Bool(*stored),
+            Reply::Holds(None) => Datum::None,
+            Reply::Holds(Some(held)) => Datum::Record(vec![
+                ("value".into(), Datum::Text(held.value.to_string())),
+                ("version".into(), Datum::Int(held.version as i64)),
+            ]),
+        })
+    })
+}
+
+fn client(lab: &Lab) -> Option<&Client> {
+    match lab.scene::<Capstone>().world.node(CLIENT) {
+        Node::Client(client) => Some(client),
+        Node::Store => None,
+    }
+}
+
+fn node_name(given: &Datum) -> Result<&str, Refusal> {
+    let names = MACHINES.map(name);
+    match given {
+        Datum::Text(node) if names.contains(&node.as_str()) => Ok(node),
+        other => {
+            let (names, what) = (listed(names, "or"), other.describe());
+            Err(format!("a machine is {names}, not {what}").into())
+        }
+    }
+}
+
+fn key_text(given: &Datum) -> Result<&str, Refusal> {
+    let key = text(given, "a key")?;
+    match key.contains(char::is_whitespace) {
+        true => Err("a key has no blanks".into()),
+        false => Ok(key),
+    }
+}
+
+/// A text that can stand in a command.
+fn text<'a>(given: &'a Datum, whose: &str) -> Result<&'a str, Refusal> {
+    match given {
+        Datum::Text(text)
+            if text.trim() == text && (1..=CHARS_MAX).contains(&text.chars().count()) =>
+        {
+            Ok(text)
+        }
+        Datum::Text(_) => Err(format!(
+            "{whose} has 1 to {CHARS_MAX} characters, and no blanks at its ends"
+        )
+        .into()),
+        other => Err(format!("{whose} is a text, not {}", other.describe()).into()),
+    }
+}

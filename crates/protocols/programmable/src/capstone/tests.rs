@@ -1,0 +1,118 @@
+//! The monkey's visits, what the judge says of a program's answers, and the hand-outs' programs.
+
+use faultline_linearizability::Verdict;
+use faultline_runtime::testing::{expect_said, number, numbers, play};
+use faultline_runtime::typed::{CommandLine, Prints};
+use faultline_runtime::{Lab, MetricValue};
+
+use super::Capstone;
+
+/// What a program does to the run, without a program.
+fn reason(commands: &str) -> (Lab, String) {
+    let lab = play::<Capstone>("", commands, "9s", 1);
+    let metrics = lab.metrics();
+    let reason = metrics.iter().find(|(name, _)| &**name == "reason");
+    let Some((_, MetricValue::Text(reason))) = reason else {
+        panic!("no reason: {metrics:?}");
+    };
+    let reason = reason.to_string();
+    (lab, reason)
+}
+
+const STORED: &str = "1s write 1 k old; 1s put A 1 k old; 2s put B 1 k old; 3s written";
+
+#[test]
+fn the_monkey_crashes_a_machine_every_ten_seconds_and_it_comes_back() {
+    let figures = ["kills", "alive"];
+    for (until, expected) in [("9s", [0.0, 3.0]), ("12s", [1.0, 2.0]), ("16s", [1.0, 3.0])] {
+        let lab = play::<Capstone>("", "", until, 1);
+        assert_eq!(numbers(&lab, figures), expected, "{until}");
+    }
+    let lab = play::<Capstone>("returns=never", "", "41s", 1);
+    assert_eq!(numbers(&lab, figures), [3.0, 0.0]);
+    let lab = play::<Capstone>("", "15s monkey off; 35s monkey on", "41s", 1);
+    assert_eq!(numbers(&lab, figures), [2.0, 2.0]);
+}
+
+#[test]
+fn disks_are_kept_unless_the_parameter_says_otherwise() {
+    let keys = |set| {
+        let lab = play::<Capstone>(set, STORED, "100s", 1);
+        numbers(&lab, ["node.A.keys", "node.B.keys"])
+    };
+    assert_eq!(keys("returns=disk"), [1.0, 1.0]);
+    assert_eq!(keys("returns=empty"), [0.0, 0.0]);
+}
+
+#[test]
+fn an_old_value_breaks_the_store_and_the_verdict_on_its_operations() {
+    let again =
+        format!("{STORED}; 4s write 2 k new; 4s put A 2 k new; 5s put B 2 k new; 6s written");
+    for (found, expected) in [("found new", true), ("found old", false), ("found", false)] {
+        let (lab, reason) = reason(&format!("{again}; 7s read k; 8s {found}"));
+        let verdict = lab.judge(&lab.operations()).unwrap();
+        assert_eq!(verdict == Verdict::Linearizable, expected, "{found}");
+        assert_eq!(number(&lab, "reads_wrong") == 0.0, expected, "{found}");
+        assert_eq!(reason.starts_with("read_quorum() "), !expected, "{reason}");
+    }
+}
+
+#[test]
+fn a_write_that_failed_may_be_read_or_not_but_not_both_ways() {
+    let halfway = format!("{STORED}; 4s write 2 k new; 4s unwritten; 5s read k; 5s found new");
+    for (found, expected) in [("found new", 0.0), ("found old", 1.0)] {
+        let (lab, _) = reason(&format!("{halfway}; 7s read k; 8s {found}"));
+        let fits = lab.judge(&lab.operations()) == Some(Verdict::Linearizable);
+        assert_eq!(number(&lab, "reads_wrong"), expected, "{found}");
+        assert_eq!(fits, expected == 0.0, "{found}");
+    }
+}
+
+#[test]
+fn a_write_is_judged_by_its_copies_and_by_who_was_up() {
+    let (_, one) = reason("1s write 1 k v; 1s put A 1 k v; 2s written");
+    assert!(one.contains("only one machine has it"), "{one}");
+    let (lab, gave_up) = reason("500ms crash A; 1s write 1 k v; 3s unwritten");
+    assert!(gave_up.contains("though B and C were up"), "{gave_up}");
+    expect_said(&lab, &["A is down", "0 of 1"]);
+    // Nobody could have done it.
+    let (_, none) = reason("500ms crash A; 500ms crash B; 1s write 1 k v; 3s unwritten");
+    assert!(none.starts_with("0 writes succeeded"), "{none}");
+}
+
+#[test]
+fn a_machine_keeps_the_higher_version() {
+    let (lab, _) = reason("1s put A 2 k new; 2s put A 1 k old");
+    assert!(format!("{:?}", lab.inspect("A")).contains("new (version 2)"));
+}
+
+#[test]
+fn the_hand_outs_programs_show_the_monkey_and_the_client() {
+    let commands = format!("{STORED}; 4s monkey off");
+    let lab = play::<Capstone>("", &commands, "12s", 1);
+    let screen = |lab: &Lab, program: &str| {
+        let line = CommandLine {
+            text: program.into(),
+            program: program.into(),
+            arguments: Vec::new(),
+        };
+        let typed = lab.typed(&line).unwrap().unwrap();
+        let Prints::Live(read, _) = typed.prints else {
+            panic!("{program} shows nothing");
+        };
+        read(lab)
+    };
+    let client = screen(&lab, "capstone_client.py");
+    assert!(
+        client.contains("✅ Write Success (Iteration 1): k = old"),
+        "{client}"
+    );
+    let started = "😈 Chaos Script Started... (Press Ctrl+C to stop)";
+    assert_eq!(screen(&lab, "kill_script.py"), started);
+    let lab = play::<Capstone>("", "", "12s", 1);
+    let monkey = screen(&lab, "kill_script.py");
+    assert!(
+        monkey.starts_with(&format!("{started}\n🔫 Killing process ")),
+        "{monkey}"
+    );
+}

@@ -1,0 +1,690 @@
+//! What can be set, and the machines: users, a balancer, workers, databases.
+
+use std::collections::VecDeque;
+use std::fmt::{self, Display};
+
+use faultline_derive::{Params, Payload};
+use faultline_runtime::traffic::{Discipline, Plan, Station};
+use faultline_sim::{NodeId, Outbox, Process, Purpose, Span, Stream, Time};
+use litemap::LiteMap;
+
+use super::users::{Profile, Update, User};
+
+/// The machine of the users, which nobody has to buy.
+pub const USERS: NodeId = NodeId(0);
+/// So many requests wait at a worker; one more does not find a place.
+pub const QUEUE_MAX: usize = 10;
+/// To take the next request from a line in which others go on waiting, to handle it, to save it.
+const DEQUEUE: Span = Span::from_millis(2);
+const HANDLE: Span = Span::from_millis(10);
+pub const SAVE: Span = Span::from_millis(30);
+/// So many updates a database saves at once.
+pub const CONNECTIONS: u32 = 2;
+/// Where machines fail: how often a balancer asks who runs, and how long a worker waits for a
+/// database.
+const CHECK_EVERY: Span = Span::from_millis(200);
+const SAVE_MAX: Span = Span::from_millis(400);
+/// The traffic at which the limit is looked for.
+pub const RATE_MAX: f64 = 10_000.0;
+
+/// What can be set.
+#[derive(Clone, Debug, Params)]
+pub struct Settings {
+    /// How many requests users make in a second. At `max`, sim.run() looks for the most that your
+    /// machines survive.
+    #[param("Traffic", unit = "requests/s", default = 20.0, range = 1.0..=10_000.0, log)]
+    pub rate: f64,
+    /// How many requests a simulation has.
+    #[param("Requests", unit = "requests", default = 810, range = 10..=10_000, log)]
+    pub requests: u32,
+    /// How many of them come from one user, who is always there.
+    #[param("From the busiest user", unit = "%", default = 25.0, range = 0.0..=100.0)]
+    pub busiest: f64,
+    /// How often a worker or a database fails, picked by chance; 0s: never.
+    #[param("A machine fails every", default = "0s", range = "0s"..="60s")]
+    pub fails_every: Span,
+    /// How long it takes until a machine that has failed is back.
+    #[param("It is back after", default = "3s", range = "100ms"..="60s")]
+    pub back_after: Span,
+    /// How long users wait for an answer.
+    #[param("Users wait", default = "5s", range = "100ms"..="60s")]
+    pub patience: Span,
+}
+
+/// What a machine is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// It hands requests on to these.
+    Balancer(Vec<NodeId>),
+    /// It handles requests, and saves them in each of these.
+    Worker(Vec<NodeId>),
+    Database,
+}
+
+/// A request of a user's.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Request {
+    pub number: u32,
+    pub user: User,
+    pub update: Update,
+}
+
+#[derive(Clone, Debug, Payload)]
+pub enum Message {
+    /// "This is new of me."
+    Request { request: Request },
+    /// "Save this."
+    Save { request: Request },
+    /// "It is saved", and how long it had to wait for that.
+    Saved { number: u32, waited: Span },
+    /// "It is done."
+    Done { number: u32 },
+    /// "I have no place for this user's request."
+    Overflow { user: User },
+    /// "It is over."
+    Halt,
+    /// "Do you run?"
+    Check,
+    /// "I do."
+    Alive,
+}
+
+impl Display for Request {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} of {}", self.number, self.user)
+    }
+}
+
+#[derive(Clone, Debug, Payload)]
+pub enum Timer {
+    /// The next request.
+    Next,
+    /// A user waits no longer.
+    Unanswered { number: u32 },
+    /// A worker has handled this request.
+    Handled { number: u32 },
+    /// A database should have saved this by now.
+    SaveDue { number: u32 },
+    /// A database has saved something.
+    Saved,
+    /// The balancer asks its machines whether they run.
+    Check,
+}
+
+/// What a program, or a user of this site, has a machine do.
+#[derive(Clone, Debug)]
+pub enum Order {
+    /// To be this from now on.
+    Become(Role),
+    /// Of a balancer: to send each user to one of its machines, by their place among them.
+    Route(Vec<(User, u32)>),
+    /// To forget what it was doing.
+    Reset,
+    /// Of the users: to make requests of this machine, so many a second.
+    Begin { entry: NodeId, rate: f64 },
+}
+
+impl faultline_sim::Payload for Order {
+    fn label(&self) -> std::borrow::Cow<'static, str> {
+        match self {
+            Self::Become(Role::Balancer(_)) => "Balancer",
+            Self::Become(Role::Worker(_)) => "Worker",
+            Self::Become(Role::Database) => "Database",
+            Self::Route(_) => "Route",
+            Self::Reset => "Reset",
+            Self::Begin { .. } => "Begin",
+        }
+        .into()
+    }
+
+    fn details(&self, _: &mut dyn FnMut(&str, &dyn Display)) {}
+}
+
+/// What a machine says.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Line {
+    Received(User),
+    Updated(User),
+    Finished(User),
+    /// This user's request found no place.
+    Overflowed(User),
+    /// Users make so many requests a second from now on.
+    Began(f64),
+    /// All requests are over.
+    Complete(Span),
+    /// A user was not answered in time.
+    GaveUp(User),
+}
+
+impl Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Received(user) => write!(f, "received \"{user}\""),
+            Self::Updated(user) => write!(f, "updated \"{user}\""),
+            Self::Finished(user) => write!(f, "finished \"{user}\""),
+            Self::Overflowed(user) => write!(f, "overflowed: there is no place for \"{user}\""),
+            Self::Began(rate) => write!(f, "make {rate} requests a second"),
+            Self::Complete(span) => {
+                let seconds = libm::round(span.as_secs_f64());
+                write!(f, "Simulation complete, runtime {seconds} seconds.")
+            }
+            Self::GaveUp(user) => write!(f, "\"{user}\" was not answered"),
+        }
+    }
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Default)]
+pub struct Disk {
+    pub role: Option<Role>,
+    pub profiles: LiteMap<User, Profile>,
+}
+
+#[derive(Clone, Debug)]
+pub enum Node {
+    Users(Users),
+    /// Nobody has said yet what it is.
+    New,
+    Balancer(Balancer),
+    Worker(Worker),
+    Database(Database),
+}
+
+type Out<'a> = Outbox<'a, Node>;
+
+/// All users together.
+#[derive(Clone, Debug, Default)]
+pub struct Users {
+    traffic: Option<Traffic>,
+    /// Who waits for an answer since when, by the request's number.
+    pub open: LiteMap<u32, (User, Time)>,
+}
+
+#[derive(Clone, Debug)]
+struct Traffic {
+    entry: NodeId,
+    rate: f64,
+    began: Time,
+    /// How many requests there were before this simulation, and in it.
+    before: u32,
+    made: u32,
+    is_halted: bool,
+    random: Stream,
+}
+
+impl Users {
+    /// The machine that they ask.
+    pub fn entry(&self) -> Option<NodeId> {
+        Some(self.traffic.as_ref()?.entry)
+    }
+
+    fn begin(&mut self, entry: NodeId, rate: f64, out: &mut Out) {
+        let before = self.traffic.as_ref().map_or(0, |one| one.before + one.made);
+        self.open = LiteMap::new();
+        self.traffic = Some(Traffic {
+            entry,
+            rate,
+            began: out.now(),
+            before,
+            made: 0,
+            is_halted: false,
+            // The same requests in every simulation of a run: only their distance differs.
+            random: out.stream(Purpose::Workload, 0),
+        });
+        out.log(Line::Began(rate));
+        self.wait(out);
+    }
+
+    /// The gap until the next request, by the rule of the first simulator of this kind: 1 to 100 ms
+    /// over the rate, in whole milliseconds, at least one.
+    fn wait(&mut self, out: &mut Out) {
+        if let Some(traffic) = &mut self.traffic {
+            let gap = traffic.random.range(1, 100) as f64 * MEAN_RATE / traffic.rate;
+            let gap = Span::from_millis((gap as u64).max(1));
+            out.set_timer(Timer::Next, gap);
+        }
+    }
+
+    fn next(&mut self, out: &mut Out) {
+        let (busiest, all) = (out.config().busiest, out.config().requests);
+        let Some(traffic) = self
+            .traffic
+            .as_mut()
+            .filter(|one| one.made < all && !one.is_halted)
+        else {
+            return;
+        };
+        traffic.made += 1;
+        let request = Request {
+            number: traffic.before + traffic.made,
+            user: User::draw(traffic.made, busiest, &mut traffic.random),
+            update: Update::draw(&mut traffic.random),
+        };
+        let number = request.number;
+        out.count("requests_sent", 1);
+        self.open.insert(number, (request.user, out.now()));
+        out.send(traffic.entry, Message::Request { request });
+        out.set_timer(Timer::Unanswered { number }, out.config().patience);
+        if traffic.made < all {
+            self.wait(out);
+        }
+    }
+
+    /// A request is over; so is the simulation with the last one.
+    fn end(&mut self, number: u32, is_answered: bool, out: &mut Out) {
+        let Some((user, since)) = self.open.remove(&number) else {
+            return;
+        };
+        if is_answered {
+            out.count("requests_ok", 1);
+            out.sample("latency_ms", out.now().since(since).as_millis_f64());
+        } else {
+            out.log(Line::GaveUp(user));
+        }
+        if let Some(traffic) = &self.traffic
+            && traffic.made == out.config().requests
+            && self.open.is_empty()
+        {
+            out.log(Line::Complete(out.now().since(traffic.began)));
+        }
+    }
+
+    /// A worker has overflowed, and with it the whole simulation is over.
+    fn halt(&mut self, out: &mut Out) {
+        if let Some(traffic) = &mut self.traffic {
+            traffic.is_halted = true;
+        }
+        self.open = LiteMap::new();
+        for to in out.others() {
+            out.send(to, Message::Halt);
+        }
+    }
+}
+
+/// Requests a second at a gap of 1 to 100 ms, about.
+const MEAN_RATE: f64 = 20.0;
+
+#[derive(Clone, Debug)]
+pub struct Balancer {
+    pub to: Vec<NodeId>,
+    /// Which of them gets whom; none: any.
+    pub routes: LiteMap<User, u32>,
+    /// Those that have not answered the last question whether they run.
+    silent: Vec<NodeId>,
+    /// Those that have not answered yet.
+    asked: Vec<NodeId>,
+}
+
+impl Balancer {
+    fn on_request(&self, request: Request, out: &mut Out) {
+        let runs = |to: &&NodeId| !self.silent.contains(to);
+        let by_chance = out
+            .random()
+            .index(self.to.iter().filter(runs).count().max(1));
+        let to = match self.routes.get(&request.user) {
+            // In the place of one that is silent comes the next.
+            Some(place) => self
+                .to
+                .iter()
+                .cycle()
+                .skip(*place as usize - 1)
+                .take(self.to.len())
+                .find(runs),
+            None => self.to.iter().filter(runs).nth(by_chance),
+        };
+        if let Some(to) = to {
+            out.send(*to, Message::Request { request });
+        }
+    }
+
+    /// Who has not answered by the next question is silent.
+    fn check(&mut self, out: &mut Out) {
+        self.silent.clone_from(&self.asked);
+        self.asked.clone_from(&self.to);
+        for to in &self.to {
+            out.send(*to, Message::Check);
+        }
+        out.set_timer(Timer::Check, CHECK_EVERY);
+    }
+}
+
+/// A worker has one request in hand, and a line of others.
+#[derive(Clone, Debug)]
+pub struct Worker {
+    pub saves_in: Vec<NodeId>,
+    pub waiting: VecDeque<Request>,
+    pub current: Option<Current>,
+    /// The user whose request found no place.
+    pub overflowed: Option<User>,
+    /// How long it has worked by itself, saved, and waited to save.
+    pub spent: [Span; 3],
+    /// Databases that did not answer when they were asked last, and what each has missed.
+    silent: Vec<NodeId>,
+    missed: Vec<(NodeId, Request)>,
+    is_halted: bool,
+}
+
+/// What a worker has in hand.
+#[derive(Clone, Copy, Debug)]
+pub struct Current {
+    pub request: Request,
+    /// How many databases have not saved it yet; none: it is not handled yet.
+    pub unsaved: Option<usize>,
+    since: Time,
+}
+
+impl Worker {
+    fn new(saves_in: Vec<NodeId>) -> Self {
+        Self {
+            saves_in,
+            waiting: VecDeque::new(),
+            current: None,
+            overflowed: None,
+            spent: [Span::ZERO; 3],
+            silent: Vec::new(),
+            missed: Vec::new(),
+            is_halted: false,
+        }
+    }
+
+    fn on_request(&mut self, request: Request, out: &mut Out) {
+        if self.is_halted {
+            return;
+        }
+        if self.waiting.len() == QUEUE_MAX {
+            let user = request.user;
+            self.overflowed = Some(user);
+            self.is_halted = true;
+            out.log(Line::Overflowed(user));
+            out.send(USERS, Message::Overflow { user });
+            return;
+        }
+        out.log(Line::Received(request.user));
+        self.waiting.push_back(request);
+        if self.current.is_none() {
+            self.take(out);
+        }
+    }
+
+    /// Takes the next request in hand.
+    fn take(&mut self, out: &mut Out) {
+        let Some(request) = self.waiting.pop_front() else {
+            return;
+        };
+        let dequeue = if self.waiting.is_empty() {
+            Span::ZERO
+        } else {
+            DEQUEUE
+        };
+        self.current = Some(Current {
+            request,
+            unsaved: None,
+            since: out.now(),
+        });
+        self.spent[0] += dequeue + HANDLE;
+        let number = request.number;
+        out.set_timer(Timer::Handled { number }, dequeue + HANDLE);
+    }
+
+    fn on_handled(&mut self, number: u32, out: &mut Out) {
+        let current = self
+            .current
+            .as_mut()
+            .filter(|one| one.request.number == number);
+        let Some(current) = current.filter(|_| !self.is_halted) else {
+            return;
+        };
+        // Nobody waits for a database that is silent, unless there is no other.
+        let awaited = self.saves_in.len() - self.silent.len();
+        current.unsaved = Some(if awaited == 0 {
+            self.saves_in.len()
+        } else {
+            awaited
+        });
+        current.since = out.now();
+        for database in &self.saves_in {
+            let request = current.request;
+            out.send(*database, Message::Save { request });
+        }
+        if out.config().fails_every > Span::ZERO {
+            self.silent.clone_from(&self.saves_in);
+            out.set_timer(Timer::SaveDue { number }, SAVE_MAX);
+        }
+    }
+
+    /// What no database has saved in time is given up; its user is not answered.
+    fn on_save_due(&mut self, number: u32, out: &mut Out) {
+        let current = self
+            .current
+            .as_ref()
+            .filter(|one| one.request.number == number);
+        if current.is_some() && !self.is_halted {
+            if self.silent.len() < self.saves_in.len() {
+                return self.finish(out);
+            }
+            self.current = None;
+            self.take(out);
+        }
+    }
+
+    fn finish(&mut self, out: &mut Out) {
+        if let Some(current) = self.current.take() {
+            let number = current.request.number;
+            let missed = self
+                .silent
+                .iter()
+                .map(|database| (*database, current.request));
+            self.missed.extend(missed);
+            out.log(Line::Finished(current.request.user));
+            out.send(USERS, Message::Done { number });
+            self.take(out);
+        }
+    }
+
+    fn on_saved(&mut self, database: NodeId, number: u32, waited: Span, out: &mut Out) {
+        self.silent.retain(|silent| *silent != database);
+        // One that is back is told what it has missed, one by one.
+        let missed = self
+            .missed
+            .iter()
+            .position(|(missed_by, _)| *missed_by == database);
+        if let Some(place) = missed {
+            let (_, request) = self.missed.remove(place);
+            out.send(database, Message::Save { request });
+        }
+        let current = self
+            .current
+            .as_mut()
+            .filter(|one| one.request.number == number);
+        let Some(current) = current.filter(|_| !self.is_halted) else {
+            return;
+        };
+        let left = current
+            .unsaved
+            .map_or(0, |unsaved| unsaved.saturating_sub(1));
+        current.unsaved = Some(left);
+        if left > 0 {
+            return;
+        }
+        self.spent[1] += SAVE;
+        self.spent[2] += waited;
+        self.finish(out);
+    }
+}
+
+/// A database saves two updates at once; others wait for a connection.
+#[derive(Clone, Debug)]
+pub struct Database {
+    /// Each with the worker that waits for it.
+    pub station: Station<(NodeId, Request)>,
+    /// How long its connections were taken, all together.
+    pub busy: Span,
+    is_halted: bool,
+}
+
+impl Database {
+    fn new() -> Self {
+        let plan = Plan {
+            discipline: Discipline::Fifo,
+            workers: CONNECTIONS,
+            cores: CONNECTIONS,
+            limit: None,
+        };
+        Self {
+            station: Station::new(plan),
+            busy: Span::ZERO,
+            is_halted: false,
+        }
+    }
+
+    fn on_save(&mut self, worker: NodeId, request: Request, out: &mut Out) {
+        if self.is_halted {
+            return;
+        }
+        // It takes as many as come.
+        let _ = self.station.arrive(out.now(), SAVE, (worker, request));
+        self.on_time(out);
+    }
+
+    fn on_time(&mut self, out: &mut Out) {
+        if self.is_halted {
+            return;
+        }
+        while let Some(done) = self.station.finish(out.now()) {
+            let (worker, request) = done.job.about;
+            self.busy += SAVE;
+            out.write_disk(|disk| {
+                let profiles = &mut disk.profiles;
+                if !profiles.contains_key(&request.user) {
+                    profiles.insert(request.user, Profile::default());
+                }
+                if let Some(profile) = profiles.get_mut(&request.user) {
+                    profile.update(request.update);
+                }
+            });
+            out.log(Line::Updated(request.user));
+            let waited = out.now().since(done.job.arrived + SAVE);
+            let number = request.number;
+            out.send(worker, Message::Saved { number, waited });
+        }
+        if let Some(next) = self.station.next() {
+            out.set_timer(Timer::Saved, next.since(out.now()));
+        }
+    }
+}
+
+impl Node {
+    fn of(role: &Role) -> Self {
+        match role {
+            Role::Balancer(to) => Self::Balancer(Balancer {
+                to: to.clone(),
+                routes: LiteMap::new(),
+                silent: Vec::new(),
+                asked: Vec::new(),
+            }),
+            Role::Worker(saves_in) => Self::Worker(Worker::new(saves_in.clone())),
+            Role::Database => Self::Database(Database::new()),
+        }
+    }
+}
+
+impl Process for Node {
+    type Config = Settings;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Command = Order;
+    type Line = Line;
+
+    fn boot(_: &Settings, id: NodeId) -> Self {
+        match id {
+            USERS => Self::Users(Users::default()),
+            _ => Self::New,
+        }
+    }
+
+    fn on_start(&mut self, _: &mut Outbox<'_, Self>) {}
+
+    fn on_restart(&mut self, out: &mut Outbox<'_, Self>) {
+        if let Some(role) = &out.disk().role {
+            *self = Self::of(role);
+        }
+    }
+
+    fn size_bytes(&self) -> usize {
+        let held = match self {
+            Self::Worker(worker) => worker.waiting.len() * size_of::<Request>(),
+            Self::Users(users) => users.open.len() * size_of::<(u32, User, Time)>(),
+            _ => 0,
+        };
+        size_of::<Self>() + held
+    }
+
+    fn disk_size_bytes(disk: &Disk) -> usize {
+        size_of::<Disk>() + disk.profiles.len() * size_of::<(User, Profile)>() * 2
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
+        match (self, message) {
+            (Self::Users(users), Message::Done { number }) => users.end(number, true, out),
+            (Self::Users(users), Message::Overflow { .. }) => users.halt(out),
+            (Self::Balancer(balancer), Message::Request { request }) => {
+                balancer.on_request(request, out);
+            }
+            (Self::Worker(worker), Message::Request { request }) => worker.on_request(request, out),
+            (Self::Worker(worker), Message::Saved { number, waited }) => {
+                worker.on_saved(from, number, waited, out);
+            }
+            (Self::Worker(worker), Message::Check) if !worker.is_halted => {
+                out.send(from, Message::Alive);
+            }
+            (Self::Balancer(balancer), Message::Alive) => {
+                balancer.asked.retain(|asked| *asked != from);
+            }
+            (Self::Worker(worker), Message::Halt) => worker.is_halted = true,
+            (Self::Database(database), Message::Save { request }) => {
+                database.on_save(from, request, out);
+            }
+            (Self::Database(database), Message::Halt) => database.is_halted = true,
+            // Nobody sends the rest.
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<'_, Self>) {
+        match (self, timer) {
+            (Self::Users(users), Timer::Next) => users.next(out),
+            (Self::Users(users), Timer::Unanswered { number }) => users.end(number, false, out),
+            (Self::Worker(worker), Timer::Handled { number }) => worker.on_handled(number, out),
+            (Self::Worker(worker), Timer::SaveDue { number }) => worker.on_save_due(number, out),
+            (Self::Balancer(balancer), Timer::Check) => balancer.check(out),
+            (Self::Database(database), Timer::Saved) => database.on_time(out),
+            // Each has timers of its own.
+            _ => {}
+        }
+    }
+
+    fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
+        match (self, order) {
+            (node, Order::Become(role)) => {
+                *node = Self::of(&role);
+                if let Self::Balancer(balancer) = node
+                    && out.config().fails_every > Span::ZERO
+                {
+                    balancer.check(out);
+                }
+                out.write_disk(|disk| disk.role = Some(role));
+            }
+            (Self::Users(users), Order::Begin { entry, rate }) => users.begin(entry, rate, out),
+            (Self::Balancer(balancer), Order::Route(routes)) => {
+                for (user, place) in routes {
+                    balancer.routes.insert(user, place);
+                }
+            }
+            (Self::Worker(worker), Order::Reset) => *worker = Worker::new(worker.saves_in.clone()),
+            (Self::Database(database), Order::Reset) => *database = Database::new(),
+            // The others remember nothing.
+            _ => {}
+        }
+    }
+}

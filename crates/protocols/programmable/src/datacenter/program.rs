@@ -1,0 +1,307 @@
+//! What a program finds that builds a data centre: machines, and a simulation that tries them out.
+
+use faultline_runtime::Lab;
+use faultline_runtime::code::{Builtin, Caller, Datum, Given, Object, ObjectRef, Refusal, look};
+use faultline_runtime::text::listed;
+use faultline_sim::Span;
+
+use super::process::{RATE_MAX, USERS};
+use super::users::{NAMES, User};
+use super::{Attempt, DataCenter};
+
+/// The machines, and the simulation.
+pub const BUILTINS: &[Builtin] = &[
+    Builtin {
+        usage: "Database()",
+        help: "Buys a database: 15 K$. It saves two updates at once, 30 ms each.",
+        call: |program, _| buy(program, Kind::Database, "database"),
+    },
+    Builtin {
+        usage: "Worker(database, copy=None)",
+        help: "Buys a worker: 2 K$. It takes 10 ms for a request, then waits until the database has \
+               saved it, and the copy, if there is one.",
+        call: |program, arguments| {
+            let [database, copy] = [0, 1].map(|place| &arguments[place]);
+            let to = machine(database, &[Kind::Database], "Worker()")?;
+            if *copy == Datum::None {
+                return buy(program, Kind::Worker, &format!("worker {to}"));
+            }
+            let copy = machine(copy, &[Kind::Database], "Worker()")?;
+            if copy == to {
+                return Err("a copy has to be in another database".into());
+            }
+            buy(program, Kind::Worker, &format!("worker {to},{copy}"))
+        },
+    },
+    Builtin {
+        usage: "LoadBalancer(workers)",
+        help: "Buys a balancer: 5 K$. It hands each request to one of the workers in the list, by \
+               chance or by a rule of yours: balancer.set_hash(rule).",
+        call: |program, arguments| {
+            let Datum::List(workers) = &arguments[0] else {
+                return machine(&arguments[0], &[Kind::Worker], "LoadBalancer()")
+                    .and_then(|to| buy(program, Kind::Balancer, &format!("balancer {to}")));
+            };
+            let names: Result<Vec<_>, _> = workers
+                .iter()
+                .map(|worker| machine(worker, &[Kind::Worker], "LoadBalancer()"))
+                .collect();
+            let names = names?;
+            if names.is_empty() {
+                return Err("a balancer needs at least one worker".into());
+            }
+            let twice = (1..)
+                .zip(&names)
+                .find(|(next, name)| names[*next..].contains(name));
+            if let Some((_, name)) = twice {
+                return Err(format!(
+                    "{name} is in this list twice: each Worker(...) that you write buys one"
+                )
+                .into());
+            }
+            buy(
+                program,
+                Kind::Balancer,
+                &format!("balancer {}", names.join(",")),
+            )
+        },
+    },
+    Builtin {
+        usage: "Simulation(machine)",
+        help: "Lets users reach a worker or a balancer: sim.run() tries it out, sim.run(50) with 50 \
+               requests a second, and sim.lookup(\"peter\", db) shows what a database knows of \
+               somebody.",
+        call: |_, arguments| {
+            let kinds = [Kind::Worker, Kind::Balancer];
+            let entry = machine(&arguments[0], &kinds, "Simulation()")?;
+            Ok(object(Simulation { entry }))
+        },
+    },
+];
+
+/// The most machines of a kind.
+const MACHINES_MAX: usize = 100;
+/// So many users' ways are in one command.
+const ROUTES: usize = 40;
+/// With how much traffic the search for the limit begins, and how close it comes, requests a second.
+const SEARCH_FROM: f64 = 20.0;
+const SEARCH_TO: f64 = 1.0;
+/// From the end of a simulation to the next.
+const BETWEEN: Span = Span::from_millis(100);
+/// A simulation that takes longer has a machine that answers nobody.
+const LONGEST: Span = Span::from_secs(3_600);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Database,
+    Worker,
+    Balancer,
+}
+
+impl Kind {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Database => "database",
+            Self::Worker => "worker",
+            Self::Balancer => "balancer",
+        }
+    }
+
+    /// How the names of such machines begin.
+    pub const fn sign(self) -> &'static str {
+        match self {
+            Self::Database => "DB",
+            Self::Worker => "W",
+            Self::Balancer => "LB",
+        }
+    }
+}
+
+/// A machine as a program has it.
+#[derive(Debug)]
+struct Machine {
+    kind: Kind,
+    name: String,
+}
+
+impl Object for Machine {
+    fn kind(&self) -> &'static str {
+        self.kind.name()
+    }
+
+    fn methods(&self) -> &'static [&'static str] {
+        match self.kind {
+            Kind::Balancer => &["set_hash(rule)"],
+            _ => &[],
+        }
+    }
+
+    /// `set_hash`: the rule is asked once for each user, and has to say which worker gets them.
+    fn call(&self, _: &str, program: &mut dyn Caller, arguments: &[Datum]) -> Given {
+        let Datum::Function(rule) = &arguments[0] else {
+            let what = arguments[0].describe();
+            return Err(format!("set_hash() takes the name of a function, not {what}").into());
+        };
+        let workers = look(program, |lab| {
+            lab.scene::<DataCenter>().system.behind(&self.name)
+        })?;
+        let mut places = Vec::new();
+        for user in NAMES {
+            let answer = program.call(rule, &[Datum::Text(user.into())])?;
+            match answer {
+                Datum::Int(place) if (1..=workers as i64).contains(&place) => places.push(place),
+                other => {
+                    return Err(format!(
+                        "the rule says {} for \"{user}\"; it has to say which worker gets them, a \
+                         whole number from 1 to {workers}",
+                        other.describe()
+                    )
+                    .into());
+                }
+            }
+        }
+        for (from, places) in (0..).step_by(ROUTES).zip(places.chunks(ROUTES)) {
+            let places: Vec<_> = places.iter().map(ToString::to_string).collect();
+            program.command(&format!("route {} {from} {}", self.name, places.join(",")))?;
+        }
+        Ok(Datum::None)
+    }
+}
+
+#[derive(Debug)]
+struct Simulation {
+    entry: String,
+}
+
+impl Object for Simulation {
+    fn kind(&self) -> &'static str {
+        "simulation"
+    }
+
+    fn methods(&self) -> &'static [&'static str] {
+        &["run(rate=None)", "lookup(user, database)"]
+    }
+
+    fn call(&self, method: &str, program: &mut dyn Caller, arguments: &[Datum]) -> Given {
+        if method == "lookup" {
+            return look_up(program, arguments);
+        }
+        let rate = match &arguments[0] {
+            Datum::None => look(program, |lab| lab.values().float("rate"))?,
+            Datum::Int(rate) if (1..10_000).contains(rate) => *rate as f64,
+            Datum::Float(rate) if (1.0..10_000.0).contains(rate) => *rate,
+            other => {
+                let what = other.describe();
+                return Err(format!("a rate is a number from 1 to 9999, not {what}").into());
+            }
+        };
+        if rate < RATE_MAX {
+            return Ok(Datum::Bool(self.survives(program, rate)?));
+        }
+        // Twice as much until it is too much, then halfway between the two.
+        let (mut least, mut most) = (0.0, SEARCH_FROM);
+        while self.survives(program, most)? {
+            (least, most) = (most, 2.0 * most);
+        }
+        while most - least > SEARCH_TO {
+            let middle = libm::floor((least + most) / 2.0);
+            match self.survives(program, middle)? {
+                true => least = middle,
+                false => most = middle,
+            }
+        }
+        Ok(Datum::Int(least as i64))
+    }
+}
+
+impl Simulation {
+    /// Whether no line overflows with so many requests a second.
+    fn survives(&self, program: &mut dyn Caller, rate: f64) -> Result<bool, Refusal> {
+        let before = look(program, |lab| attempts(lab).len())?;
+        if before > 0 {
+            // All machines hear that the last one is over.
+            program.wait(BETWEEN, &mut |_| None)?;
+        }
+        program.command(&format!("simulate {} {rate}", self.entry))?;
+        let over = |lab: &Lab| {
+            let attempt = attempts(lab).get(before)?;
+            attempt.ended?;
+            Some(Datum::Bool(attempt.overflow.is_none()))
+        };
+        match program.wait(LONGEST, &mut |lab| over(lab))? {
+            Some(survived) => Ok(survived == Datum::Bool(true)),
+            None => Err("the simulation does not end".into()),
+        }
+    }
+}
+
+fn attempts(lab: &Lab) -> &[Attempt] {
+    &lab.scene::<DataCenter>().system.attempts
+}
+
+fn object(object: impl Object) -> Datum {
+    Datum::Object(ObjectRef(std::rc::Rc::new(object)))
+}
+
+/// Buys a machine, by the command for it.
+fn buy(program: &mut dyn Caller, kind: Kind, command: &str) -> Given {
+    let bought = look(program, |lab| {
+        let commands = lab.program_commands().into_iter();
+        let is_kind = |text: &str| text.split(' ').next() == Some(kind.name());
+        commands.filter(|one| is_kind(&one.text)).count()
+    })?;
+    if bought == MACHINES_MAX {
+        return Err(format!("there are {MACHINES_MAX} of these already, the most allowed").into());
+    }
+    program.command(command)?;
+    let name = format!("{}{}", kind.sign(), bought + 1);
+    Ok(object(Machine { kind, name }))
+}
+
+/// The name of a machine that is of one of these kinds.
+fn machine(given: &Datum, kinds: &[Kind], whose: &str) -> Result<String, Refusal> {
+    let object = match given {
+        Datum::Object(object) => object.downcast::<Machine>(),
+        _ => None,
+    };
+    let fits = object.filter(|machine| kinds.contains(&machine.kind));
+    fits.map(|machine| machine.name.clone()).ok_or_else(|| {
+        let kinds = listed(kinds.iter().map(|kind| kind.name()), "or a");
+        Refusal::Misused(format!("{whose} takes a {kinds}, not {}", given.describe()))
+    })
+}
+
+/// `sim.lookup("peter", db)`
+fn look_up(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
+    let user = match &arguments[0] {
+        Datum::Text(name) => User::named(name),
+        _ => None,
+    };
+    let Some(user) = user else {
+        let [first, second, third, ..] = NAMES;
+        return Err(format!(
+            "there is no user {}; try \"{first}\", \"{second}\" or \"{third}\"",
+            arguments[0].describe()
+        )
+        .into());
+    };
+    let database = machine(&arguments[1], &[Kind::Database], "lookup()")?;
+    program.command(&format!("lookup {user}"))?;
+    look(program, |lab| {
+        let run = lab.scene::<DataCenter>();
+        let node = run
+            .ids()
+            .find(|id| *run.name(*id) == *database)
+            .unwrap_or(USERS);
+        let Some(profile) = run.disk(node).profiles.get(&user) else {
+            return Datum::None;
+        };
+        let (fields, comments) = profile.shown();
+        let text = |text: &str| Datum::Text(text.into());
+        let fields = fields
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), text(value)));
+        let comments = Datum::List(comments.iter().map(|comment| text(comment)).collect());
+        Datum::Record(fields.chain([("comments".to_owned(), comments)]).collect())
+    })
+}

@@ -1,0 +1,55 @@
+use faultline_runtime::testing::{number, play};
+use faultline_view::picture::says;
+
+use super::DataCenter;
+
+#[test]
+fn one_worker_answers_all_users_at_twenty_requests_a_second() {
+    let lab = play::<DataCenter>("", "", "60s", 1);
+    let figures = ["requests_sent", "requests_ok", "cost_usd", "overflowed"];
+    assert_eq!(
+        figures.map(|name| number(&lab, name)),
+        [810.0, 810.0, 17_000.0, 0.0]
+    );
+    assert!((number(&lab, "throughput_per_s") - 20.0).abs() < 1.0);
+}
+
+#[test]
+fn a_line_overflows_at_forty_and_the_machine_is_named() {
+    let lab = play::<DataCenter>("rate=40", "", "60s", 1);
+    assert_eq!(number(&lab, "overflowed"), 1.0);
+    assert!(
+        lab.text().contains("*** Uh-oh, W1's queue overflowed"),
+        "{}",
+        lab.text()
+    );
+}
+
+#[test]
+fn a_machine_that_crashes_leaves_its_users_without_an_answer() {
+    let lab = play::<DataCenter>("", "5s crash DB1; 6s restart DB1", "60s", 1);
+    assert!(number(&lab, "requests_ok") < 810.0);
+}
+
+#[test]
+fn the_stage_shows_the_least_traffic_that_was_too_much() {
+    let commands = "45s simulate W1 40; 50s simulate W1 30; 60s simulate W1 10";
+    let lab = play::<DataCenter>("", commands, "58s", 1);
+    let is_shown = |lab: &faultline_runtime::Lab, words: &str| says(&lab.view(), words);
+    assert!(is_shown(&lab, "At 30"), "{}", lab.text());
+    // While the next simulation runs, the machines are shown as they are.
+    let lab = play::<DataCenter>("", commands, "61s", 1);
+    assert!(is_shown(&lab, "Now there are 10"));
+    let lab = play::<DataCenter>("", commands, "150s", 1);
+    assert!(is_shown(&lab, "At 30"));
+}
+
+#[test]
+fn a_profile_in_pieces_is_shown_as_such() {
+    let bought = "42s database; 42s worker DB2; 42s balancer W1,W2; 43s simulate LB1 30";
+    let commands = format!("{bought}; 90s lookup siddiqui; 91s simulate W1 10");
+    let lab = play::<DataCenter>("", &commands, "90s", 1);
+    assert!(says(&lab.view(), "a piece of siddiqui"));
+    let lab = play::<DataCenter>("", &commands, "92s", 1);
+    assert!(!says(&lab.view(), "a piece of siddiqui"));
+}

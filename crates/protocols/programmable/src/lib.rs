@@ -1,0 +1,8 @@
+//! Systems whose behaviour comes from a learner's program.
+
+// The derives emit paths that start with `faultline_systems`.
+extern crate faultline_runtime as faultline_systems;
+
+pub mod capstone;
+pub mod datacenter;
+pub mod own_nodes;

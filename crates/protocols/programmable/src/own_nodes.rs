@@ -1,0 +1,338 @@
+//! The lab: a learner's program is what every machine runs, and clients judge what it does.
+//!
+//! Messages are those of [Maelstrom](https://github.com/jepsen-io/maelstrom), so the well-known
+//! challenges that were written for it are workloads here, and the same program runs there.
+
+mod client;
+mod judge;
+mod knowledge;
+mod lanes;
+pub mod message;
+mod picture;
+mod process;
+pub mod program;
+mod story;
+mod workload;
+
+use std::rc::Rc;
+
+use faultline_linearizability::{Model, Operation};
+use faultline_runtime::code::{CodeSpec, Datum, Program};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::lab::judge::judge;
+use faultline_runtime::{
+    CommandError, CommandSpec, Lab, Latest, NodeState, OwnCommand, Programmable, ReadCommand,
+    Scene, System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{Fault, FaultKind, Monitor, Network, NodeId, Span, Time, World};
+use faultline_view::{Label, View};
+
+use client::STARTS;
+use judge::Judge;
+use knowledge::Knowledge;
+use message::Body;
+use process::{Line, Node, Settings, Trouble};
+use program::{BUILTINS, FUNCTIONS};
+use story::Story;
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "lab",
+    title: "Machines that you program",
+    summary: "Your program is what every machine runs, and clients judge what it does.",
+    params: Settings::PARAMS,
+    commands: &[CommandSpec {
+        usage: "tell <node> <type> [<field>=<value>]",
+        label: "Tell a machine",
+        help: "Gives a machine a message of this type, such as tell n1 start.",
+    }],
+    charts: &["commands_processed", "messages_sent", "latency_ms_p50"],
+    compares: &["passed", "messages_per_op", "latency_ms_p50"],
+    duration: Span::from_secs(20),
+    code: Some(CodeSpec {
+        functions: FUNCTIONS,
+        builtins: BUILTINS,
+        needs: |_| None,
+        rank_by: None,
+        start: Lab::start_with::<OwnNodes>,
+    }),
+    store: Some(Model::Register),
+    ..SystemInfo::of::<OwnNodes>()
+};
+
+/// From one crash to the next, and from a crash to the machine's return.
+const CRASH_EVERY: Span = Span::from_secs(3);
+const BACK_AFTER: Span = Span::from_secs(1);
+/// When the network is cut, and whole again, as parts of the time in which clients ask.
+const CUT: (f64, f64) = (0.3, 0.7);
+
+/// What the run shows of its past.
+#[derive(Clone, Debug)]
+pub struct OwnNodes {
+    judge: Judge,
+    story: Story,
+    /// What the programs logged last.
+    lines: Latest<(NodeId, String)>,
+    /// The names of machines and clients.
+    names: Rc<[Label]>,
+}
+
+fn start(settings: Settings, seed: u64) -> (OwnNodes, World<Node>) {
+    let network = Network::around(settings.latency);
+    let nodes = settings.nodes + settings.clients();
+    let system = OwnNodes {
+        judge: Judge::new(settings.workload),
+        story: Story::default(),
+        lines: Latest::default(),
+        names: (0..nodes).map(|node| settings.name(NodeId(node))).collect(),
+    };
+    (system, World::new(settings, nodes, network, seed))
+}
+
+impl Programmable for OwnNodes {
+    fn build_with(values: &Values, seed: u64, program: Rc<dyn Program>) -> (Self, World<Node>) {
+        let mut settings = Settings::read(values);
+        settings.program = Some(program);
+        start(settings, seed)
+    }
+}
+
+/// The machines, without the clients.
+fn machines(run: &Scene<OwnNodes>) -> impl Iterator<Item = NodeId> + use<> {
+    (0..run.config().nodes).map(NodeId)
+}
+
+/// Messages from machine to machine for each question of a client.
+fn messages_per_op(run: &Scene<OwnNodes>) -> f64 {
+    let questions = run.counter("operations").max(1);
+    run.counter("messages_between_machines") as f64 / questions as f64
+}
+
+/// What machines keep in `node.state` that is a number, or can be counted: `n1:votes`.
+fn own_numbers(run: &Scene<OwnNodes>) -> Vec<(Label, f64)> {
+    let of_machine = |id: NodeId| {
+        let state = match run.node(id) {
+            Node::Machine(machine) => Rc::clone(&machine.handlers.state),
+            Node::Client(_) => Rc::default(),
+        };
+        let numbers = state.iter().filter_map(|(name, value)| {
+            let number = match value {
+                Datum::Int(value) => *value as f64,
+                Datum::Float(value) if value.is_finite() => *value,
+                Datum::Bool(value) => f64::from(u8::from(*value)),
+                Datum::List(items) => items.len() as f64,
+                Datum::Dict(entries) => entries.len() as f64,
+                _ => return None,
+            };
+            Some((format!("{}:{}", run.name(id), plain(name)).into(), number))
+        });
+        numbers.collect::<Vec<_>>()
+    };
+    machines(run).flat_map(of_machine).collect()
+}
+
+impl System for OwnNodes {
+    type Process = Node;
+    type Command = std::convert::Infallible;
+
+    metrics! { |run|
+        /// 1 if the machines did what the clients want, else 0.
+        "passed" = run.system.judge.verdict(run.config()).0;
+
+        /// Why they did, or did not.
+        "reason" = Label::from(run.system.judge.verdict(run.config()).1);
+
+        /// Questions of clients that were answered.
+        "commands_processed" = run.system.judge.answered;
+
+        /// Questions that were refused, or not answered in time.
+        "errors" = run.system.judge.refused + run.system.judge.unanswered;
+
+        /// Values that a machine has taken, and that not all machines know.
+        "unheard" = {
+            let known = Knowledge::of(run);
+            let told = run.system.judge.confirmed();
+            told.filter(|told| !known.is_everywhere(told)).count()
+        };
+
+        /// Messages from machine to machine for each question of a client.
+        "messages_per_op" = messages_per_op(run);
+
+        /// Half of all questions were done within this time; a broadcast is done when no machine
+        /// that is asked lacks the value.
+        "latency_ms_p50" ["ms"] = run.system.judge.latency(0.5);
+
+        /// 95 % of all questions were done within this time.
+        "latency_ms_p95" ["ms"] = run.system.judge.latency(0.95);
+
+        /// Messages that machines and clients sent.
+        "messages_sent" = run.counts().sent;
+
+        /// Messages that arrived.
+        "messages_received" = run.counts().delivered;
+
+        /// Messages that were lost on their way.
+        "messages_lost" = run.counts().dropped;
+
+        for (name, value) in (own_numbers(run)) {
+            /// What the program keeps under a name in node.state: a number, or how long a list is.
+            "state.<name>" = value;
+        }
+    }
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        start(Settings::read(values), seed)
+    }
+
+    fn titles(&self, _: &World<Node>) -> [String; 2] {
+        ["Your machines".into(), String::new()]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        self.names[node.index()].clone()
+    }
+
+    /// The trouble that was asked for.
+    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        let settings = Settings::read(values);
+        let at = |part: f64| Time::ZERO + STARTS + settings.lasts.scaled(part);
+        let fault = |at: Time, fault: Fault| (at, OwnCommand::fault("trouble", fault));
+        match settings.trouble {
+            Trouble::None => Vec::new(),
+            Trouble::Partition => {
+                let half = settings.nodes.div_ceil(2);
+                // Each client stays with the machine that it asks first.
+                let clients = settings.nodes..settings.nodes + settings.clients();
+                let near = clients.filter(|client| client - settings.nodes < half);
+                let groups = vec![(0..half).chain(near).map(NodeId).collect()];
+                vec![
+                    fault(at(CUT.0), Fault::Partition { groups }),
+                    fault(at(CUT.1), Fault::Heal),
+                ]
+            }
+            Trouble::Crashes => {
+                let mut script = Vec::new();
+                let mut next = Time::ZERO + STARTS + CRASH_EVERY;
+                let mut node = NodeId(0);
+                while next + BACK_AFTER < at(1.0) {
+                    script.push(fault(next, Fault::Crash { node }));
+                    let empty_disk = false;
+                    script.push(fault(
+                        next + BACK_AFTER,
+                        Fault::Restart { node, empty_disk },
+                    ));
+                    node = NodeId((node.0 + 1) % settings.nodes);
+                    next += CRASH_EVERY;
+                }
+                script
+            }
+        }
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        (words.verb() == "tell").then(|| tell(words, names))
+    }
+
+    fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
+        let now = world.now();
+        if let Line::Text(text) = line {
+            self.lines.record(now, (node, text.clone()));
+        }
+        self.judge.hear(now, node, line, world.config());
+        self.story.hear(now, node, line, world.config());
+        if self.judge.needs_verdict(world.config()) {
+            let operations: Vec<Operation> = world
+                .operations()
+                .iter()
+                .map(|one| (**one).clone())
+                .collect();
+            let verdict = judge(Model::Register, &operations);
+            self.judge.decide(&operations, &verdict);
+        }
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        self.story.observe(world);
+        self.judge.observe(world);
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "right",
+            "No machine says anything wrong",
+            &[FaultKind::Crash, FaultKind::Partition],
+            |run| run.system.judge.wrong(run.config()).is_none(),
+        );
+        monitor.eventually("passed", "The machines do what the clients want", |run| {
+            run.system.judge.verdict(run.config()).0
+        });
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        match run.node(id) {
+            Node::Machine(machine) => {
+                for (name, value) in machine.handlers.state.iter() {
+                    into.state(&plain(name), value);
+                }
+            }
+            Node::Client(client) => into.state("questions", &client.asked),
+        }
+        for (name, value) in run.disk(id).0.iter() {
+            into.disk(&plain(name), value);
+        }
+    }
+
+    /// What the programs logged, and the verdict.
+    fn text(run: &Scene<Self>) -> String {
+        let said = run.system.lines.iter().map(|(at, (node, text))| {
+            format!("{:8.3} s [{}] {text}\n", at.as_secs_f64(), run.name(*node))
+        });
+        let (passed, reason) = run.system.judge.verdict(run.config());
+        let verdict = if passed { "passed" } else { "not passed" };
+        said.collect::<String>() + &format!("\n{verdict}: {reason}\n")
+    }
+}
+
+/// A key without the marks around a text.
+fn plain(key: &Datum) -> String {
+    match key {
+        Datum::Text(text) => text.clone(),
+        other => other.to_string(),
+    }
+}
+
+/// `tell n1 add delta=3`: somebody gives a machine a message.
+fn tell(words: &Words, names: Names) -> Result<OwnCommand<OwnNodes>, CommandError> {
+    let usage = || CommandError("use tell <node> <type>, with fields such as value=3".into());
+    let mut parts = words.rest().split_whitespace();
+    let node = names.node(parts.next().ok_or_else(usage)?)?;
+    let kind = parts.next().ok_or_else(usage)?;
+    let mut body = Body::new(kind, []);
+    for part in parts {
+        let (name, value) = part.split_once('=').ok_or_else(usage)?;
+        let value = match value.parse() {
+            Ok(number) => Datum::Int(number),
+            Err(_) => Datum::Text(value.into()),
+        };
+        body = body.with(name, value);
+    }
+    let fields = body
+        .fields()
+        .map(|(name, value)| format!(" {name}={}", plain(value)));
+    let text = format!(
+        "tell {} {kind}{}",
+        names.of(node),
+        fields.collect::<String>()
+    );
+    Ok(OwnCommand::new(text, move |run| {
+        run.ask(node, body.clone())
+    }))
+}

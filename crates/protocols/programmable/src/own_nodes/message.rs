@@ -1,0 +1,80 @@
+//! Messages as Maelstrom's protocol has them: a dictionary with a `type`, which travels as JSON
+//! where machines are real processes.
+
+use std::borrow::Cow;
+use std::fmt::Display;
+use std::rc::Rc;
+
+use faultline_runtime::code::{Datum, Entries};
+use faultline_sim::Payload;
+
+/// What a message says. Clones share it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Body(pub Rc<Entries>);
+
+impl Body {
+    /// A message of this type with these fields.
+    pub fn new<'a>(kind: &str, fields: impl IntoIterator<Item = (&'a str, Datum)>) -> Self {
+        let kind = ("type", Datum::Text(kind.into()));
+        let fields = [kind].into_iter().chain(fields);
+        let entry = |(name, value): (&str, Datum)| (Datum::Text(name.into()), value);
+        Self(Rc::new(fields.map(entry).collect()))
+    }
+
+    /// The same with another field, in the place of one of that name.
+    #[must_use]
+    pub fn with(mut self, name: &str, value: Datum) -> Self {
+        let entries = Rc::make_mut(&mut self.0);
+        match entries.iter_mut().find(|(key, _)| is(key, name)) {
+            Some((_, held)) => *held = value,
+            None => entries.push((Datum::Text(name.into()), value)),
+        }
+        self
+    }
+
+    /// A field.
+    pub fn get(&self, name: &str) -> Option<&Datum> {
+        let found = self.0.iter().find(|(key, _)| is(key, name));
+        found.map(|(_, value)| value)
+    }
+
+    /// The message's type; empty if it has none.
+    pub fn kind(&self) -> &str {
+        match self.get("type") {
+            Some(Datum::Text(kind)) => kind,
+            _ => "",
+        }
+    }
+
+    /// A field that is a whole number.
+    pub fn number(&self, name: &str) -> Option<i64> {
+        match self.get(name) {
+            Some(Datum::Int(number)) => Some(*number),
+            _ => None,
+        }
+    }
+
+    /// Its fields but for the type.
+    pub fn fields(&self) -> impl Iterator<Item = (&str, &Datum)> {
+        self.0.iter().filter_map(|(key, value)| match key {
+            Datum::Text(name) if name != "type" => Some((name.as_str(), value)),
+            _ => None,
+        })
+    }
+}
+
+fn is(key: &Datum, name: &str) -> bool {
+    matches!(key, Datum::Text(key) if key == name)
+}
+
+impl Payload for Body {
+    fn label(&self) -> Cow<'static, str> {
+        self.kind().to_owned().into()
+    }
+
+    fn details(&self, field: &mut dyn FnMut(&str, &dyn Display)) {
+        for (name, value) in self.fields() {
+            field(name, value);
+        }
+    }
+}

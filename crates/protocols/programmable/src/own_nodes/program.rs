@@ -1,0 +1,392 @@
+//! What a learner's program is to a machine: three handlers, and the `node` that they are given.
+//!
+//! It is the same whether the machine is simulated or a [real process](Handlers).
+
+use std::rc::Rc;
+
+use faultline_runtime::code::{
+    Builtin, Caller, Datum, Entries, FunctionSpec, Given, Program, Turn, apply_changes,
+};
+use faultline_sim::{Span, Time};
+use faultline_view::Label;
+
+use super::message::Body;
+
+/// The functions that a program may define.
+pub const FUNCTIONS: &[FunctionSpec] = &[
+    FunctionSpec {
+        usage: "on_message(node, message)",
+        help: "A message has come. message.type says what it is, message.src who sent it; its other \
+               fields have names of their own, such as message.value.",
+    },
+    FunctionSpec {
+        usage: "on_start(node)",
+        help: "The machine begins to run, also after a crash.",
+    },
+    FunctionSpec {
+        usage: "on_timer(node, name)",
+        help: "A timer is due that node.set_timer has set.",
+    },
+];
+/// Called when a message has come.
+pub const ON_MESSAGE: &str = "on_message";
+/// Called when the machine begins to run.
+pub const ON_START: &str = "on_start";
+/// Called when a timer is due.
+pub const ON_TIMER: &str = "on_timer";
+
+/// The longest time for which a timer can be set.
+const TIMER_MAX: Span = Span::from_secs(3_600);
+/// Characters of a line that a program logs.
+const LINE_MAX: usize = 200;
+/// A program's answer has so many effects at most.
+const EFFECTS_MAX: usize = 1_000;
+
+/// What a program finds on the `node` that its handlers are given.
+pub const BUILTINS: &[Builtin] = &[
+    Builtin {
+        usage: "node.send(to, message)",
+        help: "Sends a message, such as {\"type\": \"hello\"}, to the machine or client of this name.",
+        call: |program, arguments| {
+            let Datum::Text(to) = &arguments[0] else {
+                return Err(format!(
+                    "node.send() takes a machine's name first, such as \"n1\", not {}",
+                    arguments[0].describe()
+                )
+                .into());
+            };
+            let body = body(&arguments[1], "node.send()")?;
+            tell(program, "send", [Datum::Text(to.clone()), body])
+        },
+    },
+    Builtin {
+        usage: "node.reply(request, message=None)",
+        help: "Answers a message. The type is the request's with _ok at its end, unless the answer \
+               has one.",
+        call: reply,
+    },
+    Builtin {
+        usage: "node.broadcast(message)",
+        help: "Sends a message to all other machines.",
+        call: |program, arguments| {
+            let body = body(&arguments[0], "node.broadcast()")?;
+            tell(program, "broadcast", [body])
+        },
+    },
+    Builtin {
+        usage: "node.set_timer(name, after_ms)",
+        help: "Calls on_timer(node, name) after so many milliseconds. A timer that is already set \
+               under this name is set anew.",
+        call: |program, arguments| {
+            let after = match arguments[1] {
+                Datum::Int(ms) => ms as f64,
+                Datum::Float(ms) => ms,
+                _ => f64::NAN,
+            };
+            let most = TIMER_MAX.as_millis_f64();
+            match &arguments[0] {
+                Datum::Text(_) if (0.0..=most).contains(&after) => tell(
+                    program,
+                    "set_timer",
+                    [arguments[0].clone(), Datum::Float(after)],
+                ),
+                Datum::Text(_) => Err(format!(
+                    "node.set_timer() takes a time from 0 to {most} ms, not {}",
+                    arguments[1].describe()
+                )
+                .into()),
+                other => Err(format!(
+                    "node.set_timer() takes a text as the timer's name, not {}",
+                    other.describe()
+                )
+                .into()),
+            }
+        },
+    },
+    Builtin {
+        usage: "node.cancel_timer(name)",
+        help: "The timer of this name is not due any more.",
+        call: |program, arguments| tell(program, "cancel_timer", [arguments[0].clone()]),
+    },
+    Builtin {
+        usage: "node.log(text)",
+        help: "Writes a line to the log.",
+        call: |program, arguments| {
+            let text = match &arguments[0] {
+                Datum::Text(text) => text.chars().take(LINE_MAX).collect(),
+                other => other.to_string(),
+            };
+            tell(program, "log", [Datum::Text(text)])
+        },
+    },
+];
+
+fn tell<const N: usize>(program: &mut dyn Caller, what: &str, with: [Datum; N]) -> Given {
+    let what = [Datum::Text(what.into())];
+    program.tell(Datum::List(what.into_iter().chain(with).collect()));
+    Ok(Datum::None)
+}
+
+/// A message's fields: of a dictionary, or of a message that is passed on.
+fn body(message: &Datum, function: &str) -> Given {
+    let body = match message {
+        Datum::Record(fields) => fields.iter().find(|(name, _)| name == "body"),
+        _ => None,
+    };
+    let body = body.map_or(message, |(_, body)| body);
+    let Datum::Dict(entries) = body else {
+        return Err(format!(
+            "{function} takes a message such as {{\"type\": \"hello\"}}, not {}",
+            message.describe()
+        )
+        .into());
+    };
+    if let Some(why) = unfit(body) {
+        return Err(format!("{function} takes a message as JSON has them, without {why}").into());
+    }
+    let has_type = entries
+        .iter()
+        .any(|entry| matches!(entry, (Datum::Text(name), Datum::Text(_)) if name == "type"));
+    if !has_type {
+        return Err(
+            format!("{function} takes a message with a type: {{\"type\": \"hello\"}}").into(),
+        );
+    }
+    Ok(body.clone())
+}
+
+/// What in a value cannot be sent.
+fn unfit(value: &Datum) -> Option<String> {
+    match value {
+        Datum::List(items) => items.iter().find_map(unfit),
+        Datum::Dict(entries) => entries.iter().find_map(|(key, value)| match key {
+            Datum::Text(_) => unfit(value),
+            _ => Some(format!("the key {}: keys are texts", key.describe())),
+        }),
+        Datum::Record(_) => {
+            Some("a whole message in it: send one of its fields, such as message.value".into())
+        }
+        Datum::None | Datum::Bool(_) | Datum::Int(_) | Datum::Float(_) | Datum::Text(_) => None,
+        other => Some(other.describe()),
+    }
+}
+
+fn reply(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
+    let Datum::Record(request) = &arguments[0] else {
+        return Err("node.reply() takes the message that it answers first".into());
+    };
+    let field = |name: &str| {
+        let found = request.iter().find(|(field, _)| field == name);
+        found.map_or(Datum::None, |(_, value)| value.clone())
+    };
+    let mut entries = match &arguments[1] {
+        Datum::None => Entries::new(),
+        Datum::Dict(entries) => entries.clone(),
+        other => {
+            let what = other.describe();
+            return Err(format!(
+                "node.reply() takes an answer such as {{\"value\": 3}}, not {what}"
+            )
+            .into());
+        }
+    };
+    let has = |entries: &Entries, name: &str| {
+        entries
+            .iter()
+            .any(|(key, _)| matches!(key, Datum::Text(key) if key == name))
+    };
+    if !has(&entries, "type") {
+        let Datum::Text(kind) = field("type") else {
+            return Err("node.reply() takes the message that it answers first".into());
+        };
+        let kind = Datum::Text(format!("{kind}_ok"));
+        entries.insert(0, (Datum::Text("type".into()), kind));
+    }
+    if let Datum::Int(id) = field("msg_id")
+        && !has(&entries, "in_reply_to")
+    {
+        entries.push((Datum::Text("in_reply_to".into()), Datum::Int(id)));
+    }
+    let answer = body(&Datum::Dict(entries), "node.reply()")?;
+    tell(program, "send", [field("src"), answer])
+}
+
+/// What a program has its machine do.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Effect {
+    /// Sends a message to who has this name.
+    Send(Label, Body),
+    /// Sends a message to all other machines.
+    Broadcast(Body),
+    /// Sets a timer.
+    SetTimer(Label, Span),
+    /// Cancels a timer.
+    CancelTimer(Label),
+    /// Writes a line to the log.
+    Log(String),
+}
+
+fn effect(told: &Datum) -> Option<Effect> {
+    let Datum::List(parts) = told else {
+        return None;
+    };
+    let (Datum::Text(what), rest) = parts.split_first()? else {
+        return None;
+    };
+    let message = |entries: &Entries| Body(Rc::new(entries.clone()));
+    Some(match (&**what, rest) {
+        ("send", [Datum::Text(to), Datum::Dict(body)]) => {
+            Effect::Send(to.as_str().into(), message(body))
+        }
+        ("broadcast", [Datum::Dict(body)]) => Effect::Broadcast(message(body)),
+        ("set_timer", [Datum::Text(name), Datum::Float(ms)]) => {
+            Effect::SetTimer(name.as_str().into(), Span::from_millis(1).scaled(*ms))
+        }
+        ("cancel_timer", [Datum::Text(name)]) => Effect::CancelTimer(name.as_str().into()),
+        ("log", [Datum::Text(text)]) => Effect::Log(text.clone()),
+        _ => return None,
+    })
+}
+
+/// What a machine knows of itself and of the others, besides what its program keeps.
+pub struct Surroundings<'a> {
+    /// Its name.
+    pub name: Label,
+    /// The names of all machines, its own too.
+    pub all: &'a [Label],
+    /// The machines that it has a cable to.
+    pub neighbours: &'a [Label],
+    /// What its clock shows.
+    pub clock: Time,
+}
+
+/// A machine's program, and what that keeps.
+#[derive(Clone, Debug, Default)]
+pub struct Handlers {
+    /// The next question.
+    turn: Turn,
+    /// `node.state`, which a crash takes.
+    pub state: Rc<Entries>,
+}
+
+impl Handlers {
+    /// The program of a machine whose life begins now.
+    pub fn new(node: u32, life: Time) -> Self {
+        let turn = Turn {
+            node,
+            life,
+            number: 0,
+        };
+        Self {
+            turn,
+            state: Rc::default(),
+        }
+    }
+
+    /// Calls a handler, which may change what is on the disk, and says what it does.
+    /// `about` is its second argument.
+    pub fn call(
+        &mut self,
+        program: &dyn Program,
+        function: &'static str,
+        around: &Surroundings,
+        about: Option<&dyn Fn() -> Datum>,
+        disk: &mut Rc<Entries>,
+    ) -> Vec<Effect> {
+        if !program.defines(function) {
+            return Vec::new();
+        }
+        let disk_before = Rc::clone(disk);
+        let arguments = || {
+            let node = node(around, Rc::clone(&disk_before));
+            [node]
+                .into_iter()
+                .chain(about.map(|about| about()))
+                .collect()
+        };
+        let answer = program.ask(function, self.turn, &arguments);
+        self.turn.number += 1;
+        let Some(Datum::List(answer)) = answer else {
+            return Vec::new();
+        };
+        let [_, Datum::List(told), state, on_disk] = &answer[..] else {
+            return Vec::new();
+        };
+        if let Some(change) = unfit_for_disk(on_disk) {
+            program.refuse(
+                function,
+                &format!("node.disk holds texts, numbers, lists and dicts, but not {change}"),
+            );
+            return Vec::new();
+        }
+        if told.len() > EFFECTS_MAX {
+            program.refuse(
+                function,
+                &format!("{function} may send at most {EFFECTS_MAX} messages at once"),
+            );
+            return Vec::new();
+        }
+        for (entries, changes) in [(&mut self.state, state), (disk, on_disk)] {
+            if *changes != Datum::List(Vec::new()) {
+                apply_changes(Rc::make_mut(entries), changes);
+            }
+        }
+        told.iter().filter_map(effect).collect()
+    }
+}
+
+/// What cannot be written to a disk.
+fn unfit_for_disk(changes: &Datum) -> Option<String> {
+    match changes {
+        Datum::List(items) => items.iter().find_map(unfit_for_disk),
+        Datum::Dict(entries) => entries.iter().find_map(|(_, value)| unfit_for_disk(value)),
+        Datum::Other(what) => Some(what.clone()),
+        _ => None,
+    }
+}
+
+/// The `node` that handlers are given.
+fn node(around: &Surroundings, disk: Rc<Entries>) -> Datum {
+    let names = |names: &[Label]| {
+        names
+            .iter()
+            .map(|name| Datum::Text(name.to_string()))
+            .collect()
+    };
+    let fields = [
+        ("id", Datum::Text(around.name.to_string())),
+        ("ids", Datum::List(names(around.all))),
+        ("neighbours", Datum::List(names(around.neighbours))),
+        ("now_ms", Datum::Float(around.clock.as_secs_f64() * 1_000.0)),
+        ("state", Datum::Kept("node.state", Rc::default())),
+        ("disk", Datum::Kept("node.disk", disk)),
+    ];
+    let methods = BUILTINS.iter().map(|builtin| {
+        let name = faultline_runtime::code::name_of(builtin.usage);
+        (name.trim_start_matches("node."), Datum::Builtin(name))
+    });
+    let fields = fields.into_iter().chain(methods);
+    Datum::Record(
+        fields
+            .map(|(name, value)| (name.to_owned(), value))
+            .collect(),
+    )
+}
+
+/// A message as handlers are given it: `message.src`, `message.body`, and the body's fields.
+pub fn message(from: &str, to: &str, body: &Body) -> Datum {
+    let around = [
+        ("src", Datum::Text(from.into())),
+        ("dest", Datum::Text(to.into())),
+        ("body", Datum::Dict(Entries::clone(&body.0))),
+    ];
+    let own = body.0.iter().filter_map(|(key, value)| match key {
+        Datum::Text(name) if !around.iter().any(|(known, _)| known == name) => {
+            Some((name.clone(), value.clone()))
+        }
+        _ => None,
+    });
+    let own: Vec<_> = own.collect();
+    let around = around.map(|(name, value)| (name.to_owned(), value));
+    Datum::Record(own.into_iter().chain(around).collect())
+}

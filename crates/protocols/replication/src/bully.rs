@@ -1,0 +1,249 @@
+//! Leader election by the bully algorithm: the highest node that runs leads.
+
+mod picture;
+mod process;
+
+use std::fmt::Write;
+
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    Curve, NodeState, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{FaultKind, Latency, Link, Monitor, Network, NodeId, Status, World};
+use faultline_view::View;
+
+use process::{Election, Node, PollsAsk, Settings, Trouble, id};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "bully",
+    title: "Leader election (bully)",
+    summary: "The highest node that runs leads; when it falls silent, the others elect anew.",
+    params: Settings::PARAMS,
+    charts: &["leader", "leaders", "elections", "messages_sent"],
+    ..SystemInfo::of::<Bully>()
+};
+
+/// How long it takes on a slow link, in time-outs: there and back is always too long.
+const SLOW_TIMEOUTS: (f64, f64) = (0.6, 0.9);
+
+/// What the run shows of its past.
+#[derive(Clone, Default)]
+pub struct Bully {
+    roles: States<Role>,
+    leaders: Curve,
+    leaderless: Stopwatch,
+    /// With more than one leader.
+    several: Stopwatch,
+}
+
+/// What a node is, for the picture of who led when.
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    Leads,
+    Follows(NodeId),
+    /// It hears of no leader.
+    Silence,
+    Paused,
+    Down,
+}
+
+/// The running nodes that take themselves for the leader, in order.
+fn leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    let running = world.running();
+    running.filter(|&id| world.node(id).leader == Some(id))
+}
+
+/// How many running nodes take this one for the leader.
+fn followers(world: &World<Node>, leader: NodeId) -> usize {
+    let follows = |id: &NodeId| world.node(*id).leader == Some(leader);
+    world.running().filter(follows).count()
+}
+
+fn role(world: &World<Node>, node: NodeId) -> Role {
+    match (world.status(node), world.node(node).leader) {
+        (Some(Status::Up), Some(leader)) if leader == node => Role::Leads,
+        // It still takes that node for the leader, but hears nothing any more.
+        (Some(Status::Up), Some(leader))
+            if world.is_up(leader) && !world.network().is_cut(leader, node) =>
+        {
+            Role::Follows(leader)
+        }
+        (Some(Status::Up), _) => Role::Silence,
+        (Some(Status::Paused), _) => Role::Paused,
+        (Some(Status::Down) | None, _) => Role::Down,
+    }
+}
+
+impl System for Bully {
+    type Process = Node;
+    type Command = std::convert::Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// The running node that takes itself for the leader, the highest if there are more; 0 if
+        /// none does.
+        "leader" = leaders(run).last().map_or(0, id);
+
+        /// Running nodes that take themselves for the leader.
+        "leaders" = leaders(run).count();
+
+        /// The most leaders there were at once.
+        "leaders_max" = run.system.leaders.max() as u64;
+
+        /// Running nodes that take that node for the leader, itself included.
+        "followers" = leaders(run).last().map_or(0, |leader| followers(run, leader));
+
+        /// Nodes that run.
+        "nodes_up" = run.running().count();
+
+        /// Elections that nodes started.
+        "elections" = run.counter("elections");
+
+        /// Time without a leader.
+        "leaderless_ms" ["ms"] = run.system.leaderless.total(run.now());
+
+        /// Time with more than one leader.
+        "two_leaders_ms" ["ms"] = run.system.several.total(run.now());
+
+        /// Messages that all nodes sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let (nodes, network) = (settings.nodes, network(&settings));
+        (Self::default(), World::new(settings, nodes, network, seed))
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        // Two clusters side by side differ in this.
+        let title = match world.config().polls_ask {
+            PollsAsk::Leadership => "They ask who leads",
+            PollsAsk::Life => "They ask who lives",
+        };
+        let trouble = match world.config().trouble {
+            Trouble::None => "",
+            Trouble::SlowLink => ", the highest is slow to reach",
+            Trouble::LostAnswers => ", node 1 hears no answers",
+        };
+        let nodes = world.node_count();
+        [title.into(), format!("{nodes} machines{trouble}")]
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        Some(match &*line.program {
+            "bully_node.py" => line.node("--id", run).map(|node| {
+                let number = id(node);
+                Typed::starts(
+                    run,
+                    node,
+                    format!("Node {number} runs on port 800{number}."),
+                )
+            }),
+            "visualize_election.py" => Ok(Typed::screen()),
+            _ => return None,
+        })
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let (now, leaders) = (world.now(), leaders(world).count());
+        self.roles
+            .record(now, world.ids().map(|id| role(world, id)));
+        self.leaders.record(now, leaders as f64);
+        self.leaderless.record(now, leaders == 0);
+        self.several.record(now, leaders > 1);
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "one_leader",
+            "Two nodes never lead at once for longer than the time-out",
+            &[FaultKind::Crash],
+            |run| run.system.several.longest(run.now()) <= run.config().timeout,
+        );
+        monitor.eventually(
+            "everyone_agrees",
+            "All running nodes follow the same leader",
+            |run| leaders(run).any(|leader| followers(run, leader) == run.running().count()),
+        );
+        monitor.sometimes(
+            "two_leaders",
+            "Two nodes lead at once, if only for a moment",
+            |run| leaders(run).count() > 1,
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, node: NodeId, into: &mut NodeState) {
+        let state = run.node(node);
+        let leader = match state.leader {
+            Some(leader) if leader == node => "itself".into(),
+            Some(leader) => run.name(leader),
+            None => "not known".into(),
+        };
+        into.state("leader", &leader);
+        let election = match state.election {
+            Election::None => "none",
+            Election::Asking(_) => "has asked the higher nodes",
+            Election::Waiting(_) => "waits for a higher node to lead",
+        };
+        into.state("election", &election);
+        into.state("polls sent", &state.polls);
+        into.state("runs since", &state.started_at);
+    }
+
+    /// The nodes' logs, and the rows of the workshop's visualiser at the end.
+    fn text(run: &Scene<Self>) -> String {
+        let mut out = run.log_text(|node| format!("Node {}", id(node)).into()) + "\n";
+        for node in run.ids() {
+            let state = run.node(node);
+            let role = match role(run, node) {
+                Role::Down | Role::Paused => "[OFFLINE]",
+                Role::Leads => "LEADER 👑",
+                Role::Follows(_) | Role::Silence => "FOLLOWER",
+            };
+            let election = run.is_up(node) && state.in_election();
+            let election = if election { " (✍️ Election!)" } else { "" };
+            let _ = writeln!(out, "Node {0} | 800{0} | {role}{election}", id(node));
+        }
+        out
+    }
+}
+
+/// The network with its trouble.
+fn network(settings: &Settings) -> Network {
+    let mut network = Network::around(settings.latency);
+    let highest = NodeId(settings.nodes - 1);
+    match settings.trouble {
+        Trouble::None => {}
+        Trouble::SlowLink => {
+            let slow = Link::new(Latency::Uniform {
+                min: settings.timeout.scaled(SLOW_TIMEOUTS.0),
+                max: settings.timeout.scaled(SLOW_TIMEOUTS.1),
+            });
+            for other in (0..highest.0).map(NodeId) {
+                network.set_link(highest, other, slow);
+                network.set_link(other, highest, slow);
+            }
+        }
+        Trouble::LostAnswers => {
+            // The node below the highest, for it must answer when that is gone; of two, the
+            // highest itself.
+            let silent = NodeId(highest.0.saturating_sub(1).max(1));
+            let mut link = *network.default_link();
+            link.loss_percent = 100.0;
+            network.set_link(silent, NodeId(0), link);
+        }
+    }
+    network
+}
+
+#[cfg(test)]
+mod tests;

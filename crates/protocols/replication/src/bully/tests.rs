@@ -1,0 +1,132 @@
+//! Who leads after which faults, over many seeds, and settings under which two lead at once.
+
+use faultline_runtime::testing::{Pairs, expect_said, is_violated, number, replay, run, seek};
+use faultline_runtime::{Lab, PropertyState};
+use faultline_testing::seeds;
+
+use super::Bully;
+
+/// All running nodes follow one leader, and that one alone leads.
+fn assert_leads(lab: &Lab, leader: u32) {
+    let found = ["leader", "leaders", "followers"].map(|name| number(lab, name));
+    let expected = [leader.into(), 1.0, number(lab, "nodes_up")];
+    assert_eq!(found, expected, "{}", replay(lab));
+}
+
+/// Over many seeds: who leads at which moments.
+fn check(set: Pairs, commands: Pairs, moments: &[(&str, u32)]) {
+    for seed in seeds(20, 100) {
+        let mut lab = run::<Bully>(set, commands, "0s", seed);
+        for (at, leader) in moments {
+            seek(&mut lab, at);
+            assert_leads(&lab, *leader);
+        }
+    }
+}
+
+#[test]
+fn the_highest_node_that_runs_leads() {
+    for nodes in 2..=9 {
+        check(&[("nodes", &nodes.to_string())], &[], &[("1s", nodes)]);
+    }
+    let falls = [
+        ("8s", "kill 5"),
+        ("9s", "kill 4"),
+        ("20s", "kill 1"),
+        ("21s", "restart 4"),
+        ("30s", "kill 4"),
+        ("31s", "restart 1"),
+    ];
+    let moments = [("19s", 3), ("29s", 4), ("45s", 3)];
+    check(&[("nodes", "5")], &falls, &moments);
+    let losses = [
+        ("0s", "loss 50"),
+        ("5s", "latency 1-1500ms"),
+        ("20s", "pause 3"),
+        ("25s", "resume 3"),
+        ("30s", "latency 5-15ms"),
+        ("30s", "loss 0"),
+    ];
+    check(&[], &losses, &[("45s", 3)]);
+    // A time-out may outlast the way to the next poll.
+    for timeout in ["3s", "4s", "10s"] {
+        check(
+            &[("timeout", timeout)],
+            &[("10s", "crash 3")],
+            &[("50s", 2)],
+        );
+    }
+}
+
+/// Measured on the workshop's program: about 2 to 4 s after the kill node 2 leads, and 1 s after
+/// its restart node 3 does.
+#[test]
+fn the_next_highest_takes_over_and_the_highest_takes_it_back() {
+    let commands = [("10s", "kill 3"), ("20s", "restart 3")];
+    let moments = [("9999ms", 3), ("19999ms", 2), ("21s", 3), ("40s", 3)];
+    check(&[], &commands, &moments);
+    let gap = |seed| {
+        let lab = run::<Bully>(&[], &commands, "40s", seed);
+        assert!(!is_violated(&lab, "one_leader"), "{}", replay(&lab));
+        assert!(
+            number(&lab, "two_leaders_ms") < 16.0,
+            "while the word is out"
+        );
+        number(&lab, "leaderless_ms")
+    };
+    let gaps: Vec<f64> = (1..=200).map(gap).collect();
+    // The poll falls somewhere in its 3 s, then two time-outs of 1 s follow.
+    assert!(gaps.iter().all(|gap| (2_000.0..5_030.0).contains(gap)));
+    let mean = gaps.iter().sum::<f64>() / gaps.len() as f64;
+    // Two pollers: the first comes after a third of 3 s on average.
+    assert!((2_800.0..3_200.0).contains(&mean), "{mean}");
+}
+
+/// The canaries: each trouble must be caught with two leaders at once.
+#[test]
+fn a_partition_a_slow_link_and_lost_answers_make_two_leaders() {
+    let partition: Pairs = &[("10s", "partition 1,2|3"), ("30s", "heal")];
+    let cases: [(Pairs, Pairs, &str, f64); 4] = [
+        (&[], partition, "29s", 2.0),
+        // Who asks for a sign of life alone never learns that there are two.
+        (&[("polls_ask", "life")], partition, "60s", 2.0),
+        (
+            &[("trouble", "lost-answers")],
+            &[("10s", "kill 3")],
+            "30s",
+            2.0,
+        ),
+        (&[("trouble", "slow-link")], &[], "30s", 1.0),
+    ];
+    for (set, commands, until, leaders) in cases {
+        for seed in seeds(20, 50) {
+            let lab = run::<Bully>(set, commands, until, seed);
+            assert!(number(&lab, "leaders") >= leaders, "{}", replay(&lab));
+            assert_eq!(number(&lab, "leaders_max"), 2.0, "{}", replay(&lab));
+            let caught = leaders < 2.0 || is_violated(&lab, "one_leader");
+            assert!(caught, "{}", replay(&lab));
+        }
+    }
+    // Node 2 sees that node 3 is back when it next looks for higher nodes.
+    check(&[], partition, &[("9s", 3), ("34s", 3)]);
+    let calm = run::<Bully>(&[], &[], "30s", 42).properties();
+    assert_eq!(calm[2].state, PropertyState::Open, "{calm:?}");
+}
+
+#[test]
+fn log_rows_and_the_picture_tell_who_led_when() {
+    let commands = [("10s", "kill 3"), ("20s", "restart 3"), ("30s", "pause 3")];
+    let lab = run::<Bully>(&[], &commands, "40s", 42);
+    let text = lab.text();
+    for line in [
+        "   0.000 s [Node 1] Initiating Election...",
+        "[Node 3] Received Election from Node 1",
+        "[Node 1] New Leader: 3",
+        "Leader 3 is DOWN. Starting election...",
+        "[Node 2] I am the LEADER 👑",
+        "\n\nNode 1 | 8001 | FOLLOWER\nNode 2 | 8002 | LEADER 👑\nNode 3 | 8003 | [OFFLINE]\n",
+    ] {
+        assert!(text.contains(line), "{line} is not in\n{text}");
+    }
+    expect_said(&lab, &["3.\n★ leads.\ndead.\n★ leads.\nfrozen."]);
+}

@@ -1,0 +1,340 @@
+//! Gossip: every node tells a random other what it knows, once a period, and news reaches all.
+
+mod picture;
+mod process;
+mod theory;
+mod versions;
+
+use std::convert::Infallible;
+use std::fmt::Write;
+
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::grouped;
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    CommandSpec, Curve, Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo,
+    Values, metrics,
+};
+use faultline_sim::{FaultKind, Monitor, Network, NodeId, Status, Time, World};
+use faultline_view::{Label, View};
+
+use process::{Mode, Node, Settings, Update};
+use theory::Epidemic;
+use versions::Version;
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "gossip",
+    title: "Gossip",
+    summary: "Every node tells a random other what it knows, and news reaches them all.",
+    params: Settings::PARAMS,
+    commands: &[CommandSpec {
+        usage: "update <node>",
+        label: "Update",
+        help: "Counts up a node's own version, which is news for all others; \
+               curl -X POST http://localhost:7001/update does the same.",
+    }],
+    charts: &["informed", "messages_sent", "spread_ms"],
+    ..SystemInfo::of::<Gossip>()
+};
+
+/// The port of the node before the first, as the workshop numbers them.
+const PORTS_AFTER: u32 = 7_000;
+/// In a large cluster a crash is noticed only after so many events for each node; to look at
+/// every node after every event would cost more than the run itself.
+const NODES_PER_EVENT: u64 = 16;
+/// The most rows of the text, and of what the visualiser shows.
+const ROWS_MAX: u32 = 50;
+const SCREEN_ROWS: u32 = 16;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Gossip {
+    epidemic: Epidemic,
+    news: Option<News>,
+    /// From the last update until all live nodes knew it.
+    spread: Elapsed,
+    /// From the last restart until all live nodes knew the same.
+    catch_up: Elapsed,
+    informed: Curve,
+    /// When users updated which nodes.
+    updates: Vec<(Time, NodeId)>,
+    /// The counters of changes, updates and restarts, and of events, at the last look.
+    seen: [u64; 4],
+}
+
+/// The last update of a node by a user.
+#[derive(Clone, Copy)]
+struct News {
+    node: NodeId,
+    version: Version,
+    at: Time,
+}
+
+/// The live nodes at a moment.
+#[derive(Clone, Copy, Default)]
+struct Census {
+    /// Nodes that run or are paused.
+    live: u32,
+    /// Those of them that know the last update.
+    informed: u32,
+    /// Whether they all know the same.
+    agreed: bool,
+}
+
+/// The nodes that have not crashed.
+fn live(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    let ids = world.ids();
+    ids.filter(|&id| world.status(id) != Some(Status::Down))
+}
+
+impl Gossip {
+    fn is_known_to(&self, node: &Node) -> bool {
+        let known = |news: News| node.versions.of(news.node.0) >= news.version;
+        self.news.is_some_and(known)
+    }
+
+    fn census(&self, world: &World<Node>) -> Census {
+        let (mut census, mut digest, mut agreed) = (Census::default(), None, true);
+        for node in live(world).map(|id| world.node(id)) {
+            census.live += 1;
+            census.informed += u32::from(self.is_known_to(node));
+            let own = node.versions.digest();
+            agreed &= *digest.get_or_insert(own) == own;
+        }
+        census.agreed = agreed && census.live > 0;
+        census
+    }
+
+    fn take_news(&mut self, world: &World<Node>) {
+        let updated = |id: NodeId| Some((world.node(id).updated_at?, id));
+        if let Some((at, node)) = world.ids().filter_map(updated).max() {
+            let version = world.node(node).versions.of(node.0);
+            self.news = Some(News { node, version, at });
+            self.spread.begin(at);
+            self.updates.push((at, node));
+        }
+    }
+}
+
+impl System for Gossip {
+    type Process = Node;
+    type Command = Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// Time from the last update until every live node knew it, so far; 0 before any update.
+        "spread_ms" ["ms"] = run.system.spread.span(run.now()).unwrap_or_default();
+
+        /// Time that the logistic curve takes until less than half a node is left out.
+        "spread_expected_ms" ["ms"] = run.system.epidemic.spread_s() * 1_000.0;
+
+        /// Live nodes that know the last update; 0 before any update.
+        "informed" = run.system.census(run).informed;
+
+        /// Nodes that have not crashed.
+        "nodes_up" = run.system.census(run).live;
+
+        /// Updates by users.
+        "updates" = run.counter("updates");
+
+        /// 1 if all live nodes know exactly the same, else 0.
+        "agreed" = run.system.census(run).agreed;
+
+        /// Time from the last restart until all live nodes knew the same, so far; 0 before any.
+        "catch_up_ms" ["ms"] = run.system.catch_up.span(run.now()).unwrap_or_default();
+
+        /// Versions that a running node replaced by older ones.
+        "forgotten" = run.counter("forgotten");
+
+        /// Exchanges that had no answer in time.
+        "timeouts" = run.counter("timeouts");
+
+        /// Messages that all nodes sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let system = Self {
+            epidemic: Epidemic::of(&settings),
+            news: None,
+            spread: Elapsed::default(),
+            catch_up: Elapsed::default(),
+            informed: Curve::default(),
+            updates: Vec::new(),
+            seen: [0; 4],
+        };
+        let (nodes, network) = (settings.nodes, Network::around(settings.latency));
+        (system, World::new(settings, nodes, network, seed))
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let &Settings { nodes, period, .. } = world.config();
+        let way = match world.config().mode {
+            Mode::Push => "push to",
+            Mode::Pull => "pull from",
+            Mode::PushPull => "push and pull with",
+        };
+        let others = match world.config().fanout {
+            1 => "one random other".into(),
+            many => format!("{many} random others"),
+        };
+        [
+            format!("{} machines", grouped(nodes.into())),
+            format!("{way} {others} every {period}"),
+        ]
+    }
+
+    /// Node 1 is updated by itself, if no user has updated any node before.
+    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        let at = Time::ZERO + values.span("first_update");
+        let update = OwnCommand::new("update 1", |run: &mut Scene<Self>| match run.system.news {
+            None => run.ask(NodeId(0), Update),
+            Some(_) => Ok(()),
+        });
+        let script = (at > Time::ZERO).then_some((at, update));
+        script.into_iter().collect()
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        OwnCommand::to_node((words, names), "update", PORTS_AFTER, Update)
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        Some(match &*line.program {
+            "gossip_node.py" => line.node("--id", run).map(|node| {
+                let port = PORTS_AFTER + node.0 + 1;
+                Typed::starts(
+                    run,
+                    node,
+                    format!("Node {} runs on port {port}.", node.0 + 1),
+                )
+            }),
+            "visualize_gossip.py" => {
+                Ok(Typed::live(|lab| report(lab.scene::<Self>(), SCREEN_ROWS)))
+            }
+            "curl" => {
+                let request = line.request()?;
+                let node = NodeId(request.port.checked_sub(PORTS_AFTER + 1)?);
+                if node.0 < run.node_count() && run.is_down(node) {
+                    return Some(Ok(Typed::text(request.refused())));
+                }
+                Ok(Typed::answer([line.text.clone()], move |lab| {
+                    let version = lab.scene::<Self>().node(node).versions.of(node.0).number;
+                    format!(r#"{{"status":"updated","new_version":{version}}}"#)
+                }))
+            }
+            _ => return None,
+        })
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        let counters = ["changes", "updates", "restarts"].map(|name| world.counter(name));
+        let [changes, updates, restarts, events] = self.seen;
+        let due = events + u64::from(world.node_count()) / NODES_PER_EVENT;
+        if counters[0] == changes && world.event_count() < due {
+            return;
+        }
+        self.seen = [counters[0], counters[1], counters[2], world.event_count()];
+        let now = world.now();
+        if counters[1] != updates {
+            self.take_news(world);
+        }
+        if counters[2] != restarts {
+            self.catch_up.begin(now);
+        }
+        let census = self.census(world);
+        if self.news.is_some() {
+            self.informed.record(now, census.informed.into());
+        }
+        if census.live > 0 && census.informed == census.live {
+            self.spread.end(now);
+        }
+        if census.agreed {
+            self.catch_up.end(now);
+        }
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "nothing_forgotten",
+            "No running node replaces a version by an older one",
+            FaultKind::BUT_EMPTY,
+            |run| run.counter("forgotten") == 0,
+        );
+        monitor.eventually(
+            "everyone_informed",
+            "An update reaches every live node",
+            |run| run.system.news.is_some() && !run.system.spread.goes_on(),
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        let node = run.node(id);
+        into.state("own version", &node.versions.of(id.0));
+        into.state("versions", &node.versions);
+        into.state("exchanges begun", &node.exchanges);
+        into.state("waits for answers", &node.waiting.len());
+        if let Some(at) = node.updated_at {
+            into.state("updated at", &at);
+        }
+        if run.config().hot_rounds > 0 {
+            into.state("rounds until silent", &node.hot);
+        }
+        match run.disk(id) {
+            Some(versions) => into.disk("versions", versions),
+            None => into.disk("versions", &"none"),
+        }
+    }
+
+    fn text(run: &Scene<Self>) -> String {
+        report(run, ROWS_MAX)
+    }
+}
+
+/// The rows of the workshop's visualiser, up to so many, and how the last update spread.
+fn report(run: &Scene<Gossip>, rows_max: u32) -> String {
+    let mut out = String::new();
+    for id in run.ids().take(rows_max as usize) {
+        let [node, port, state] = row(run, id);
+        let _ = writeln!(out, "{node} | {port} | {state}");
+    }
+    if let Some(more @ 1..) = run.node_count().checked_sub(rows_max) {
+        let _ = writeln!(out, "... and {more} more nodes");
+    }
+    let Some(News { node, version, .. }) = run.system.news else {
+        return out + "\nNo node has been updated.\n";
+    };
+    let Census { informed, live, .. } = run.system.census(run);
+    let seconds = run.system.spread.span(run.now()).unwrap_or_default();
+    let (seconds, expected) = (seconds.as_secs_f64(), run.system.epidemic.spread_s());
+    let spread = match run.system.spread.goes_on() {
+        true => format!("is known to {informed} of {live} live nodes after {seconds:.2} s"),
+        false => {
+            format!("reached every live node in {seconds:.2} s (expected {expected:.2} s)")
+        }
+    };
+    out + &format!("\nUpdate {}:{version} {spread}.\n", node.0 + 1)
+}
+
+/// A node in the workshop's visualiser: its name, its port, and its versions or that it is down.
+fn row(run: &Scene<Gossip>, id: NodeId) -> [Label; 3] {
+    let number = id.0 + 1;
+    let state = match run.status(id) {
+        Some(Status::Down) | None => "[OFFLINE]".into(),
+        _ => run.node(id).versions.to_string(),
+    };
+    let port = (PORTS_AFTER + number).to_string();
+    [format!("Node {number}").into(), port.into(), state.into()]
+}
+
+#[cfg(test)]
+mod tests;

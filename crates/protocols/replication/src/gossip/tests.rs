@@ -1,0 +1,189 @@
+//! The spread as measured and as expected, what restarts do, and settings that lose news.
+
+use faultline_runtime::testing::{Pairs, is_violated, number, replay, run, seek};
+use faultline_testing::seeds;
+
+use super::Gossip;
+
+/// The spread over the seeds, in order, in milliseconds; every run must inform every node.
+fn spreads(set: Pairs, until: &str, seeds: u64) -> Vec<f64> {
+    let one = |seed| {
+        let lab = run::<Gossip>(set, &[("0s", "update 1")], until, seed);
+        let informed = number(&lab, "informed");
+        assert_eq!(informed, number(&lab, "nodes_up"), "{}", replay(&lab));
+        assert_eq!(number(&lab, "agreed"), 1.0, "{}", replay(&lab));
+        number(&lab, "spread_ms")
+    };
+    let mut spreads: Vec<f64> = (1..=seeds).map(one).collect();
+    spreads.sort_by(f64::total_cmp);
+    spreads
+}
+
+fn mean(values: &[f64]) -> f64 {
+    values.iter().sum::<f64>() / values.len() as f64
+}
+
+/// Measured on the workshop's program, 20,000 runs: mean 4.5 s, p95 8.2 s.
+#[test]
+fn four_nodes_learn_an_update_in_four_and_a_half_seconds() {
+    let spreads = spreads(&[], "30s", 200);
+    let (mean, p95) = (mean(&spreads), spreads[189]);
+    // Two standard errors of a deviation of about 2 s.
+    assert!((4_220.0..4_780.0).contains(&mean), "mean {mean} ms");
+    assert!((7_000.0..9_500.0).contains(&p95), "p95 {p95} ms");
+}
+
+/// The whole curve, not only its end: no point of it is far from the logistic one when both are
+/// set to pass through half the cluster together.
+#[test]
+fn a_thousand_nodes_are_informed_as_expected() {
+    let lab = run::<Gossip>(&[("nodes", "1000")], &[], "120s", 42);
+    let expected = number(&lab, "spread_expected_ms");
+    let ratio = number(&lab, "spread_ms") / expected;
+    assert!((0.8..1.3).contains(&ratio), "{ratio} of {expected} ms");
+    let system = &lab.scene::<Gossip>().system;
+    let start = system.news.unwrap().at;
+    let seconds = |informed: f64| {
+        let mut points = system.informed.points().iter();
+        let reached = points.find(|(_, count)| *count >= informed);
+        reached.unwrap().0.since(start).as_secs_f64()
+    };
+    let expected = |seconds| system.epidemic.informed(seconds);
+    let mut moments = (0..).map(|step| f64::from(step) * 0.01);
+    let shift = seconds(500.0) - moments.find(|s| expected(*s) >= 500.0).unwrap();
+    for share in [0.1, 0.25, 0.75, 0.9] {
+        let found = expected(seconds(share * 1_000.0) - shift) / 1_000.0;
+        assert!((found - share).abs() < 0.1, "{share}: {found}");
+    }
+}
+
+#[test]
+fn more_contacts_spread_faster() {
+    let of = |name, value| mean(&spreads(&[("nodes", "50"), (name, value)], "60s", 20));
+    let push = of("mode", "push");
+    let faster = [of("mode", "push-pull"), of("fanout", "3")].map(|one| one / push);
+    assert!(faster[0] < 0.75 && faster[1] < 0.6, "{faster:?}");
+    let pull = of("mode", "pull") / push;
+    assert!((0.6..1.4).contains(&pull), "{pull}");
+}
+
+#[test]
+fn fan_out_reaches_different_others_and_never_oneself() {
+    let lab = run::<Gossip>(&[("nodes", "5"), ("fanout", "10")], &[], "20s", 42);
+    let mut rounds = std::collections::BTreeMap::<_, std::collections::BTreeSet<_>>::new();
+    for entry in lab.trace(0, 100_000) {
+        if entry.kind == "sent" && &*entry.label == "Push" {
+            assert_ne!(entry.node, entry.peer);
+            let round = rounds.entry((entry.at, entry.node)).or_default();
+            round.insert(entry.peer);
+        }
+    }
+    assert!(rounds.len() >= 45 && rounds.values().all(|others| others.len() == 4));
+}
+
+/// A node that counts from 0 again has news all the same, which nobody knows until it is told.
+#[test]
+fn an_update_after_an_emptied_disk_is_news() {
+    let commands = [
+        ("10s", "update 2"),
+        ("40s", "restart 2 --empty"),
+        ("40s", "update 2"),
+        ("90s", "restart 2 --empty"),
+    ];
+    for seed in seeds(20, 50) {
+        let mut lab = run::<Gossip>(&[], &commands, "40s", seed);
+        assert_eq!(number(&lab, "informed"), 1.0, "{}", replay(&lab));
+        assert_eq!(number(&lab, "spread_ms"), 0.0, "{}", replay(&lab));
+        seek(&mut lab, "90s");
+        assert_eq!(number(&lab, "informed"), 3.0, "{}", replay(&lab));
+        // It relearns even its own version from the others.
+        seek(&mut lab, "140s");
+        assert_eq!(number(&lab, "informed"), 4.0, "{}", replay(&lab));
+        let catch_up = number(&lab, "catch_up_ms");
+        assert!((1.0..25_000.0).contains(&catch_up), "{}", replay(&lab));
+    }
+}
+
+#[test]
+fn rows_and_cells_say_what_each_node_knows() {
+    let commands = [
+        ("500ms", "update 3"),
+        ("5s", "crash 1"),
+        ("30s", "restart 1"),
+    ];
+    let mut lab = run::<Gossip>(&[], &commands, "500ms", 42);
+    assert!(
+        lab.text()
+            .starts_with("Node 1 | 7001 | 1:0, 2:0, 3:0, 4:0\n")
+    );
+    let cluster = lab.view().cluster;
+    let captions: Vec<&str> = cluster.nodes.iter().map(|node| &*node.caption).collect();
+    assert_eq!(captions, ["not yet", "not yet", "the source", "not yet"]);
+    let cells: Vec<&str> = cluster.nodes[2]
+        .cells
+        .iter()
+        .map(|cell| &*cell.label)
+        .collect();
+    assert_eq!(cells, ["0", "0", "1", "0"]);
+    seek(&mut lab, "29s");
+    assert!(lab.text().starts_with("Node 1 | 7001 | [OFFLINE]\n"));
+    seek(&mut lab, "60s");
+    // The first update by itself gives way to a user's.
+    assert!(
+        lab.text()
+            .starts_with("Node 1 | 7001 | 1:0, 2:0, 3:1, 4:0\n")
+    );
+}
+
+#[test]
+fn wrong_commands_say_what_is_allowed() {
+    let commands = [("0s", "crash 2"), ("1s", "update 2")];
+    let mut lab = run::<Gossip>(&[], &commands, "2s", 42);
+    assert_eq!(lab.commands()[1].refused.as_deref(), Some("node 2 is down"));
+    let mut place = |text| lab.insert(lab.now(), text).unwrap_err().to_string();
+    assert_eq!(place("update 9"), "there is no node '9'; use 1, 2, 3 or 4");
+    let error = place("curl http://localhost:7009/update");
+    assert!(error.ends_with("with a port from 7001 to 7004"), "{error}");
+    lab.insert(lab.now(), "curl -X POST http://localhost:7003/update")
+        .unwrap();
+    assert_eq!(lab.commands()[2].text, "update 3");
+}
+
+/// Faults delay news; taking whatever came last, the canary, must be caught losing it.
+#[test]
+fn only_taking_the_latest_forgets() {
+    let commands = [
+        ("0s", "loss 40"),
+        ("500ms", "partition 1,2|3,4"),
+        ("40s", "heal"),
+    ];
+    let (mut caught, mut died_out) = (0, 0);
+    for seed in 1..=20 {
+        let mut lab = run::<Gossip>(&[], &commands, "40s", seed);
+        assert!(number(&lab, "informed") <= 2.0, "{}", replay(&lab));
+        seek(&mut lab, "100s");
+        assert_eq!(number(&lab, "informed"), 4.0, "{}", replay(&lab));
+        assert!(!is_violated(&lab, "nothing_forgotten"), "{}", replay(&lab));
+        let lab = run::<Gossip>(&[("merge", "latest")], &[], "60s", seed);
+        caught += u32::from(is_violated(&lab, "nothing_forgotten"));
+        died_out += u32::from(number(&lab, "informed") == 0.0);
+    }
+    // Now and then the news reaches all before anyone forgets it; often it dies out altogether.
+    assert!(caught >= 15 && died_out >= 5, "{caught} {died_out}");
+}
+
+/// A rumour that its tellers tire of leaves nodes out; anti-entropy finds them.
+#[test]
+fn short_rumours_die_out_and_anti_entropy_repairs_them() {
+    let left_out = |anti_entropy: &str| {
+        let set = [
+            ("nodes", "40"),
+            ("hot_rounds", "2"),
+            ("anti_entropy", anti_entropy),
+        ];
+        let labs = (1..=10).map(|seed| run::<Gossip>(&set, &[], "120s", seed));
+        labs.map(|lab| 40.0 - number(&lab, "informed")).sum::<f64>()
+    };
+    assert!(left_out("0s") > 10.0);
+    assert_eq!(left_out("10s"), 0.0);
+}

@@ -1,0 +1,449 @@
+//! Quorums and availability: N nodes hold a copy each, a read waits for R of them and a write
+//! for W.
+
+mod client;
+mod driver;
+mod picture;
+mod process;
+
+use std::fmt::Write;
+
+use faultline_linearizability::Model;
+use faultline_runtime::code::{CodeSpec, FunctionSpec};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::{excerpt, grouped};
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    CommandError, CommandSpec, Curve, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene,
+    System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{
+    Fault, FaultKind, Latency, Link, Monitor, Network, NodeId, Span, Status, Time, World,
+};
+use faultline_view::{Label, View};
+
+use client::{Kind, Request};
+use process::{Ask, CLIENT, KEY, Node, Scenario, Settings, Versioned};
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "quorum",
+    title: "Quorums and availability",
+    summary: "Every node holds a copy; reads wait for R of them and writes for W.",
+    params: Settings::PARAMS,
+    commands: &[
+        CommandSpec {
+            usage: "read",
+            label: "Read",
+            help: "The client reads the key.",
+        },
+        CommandSpec {
+            usage: "write <value>",
+            label: "Write",
+            help: "The client writes the key as the next version; any text of up to 40 characters.",
+        },
+    ],
+    charts: &[
+        "nodes_behind",
+        "stale_reads",
+        "node.<name>.version",
+        "reads_failed",
+        "writes_failed",
+    ],
+    busy: &[("scenario", "workload")],
+    duration: Span::from_secs(14),
+    code: Some(CodeSpec {
+        functions: &[FunctionSpec::MAIN],
+        builtins: driver::BUILTINS,
+        needs: |_| None,
+        rank_by: None,
+        start: |values, seed, _| Lab::start::<Quorum>(values, seed),
+    }),
+    store: Some(Model::Register),
+    ..SystemInfo::of::<Quorum>()
+};
+
+/// How long a message takes on a calm network, at least and at most.
+const LATENCY: (Span, Span) = (Span::from_millis(5), Span::from_millis(15));
+/// On an unlucky one: at least this, and on average so much on top.
+const UNLUCKY_LATENCY: (Span, Span) = (Span::from_millis(2), Span::from_millis(40));
+/// Share of messages that an unlucky network loses, percent.
+const UNLUCKY_LOSS_PERCENT: f64 = 5.0;
+/// The longest value that can be written, characters.
+const VALUE_CHARS_MAX: usize = 40;
+/// The most steps that the text tells.
+const STEPS_MAX: usize = 24;
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Quorum {
+    /// The versions of writes that were acknowledged; they only go up.
+    acknowledged: Latest<u32>,
+    /// Reads that were answered, and those of them with an older version than they should have.
+    reads: Curve,
+    stale_reads: Curve,
+    /// The versions that were read; they only go up. And how many reads went back behind them,
+    /// and not behind a write that was acknowledged.
+    read: Latest<u32>,
+    reads_back: u64,
+    /// Lines of the text: which machine crashed or came back.
+    crashes: Latest<String>,
+    /// The machines that were down at the last look.
+    down: Vec<NodeId>,
+    /// The counters of reads and writes that were answered, at the last look.
+    seen: [u64; 2],
+}
+
+/// What the nodes' disks hold.
+fn copies(world: &World<Node>) -> impl Iterator<Item = &Versioned> {
+    let nodes = world.config().nodes();
+    nodes.map(move |id| &world.disk(id).held)
+}
+
+impl Quorum {
+    /// The last version that was acknowledged.
+    fn version(&self) -> u32 {
+        self.acknowledged.at(Time::MAX).copied().unwrap_or(0)
+    }
+
+    /// The newest version that anybody has heard of: acknowledged, or read.
+    fn known(&self) -> u32 {
+        let read = self.read.at(Time::MAX).copied();
+        self.version().max(read.unwrap_or(0))
+    }
+
+    /// The version that had been acknowledged before a read that returned an older one.
+    fn missed(&self, request: &Request) -> Option<u32> {
+        let answer = request.answer.as_ref()?;
+        let version = *self.acknowledged.at(request.started)?;
+        (request.kind == Kind::Read && answer.version < version).then_some(version)
+    }
+
+    /// Whether a read returned an older version than one that was over when it began.
+    fn goes_back(&self, request: &Request) -> bool {
+        let answer = request.answer.as_ref().map(|answer| answer.version);
+        request.kind == Kind::Read
+            && answer.is_some_and(|version| Some(&version) < self.read.at(request.started))
+    }
+
+    /// A request as the workshop's program prints it.
+    fn story(&self, request: &Request) -> String {
+        let needed = request.needed;
+        let mut out = match &request.kind {
+            Kind::Read => format!("Requesting key '{KEY}' from all nodes (R={needed})...\n"),
+            Kind::Write(Versioned { version, value }) => format!(
+                "Writing key '{KEY}' = '{value}' as Version {version} to all nodes (W={needed})...\n"
+            ),
+        };
+        for node in (1..=request.sent).map(NodeId) {
+            if request.in_time(node).is_none() {
+                let _ = writeln!(out, "  ❌ Node {node} is DOWN");
+            }
+        }
+        let _ = writeln!(out, "{request}");
+        if let Some(version) = self.missed(request) {
+            let _ = writeln!(out, "  ⚠️ STALE: Version {version} had been acknowledged");
+        }
+        out
+    }
+
+    fn observe_crashes(&mut self, world: &World<Node>) {
+        for id in world.ids() {
+            let is_down = world.status(id) == Some(Status::Down);
+            if is_down == self.down.contains(&id) {
+                continue;
+            }
+            let what = match (is_down, self.down.is_empty()) {
+                (true, true) => "💥 DISASTER: KILLING",
+                (true, false) => "💥 CATASTROPHE: KILLING",
+                (false, _) => "🔄 RECOVERY: RESTARTING",
+            };
+            let machine = match id {
+                CLIENT => "THE CLIENT".into(),
+                node => format!("NODE {node}"),
+            };
+            let line = format!("\n--- {what} {machine} ---\n");
+            self.crashes.record(world.now(), line);
+            self.down.retain(|one| *one != id);
+            self.down.extend(is_down.then_some(id));
+        }
+    }
+}
+
+impl System for Quorum {
+    type Process = Node;
+    type Command = std::convert::Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// Reads that R nodes replied to in time.
+        "reads_ok" = run.counter("reads_ok");
+
+        /// Reads that fewer nodes replied to in time.
+        "reads_failed" = run.counter("reads_failed");
+
+        /// Writes that W nodes stored in time.
+        "writes_ok" = run.counter("writes_ok");
+
+        /// Writes that fewer nodes stored in time; some may hold them all the same.
+        "writes_failed" = run.counter("writes_failed");
+
+        /// Reads that returned an older version than the last one acknowledged before they began.
+        "stale_reads" = run.system.stale_reads.max() as u64;
+
+        /// Reads that returned an older version than a read before them, though no newer one was
+        /// acknowledged.
+        "reads_back" = run.system.reads_back;
+
+        /// The last version that was acknowledged; all nodes start at 1.
+        "version" = run.system.version();
+
+        for (name, id) in (run.config().nodes().map(|id| (run.name(id), id))) {
+            /// The version on the node's disk.
+            "node.<name>.version" = run.disk(id).held.version;
+        }
+
+        /// Nodes, up or down, that hold an older version than the last one acknowledged.
+        "nodes_behind" = copies(run).filter(|held| held.version < run.system.version()).count();
+
+        /// Mean time of the reads that succeeded.
+        "read_ms" ["ms"] = run.mean("read_ms");
+
+        /// Mean time of the writes that succeeded.
+        "write_ms" ["ms"] = run.mean("write_ms");
+
+        /// Old copies that read repair wrote to.
+        "repairs" = run.counter("repairs");
+
+        /// Nodes for which the client keeps a hint.
+        "hints" = run.disk(CLIENT).hints.len();
+
+        /// Hints handed over.
+        "hints_delivered" = run.counter("hints_delivered");
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        let settings = Settings::read(values);
+        let network = if settings.scenario == Scenario::Stale {
+            let (floor, mean) = UNLUCKY_LATENCY;
+            let mut link = Link::new(Latency::Exponential { floor, mean });
+            link.loss_percent = UNLUCKY_LOSS_PERCENT;
+            Network::new(link)
+        } else {
+            Network::uniform(LATENCY.0, LATENCY.1)
+        };
+        let mut system = Self {
+            acknowledged: Latest::default(),
+            reads: Curve::default(),
+            stale_reads: Curve::default(),
+            read: Latest::default(),
+            reads_back: 0,
+            crashes: Latest::default(),
+            down: Vec::new(),
+            seen: [0; 2],
+        };
+        let initial = Versioned::initial().version;
+        system.acknowledged.record(Time::ZERO, initial);
+        let machines = settings.n + 1;
+        (system, World::new(settings, machines, network, seed))
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let Settings { n, r, w, .. } = world.config();
+        let title = match r.max(w) {
+            1 => "Wait for one",
+            2 => "Wait for two",
+            _ => "Wait for most",
+        };
+        [title.into(), format!("W = {w}, R = {r} of {n}")]
+    }
+
+    /// What the workshop's program does: three reads, with a node killed before the second and
+    /// before the third.
+    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        if Settings::read(values).scenario != Scenario::Guide {
+            return Vec::new();
+        }
+        let read = || ask("read", Ask::Read);
+        let kill = |node| OwnCommand::fault("crash", Fault::Crash { node: NodeId(node) });
+        let steps = [
+            (3, read()),
+            (6, kill(2)),
+            (7, read()),
+            (10, kill(3)),
+            (11, read()),
+        ];
+        let steps = steps.into_iter();
+        steps
+            .map(|(at, step)| (Time::from_secs(at), step))
+            .collect()
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        match node {
+            CLIENT => "client".into(),
+            node => node.to_string().into(),
+        }
+    }
+
+    fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
+        match words.verb() {
+            "read" => Some(words.arguments::<0>("read").map(|_| ask("read", Ask::Read))),
+            "write" => Some(value(words).map(|value| {
+                let text = format!("write {value}");
+                ask(text, Ask::Write { value })
+            })),
+            _ => None,
+        }
+    }
+
+    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        let is_guides = line.program == "visualize_availability.py";
+        is_guides.then(|| {
+            Ok(Typed::text(Typed::of_new_run::<Self>(&[(
+                "scenario", "guide",
+            )])))
+        })
+    }
+
+    fn is_awaited(run: &Scene<Self>) -> bool {
+        matches!(run.node(CLIENT), Node::Client(client) if !client.open.is_empty())
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        self.observe_crashes(world);
+        let now = world.now();
+        let answered = ["reads_ok", "writes_ok"].map(|name| world.counter(name));
+        let mut stale = self.stale_reads.max();
+        if answered != self.seen
+            && let Node::Client(client) = world.node(CLIENT)
+            && let Some(request) = &client.decided
+        {
+            match &request.kind {
+                Kind::Read => {
+                    let misses = self.missed(request).is_some();
+                    stale += f64::from(misses);
+                    self.reads_back += u64::from(!misses && self.goes_back(request));
+                    let version = request.answer.as_ref().map_or(0, |answer| answer.version);
+                    if Some(&version) > self.read.at(Time::MAX) {
+                        self.read.record(now, version);
+                    }
+                }
+                Kind::Write(new) if new.version > self.version() => {
+                    self.acknowledged.record(now, new.version);
+                }
+                Kind::Write(_) => {}
+            }
+        }
+        self.seen = answered;
+        self.reads.record(now, answered[0] as f64);
+        self.stale_reads.record(now, stale);
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "no_stale_read",
+            "No read returns older than the last acknowledged write",
+            FaultKind::BUT_EMPTY,
+            |run| run.system.stale_reads.max() == 0.0,
+        );
+        monitor.always(
+            "acknowledged_kept",
+            "The last acknowledged write is on some disk",
+            FaultKind::BUT_EMPTY,
+            |run| copies(run).any(|held| held.version >= run.system.version()),
+        );
+        monitor.eventually("a_read_succeeds", "A read succeeds", |run| {
+            run.counter("reads_ok") > 0
+        });
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        let disk = run.disk(id);
+        let Node::Client(client) = run.node(id) else {
+            into.state("in memory", &"nothing: all is on the disk");
+            return into.disk(KEY, &disk.held);
+        };
+        for one in &client.open {
+            let (kind, replies, needed) = (&one.kind, one.replies.len(), one.needed);
+            into.state("waits", &format!("{kind}, {replies} of {needed} replies"));
+        }
+        let last = client.decided.as_ref().map(|last| match &last.answer {
+            Some(answer) => format!("{}: {answer}", last.kind),
+            None => format!("{}: failed", last.kind),
+        });
+        into.state("last", &last.unwrap_or("no operation yet".into()));
+        into.disk("highest version", &disk.issued);
+        for (node, missed) in &disk.hints {
+            into.disk("hint", &format!("node {node} missed {missed}"));
+        }
+    }
+
+    /// What the workshop's program prints, for whatever happened in this run.
+    fn text(run: &Scene<Self>) -> String {
+        let system = &run.system;
+        let requests = run.log().map(|(at, _, one)| (*at, system.story(one)));
+        let mut steps: Vec<(Time, String)> =
+            requests.chain(system.crashes.iter().cloned()).collect();
+        steps.sort_by_key(|(at, _)| *at);
+        let told = &steps[steps.len().saturating_sub(STEPS_MAX)..];
+        let is_request = |(_, text): &&(Time, String)| !text.starts_with('\n');
+        let requests = told.iter().filter(is_request).count() as u64;
+        let begins_with_crash = told
+            .first()
+            .is_some_and(|(_, text)| text.starts_with("\n--- 💥"));
+        let mut out = match run.counter("closed") - requests {
+            0 if begins_with_crash => String::new(),
+            0 => "--- SYSTEM HEALTHY ---\n".into(),
+            earlier => format!("... {} earlier operations ...\n", grouped(earlier)),
+        };
+        out.extend(told.iter().map(|(_, text)| &**text));
+        out = out.trim_start().into();
+        if run.config().scenario == Scenario::Guide {
+            return out;
+        }
+        let [read, unread, written, unwritten] =
+            ["reads_ok", "reads_failed", "writes_ok", "writes_failed"]
+                .map(|name| run.counter(name));
+        let stale = run.system.stale_reads.max();
+        out + &format!(
+            "\nReads: {read} ok, {unread} failed, {stale} stale. \
+             Writes: {written} ok, {unwritten} failed.\n"
+        )
+    }
+}
+
+/// A user asks the client to read or to write.
+fn ask(text: impl Into<String>, ask: Ask) -> OwnCommand<Quorum> {
+    OwnCommand::new(text, move |run| {
+        let refused = |_| CommandError("the client is down".into());
+        run.ask(CLIENT, ask.clone()).map_err(refused)
+    })
+}
+
+/// What a command tells to write.
+fn value(words: &Words) -> Result<Label, CommandError> {
+    let value = words.rest();
+    match value.chars().count() {
+        0 => Err("'write' is not complete; use write <value>".into()),
+        1..=VALUE_CHARS_MAX => Ok(value.into()),
+        _ => Err(format!(
+            "value '{}' is too long; use at most {VALUE_CHARS_MAX} characters",
+            excerpt(value)
+        )),
+    }
+    .map_err(CommandError)
+}
+
+#[cfg(test)]
+mod tests;

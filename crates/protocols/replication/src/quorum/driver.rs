@@ -1,0 +1,92 @@
+//! What a program finds that drives a run: the client's two operations.
+
+use faultline_runtime::Lab;
+use faultline_runtime::code::{Builtin, Caller, Datum, Given, Refusal};
+use faultline_sim::Span;
+
+use super::Quorum;
+use super::client::Client;
+use super::process::{CLIENT, Node};
+
+/// The operations. The nodes hold one value: a key and what was written to it.
+pub const BUILTINS: &[Builtin] = &[
+    Builtin {
+        usage: "write(key, value)",
+        help: "Writes a text or a whole number, and returns whether W nodes stored it in time. \
+               The nodes hold one key: what they held before is gone.",
+        call: write,
+    },
+    Builtin {
+        usage: "read(key)",
+        help: "Returns what was written to the key last, as far as R nodes know; None if fewer \
+               replied in time, or if another key was written since.",
+        call: read,
+    },
+];
+
+fn write(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
+    let key = key(&arguments[0])?;
+    let value = match &arguments[1] {
+        Datum::Text(text) => text.clone(),
+        Datum::Int(number) => number.to_string(),
+        other => {
+            let what = other.describe();
+            return Err(format!("write() takes a text or a whole number, not {what}").into());
+        }
+    };
+    let stored = operate(program, &format!("write {key}={value}"))?;
+    Ok(Datum::Bool(stored.is_some()))
+}
+
+fn read(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
+    let key = key(&arguments[0])?;
+    let held = operate(program, "read")?;
+    let value = held
+        .as_deref()
+        .and_then(|held| held.strip_prefix(key)?.strip_prefix('='));
+    Ok(match value.map(|value| (value, value.parse())) {
+        None => Datum::None,
+        Some((_, Ok(number))) => Datum::Int(number),
+        Some((text, Err(_))) => Datum::Text(text.into()),
+    })
+}
+
+fn key(given: &Datum) -> Result<&str, Refusal> {
+    match given {
+        Datum::Text(key) if !key.is_empty() && !key.contains('=') => Ok(key),
+        other => Err(format!("a key is a text without =, not {}", other.describe()).into()),
+    }
+}
+
+/// Has the client do this, and gives the value that was read or written; none if too few nodes
+/// replied in time, or if the client is down.
+fn operate(program: &mut dyn Caller, command: &str) -> Result<Option<String>, Refusal> {
+    let (mut last, mut most) = (0, Span::ZERO);
+    program.wait(Span::ZERO, &mut |lab| {
+        last = client(lab)
+            .and_then(Client::latest)
+            .map_or(0, |one| one.number);
+        most = lab.values().span("timeout");
+        Some(Datum::None)
+    })?;
+    program.command(command)?;
+    let decided = program.wait(most, &mut |lab| {
+        let one = client(lab)?
+            .decided
+            .as_ref()
+            .filter(|one| one.number > last)?;
+        let answer = one.answer.as_ref();
+        Some(answer.map_or(Datum::None, |held| Datum::Text(held.value.to_string())))
+    })?;
+    Ok(match decided {
+        Some(Datum::Text(value)) => Some(value),
+        _ => None,
+    })
+}
+
+fn client(lab: &Lab) -> Option<&Client> {
+    match lab.scene::<Quorum>().world.node(CLIENT) {
+        Node::Client(client) => Some(client),
+        _ => None,
+    }
+}

@@ -1,0 +1,271 @@
+//! The workshop's output to the letter, what the quorums promise over many seeds, and repairs.
+
+use faultline_linearizability::{Action, Model, Verdict, check as check_history};
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{Pairs, expect_said, is_violated, number, replay, run, seek};
+use faultline_sim::Time;
+use faultline_testing::seeds;
+
+use super::Quorum;
+
+/// What some metrics are at the end of a run.
+fn check(set: Pairs, commands: Pairs, seed: u64, expected: &[(&str, f64)]) -> Lab {
+    let lab = run::<Quorum>(set, commands, "14s", seed);
+    for (name, value) in expected {
+        assert_eq!(number(&lab, name), *value, "{name}: {}", replay(&lab));
+    }
+    lab
+}
+
+const BY_HAND: (&str, &str) = ("scenario", "none");
+const UNLUCKY: (&str, &str) = ("scenario", "stale");
+
+const GUIDE_TEXT: &str = "\
+--- SYSTEM HEALTHY ---
+Requesting key 'my_key' from all nodes (R=2)...
+Result: SUCCESS. Got Version 1 from ['Node 1', 'Node 2', 'Node 3']
+
+--- 💥 DISASTER: KILLING NODE 2 ---
+Requesting key 'my_key' from all nodes (R=2)...
+  ❌ Node 2 is DOWN
+Result: SUCCESS (Quorum Met). Got Version 1 from ['Node 1', 'Node 3']
+
+--- 💥 CATASTROPHE: KILLING NODE 3 ---
+Requesting key 'my_key' from all nodes (R=2)...
+  ❌ Node 2 is DOWN
+  ❌ Node 3 is DOWN
+Result: FAILURE. Only 1/3 nodes alive. R=2 not met.
+";
+
+#[test]
+fn the_text_is_the_workshops_to_the_letter() {
+    for seed in seeds(20, 200) {
+        let lab = check(&[], &[], seed, &[("reads_ok", 2.0), ("reads_failed", 1.0)]);
+        assert_eq!(lab.text(), GUIDE_TEXT, "{}", replay(&lab));
+        assert!(lab.commands().is_empty());
+    }
+    // Another read quorum survives other losses.
+    for (r, ok) in [("1", 3.0), ("3", 1.0), ("4", 0.0)] {
+        let expected = [("reads_ok", ok), ("reads_failed", 3.0 - ok)];
+        check(&[("r", r)], &[], 42, &expected);
+    }
+}
+
+#[test]
+fn reads_are_stale_unless_quorums_overlap() {
+    for (n, r, w, overlap) in [
+        ("3", "1", "1", false),
+        ("3", "2", "2", true),
+        ("3", "1", "3", true),
+        ("3", "3", "1", true),
+        // Half of an even number is not enough.
+        ("4", "2", "2", false),
+        ("4", "3", "2", true),
+    ] {
+        let mut stale = 0.0;
+        for seed in seeds(20, 200) {
+            let set = [UNLUCKY, ("n", n), ("r", r), ("w", w)];
+            let lab = check(&set, &[], seed, &[]);
+            assert!(number(&lab, "reads_ok") > 5.0, "{}", replay(&lab));
+            assert!(!is_violated(&lab, "acknowledged_kept"), "{}", replay(&lab));
+            let found = number(&lab, "stale_reads");
+            let violated = is_violated(&lab, "no_stale_read");
+            assert_eq!(violated, found > 0.0, "{}", replay(&lab));
+            // With R = W = 1 each run has some.
+            assert!(r != "1" || w != "1" || violated, "{}", replay(&lab));
+            stale += found;
+        }
+        assert_eq!(stale == 0.0, overlap, "N {n}, R {r}, W {w}: {stale}");
+    }
+}
+
+#[test]
+fn overlapping_quorums_hold_through_crashes_with_disks() {
+    let commands = [
+        ("2s", "crash 1"),
+        ("4s", "restart 1"),
+        ("5s", "crash 2"),
+        ("6s", "restart 2"),
+        ("7s", "pause 3"),
+        ("8s", "resume 3"),
+        ("9s", "partition client,1,2|3"),
+        ("10s", "heal"),
+        ("10s", "restart client"),
+        ("11s", "restart 3"),
+    ];
+    for seed in seeds(20, 100) {
+        let lab = check(&[UNLUCKY], &commands, seed, &[]);
+        for name in ["no_stale_read", "acknowledged_kept"] {
+            assert!(!is_violated(&lab, name), "{name}: {}", replay(&lab));
+        }
+        assert!(number(&lab, "writes_ok") > 10.0, "{}", replay(&lab));
+    }
+}
+
+/// Two disks emptied are more than W = 2 can bear: the properties must say so.
+#[test]
+fn emptied_disks_are_caught_losing_a_write() {
+    let commands = [
+        ("1s", "crash 3"),
+        ("2s", "write new"),
+        ("4s", "restart 1 --empty"),
+        ("4s", "restart 2 --empty"),
+        ("4s", "restart 3"),
+        ("5s", "read"),
+    ];
+    let expected = [("writes_ok", 1.0), ("stale_reads", 1.0)];
+    let lab = check(&[BY_HAND], &commands, 42, &expected);
+    assert!(is_violated(&lab, "acknowledged_kept") && is_violated(&lab, "no_stale_read"));
+    let text = lab.text();
+    assert!(
+        text.contains("⚠️ STALE: Version 2 had been acknowledged\n"),
+        "{text}"
+    );
+}
+
+/// Node 3 misses a write and comes back with what its disk held.
+fn missed(set: Pairs, then: Pairs, expected: &[(&str, f64)]) -> Lab {
+    let commands = [("1s", "crash 3"), ("2s", "write new"), ("5s", "restart 3")];
+    let set = [&[BY_HAND], set].concat();
+    check(&set, &[&commands, then].concat(), 42, expected)
+}
+
+#[test]
+fn what_a_node_missed_is_repaired_if_it_is_set() {
+    let read: Pairs = &[("6s", "read")];
+    let behind = [("node.2.version", 2.0), ("node.3.version", 1.0)];
+    let lab = missed(&[], read, &[&behind[..], &[("nodes_behind", 1.0)]].concat());
+    let text = "--- 💥 DISASTER: KILLING NODE 3 ---\n\
+         Writing key 'my_key' = 'new' as Version 2 to all nodes (W=2)...\n  \
+         ❌ Node 3 is DOWN\n\
+         Result: SUCCESS (Quorum Met). Stored Version 2 on ['Node 1', 'Node 2']\n\
+         \n\
+         --- 🔄 RECOVERY: RESTARTING NODE 3 ---\n\
+         Requesting key 'my_key' from all nodes (R=2)...\n\
+         Result: SUCCESS. Got Version 2 from ['Node 1', 'Node 2', 'Node 3']\n\
+         \n\
+         Reads: 1 ok, 0 failed, 0 stale. Writes: 1 ok, 0 failed.\n";
+    assert_eq!(lab.text(), text);
+    missed(&[("read_repair", "on")], &[], &behind);
+    let repaired = [("node.3.version", 2.0), ("repairs", 1.0)];
+    missed(&[("read_repair", "on")], read, &repaired);
+    // The client's restart does not lose a hint.
+    let restart: Pairs = &[("4s", "restart client")];
+    let handed = [("node.3.version", 2.0), ("hints_delivered", 1.0)];
+    let mut lab = missed(&[("hinted_handoff", "on")], restart, &handed);
+    seek(&mut lab, "4900ms");
+    assert_eq!(number(&lab, "hints"), 1.0);
+}
+
+#[test]
+fn a_client_without_its_disk_learns_its_counter_and_overwrites_nothing() {
+    let commands = [
+        ("1s", "write one"),
+        ("2s", "write two"),
+        ("3s", "restart client --empty"),
+        ("4s", "write three"),
+        ("6s", "write four"),
+        ("8s", "read"),
+    ];
+    // The first write after it is refused: the nodes hold something newer.
+    let expected = [("writes_failed", 1.0), ("writes_ok", 3.0), ("version", 4.0)];
+    let lab = check(&[BY_HAND], &commands, 42, &expected);
+    let refused = "Result: FAILURE. Version 1 is older than what the nodes hold.\n";
+    assert!(lab.text().contains(refused), "{}", lab.text());
+    assert!(!is_violated(&lab, "no_stale_read"));
+}
+
+/// What clients were answered is recorded for a checker that knows nothing of quorums.
+#[test]
+fn the_recorded_operations_are_linearizable_if_quorums_overlap() {
+    let verdict = |lab: &Lab| check_history(Model::Register, &lab.operations(), &mut || true);
+    for seed in 1..=20 {
+        let mut lab = check(&[("scenario", "workload")], &[], seed, &[]);
+        assert_eq!(verdict(&lab), Verdict::Linearizable, "{}", replay(&lab));
+        let mut operations = lab.operations();
+        seek(&mut lab, "5s");
+        operations.retain(|one| one.start <= lab.now().as_nanos());
+        assert_eq!(lab.operations().len(), operations.len());
+        let lab = check(&[UNLUCKY, ("r", "1"), ("w", "1")], &[], seed, &[]);
+        let caught = matches!(verdict(&lab), Verdict::NotLinearizable { .. });
+        assert!(caught, "{}", replay(&lab));
+    }
+    let unanswered = missed(&[("w", "3")], &[], &[("writes_failed", 1.0)]).operations();
+    let value = Some("new".to_owned());
+    assert_eq!(unanswered[1].action, Action::Write { value });
+    assert_eq!(unanswered[1].end, None);
+}
+
+/// A write that failed is on one node of three. R + W > N, but one read finds it and the next
+/// does not; unless each read stores what it found before it answers.
+#[test]
+fn reads_go_back_behind_an_unfinished_write_unless_they_store_their_value() {
+    let mut commands = vec![
+        ("1s", "partition client,1|2,3"),
+        ("1s", "write hello"),
+        ("3s", "heal"),
+    ];
+    let reads = ["4s", "5s", "6s", "7s", "8s", "9s", "10s", "11s"];
+    commands.extend(reads.map(|at| (at, "read")));
+    let mut went_back = 0;
+    for seed in 1..=20 {
+        for write_back in ["off", "on"] {
+            let set = [BY_HAND, ("write_back", write_back)];
+            let expected = [
+                ("writes_failed", 1.0),
+                ("reads_ok", 8.0),
+                ("stale_reads", 0.0),
+            ];
+            let lab = check(&set, &commands, seed, &expected);
+            let fits = lab.judge(&lab.operations()) == Some(Verdict::Linearizable);
+            let back = number(&lab, "reads_back");
+            assert_eq!(back == 0.0, fits, "{}", replay(&lab));
+            assert!(fits || write_back == "off", "{}", replay(&lab));
+            went_back += u32::from(!fits);
+        }
+    }
+    assert!(went_back >= 10, "{went_back}");
+}
+
+/// With a bad network too, and nodes that die.
+#[test]
+fn reads_that_store_their_value_are_linearizable() {
+    let commands = [("2s", "crash 1"), ("4s", "restart 1"), ("5s", "crash 2")];
+    for seed in 1..=40 {
+        let lab = check(&[UNLUCKY, ("write_back", "on")], &commands, seed, &[]);
+        let verdict = lab.judge(&lab.operations());
+        assert_eq!(verdict, Some(Verdict::Linearizable), "{}", replay(&lab));
+    }
+}
+
+#[test]
+fn the_picture_shows_versions_replies_and_whether_quorums_overlap() {
+    let lab = check(&[("r", "1"), ("w", "1")], &[], 42, &[]);
+    expect_said(
+        &lab,
+        &["W = 1, R = 1 of 3", "0 of 3 reads gave the old value"],
+    );
+    let lab = missed(&[], &[("6s", "read")], &[]);
+    expect_said(
+        &lab,
+        &["new.\nmachine 1.\nin both.\nnew.\nmachine 2.\nold.\nmachine 3."],
+    );
+}
+
+#[test]
+fn wrong_commands_say_what_is_allowed() {
+    let crash = [("0s", "crash client"), ("1s", "read")];
+    let mut lab = check(&[], &crash, 42, &[]);
+    let refused = lab.commands().swap_remove(1).refused;
+    assert_eq!(refused.as_deref(), Some("the client is down"));
+    for (text, expected) in [
+        ("write", "'write' is not complete; use write <value>"),
+        ("read it", "'read it' is not complete; use read"),
+        ("crash 4", "there is no node '4'; use client, 1, 2 or 3"),
+    ] {
+        let error = lab.insert(Time::ZERO, text).unwrap_err();
+        assert_eq!(error.to_string(), expected);
+    }
+    let long = format!("write {}", "x".repeat(41));
+    assert!(lab.insert(Time::ZERO, &long).is_err());
+}

@@ -1,0 +1,524 @@
+//! Sharding and consistent hashing: keys live on nodes, a node joins or leaves, and the keys
+//! whose owner changed move over the network.
+
+mod client;
+mod hash_quality;
+mod hasher;
+pub mod hashing;
+mod moves;
+mod picture;
+mod placement;
+mod process;
+mod store;
+pub mod strategies;
+mod theory;
+
+use std::convert::Infallible;
+use std::fmt::Write;
+use std::rc::Rc;
+
+use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
+use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::{excerpt, grouped, listed};
+use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
+use faultline_runtime::{
+    CommandError, CommandSpec, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
+    System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_view::{Label, View};
+
+use client::LookUp;
+use hash_quality::{chi_square, chi_square_limit};
+use hasher::{GET_NODE, Hasher};
+use hashing::Strategy;
+use moves::{change_text, holders, stores};
+use placement::{Keyspace, Placement, RENDEZVOUS_MAX, STORES_MAX, StoreId};
+use process::{CLIENT, Command, HashBy, Node, Planned, Settings};
+use theory::{Share, expected_moves};
+
+pub use moves::Sharding;
+
+/// The registry's entry.
+pub static INFO: SystemInfo = SystemInfo {
+    name: "sharding",
+    title: "Sharding and consistent hashing",
+    summary: "Keys are spread over nodes; when a node joins or leaves, some of them must move.",
+    params: Settings::PARAMS,
+    commands: &[
+        CommandSpec {
+            usage: "add [node]",
+            label: "Add a node",
+            help: "A node joins: the one named, or the first letter that is free.",
+        },
+        CommandSpec {
+            usage: "remove <node>",
+            label: "Remove a node",
+            help: "A node hands its keys over and leaves.",
+        },
+        CommandSpec {
+            usage: "lookup <key>",
+            label: "Look up a key",
+            help: "The client asks the node where the key must live; any text of up to 64 \
+                   characters.",
+        },
+    ],
+    charts: &[
+        "node.<name>.keys",
+        "keys_moved",
+        "keys_misplaced",
+        "load_max_over_mean",
+    ],
+    duration: Span::from_secs(10),
+    code: Some(CodeSpec {
+        functions: &[
+            FunctionSpec {
+                usage: "hash(key)",
+                help: "Gets a text and returns a whole number from 0 to 2**256 - 1. Keys and the \
+                       nodes' points on the ring are placed by it.",
+            },
+            FunctionSpec {
+                usage: "get_node(key)",
+                help: "Gets a key and returns the name of one of the nodes, which are in the list \
+                       nodes. It takes the place of the strategy.",
+            },
+        ],
+        builtins: strategies::BUILTINS,
+        needs: |_| None,
+        rank_by: None,
+        start: Lab::start_with::<Sharding>,
+    }),
+    ..SystemInfo::of::<Sharding>()
+};
+
+/// When the planned change happens.
+const CHANGE_AT: Time = Time::from_secs(1);
+/// What the guide's router looks up.
+const GUIDE_KEY: &str = "user_123";
+/// The longest key that can be looked up, characters.
+const KEY_CHARS_MAX: usize = 64;
+/// Cells of the guide's bar for all keys; it rounds both parts down.
+const BAR_CELLS: usize = 50;
+
+/// The last look-up that a user asked for, and the node where its key must live now.
+fn asked(run: &Scene<Sharding>) -> Option<(&LookUp, StoreId)> {
+    let Node::Client(client) = run.node(CLIENT) else {
+        return None;
+    };
+    let asked = client.asked.as_ref()?;
+    let hash = run.config().hash(&asked.key);
+    Some((asked, run.system.nodes().owner(&asked.key, hash)))
+}
+
+/// How many keys each storage node is the holder of, by its name.
+fn loads(run: &Scene<Sharding>) -> Vec<(Label, u32)> {
+    let held = holders(run, run.system.nodes());
+    let load = |node: StoreId| held[node.index()].count_ones(..) as u32;
+    let loads = stores(run).map(|(node, _)| (run.name(node.node()), load(node)));
+    loads.collect()
+}
+
+/// Keys on the fullest node over the mean of the members.
+fn max_over_mean(run: &Scene<Sharding>) -> f64 {
+    let most = loads(run).into_iter().map(|(_, keys)| keys).max();
+    let members = run.system.nodes().members.len() as f64;
+    f64::from(most.unwrap_or(0)) * members / f64::from(run.config().count())
+}
+
+/// How far the load of the members is from equal shares.
+fn unevenness(run: &Scene<Sharding>) -> f64 {
+    let (nodes, held) = (run.system.nodes(), holders(run, run.system.nodes()));
+    let load = |node: &StoreId| held[node.index()].count_ones(..) as u32;
+    chi_square(&nodes.members.iter().map(load).collect::<Vec<_>>())
+}
+
+/// The share of keys that has moved since the last change.
+fn moved(run: &Scene<Sharding>) -> Share {
+    Share {
+        part: run.system.moved as u64,
+        whole: run.config().count().into(),
+    }
+}
+
+/// The share of keys that theory expects the last change to move; none for a learner's router.
+fn expected(run: &Scene<Sharding>) -> Option<Share> {
+    let before = &run.system.change.as_ref()?.before.members;
+    let after = &run.system.nodes().members;
+    Some(expected_moves(run.config().strategy?, before, after))
+}
+
+fn build(values: &Values, seed: u64, hasher: Hasher) -> (Sharding, World<Node>) {
+    let settings = Settings::read(values);
+    let (nodes, awaits_change) = (settings.nodes + 1, settings.change != Planned::None);
+    let keys = Keyspace::new(settings, hasher);
+    let system = Sharding::new(keys.initial(), awaits_change);
+    let network = Network::around(Span::from_millis(10));
+    (system, World::new(keys, nodes, network, seed))
+}
+
+impl Programmable for Sharding {
+    fn build_with(values: &Values, seed: u64, program: Rc<dyn Program>) -> (Self, World<Node>) {
+        let hasher = match Settings::read(values).hash {
+            HashBy::Sha256 => Hasher::Sha256,
+            HashBy::Program if program.defines(GET_NODE) => Hasher::Router(program),
+            HashBy::Program => Hasher::Learner(program),
+        };
+        build(values, seed, hasher)
+    }
+}
+
+impl System for Sharding {
+    type Process = Node;
+    type Command = Infallible;
+
+    fn info() -> &'static SystemInfo {
+        &INFO
+    }
+
+    metrics! { |run|
+        /// Keys in the run.
+        "keys_total" = run.config().count();
+
+        /// Keys whose holder differs from the one before the last change.
+        "keys_moved" = run.system.moved;
+
+        /// Share of the keys that moved.
+        "moved_percent" ["%"] = moved(run).percent();
+
+        /// Share that an even hash moves in theory.
+        "moved_expected_percent" ["%"] = expected(run).map_or(0.0, Share::percent);
+
+        /// Time from the last change until every key was with its owner, so far.
+        "move_ms" ["ms"] = run.system.moving.span(run.now()).unwrap_or_default();
+
+        /// Keys that are not with their owner, and their owner alone.
+        "keys_misplaced" = run.system.misplaced;
+
+        /// Keys that no disk holds any more.
+        "keys_lost" = run.system.lost;
+
+        for (node, keys) in (loads(run)) {
+            /// Keys that the node is the holder of.
+            "node.<name>.keys" = keys;
+        }
+
+        /// Keys on the fullest node over the mean of all nodes.
+        "load_max_over_mean" = max_over_mean(run);
+
+        /// How far the load is from equal shares: the sum of (observed - expected)^2 / expected
+        /// over the nodes.
+        "chi_square" = unevenness(run);
+
+        /// What chi_square stays below in 19 of 20 runs if the hash is even.
+        "chi_square_limit" = chi_square_limit(run.system.nodes().members.len());
+
+        /// Which share of a hash turns over when one bit of the key does; 0.5 is best.
+        "avalanche" = run.config().mean_avalanche();
+
+        /// Steps that your function takes for a key: calls and rounds of loops.
+        "hash_steps" = run.config().steps_per_key;
+
+        /// Look-ups that found their key.
+        "lookups_ok" = run.counter("lookups_ok");
+
+        /// Look-ups answered with 'not here', because the key was still on its way.
+        "lookups_missed" = run.counter("lookups_missed");
+
+        /// Look-ups without an answer within half a second.
+        "lookups_unanswered" = run.counter("lookups_unanswered");
+
+        /// The key that was last looked up by a command.
+        "lookup_key" = asked(run).map_or("".into(), |(asked, _)| Label::from(asked.key.to_string()));
+
+        /// The node where that key must live.
+        "lookup_node" = asked(run).map_or("".into(), |(_, owner)| Label::from(owner.to_string()));
+
+        /// Messages that all machines sent.
+        "messages_sent" = run.counts().sent;
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
+        build(values, seed, Hasher::Sha256)
+    }
+
+    fn titles(&self, world: &World<Node>) -> [String; 2] {
+        let keys = world.config();
+        let [title, term] = match keys.strategy {
+            None => ["Your router", "get_node(key)"],
+            Some(Strategy::Modulo) => ["Remainder rule", "hash mod n"],
+            Some(Strategy::Ring) => ["Ring rule", "consistent hashing"],
+            Some(Strategy::Rendezvous) => ["Highest hash wins", "rendezvous hashing"],
+            Some(Strategy::Jump) => ["Numbered buckets", "jump hashing"],
+        };
+        let mut term = term.to_owned();
+        if keys.strategy == Some(Strategy::Rendezvous) && keys.count() == RENDEZVOUS_MAX {
+            term += &format!(" · at most {} keys", grouped(RENDEZVOUS_MAX.into()));
+        }
+        if keys.keys_per_dot() > 1 {
+            term += &format!(" · a dot for {} keys", keys.keys_per_dot());
+        }
+        match keys.hasher {
+            Hasher::Sha256 | Hasher::Router(_) => [title.into(), term],
+            Hasher::Learner(_) => ["Your program".into(), term],
+        }
+    }
+
+    /// The planned change.
+    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        let settings = Settings::read(values);
+        let (node, joins) = match settings.change {
+            Planned::Add => (StoreId(settings.nodes as u8), true),
+            Planned::Remove => (StoreId(settings.nodes as u8 - 1), false),
+            Planned::None => return Vec::new(),
+        };
+        let planned = OwnCommand::new(change_text(node, joins), move |run: &mut Scene<Self>| {
+            let done = change(run, node, joins);
+            // If it is refused, the run has nothing more to wait for.
+            run.system.awaits_change &= done.is_ok();
+            done
+        });
+        vec![(CHANGE_AT, planned)]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        match StoreId::of(node) {
+            None => "client".into(),
+            Some(node) => node.to_string().into(),
+        }
+    }
+
+    /// Each `add` may bring the next letter, or the one that it names.
+    fn node_count(&self, at_start: u32, placed: &[&str]) -> u32 {
+        let after = |count: u32, text: &&str| match text.strip_prefix("add") {
+            None => count,
+            Some("") => count + 1,
+            Some(name) => {
+                let named = StoreId::all().find(|node| node.to_string() == name.trim());
+                count.max(named.map_or(0, |node| node.node().0 + 1))
+            }
+        };
+        let count = placed.iter().fold(at_start, after);
+        count.min(u32::from(STORES_MAX) + 1)
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        // The client is none of the storage nodes that there may be.
+        let nodes = names.0.len() - 1;
+        Some(match words.verb() {
+            "add" if words.rest().is_empty() => Ok(OwnCommand::new("add", add_any)),
+            "add" => {
+                read_node(words, "add [node]", nodes + 1).map(|node| change_command(node, true))
+            }
+            "remove" => {
+                read_node(words, "remove <node>", nodes).map(|node| change_command(node, false))
+            }
+            "lookup" => read_key(words).map(|key| {
+                OwnCommand::new(format!("lookup {key}"), move |run: &mut Scene<Self>| {
+                    nodes_at_client(run)?;
+                    let key = run.config().key(&key);
+                    run.ask(CLIENT, Command::LookUp { key })
+                })
+            }),
+            _ => return None,
+        })
+    }
+
+    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        Some(Ok(match &*line.program {
+            "visualize_rebalancing.py" => {
+                let ways = ["modulo", "ring"];
+                let runs = ways.map(|way| Typed::of_new_run::<Self>(&[("strategy", way)]));
+                Typed::text(runs.join("\n"))
+            }
+            // The guide's router knows three nodes, and has the strategy that one gave it.
+            "router.py" => {
+                let keys = run.config();
+                let key = keys.key(GUIDE_KEY);
+                let owner = keys.initial().owner(&key, keys.hash(&key));
+                Typed::text(format!("Key '{GUIDE_KEY}' maps to {}", owner.long_name()))
+            }
+            _ => return None,
+        }))
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        self.look(world);
+    }
+
+    fn properties(monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "no_key_lost",
+            "Every key is on some disk",
+            FaultKind::BUT_EMPTY,
+            |run| run.system.lost == 0,
+        );
+        monitor.eventually(
+            "every_key_with_its_owner",
+            "After the change, every key reaches its owner",
+            |run| run.system.misplaced == 0 && !run.system.awaits_change,
+        );
+    }
+
+    fn view(run: &Scene<Self>) -> View {
+        picture::view(run)
+    }
+
+    fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
+        let disk = run.disk(id);
+        match run.node(id) {
+            Node::Client(client) => {
+                into.state("look-ups waiting", &client.calls.open());
+                let asked = client.asked.as_ref().map(|asked| {
+                    let found = match asked.found {
+                        Some(true) => "found",
+                        Some(false) => "not there",
+                        None => "no answer yet",
+                    };
+                    format!("{}: {found}", asked.key)
+                });
+                into.state("last look-up", &asked.as_deref().unwrap_or("none yet"));
+            }
+            Node::Store(store) => {
+                into.state("keys to hand over", &store.pending.count_ones(..));
+            }
+        }
+        match &disk.cluster {
+            None => into.disk("list of nodes", &"none"),
+            Some(cluster) => {
+                into.disk("list of nodes", &listed(&cluster.nodes.members, "and"));
+                into.disk("epoch", &cluster.epoch);
+            }
+        }
+        if id != CLIENT {
+            into.disk("keys", &disk.held.count_ones(..));
+        }
+    }
+
+    /// What the guide's program prints, with the figures of this run.
+    fn text(run: &Scene<Self>) -> String {
+        let (system, strategy) = (&run.system, run.config().strategy);
+        let (moved, keys) = (system.moved, run.config().count() as usize);
+        let (title, hashing) = match strategy {
+            None => ("YOUR_ROUTER", ""),
+            Some(Strategy::Modulo) => ("MODULO", ""),
+            Some(Strategy::Ring) => ("CONSISTENT_HASHING", "Consistent hashing"),
+            Some(Strategy::Rendezvous) => ("RENDEZVOUS_HASHING", "Rendezvous hashing"),
+            Some(Strategy::Jump) => ("JUMP_HASHING", "Jump hashing"),
+        };
+        let minimizes = format!("{hashing} minimizes movement");
+        let (impact, why) = match (moved * 2 > keys, title) {
+            (true, "MODULO") => ("⚠️ HIGH", "Naive sharding requires moving most data"),
+            (true, _) => ("⚠️ HIGH", "Most of the data had to move"),
+            (false, _) if hashing.is_empty() => ("✅ LOW", "Little of the data had to move"),
+            (false, _) => ("✅ LOW", &*minimizes),
+        };
+        let (before, change) = match &system.change {
+            Some(change) => {
+                let verb = if change.joins { "Adding" } else { "Removing" };
+                let name = change.node.long_name();
+                (&*change.before, format!("{verb} '{name}'"))
+            }
+            None => (system.nodes(), "Changing nothing".into()),
+        };
+        let before = match before.members.len() {
+            1 => "1 node".into(),
+            many => format!("{many} nodes"),
+        };
+        let cells = |part: usize, cell: &str| cell.repeat(part * BAR_CELLS / keys);
+        let bar = cells(moved, "▓") + &cells(keys - moved, "░");
+        let mut out = format!(
+            "🧪 Testing Strategy: {title}\n\
+             Generating {keys} keys...\n\
+             Phase 1: Keys distributed across {before}.\n\
+             Phase 2: {change}...\n\
+             \n\
+             📊 RESULTS:\n\
+             Keys Moved:   {moved}/{keys}\n\
+             Percentage:   {:.1}%\n\
+             Visualization: [{bar}]\n\
+             {impact} IMPACT! ({why})\n",
+            self::moved(run).percent(),
+        );
+        // The guide's program moves keys in no time and loses none; a simulated cluster may.
+        let _ = match (system.lost, system.misplaced) {
+            (0, 0) => Ok(()),
+            (0, left) => writeln!(
+                out,
+                "Still moving: {left}/{keys} keys are not with their owner yet"
+            ),
+            (lost, _) => writeln!(out, "Lost:         {lost}/{keys} keys are on no node"),
+        };
+        if let Some((asked, owner)) = asked(run) {
+            let _ = writeln!(out, "Key '{}' maps to {}", asked.key, owner.long_name());
+        }
+        out
+    }
+}
+
+/// The nodes as the client knows them.
+fn nodes_at_client(run: &Scene<Sharding>) -> Result<Rc<Placement>, CommandError> {
+    let cluster = match run.status(CLIENT) {
+        Some(Status::Down) | None => return Err(CommandError("the client is down".into())),
+        Some(_) => &run.disk(CLIENT).cluster,
+    };
+    let unknown = || CommandError("the client does not know the nodes yet".into());
+    let cluster = cluster.as_ref().ok_or_else(unknown)?;
+    Ok(Rc::clone(&cluster.nodes))
+}
+
+/// A node joins or leaves; one that is new is started first.
+fn change(run: &mut Scene<Sharding>, node: StoreId, joins: bool) -> Result<(), CommandError> {
+    let nodes = nodes_at_client(run)?;
+    nodes.changed(node, joins).map_err(CommandError)?;
+    while run.node_count() <= node.node().0 {
+        run.world.spawn();
+    }
+    let command = match joins {
+        true => Command::Add { node },
+        false => Command::Remove { node },
+    };
+    run.ask(CLIENT, command)
+}
+
+fn change_command(node: StoreId, joins: bool) -> OwnCommand<Sharding> {
+    let text = change_text(node, joins);
+    OwnCommand::new(text, move |run| change(run, node, joins))
+}
+
+/// The first node joins that is no member.
+fn add_any(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
+    let nodes = nodes_at_client(run)?;
+    let free = StoreId::all().find(|node| !nodes.has(*node));
+    let full = || {
+        CommandError(format!(
+            "there are {STORES_MAX} nodes already, the most allowed"
+        ))
+    };
+    change(run, free.ok_or_else(full)?, true)
+}
+
+/// Reads one of so many storage nodes.
+fn read_node(words: &Words, usage: &str, nodes: usize) -> Result<StoreId, CommandError> {
+    let [given] = words.arguments(usage)?;
+    let names = StoreId::all().take(nodes);
+    let names: Vec<Label> = names.map(|node| node.to_string().into()).collect();
+    let node = Names(&names).node(given)?;
+    Ok(StoreId(node.0 as u8))
+}
+
+fn read_key(words: &Words) -> Result<Label, CommandError> {
+    let key = words.rest();
+    match key.chars().count() {
+        0 => Err(CommandError(
+            "'lookup' is not complete; use lookup <key>".into(),
+        )),
+        1..=KEY_CHARS_MAX => Ok(key.into()),
+        _ => Err(CommandError(format!(
+            "key '{}' is too long; use at most {KEY_CHARS_MAX} characters",
+            excerpt(key)
+        ))),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,172 @@
+//! The client: it keeps the list of nodes, announces it until everyone knows, and looks keys up.
+
+use faultline_runtime::traffic::{Answer, Calls};
+use faultline_sim::{NodeId, Outbox, Span, TimerId};
+
+use super::placement::{Key, KeyId, StoreId};
+use super::process::{Cluster, Message, Node, Timer, ask, write};
+
+/// How long it waits for an answer before it counts the look-up as unanswered.
+const ANSWER_TIMEOUT: Span = Span::from_millis(500);
+/// How often an announcement is repeated to nodes that have not acknowledged it.
+const ANNOUNCE_EVERY: Span = Span::from_millis(100);
+
+/// A look-up that a user asked for.
+#[derive(Clone, Debug)]
+pub struct LookUp {
+    pub key: Key,
+    request: u32,
+    /// Whether the key was there; none while there is no answer.
+    pub found: Option<bool>,
+}
+
+/// The client. The list of nodes is on its disk.
+#[derive(Clone, Debug)]
+pub struct Client {
+    /// The nodes that have acknowledged the present list.
+    pub told: Vec<NodeId>,
+    /// For the next announcement.
+    timer: Option<TimerId>,
+    /// The look-ups without an answer so far, and whether a user asked for them.
+    pub calls: Calls<bool>,
+    /// The last one that a user asked for.
+    pub asked: Option<LookUp>,
+}
+
+impl Client {
+    pub fn new() -> Self {
+        Self {
+            told: Vec::new(),
+            timer: None,
+            calls: Calls::new(ANSWER_TIMEOUT),
+            asked: None,
+        }
+    }
+
+    pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
+        self.calls = Calls::new(ANSWER_TIMEOUT).numbered_after(out.first_number());
+        ask(out);
+        self.announce(out);
+        set_look_up(out);
+    }
+
+    /// Announces the list to every node that has not acknowledged it, and again later.
+    pub fn announce(&mut self, out: &mut Outbox<'_, Node>) {
+        let Some(cluster) = out.disk().cluster.clone() else {
+            return;
+        };
+        let untold = out.others().filter(|node| !self.told.contains(node));
+        let untold: Vec<NodeId> = untold.collect();
+        if untold.is_empty() {
+            return;
+        }
+        for node in untold {
+            out.send(node, Message::Membership(cluster.clone()));
+        }
+        let timer = self.timer;
+        let timer = timer.filter(|timer| out.reset_timer(*timer, ANNOUNCE_EVERY));
+        self.timer = timer.or_else(|| Some(out.set_timer(Timer::Announce, ANNOUNCE_EVERY)));
+    }
+
+    pub fn on_ack(&mut self, from: NodeId, epoch: u32, out: &mut Outbox<'_, Node>) {
+        if epoch != out.disk().epoch() {
+            return;
+        }
+        self.told.push(from);
+        if out.others().all(|node| self.told.contains(&node))
+            && let Some(timer) = self.timer.take()
+        {
+            out.cancel_timer(timer);
+        }
+    }
+
+    /// A client whose disk was emptied takes the list from whoever knows it best.
+    pub fn recover(&mut self, cluster: Cluster, out: &mut Outbox<'_, Node>) {
+        if cluster.epoch > out.disk().epoch() {
+            self.put_in_force(cluster, out);
+        }
+    }
+
+    fn put_in_force(&mut self, cluster: Cluster, out: &mut Outbox<'_, Node>) {
+        write(out, |disk| disk.cluster = Some(cluster));
+        self.told.clear();
+        self.announce(out);
+    }
+
+    /// A node joins or leaves.
+    pub fn change(&mut self, node: StoreId, joins: bool, out: &mut Outbox<'_, Node>) {
+        let Some(Cluster { epoch, nodes }) = out.disk().cluster.clone() else {
+            return out.note(|| "No change: the list of nodes is not known here");
+        };
+        match nodes.changed(node, joins) {
+            Ok(members) => {
+                let verb = if joins { "joins" } else { "leaves" };
+                out.note(|| format!("{} {verb}", node.long_name()));
+                let nodes = out.config().place(&members);
+                let epoch = epoch + 1;
+                self.put_in_force(Cluster { epoch, nodes }, out);
+            }
+            Err(why) => out.note(|| format!("No change: {why}")),
+        }
+    }
+
+    /// The time for a look-up has come.
+    pub fn look_up_any(&mut self, out: &mut Outbox<'_, Node>) {
+        while let Some(call) = self.calls.expired(out.clock()) {
+            if !call.about {
+                out.count("lookups_unanswered", 1);
+            }
+        }
+        let last = u64::from(out.config().count()) - 1;
+        let key = KeyId(out.random().range(0, last) as usize);
+        self.get(Key::Own(key), false, out);
+        set_look_up(out);
+    }
+
+    /// A user looks a key up.
+    pub fn look_up(&mut self, key: Key, out: &mut Outbox<'_, Node>) {
+        if let Some(request) = self.get(key.clone(), true, out) {
+            let found = None;
+            self.asked = Some(LookUp {
+                key,
+                request,
+                found,
+            });
+        }
+    }
+
+    /// Asks the key's owner for it; none if the list of nodes is not known.
+    fn get(&mut self, key: Key, by_user: bool, out: &mut Outbox<'_, Node>) -> Option<u32> {
+        let cluster = out.disk().cluster.as_ref()?;
+        let owner = cluster.nodes.owner(&key, out.config().hash(&key));
+        let request = self.calls.send(out.now(), out.clock(), by_user);
+        out.send(owner.node(), Message::Get { key, request });
+        Some(request)
+    }
+
+    pub fn on_answer(&mut self, request: u32, found: bool, out: &mut Outbox<'_, Node>) {
+        if let Some(asked) = &mut self.asked
+            && asked.request == request
+        {
+            asked.found = Some(found);
+        }
+        if let Answer::InTime { call, .. } = self.calls.answer(out.now(), request)
+            && !call.about
+        {
+            let counter = if found {
+                "lookups_ok"
+            } else {
+                "lookups_missed"
+            };
+            out.count(counter, 1);
+        }
+    }
+}
+
+/// Sets the timer for the next look-up, if the client makes any by itself.
+fn set_look_up(out: &mut Outbox<'_, Node>) {
+    let (second, count) = (Span::from_secs(1), out.config().settings.lookups_per_s);
+    if let Some(gap) = second.as_nanos().checked_div(count.into()) {
+        out.set_timer(Timer::LookUp, Span::from_nanos(gap));
+    }
+}

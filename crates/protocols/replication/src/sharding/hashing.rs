@@ -1,0 +1,211 @@
+//! Where a key lives: the placement strategies, as pure functions of names.
+
+use faultline_derive::Choice;
+use faultline_runtime::code::Datum;
+use sha2::{Digest, Sha256};
+
+use super::hasher::Hasher;
+
+/// A hash as an integer of 256 bits, the leading 64 first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Hash(pub [u64; 4]);
+
+impl Hash {
+    /// The SHA-256 digest of a text.
+    pub fn of(text: &str) -> Self {
+        Self::of_bytes(&Sha256::digest(text.as_bytes()).into())
+    }
+
+    fn of_bytes(bytes: &[u8; 32]) -> Self {
+        let (words, _) = bytes.as_chunks::<8>();
+        Self(std::array::from_fn(|index| {
+            u64::from_be_bytes(words[index])
+        }))
+    }
+
+    /// A whole number from 0 to 2^256 - 1; none for anything else.
+    pub fn of_number(number: &Datum) -> Option<Self> {
+        match number {
+            Datum::Int(value) => Some(Self([0, 0, 0, u64::try_from(*value).ok()?])),
+            Datum::Large(bytes) => Some(Self::of_bytes(bytes)),
+            _ => None,
+        }
+    }
+
+    /// How many bits the integer has, from 0 to 256.
+    pub fn bits(self) -> u32 {
+        let leading = self.0.iter().position(|word| *word > 0);
+        leading.map_or(0, |at| (4 - at as u32) * 64 - self.0[at].leading_zeros())
+    }
+
+    /// Whether two hashes differ in a bit, by its number from 0, the lowest.
+    pub fn differs_in(self, other: Self, bit: usize) -> bool {
+        let word = 3 - bit / 64;
+        (self.0[word] ^ other.0[word]) >> (bit % 64) & 1 == 1
+    }
+
+    /// The hash on a ring of 32, 64, 128 or 256 bits, stretched to all of 256; one that does not
+    /// fit is the last of the ring.
+    pub fn stretched(self, width_bits: u32) -> Self {
+        let [.., third, last] = self.0;
+        match width_bits {
+            _ if self.bits() > width_bits => Self([u64::MAX; 4]),
+            32 => Self([last << 32, 0, 0, 0]),
+            64 => Self([last, 0, 0, 0]),
+            128 => Self([third, last, 0, 0]),
+            _ => self,
+        }
+    }
+
+    /// The integer modulo `n`, which is at least 1.
+    pub fn modulo(self, n: u32) -> u32 {
+        let n = u128::from(n.max(1));
+        let digit = |rest: u128, word: &u64| (rest << 64 | u128::from(*word)) % n;
+        self.0.iter().fold(0, digit) as u32
+    }
+
+    /// The place on the ring as a fraction of a turn in [0, 1), to 53 bits, for pictures.
+    pub fn turn(self) -> f64 {
+        (self.0[0] >> 11) as f64 / (1u64 << 53) as f64
+    }
+
+    /// In lower-case hexadecimal digits.
+    pub fn hex(self) -> String {
+        self.0.iter().map(|word| format!("{word:016x}")).collect()
+    }
+}
+
+/// How keys are placed on nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Strategy {
+    /// `hash mod n`.
+    #[choice("Modulo")]
+    Modulo,
+    /// Consistent hashing on a ring with virtual nodes (Karger et al. 1997).
+    #[choice("Hash ring")]
+    Ring,
+    /// Highest random weight (Thaler and Ravishankar 1998).
+    #[choice("Rendezvous")]
+    Rendezvous,
+    /// Jump consistent hash (Lamping and Veach 2014).
+    #[choice("Jump hash")]
+    Jump,
+}
+
+/// A virtual node on the ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Point {
+    /// Where it stands.
+    pub hash: Hash,
+    /// Index of its node in the list of nodes.
+    pub owner: u32,
+    /// Which of its node's virtual nodes, from 0.
+    pub replica: u32,
+}
+
+/// A rule that places any key on one of a list of nodes.
+#[derive(Clone, Debug)]
+pub struct Placer {
+    /// None if a learner's router places the keys.
+    strategy: Option<Strategy>,
+    nodes: Vec<String>,
+    points: Vec<Point>,
+    hasher: Hasher,
+}
+
+impl Placer {
+    /// A rule for nodes of these names, such as "Node A"; there is at least one.
+    /// The ring puts `virtual_nodes` points per node, labelled `{node}-{i}` with i from 0.
+    pub fn new(strategy: Strategy, nodes: Vec<String>, virtual_nodes: u32) -> Self {
+        Self::with(Some(strategy), nodes, virtual_nodes, Hasher::Sha256)
+    }
+
+    pub(super) fn with(
+        strategy: Option<Strategy>,
+        nodes: Vec<String>,
+        virtual_nodes: u32,
+        hasher: Hasher,
+    ) -> Self {
+        let mut points = Vec::new();
+        if strategy == Some(Strategy::Ring) {
+            let replicas = |owner| (0..virtual_nodes).map(move |replica| (owner, replica));
+            let places: Vec<(u32, u32)> = (0..nodes.len() as u32).flat_map(replicas).collect();
+            let label =
+                |(owner, replica): &(u32, u32)| format!("{}-{replica}", nodes[*owner as usize]);
+            let (hashes, _) = hasher.hash_all(&places.iter().map(label).collect::<Vec<_>>());
+            let placed = places.into_iter().zip(hashes);
+            points.extend(placed.map(|((owner, replica), hash)| Point {
+                hash,
+                owner,
+                replica,
+            }));
+            points.sort_unstable();
+        }
+        Self {
+            strategy,
+            nodes,
+            points,
+            hasher,
+        }
+    }
+
+    /// The index of each key's node.
+    pub fn place_all(&self, keys: &[String], hashes: &[Hash]) -> Vec<u32> {
+        let (n, hashes) = (self.nodes.len() as u32, hashes.iter());
+        match self.strategy {
+            None => self.hasher.route_all(keys, &self.nodes),
+            Some(Strategy::Modulo) => hashes.map(|hash| hash.modulo(n)).collect(),
+            Some(Strategy::Ring) => hashes.map(|hash| self.point(*hash).owner).collect(),
+            Some(Strategy::Rendezvous) => self.heaviest(keys),
+            Some(Strategy::Jump) => {
+                let bucket = |hash: &Hash| jump(self.hasher.jump_key(*hash), n);
+                hashes.map(bucket).collect()
+            }
+        }
+    }
+
+    /// On a ring, the first virtual node clockwise of a place: strictly after it, and past the
+    /// last one the first again.
+    pub fn point(&self, hash: Hash) -> &Point {
+        let after = self.points.partition_point(|point| point.hash <= hash);
+        &self.points[after % self.points.len()]
+    }
+
+    /// The virtual nodes in the order of the ring; empty for other strategies.
+    pub fn points(&self) -> &[Point] {
+        &self.points
+    }
+
+    /// Rendezvous: the node whose hash of `"{node}:{key}"` is the largest; of equals the first.
+    fn heaviest(&self, keys: &[String]) -> Vec<u32> {
+        let texts = |key| self.nodes.iter().map(move |node| format!("{node}:{key}"));
+        let texts: Vec<String> = keys.iter().flat_map(texts).collect();
+        let (weights, _) = self.hasher.hash_all(&texts);
+        let heaviest = |weights: &[Hash]| {
+            // The last of the greatest is the first when they come in reverse.
+            let last_first = weights.iter().enumerate().rev();
+            let heaviest = last_first.max_by_key(|(_, weight)| **weight);
+            heaviest.map_or(0, |(index, _)| index as u32)
+        };
+        weights.chunks(self.nodes.len()).map(heaviest).collect()
+    }
+}
+
+/// Jump consistent hash: a bucket from 0 to `buckets - 1` (Lamping and Veach 2014, figure 1).
+///
+/// The division and the product are single IEEE operations, which are exact to the last bit on
+/// every platform.
+pub fn jump(mut key: u64, buckets: u32) -> u32 {
+    let buckets = i64::from(buckets.max(1));
+    let (mut bucket, mut next) = (0, 0);
+    while next < buckets {
+        bucket = next;
+        key = key.wrapping_mul(2_862_933_555_777_941_757).wrapping_add(1);
+        let ratio = (1u64 << 31) as f64 / ((key >> 33) + 1) as f64;
+        next = ((bucket + 1) as f64 * ratio) as i64;
+    }
+    bucket as u32
+}
+
+#[cfg(test)]
+mod tests;

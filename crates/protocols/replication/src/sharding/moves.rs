@@ -1,0 +1,163 @@
+//! Who holds which keys, what has moved since the last change, and whether a key is lost: kept up
+//! to date by looking at the disks after every event.
+
+use std::rc::Rc;
+
+use faultline_runtime::{Curve, Elapsed};
+use faultline_sim::{Time, World};
+use faultline_view::Label;
+
+use super::placement::{KeySet, Placement, STORES_MAX, StoreId};
+use super::process::{CLIENT, Cluster, Disk, Node};
+
+/// A change of the list of nodes.
+#[derive(Clone)]
+pub struct Change {
+    pub at: Time,
+    /// The node that joins or leaves.
+    pub node: StoreId,
+    pub joins: bool,
+    /// The nodes before it, and the keys that each storage node was the holder of.
+    pub before: Rc<Placement>,
+    pub held: Rc<[KeySet]>,
+}
+
+/// What the run shows of its past.
+#[derive(Clone)]
+pub struct Sharding {
+    /// The list of nodes in force.
+    cluster: Cluster,
+    /// The last change.
+    pub change: Option<Change>,
+    /// When there were which changes.
+    pub changes: Vec<(Time, Label)>,
+    /// Whether a change is planned that has not come yet.
+    pub awaits_change: bool,
+    /// The counter of disk writes at the last look.
+    writes: u64,
+    /// Keys whose holder differs from the one before the last change.
+    pub moved: usize,
+    /// The same over time.
+    pub moved_over_time: Curve,
+    /// Keys that are not with their owner, and their owner alone.
+    pub misplaced: usize,
+    /// Keys that no disk holds.
+    pub lost: usize,
+    /// From the last change until every key was with its owner.
+    pub moving: Elapsed,
+}
+
+impl Sharding {
+    /// Of a run that starts with these nodes.
+    pub fn new(nodes: Rc<Placement>, awaits_change: bool) -> Self {
+        Self {
+            cluster: Cluster { epoch: 1, nodes },
+            change: None,
+            changes: Vec::new(),
+            awaits_change,
+            writes: 0,
+            moved: 0,
+            moved_over_time: Curve::default(),
+            misplaced: 0,
+            lost: 0,
+            moving: Elapsed::default(),
+        }
+    }
+
+    /// The nodes in force.
+    pub fn nodes(&self) -> &Placement {
+        &self.cluster.nodes
+    }
+
+    /// Notes what the disks hold now, if one was written since the last look.
+    pub fn look(&mut self, world: &World<Node>) {
+        let (now, writes) = (world.now(), world.counter("disk_writes"));
+        if writes == self.writes {
+            return;
+        }
+        self.writes = writes;
+        if let Some(cluster) = &world.disk(CLIENT).cluster
+            && cluster.epoch > self.cluster.epoch
+        {
+            self.on_change(world, cluster.clone());
+        }
+        self.count(world);
+        self.moved_over_time.record(now, self.moved as f64);
+        if self.misplaced == 0 {
+            self.moving.end(now);
+        }
+    }
+
+    fn on_change(&mut self, world: &World<Node>, cluster: Cluster) {
+        let now = world.now();
+        let before = std::mem::replace(&mut self.cluster, cluster).nodes;
+        let joined = self.nodes().members.iter().find(|node| !before.has(**node));
+        let left = before.members.iter().find(|node| !self.nodes().has(**node));
+        if let Some(&node) = joined.or(left) {
+            let joins = joined.is_some();
+            self.changes.push((now, change_text(node, joins).into()));
+            self.change = Some(Change {
+                at: now,
+                node,
+                joins,
+                held: holders(world, &before).into(),
+                before,
+            });
+        }
+        self.awaits_change = false;
+        self.moving.begin(now);
+    }
+
+    /// Counts what the nodes hold.
+    fn count(&mut self, world: &World<Node>) {
+        let nodes = &self.cluster.nodes;
+        let all = nodes.owners.len();
+        let (mut copies, mut placed, mut moved) = (0, 0, 0);
+        let mut held = KeySet::with_capacity(all);
+        for (node, disk) in stores(world) {
+            let mut own = disk.held.clone();
+            own.intersect_with(&nodes.owned[node.index()]);
+            copies += disk.held.count_ones(..);
+            placed += own.count_ones(..);
+            if let Some(change) = &self.change {
+                moved += own.difference_count(&change.held[node.index()]);
+            }
+            held.union_with(&disk.held);
+        }
+        self.moved = moved;
+        self.lost = all - held.count_ones(..);
+        // Keys that their owner lacks, and copies that are still elsewhere.
+        let missing = all - placed;
+        self.misplaced = missing.max((copies + missing).saturating_sub(all));
+    }
+}
+
+/// A change as a command, e.g. "add D".
+pub fn change_text(node: StoreId, joins: bool) -> String {
+    format!("{} {node}", if joins { "add" } else { "remove" })
+}
+
+/// The storage nodes with their disks, in order.
+pub fn stores(world: &World<Node>) -> impl Iterator<Item = (StoreId, &Disk)> {
+    let ids = world.ids();
+    ids.filter_map(|id| Some((StoreId::of(id)?, world.disk(id))))
+}
+
+/// The keys that each storage node is the holder of. A key has one holder: its owner if that has
+/// it, else the first node that does.
+pub fn holders(world: &World<Node>, nodes: &Placement) -> Vec<KeySet> {
+    let mut held = vec![KeySet::with_capacity(nodes.owners.len()); STORES_MAX.into()];
+    let mut taken = held[0].clone();
+    for (node, disk) in stores(world) {
+        held[node.index()].union_with(&disk.held);
+        held[node.index()].intersect_with(&nodes.owned[node.index()]);
+        taken.union_with(&held[node.index()]);
+    }
+    for (node, disk) in stores(world) {
+        let mut others = disk.held.clone();
+        others.difference_with(&taken);
+        taken.union_with(&others);
+        held[node.index()].union_with(&others);
+    }
+    held
+}

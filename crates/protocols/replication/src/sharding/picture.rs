@@ -1,0 +1,444 @@
+//! What there is to see: keys on nodes, what moved, how good a hash is, the messages.
+
+use faultline_runtime::panels::{expected as theory, series, steps, table};
+use faultline_runtime::text::grouped;
+use faultline_runtime::{Scene, topology};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::display::{DisplayList, Point, Stroke};
+use faultline_view::picture::*;
+use faultline_view::{
+    Column, Label, Panel, Series, SeriesMark, Table, Tone, Topology, TopologyNode, View,
+};
+
+use super::client::LookUp;
+use super::hash_quality::chi_square_limit;
+use super::hasher::Hasher;
+use super::hashing::Strategy;
+use super::moves::{Change, Sharding, holders};
+use super::placement::{KeySet, Keyspace, Placement, StoreId};
+use super::process::Message;
+use super::{asked, expected, max_over_mean, moved, unevenness};
+
+/// The ring is drawn as it is if it has no more points than this; else as the shares that a new
+/// node takes.
+const RING_POINTS_MAX: usize = 12;
+
+/// Two keys that differ in one letter, and the most bits of their hashes that are shown.
+const NEIGHBOURS: [&str; 2] = ["key_500", "key_400"];
+const BITS_MAX: u32 = 32;
+
+/// The run at a moment, sorted for drawing.
+struct Moment<'a> {
+    run: &'a Scene<Sharding>,
+    keys: &'a Keyspace,
+    /// The nodes in force.
+    nodes: &'a Placement,
+    /// The keys that each storage node is the holder of.
+    held: Vec<KeySet>,
+    /// The storage nodes shown: members, and nodes that still hold keys.
+    shown: Vec<StoreId>,
+    /// What a user looked up last, and where it must live.
+    asked: Option<(&'a LookUp, StoreId)>,
+}
+
+pub fn view(run: &Scene<Sharding>) -> View {
+    let (keys, nodes) = (run.config(), run.system.nodes());
+    let held = holders(run, nodes);
+    let is_shown = |node: &StoreId| nodes.has(*node) || !held[node.index()].is_clear();
+    let moment = Moment {
+        run,
+        keys,
+        nodes,
+        shown: StoreId::all().filter(is_shown).collect(),
+        held,
+        asked: asked(run),
+    };
+    let mut panels = Vec::new();
+    if let Hasher::Learner(_) = keys.hasher {
+        panels.extend([moment.hash_quality(), Panel::Series(moment.avalanche())]);
+    }
+    panels.extend(moment.moves().map(Panel::Table));
+    panels.push(Panel::Series(moment.moved_over_time()));
+    View {
+        headline: moment.headline(),
+        legend: moment.legend(),
+        stage: moment.stage(),
+        cluster: moment.cluster(),
+        panels,
+        ..View::default()
+    }
+}
+
+fn tone(node: StoreId) -> Tone {
+    Tone::Series(node.0)
+}
+
+impl Moment<'_> {
+    fn load(&self, node: StoreId) -> u64 {
+        self.held[node.index()].count_ones(..) as u64
+    }
+
+    fn change(&self) -> Option<&Change> {
+        self.run.system.change.as_ref()
+    }
+
+    /// Where the key that was looked up lived before the last change.
+    fn home_before(&self) -> Option<StoreId> {
+        let key = &self.asked?.0.key;
+        Some(self.change()?.before.owner(key, self.keys.hash(key)))
+    }
+
+    /// How many keys moved or, as long as nothing has changed, how full the fullest node is.
+    fn headline(&self) -> Block {
+        let share = moved(self.run);
+        let figure = match self.change() {
+            Some(_) => figure(format!("{:.1} %", share.percent()))
+                .and(grouped(share.part))
+                .strong()
+                .and(format!(" of {}\nkeys moved", grouped(share.whole))),
+            None => {
+                let most = self.shown.iter().map(|node| self.load(*node)).max();
+                let words = format!("of {} keys\non the fullest machine", grouped(share.whole));
+                figure(grouped(most.unwrap_or(0))).and(words)
+            }
+        };
+        match self.ring() {
+            Some(ring) => row([figure.wide(1.0), ring.optional()]),
+            None => figure,
+        }
+    }
+
+    fn legend(&self) -> Block {
+        let dot = "Each dot is a key: the name of something stored.";
+        let Some(change) = self.change() else {
+            return text(dot);
+        };
+        let before = change.before.members.iter().take(3);
+        let moved = before.map(|node| group(1, tone(*node)));
+        let moved: Vec<Group> = moved.collect();
+        row([
+            text(dot).optional(),
+            queue(moved.len() as u32, moved).wide(0.0),
+            text("moved"),
+            sign_of(group(1, Tone::Ink).hollow()),
+            text("stayed"),
+        ])
+    }
+
+    /// Every key is a dot in the box of the node that holds it, in the colour of the node that it
+    /// came from.
+    fn stage(&self) -> Picture {
+        let boxes = row(self.shown.iter().map(|node| self.home(*node))).gap(0.8);
+        let followed = self.asked.map(|(asked, now)| {
+            let key = asked.key.to_string();
+            let words = match self.home_before() {
+                Some(before) if before != now => format!("{key} moved from {before} to {now}"),
+                Some(_) => format!("{key} stayed on {now}"),
+                None => format!("{key} lives on {now}"),
+            };
+            text(words).strong().points_to(key).optional()
+        });
+        let turned = matches!(self.keys.hasher, Hasher::Learner(_)).then(|| self.turned());
+        let below = followed.into_iter().chain(turned);
+        Picture::new(column([boxes].into_iter().chain(below)).gap(0.4))
+    }
+
+    /// Which bits of the hash turn over from one key to another that is spelt nearly the same.
+    fn turned(&self) -> Block {
+        let [first, second] = NEIGHBOURS.map(|key| self.keys.hash(&self.keys.key(key)));
+        let count = self.keys.width_bits.min(BITS_MAX);
+        let turns = (0..count as usize)
+            .rev()
+            .map(|bit| first.differs_in(second, bit));
+        let turns: Vec<bool> = turns.collect();
+        let bit = |turned: &bool| {
+            let bit = text(if *turned { "1" } else { "0" })
+                .size(TextSize::Small)
+                .centred();
+            match turned {
+                true => bit.strong().filled(Tone::Ink),
+                false => bit.quiet().boxed(),
+            }
+        };
+        let part = turns.iter().filter(|turned| **turned).count();
+        let words = format!("{part} of {count} bits turned");
+        let words = text(words)
+            .strong()
+            .and(format!(" from {} to {}", NEIGHBOURS[0], NEIGHBOURS[1]));
+        let bits = row(turns.iter().map(bit)).gap(0.12).says("").optional();
+        column([words, bits]).gap(0.3)
+    }
+
+    fn home(&self, node: StoreId) -> Block {
+        let held = &self.held[node.index()];
+        let dots_for = |keys: usize| (keys as u32).div_ceil(self.keys.keys_per_dot());
+        let asked = self.asked.filter(|(_, home)| *home == node);
+        let from = self.home_before();
+        let named = |group: Group, of: StoreId| match asked {
+            Some((asked, _)) if from.unwrap_or(node) == of => group.named(asked.key.to_string()),
+            _ => group,
+        };
+        let mut groups = Vec::new();
+        let mut joined = false;
+        match self.change() {
+            None => groups.push(named(
+                group(dots_for(held.count_ones(..)), tone(node)),
+                node,
+            )),
+            Some(change) => {
+                joined = !change.before.has(node);
+                let stayed = held.intersection_count(&change.held[node.index()]);
+                let stayed = group(dots_for(stayed), Tone::Ink).hollow().label("stayed");
+                groups.push(named(stayed, node));
+                for other in change.before.members.iter().filter(|other| **other != node) {
+                    let came = held.intersection_count(&change.held[other.index()]);
+                    let came = group(dots_for(came), tone(*other)).label(format!("from {other}"));
+                    groups.push(named(came, *other));
+                }
+            }
+        }
+        let is_down = self.run.status(node.node()) != Some(faultline_sim::Status::Up);
+        let frame = match (is_down, joined) {
+            (true, _) => Tone::Bad,
+            (false, true) => Tone::Ink,
+            (false, false) => Tone::Hair,
+        };
+        let keys = format!(" {}", grouped(self.load(node)));
+        let name = text(node.to_string()).strong().size(TextSize::Large);
+        let name = match is_down {
+            true => name.and(" down").strong().tone(Tone::Bad),
+            false => name.and(keys).quiet(),
+        };
+        let id = node.to_string();
+        column([dots(groups).outlined(frame).node(id), name.centred()]).gap(0.3)
+    }
+
+    /// The ring: its arcs if there are few, else the pieces that a node that joined takes from
+    /// each of the others.
+    fn ring(&self) -> Option<Block> {
+        if self.keys.strategy != Some(Strategy::Ring) {
+            return None;
+        }
+        let points = self.nodes.placer.points();
+        let mut pieces = Vec::new();
+        let mut words = Vec::new();
+        if points.len() <= RING_POINTS_MAX {
+            let mut from = points
+                .last()
+                .map_or(0.0, |last| self.keys.turn(last.hash) - 1.0);
+            for point in points {
+                let owner = self.nodes.members[point.owner as usize];
+                let to = self.keys.turn(point.hash);
+                pieces.push((from as f32, to as f32, Some(tone(owner)), owner.to_string()));
+                from = to;
+            }
+        } else if self.change().is_none() {
+            // Of a learner's hash one sees whether it uses the whole ring.
+            let Hasher::Learner(_) = self.keys.hasher else {
+                return None;
+            };
+            let points = points.iter().map(|point| {
+                let owner = self.nodes.members[point.owner as usize];
+                (self.keys.turn(point.hash) as f32, tone(owner))
+            });
+            let points: Vec<_> = points.collect();
+            return Some(drawing(100.0, 100.0, |list| draw_points(list, &points)).says(""));
+        } else {
+            let change = self.change().filter(|change| change.joins)?;
+            let new = &self.held[change.node.index()];
+            // It begins at the upper left, so that the first new piece is near the top.
+            let mut at = -0.19;
+            for node in &change.before.members {
+                let taken = new.intersection_count(&change.held[node.index()]) as f32;
+                for (keys, tone, name) in [
+                    (self.load(*node) as f32, None, node),
+                    (taken, Some(tone(*node)), &change.node),
+                ] {
+                    let to = at + keys / self.keys.count() as f32;
+                    pieces.push((at, to, tone, name.to_string()));
+                    at = to;
+                }
+            }
+            words = vec![format!("{}’s", change.node), "share".to_owned()];
+        }
+        let ring = drawing(100.0, 100.0, |list| draw_ring(list, &pieces, &words));
+        Some(ring.says(""))
+    }
+
+    /// How good the learner's hash is, beside an even one.
+    fn hash_quality(&self) -> Panel {
+        let limit = chi_square_limit(self.nodes.members.len());
+        let turned = self.keys.mean_avalanche() * 100.0;
+        let rows = [
+            [
+                "Chi-square: how uneven the load is",
+                &format!("{:.1}", unevenness(self.run)),
+                &format!("below {limit:.1}"),
+            ],
+            [
+                "Fullest node, × the mean",
+                &format!("{:.2}", max_over_mean(self.run)),
+                "near 1.00",
+            ],
+            [
+                "Bits that turn over with one bit of the key",
+                &format!("{turned:.0} %"),
+                "50 %",
+            ],
+            [
+                "Steps for a key",
+                &format!("{:.0}", self.keys.steps_per_key),
+                "few",
+            ],
+        ];
+        let columns = [("measure", false), ("yours", true), ("good", true)];
+        let rows = rows.map(|row| row.map(Label::from));
+        table("Is your hash good?", columns, rows)
+    }
+
+    /// How often each bit of the hash turns over when one bit of the key does.
+    fn avalanche(&self) -> Series {
+        let bits = (0..).map(f64::from).zip(self.keys.avalanche());
+        let bits: Vec<_> = bits.map(|(bit, share)| (bit, share * 100.0)).collect();
+        let end = bits.len().saturating_sub(1) as f64;
+        let half = theory("good", vec![(0.0, 50.0), (end, 50.0)]);
+        let lines = vec![steps("yours", Tone::Accent, bits), half];
+        let title = "Avalanche: what one bit of the key turns over";
+        Series {
+            x_label: "bit of the hash, lowest first".into(),
+            ..series(title, "% of the time", lines)
+        }
+    }
+
+    /// How many keys went from where to where in the last change.
+    fn moves(&self) -> Option<Table> {
+        let change = self.run.system.change.as_ref()?;
+        let column = |label: String, numeric| Column {
+            label: label.into(),
+            numeric,
+        };
+        let mut columns = vec![column("from".into(), false)];
+        columns.extend(self.shown.iter().map(|node| column(node.to_string(), true)));
+        let row = |from: &StoreId| {
+            let had = &change.held[from.index()];
+            let cell = |to: &StoreId| match to == from {
+                true => "·".into(),
+                false => had.intersection_count(&self.held[to.index()]).to_string(),
+            };
+            let cells = self.shown.iter().map(cell);
+            let cells = std::iter::once(from.to_string()).chain(cells);
+            cells.map(Label::from).collect()
+        };
+        Some(Table {
+            title: "Moves from (row) to (column)".into(),
+            columns,
+            rows: change.before.members.iter().map(row).collect(),
+        })
+    }
+
+    fn moved_over_time(&self) -> Series {
+        let (system, now) = (&self.run.system, self.run.now());
+        let moved = system.moved_over_time.line(now);
+        let mut lines = vec![steps("moved", Tone::Accent, moved)];
+        if let (Some(change), Some(expected)) = (&system.change, expected(self.run)) {
+            let level = expected.value() * f64::from(self.keys.count());
+            let ends = [change.at, now].map(|at| (at.as_secs_f64(), level));
+            lines.push(theory("expected", ends.into()));
+        }
+        let marks = system.changes.iter().map(|(at, label)| SeriesMark {
+            x: at.as_secs_f64(),
+            label: label.clone(),
+        });
+        Series {
+            marks: marks.collect(),
+            ..series("Keys moved", "keys", lines)
+        }
+    }
+
+    /// The client and the storage nodes, and what they say to each other.
+    fn cluster(&self) -> Topology {
+        let node = |id: NodeId| {
+            let (label, caption, tone) = match StoreId::of(id) {
+                None => ("?".into(), "client".into(), Tone::Ink),
+                Some(node) => {
+                    self.shown.contains(&node).then_some(())?;
+                    let caption = format!("{} keys", grouped(self.load(node)));
+                    (self.run.name(id), caption.into(), tone(node))
+                }
+            };
+            Some(TopologyNode {
+                label,
+                caption,
+                tone,
+                ..TopologyNode::default()
+            })
+        };
+        let message = |flight: &Flight<'_, Message>| match flight.message {
+            Message::Transfer { .. } => Tone::Accent,
+            _ => StoreId::of(flight.from).map_or(Tone::Ink, tone),
+        };
+        topology(self.run, &self.run.names, "Machines".into(), node, message)
+    }
+}
+
+/// A sign with its fill, alone.
+fn sign_of(group: Group) -> Block {
+    queue(1, [group])
+}
+
+/// Draws the places of machines on a ring, each a stroke across it.
+fn draw_points(list: &mut DisplayList, points: &[(f32, Tone)]) {
+    let (center, inner, outer) = (Point::new(50.0, 50.0), 34.0, 46.0);
+    list.arc(
+        center,
+        (inner + outer) / 2.0,
+        0.0,
+        1.0,
+        Stroke::new(Tone::Muted, 1.0),
+    );
+    for (at, tone) in points {
+        let ends = (center.at_turn(inner, *at), center.at_turn(outer, *at));
+        list.segments([ends], Stroke::new(*tone, 1.4));
+    }
+}
+
+/// Draws arcs, filled where they have a tone, with names outside and words within.
+fn draw_ring(
+    list: &mut DisplayList,
+    pieces: &[(f32, f32, Option<Tone>, String)],
+    words: &[String],
+) {
+    let (center, inner, outer) = (Point::new(50.0, 50.0), 26.0, 37.0);
+    // Between two arcs.
+    let gap = 0.004;
+    for (from, to, tone, name) in pieces.iter().filter(|(from, to, ..)| to - from > 3.0 * gap) {
+        let (from, to) = (from + gap, to - gap);
+        if let Some(tone) = tone {
+            list.sectors(center, inner, outer, [(from, to)], tone.area().into());
+        } else {
+            let thin = Stroke::new(Tone::Ink, 1.2);
+            for radius in [inner, outer] {
+                list.arc(center, radius, from, to, thin);
+            }
+            let ends = [from, to];
+            let ends = ends.map(|at| (center.at_turn(inner, at), center.at_turn(outer, at)));
+            list.segments(ends, thin);
+        }
+        let at = center.at_turn(outer + 8.0, (from + to) / 2.0);
+        word(
+            list,
+            name,
+            at,
+            13.0,
+            if tone.is_some() {
+                Tone::Ink
+            } else {
+                Tone::Muted
+            },
+        );
+    }
+    for (line, words) in words.iter().enumerate() {
+        let at = center.moved(0.0, line as f32 * 14.0 - 7.0);
+        word(list, words, at, 12.0, Tone::Ink);
+    }
+}

@@ -1,0 +1,255 @@
+//! The guide's figures from real runs, and what faults do to a move.
+
+use faultline_runtime::testing::{
+    Pairs, expect_said, is_violated, number, property, replay, run, seek,
+};
+use faultline_runtime::{Lab, MetricValue, PropertyState};
+use faultline_view::Panel;
+
+use super::Sharding;
+
+/// Runs to the end of the default run.
+fn finish(set: Pairs, commands: Pairs, seed: u64) -> Lab {
+    run::<Sharding>(set, commands, "10s", seed)
+}
+
+/// Keys per node.
+fn loads(lab: &Lab) -> Vec<u32> {
+    let metrics = lab.metrics().into_iter();
+    let nodes = metrics.filter(|(name, _)| name.starts_with("node."));
+    nodes.map(|(name, _)| number(lab, &name) as u32).collect()
+}
+
+fn is_settled(lab: &Lab) -> bool {
+    let state = property(lab, "every_key_with_its_owner");
+    matches!(state, PropertyState::Held { .. }) && number(lab, "keys_misplaced") == 0.0
+}
+
+/// The figures of the guide, and of a program in Python for the two others.
+#[test]
+fn the_guides_figures_come_out_of_the_run() {
+    for (strategy, moved, before, after) in [
+        ("modulo", 746, [362, 304, 334], [230, 262, 257, 251]),
+        ("ring", 246, [330, 279, 391], [273, 200, 281, 246]),
+        ("rendezvous", 237, [365, 323, 312], [270, 251, 242, 237]),
+        ("jump", 241, [330, 346, 324], [266, 253, 240, 241]),
+    ] {
+        let mut lab = run::<Sharding>(&[("strategy", strategy)], &[], "900ms", 42);
+        assert_eq!(loads(&lab), before, "{strategy}");
+        assert_eq!(number(&lab, "keys_moved"), 0.0, "{strategy}");
+        seek(&mut lab, "10s");
+        assert_eq!(loads(&lab), after, "{strategy}");
+        let moved = f64::from(moved);
+        assert_eq!(number(&lab, "keys_moved"), moved, "{strategy}");
+        assert_eq!(number(&lab, "moved_percent"), moved / 10.0, "{strategy}");
+        let most = f64::from(after.into_iter().max().unwrap());
+        let over_mean = number(&lab, "load_max_over_mean");
+        assert_eq!(over_mean, most * 4.0 / 1_000.0, "{strategy}");
+        assert!(is_settled(&lab), "{strategy}");
+    }
+}
+
+#[test]
+fn figures_do_not_depend_on_the_seed() {
+    for strategy in ["modulo", "ring"] {
+        let figures = |seed| {
+            let lab = finish(&[("strategy", strategy)], &[], seed);
+            (loads(&lab), lab.text())
+        };
+        let first = figures(1);
+        for seed in 2..=20 {
+            assert_eq!(figures(seed), first, "{strategy}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_node_that_leaves_gives_every_key_back() {
+    let leaves: Pairs = &[("nodes", "4"), ("change", "remove")];
+    let removed: Pairs = &[("5s", "remove D")];
+    for lab in [finish(&[], removed, 42), finish(leaves, &[], 42)] {
+        assert_eq!(loads(&lab), [330, 279, 391, 0], "{}", replay(&lab));
+        assert_eq!(number(&lab, "keys_moved"), 246.0);
+        assert_eq!(number(&lab, "moved_expected_percent"), 25.0);
+    }
+}
+
+#[test]
+fn the_table_of_moves_is_the_guides() {
+    for (strategy, expected) in [
+        ("modulo", ["A · 93 92 95", "B 76 · 74 73", "C 72 88 · 83"]),
+        ("ring", ["A · 0 0 57", "B 0 · 0 79", "C 0 0 · 110"]),
+    ] {
+        let lab = finish(&[("strategy", strategy)], &[], 42);
+        let Some(Panel::Table(table)) = lab
+            .view()
+            .panels
+            .into_iter()
+            .find(|panel| matches!(panel, Panel::Table(_)))
+        else {
+            panic!("no table")
+        };
+        let rows: Vec<String> = table.rows.iter().map(|cells| cells.join(" ")).collect();
+        assert_eq!(rows, expected);
+    }
+}
+
+const MODULO_TEXT: &str = "\
+🧪 Testing Strategy: MODULO
+Generating 1000 keys...
+Phase 1: Keys distributed across 3 nodes.
+Phase 2: Adding 'Node D'...
+
+📊 RESULTS:
+Keys Moved:   746/1000
+Percentage:   74.6%
+Visualization: [▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓░░░░░░░░░░░░]
+⚠️ HIGH IMPACT! (Naive sharding requires moving most data)
+";
+
+#[test]
+fn the_text_is_the_guides() {
+    let lab = finish(&[("strategy", "modulo")], &[], 42);
+    assert_eq!(lab.text(), MODULO_TEXT);
+    let one: Pairs = &[("nodes", "1"), ("change", "none")];
+    for (set, command, until, part) in [
+        (one, "heal", "2s", "distributed across 1 node."),
+        (one, "heal", "2s", "Phase 2: Changing nothing..."),
+        (one, "lookup user_123", "2s", "'user_123' maps to Node A"),
+        (&[], "heal", "1.1s", "\nStill moving: "),
+        (&[], "restart B --empty", "2s", "\nLost:         "),
+    ] {
+        let text = run::<Sharding>(set, &[("1s", command)], until, 42).text();
+        assert!(text.contains(part), "{part} is not in\n{text}");
+    }
+}
+
+#[test]
+fn the_guides_key_is_looked_up_with_its_path() {
+    for (strategy, home, said) in [
+        ("modulo", "D", "user_123 moved from B to D."),
+        ("ring", "B", "B 200."),
+    ] {
+        let lab = finish(&[("strategy", strategy)], &[("8s", "lookup user_123")], 42);
+        expect_said(&lab, &[said]);
+        let node = ("lookup_node".into(), MetricValue::from(home));
+        assert!(lab.metrics().contains(&node));
+    }
+}
+
+#[test]
+fn lookups_miss_keys_that_are_on_their_way() {
+    let missed = ["modulo", "ring"].map(|strategy| {
+        let lab = finish(&[("strategy", strategy), ("lookups_per_s", "200")], &[], 42);
+        let [ok, missed] = ["lookups_ok", "lookups_missed"].map(|name| number(&lab, name));
+        // Two hundred a second for ten seconds, less those still unanswered at the end.
+        let all = ok + missed;
+        assert!((1_990.0..=2_000.0).contains(&all), "{all}");
+        missed
+    });
+    assert!(missed[0] > 3.0 * missed[1] && missed[1] > 0.0, "{missed:?}");
+}
+
+/// Checks that after a run with faults every key is with its owner and none was ever lost.
+fn check_nothing_lost(strategy: &str, commands: Pairs, seed: u64) {
+    // Faults take time to get over.
+    let lab = run::<Sharding>(&[("strategy", strategy)], commands, "60s", seed);
+    assert!(!is_violated(&lab, "no_key_lost"), "{}", replay(&lab));
+    assert_eq!(number(&lab, "keys_misplaced"), 0.0, "{}", replay(&lab));
+    assert_eq!(loads(&lab).iter().sum::<u32>(), 1_000, "{}", replay(&lab));
+}
+
+#[test]
+fn no_key_is_lost_when_messages_are_or_a_node_crashes() {
+    for seed in 1..=20 {
+        check_nothing_lost("modulo", &[("0s", "loss 30")], seed);
+        check_nothing_lost("ring", &[("0s", "loss 30")], seed);
+        for at in ["1.01s", "1.05s", "1.2s", "1.4s"] {
+            for node in ["B", "D", "client"] {
+                let [crash, restart] = ["crash", "restart"].map(|verb| format!("{verb} {node}"));
+                check_nothing_lost("modulo", &[(at, &crash), ("3s", &restart)], seed);
+            }
+        }
+    }
+}
+
+#[test]
+fn no_key_is_lost_in_a_storm_of_changes_and_faults() {
+    let storm = [
+        ("0s", "loss 20"),
+        ("0s", "latency 1-300ms"),
+        ("1.1s", "remove A"),
+        ("1.2s", "add"),
+        ("1.3s", "crash C"),
+        ("1.4s", "partition client,A|B,C,D"),
+        ("1.6s", "remove B"),
+        ("1.9s", "heal"),
+        ("2s", "restart C"),
+        ("2.1s", "add E"),
+        ("2.2s", "remove D"),
+        ("2.3s", "add D"),
+        ("2.5s", "pause E"),
+        ("2.6s", "add B"),
+        ("3.5s", "resume E"),
+        ("9s", "loss 0"),
+    ];
+    for seed in 1..=30 {
+        check_nothing_lost("modulo", &storm, seed);
+        check_nothing_lost("ring", &storm, seed);
+    }
+}
+
+/// The canaries: deleting on sending loses keys, and so does a disk that is emptied while it holds
+/// the only copies.
+#[test]
+fn lost_keys_are_caught() {
+    let forgets: Pairs = &[("transfer", "unacknowledged")];
+    let lab = finish(forgets, &[("0s", "loss 30")], 42);
+    assert!(is_violated(&lab, "no_key_lost"));
+    assert!(number(&lab, "keys_lost") > 0.0);
+    let lab = finish(&[("change", "none")], &[("1s", "restart B --empty")], 42);
+    assert!(is_violated(&lab, "no_key_lost"));
+    assert_eq!(number(&lab, "keys_lost"), 279.0);
+}
+
+#[test]
+fn a_client_with_an_empty_disk_learns_the_nodes_from_them() {
+    let lab = finish(&[], &[("3s", "restart client --empty"), ("4s", "add")], 42);
+    assert!(loads(&lab).len() == 5 && is_settled(&lab));
+    assert!(lab.commands().iter().all(|one| one.refused.is_none()));
+}
+
+#[test]
+fn commands_that_make_no_sense_then_say_why() {
+    let one: Pairs = &[("nodes", "1"), ("change", "none")];
+    let full: Pairs = &[("nodes", "25"), ("strategy", "rendezvous")];
+    for (set, before, command, part) in [
+        (&[] as Pairs, "heal", "add D", "D is a member already"),
+        (&[], "remove B", "remove B", "B is no member; use A, C or D"),
+        (one, "heal", "remove A", "A is the last one"),
+        (&[], "crash client", "add", "the client is down"),
+        (full, "heal", "add", "there are 26 nodes already"),
+    ] {
+        let lab = run::<Sharding>(set, &[("2s", before), ("3s", command)], "4s", 42);
+        let refused = lab.commands()[1].refused.clone().unwrap_or_default();
+        assert!(refused.contains(part), "{refused}: {}", replay(&lab));
+    }
+    let mut lab = finish(&[], &[], 42);
+    for (command, part) in [
+        ("remove client", "no node 'client'; use A, B, C or D"),
+        ("add Q", "there is no node 'Q'; use A, B, C, D or E"),
+        ("lookup", "use lookup <key>"),
+    ] {
+        let error = lab.insert(lab.now(), command).unwrap_err().to_string();
+        assert!(error.contains(part), "{error}");
+    }
+    let long = format!("lookup {}", "k".repeat(65));
+    assert!(lab.insert(lab.now(), &long).is_err());
+}
+
+#[test]
+fn the_last_node_stays_and_the_run_settles_without_the_change() {
+    let lab = finish(&[("nodes", "1"), ("change", "remove")], &[], 42);
+    assert_eq!(loads(&lab), [1_000]);
+    assert!(is_settled(&lab));
+}

@@ -1,0 +1,115 @@
+//! What a learner has built, beside what they have built before.
+
+use faultline_runtime::{Lab, MetricValue};
+use serde::{Deserialize, Serialize};
+
+/// So many designs are kept: the last ones, and the best.
+const KEPT_MAX: usize = 6;
+
+/// A program with what it came to.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Design {
+    /// The program.
+    pub code: String,
+    /// The metrics by which designs are compared, in the system's order.
+    pub figures: Vec<f64>,
+}
+
+/// The last designs, the oldest first.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Designs(pub Vec<Design>);
+
+/// What a run has come to, by the metrics that its system [compares](faultline_runtime::SystemInfo::compares).
+pub fn figures(lab: &Lab) -> Vec<f64> {
+    let metrics = lab.metrics();
+    let value = |name: &&str| {
+        let found = metrics.iter().find(|(known, _)| **known == **name);
+        match found {
+            Some((_, MetricValue::Int(value))) => *value as f64,
+            Some((_, MetricValue::Float(value))) => *value,
+            _ => 0.0,
+        }
+    };
+    lab.info().compares.iter().map(value).collect()
+}
+
+impl Design {
+    /// The higher, the better.
+    fn rank(&self) -> (f64, f64) {
+        let figure = |index| self.figures.get(index).copied().unwrap_or(0.0);
+        (figure(0), -figure(1))
+    }
+}
+
+impl Designs {
+    /// Reads what [`Designs::to_text`] wrote.
+    pub fn from_text(text: &str) -> Option<Self> {
+        serde_json::from_str(text).ok()
+    }
+
+    /// As the device keeps it.
+    pub fn to_text(&self) -> String {
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// The place of the best one: the highest first figure, if it is above 0; of equals the lowest
+    /// second one, and then the first design.
+    pub fn best(&self) -> Option<usize> {
+        let places = (0..self.0.len()).filter(|place| self.0[*place].rank().0 > 0.0);
+        places.reduce(|best, place| {
+            if self.0[place].rank() > self.0[best].rank() {
+                place
+            } else {
+                best
+            }
+        })
+    }
+
+    /// Adds a design. One of the same program goes unless it was better, and then the oldest that is
+    /// not the best.
+    pub fn add(&mut self, design: Design) {
+        self.0
+            .retain(|one| one.code.trim() != design.code.trim() || one.rank() > design.rank());
+        self.0.push(design);
+        if self.0.len() > KEPT_MAX {
+            let oldest = usize::from(self.best() == Some(0));
+            self.0.remove(oldest);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_designs_are_kept_and_the_best() {
+        let mut designs = Designs::default();
+        for (code, score) in (0..9).zip([1.0, 9.0, 2.0, 3.0, 4.0, 5.0, 6.0, 7.0, 9.0]) {
+            let code = format!("{code}");
+            let figures = vec![score];
+            designs.add(Design { code, figures });
+        }
+        let codes: Vec<_> = designs.0.iter().map(|one| &*one.code).collect();
+        assert_eq!(codes, ["1", "4", "5", "6", "7", "8"]);
+        assert_eq!(designs.best(), Some(0), "it came first");
+        assert_eq!(
+            Designs::from_text(&designs.to_text()),
+            Some(designs.clone())
+        );
+        designs.add(Design {
+            code: "4 ".into(),
+            figures: vec![4.0],
+        });
+        assert_eq!(designs.0.len(), 6, "the same program once");
+        designs.add(Design {
+            code: "1".into(),
+            figures: vec![0.0],
+        });
+        assert_eq!(
+            designs.0[0].figures,
+            [9.0],
+            "a worse run takes no best away"
+        );
+    }
+}

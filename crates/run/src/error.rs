@@ -1,0 +1,95 @@
+//! Why a run cannot be opened or changed.
+
+use faultline_runtime::{CommandError, ParamError};
+use faultline_sim::Time;
+
+use crate::link::LinkError;
+
+/// Why a run cannot be opened or changed; one line, with what is allowed.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+pub enum RunError {
+    /// No lesson and no system has this name.
+    #[error("{given:?} is neither a lesson nor a system; allowed: {allowed}")]
+    UnknownName {
+        /// The name given.
+        given: String,
+        /// The names there are.
+        allowed: String,
+    },
+    /// No system has this name.
+    #[error("there is no system {given:?}; allowed: {allowed}")]
+    UnknownSystem {
+        /// The name given.
+        given: String,
+        /// The names there are.
+        allowed: String,
+    },
+    /// A parameter that is not there or may not have this value.
+    #[error(transparent)]
+    Param(#[from] ParamError),
+    /// A command that a pane refuses; it was placed in none.
+    #[error("{} {why}", at_and_pane(.at, .pane))]
+    Command {
+        /// When it was to apply.
+        at: Time,
+        /// As given.
+        text: String,
+        /// The pane that refuses it; none where there is only one.
+        pane: Option<String>,
+        /// The pane's answer.
+        why: CommandError,
+    },
+    /// No command has this id.
+    #[error("no command on the timeline has the number {id}")]
+    NoCommand {
+        /// The id given.
+        id: u64,
+    },
+    /// No pane has this name or number.
+    #[error("there is no pane {given:?}; allowed: {allowed}")]
+    NoPane {
+        /// As given.
+        given: String,
+        /// The panes there are.
+        allowed: String,
+    },
+    /// A program for a system that runs none.
+    #[error("{system} takes no program: open the run without it")]
+    NoProgram {
+        /// The system's name.
+        system: &'static str,
+    },
+    /// Parameters that need a program.
+    #[error("{name}={value} needs a program with {usage}")]
+    NeedsProgram {
+        /// The function, as it is written.
+        usage: &'static str,
+        /// The parameter that asks for it.
+        name: String,
+        /// Its value.
+        value: String,
+    },
+    /// A run over other seeds where there is no engine to ask its program.
+    #[error("a run with a program is recorded for each seed by itself")]
+    OtherSeeds,
+    /// More than a link can hold.
+    #[error(transparent)]
+    Limit(#[from] LinkError),
+}
+
+fn at_and_pane(at: &Time, pane: &Option<String>) -> String {
+    match pane {
+        Some(pane) => format!("at {at}, in {pane}:"),
+        None => format!("at {at}:"),
+    }
+}
+
+/// What is allowed, for a message.
+pub fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    let names: Vec<_> = names.collect();
+    if names.is_empty() {
+        "none".to_owned()
+    } else {
+        names.join(", ")
+    }
+}

@@ -1,0 +1,324 @@
+//! Looks for faults that break what must always hold.
+//!
+//! First faults at random over many seeds, as fuzzers do: at any time, or right after a node has
+//! done something. Later, every fourth time, one more fault
+//! in each state that no run has been in yet, as model checkers do. What breaks the property is then
+//! made small: the fewest faults, as early as can be.
+//!
+//! An [`Exploration`] runs nothing: it gives [trials](Exploration::trials), and takes what came of
+//! them. Whoever has it may run them side by side, and finds the same.
+
+mod nemesis;
+mod random;
+mod shrink;
+mod states;
+mod trial;
+
+use std::collections::{BTreeSet, VecDeque};
+
+use faultline_runtime::commands::{Names, fault_text};
+use faultline_runtime::{Lab, PropertyReport};
+use faultline_sim::{Fault, FaultKind, Purpose, Stream, Time};
+use faultline_view::Label;
+use serde::{Deserialize, Serialize};
+
+use crate::SETTLE_EVENTS;
+use crate::error::listed;
+use crate::recording::RecordingRequest;
+use shrink::Shrinking;
+pub use trial::{Outcome, Trial};
+
+/// Trials that are given at once.
+const BATCH: usize = 32;
+/// Batches of random trials before the first others.
+const RANDOM_FIRST: u64 = 128;
+/// The most plans that are kept to be tried.
+const NEXT_MAX: usize = 100_000;
+
+/// What is to be searched.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct ExploreRequest {
+    /// A run of one pane, whose commands stay.
+    pub run: RecordingRequest,
+    /// The property to be broken; empty: any that must always hold.
+    pub property: String,
+    /// What may happen; none: for each property what it claims to survive.
+    pub faults: Option<Vec<FaultKind>>,
+}
+
+/// How far a search has come.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Explored {
+    /// Runs that were tried.
+    pub runs: u64,
+    /// States in which one fault more was tried.
+    pub states: u64,
+    /// What was found, as small as it is by now.
+    pub found: Option<Counterexample>,
+    /// It gets no smaller: the search is over.
+    pub is_over: bool,
+}
+
+/// A search for faults that break what must always hold.
+pub struct Exploration {
+    run: RecordingRequest,
+    names: Vec<Label>,
+    events_max: u64,
+    goals: Vec<Goal>,
+    runs: u64,
+    batches: u64,
+    /// How many trials had random faults, and how many seeds were tried without any.
+    random: u64,
+    calm: u64,
+    states: BTreeSet<u64>,
+    /// Plans with one fault more than others that were tried.
+    next: VecDeque<Plan>,
+    /// What is being tried.
+    trying: Vec<Plan>,
+    found: Option<Shrinking>,
+}
+
+/// A property that must always hold, with the faults that it must survive.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Promise {
+    /// The property's name.
+    pub name: &'static str,
+    /// The faults.
+    pub faults: Vec<FaultKind>,
+}
+
+/// Properties that claim to survive the same faults.
+#[derive(Clone, Debug, PartialEq)]
+struct Goal {
+    faults: Vec<FaultKind>,
+    properties: Vec<&'static str>,
+}
+
+/// What is done to a run.
+#[derive(Clone, Debug, PartialEq)]
+struct Plan {
+    /// The goal's index.
+    goal: usize,
+    seed: u64,
+    faults: Vec<(Time, Fault)>,
+    /// The seed of a nemesis that adds faults while it runs.
+    nemesis: Option<u64>,
+    /// Whether its states are of interest, for another fault in each.
+    branches: bool,
+}
+
+/// Faults that break a property.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Counterexample {
+    /// The property.
+    pub property: String,
+    /// When it is broken, nanoseconds.
+    pub at: u64,
+    /// The run's seed.
+    pub seed: u64,
+    /// The commands, (time in nanoseconds, text), in the order they apply.
+    pub commands: Vec<(u64, String)>,
+}
+
+/// A system without a property of this name that must always hold.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+#[error("{system} has no property {given:?} that must always hold; use {allowed}")]
+pub struct NoProperty {
+    system: &'static str,
+    given: String,
+    allowed: String,
+}
+
+impl Exploration {
+    /// Begins; `lab` is the run without faults.
+    ///
+    /// # Errors
+    /// No such property.
+    pub fn new(request: ExploreRequest, lab: &mut Lab) -> Result<Self, NoProperty> {
+        lab.seek(Time::from_nanos(request.run.until), SETTLE_EVENTS);
+        let ExploreRequest {
+            run,
+            property,
+            faults,
+        } = request;
+        let mut always = lab.properties();
+        always.retain(|report| report.kind == "always");
+        let is_meant = |report: &&PropertyReport| property.is_empty() || report.name == property;
+        let mut goals: Vec<Goal> = Vec::new();
+        for report in always.iter().filter(is_meant) {
+            let faults = faults.as_deref().unwrap_or(report.survives);
+            match goals.iter_mut().find(|goal| goal.faults == faults) {
+                Some(goal) => goal.properties.push(report.name),
+                None => goals.push(Goal {
+                    faults: faults.to_vec(),
+                    properties: vec![report.name],
+                }),
+            }
+        }
+        if goals.is_empty() {
+            return Err(NoProperty {
+                system: lab.info().name,
+                given: property,
+                allowed: listed(always.iter().map(|report| report.name)),
+            });
+        }
+        Ok(Self {
+            run,
+            names: lab.node_names(),
+            events_max: lab.events() * 4 + 1_000,
+            goals,
+            runs: 0,
+            batches: 0,
+            random: 0,
+            calm: 0,
+            states: BTreeSet::new(),
+            next: VecDeque::new(),
+            trying: Vec::new(),
+            found: None,
+        })
+    }
+
+    /// What to try next; nothing once something is found and as small as it gets.
+    pub fn trials(&mut self) -> Vec<Trial> {
+        self.batches += 1;
+        self.trying = match &mut self.found {
+            Some(found) => found.smaller(self.run.seed),
+            None if self.batches <= RANDOM_FIRST || !self.batches.is_multiple_of(4) => {
+                (0..BATCH).map(|_| self.random_plan()).collect()
+            }
+            None => {
+                if self.next.is_empty() {
+                    self.add_calm_runs();
+                }
+                let count = self.next.len().min(BATCH);
+                self.next.drain(..count).collect()
+            }
+        };
+        self.runs += self.trying.len() as u64;
+        self.trying.iter().map(|plan| self.trial(plan)).collect()
+    }
+
+    /// Takes what came of the last trials, in their order.
+    pub fn take(&mut self, outcomes: Vec<Outcome>) {
+        let mut plans = std::mem::take(&mut self.trying);
+        for (plan, outcome) in plans.iter_mut().zip(&outcomes) {
+            plan.faults.extend(outcome.struck.iter().cloned());
+            if let Some((_, broken)) = outcome.broken {
+                plan.faults.retain(|(at, _)| *at <= broken);
+            }
+        }
+        if let Some(found) = &mut self.found {
+            return found.take(plans, &outcomes);
+        }
+        for (plan, outcome) in plans.into_iter().zip(outcomes) {
+            if let Some(broken) = outcome.broken {
+                self.found = Some(Shrinking::new(plan, broken));
+                return;
+            }
+            for branch in outcome.branches {
+                if self.states.insert(branch.state) && self.next.len() < NEXT_MAX {
+                    let more = branch.faults.into_iter().map(|fault| Plan {
+                        faults: [&plan.faults[..], &[(branch.at, fault)]].concat(),
+                        ..plan.clone()
+                    });
+                    self.next.extend(more);
+                }
+            }
+        }
+    }
+
+    /// How far it has come.
+    pub fn explored(&self) -> Explored {
+        let found = self.found.as_ref();
+        Explored {
+            runs: self.runs,
+            states: self.states.len() as u64,
+            is_over: found.is_some_and(Shrinking::is_over),
+            found: found.map(|found| Counterexample {
+                property: found.broken.0.to_owned(),
+                // At a whole millisecond it is broken already.
+                at: found.broken.1.as_nanos().next_multiple_of(1_000_000),
+                seed: found.plan.seed,
+                commands: self.commands(&found.plan),
+            }),
+        }
+    }
+
+    /// What must hold, with what may happen.
+    pub fn promises(&self) -> Vec<Promise> {
+        let promises = self.goals.iter().flat_map(|goal| {
+            let promise = |name: &&'static str| Promise {
+                name,
+                faults: goal.faults.clone(),
+            };
+            goal.properties.iter().map(promise)
+        });
+        promises.collect()
+    }
+
+    /// Random faults; in every second run of a goal with another seed.
+    fn random_plan(&mut self) -> Plan {
+        // A goal has a turn for each of its properties.
+        let goals = self.goals.iter().enumerate();
+        let turns: Vec<_> = goals
+            .flat_map(|(index, goal)| goal.properties.iter().map(move |_| index))
+            .collect();
+        let (number, count) = (self.random, turns.len() as u64);
+        self.random += 1;
+        let (goal, round) = (turns[(number % count) as usize], number / count);
+        let random = &mut Stream::derive(self.run.seed, Purpose::Chaos, number);
+        let end = Time::from_nanos(self.run.until);
+        let nemesis = (round % 5 > 0).then(|| random.range(0, u64::MAX));
+        Plan {
+            goal,
+            nemesis,
+            seed: self.run.seed.wrapping_add(round / 2 * (round % 2)),
+            faults: match nemesis {
+                Some(_) => Vec::new(),
+                None => random::faults(&self.goals[goal].faults, self.names.len(), end, random),
+            },
+            branches: false,
+        }
+    }
+
+    /// A run without any fault for each goal, with the next seed.
+    fn add_calm_runs(&mut self) {
+        let seed = self.run.seed.wrapping_add(self.calm);
+        self.calm += 1;
+        let plan = |goal| Plan {
+            goal,
+            seed,
+            faults: Vec::new(),
+            nemesis: None,
+            branches: true,
+        };
+        self.next.extend((0..self.goals.len()).map(plan));
+    }
+
+    fn trial(&self, plan: &Plan) -> Trial {
+        let mut run = self.run.clone();
+        run.seed = plan.seed;
+        for pane in &mut run.panes {
+            pane.commands.extend(self.commands(plan));
+            pane.commands.sort_by_key(|(at, _)| *at);
+        }
+        let last = plan.faults.last().map_or(Time::ZERO, |(at, _)| *at);
+        // What takes much longer to break is no smaller.
+        let found = self.found.as_ref().map(|found| found.broken.1.as_nanos());
+        let until = found.map_or(run.until, |at| run.until.min(at + run.until / 4));
+        Trial {
+            until: Time::from_nanos(until),
+            nemesis: plan.nemesis,
+            run,
+            goal: self.goals[plan.goal].clone(),
+            branches_from: plan.branches.then_some(last),
+            events_max: self.events_max,
+        }
+    }
+
+    fn commands(&self, plan: &Plan) -> Vec<(u64, String)> {
+        let text =
+            |(at, fault): &(Time, Fault)| (at.as_nanos(), fault_text(fault, Names(&self.names)));
+        plan.faults.iter().map(text).collect()
+    }
+}

@@ -1,0 +1,79 @@
+//! One run of a search.
+
+use faultline_runtime::commands::{Names, fault_text};
+use faultline_runtime::{Lab, PropertyState};
+use faultline_sim::{Fault, Time};
+
+use super::Goal;
+use super::nemesis::Nemesis;
+use super::random::FAULTS_MAX;
+use super::states::{self, Branch};
+use crate::recording::RecordingRequest;
+
+/// A run to be tried.
+pub struct Trial {
+    /// The run.
+    pub run: RecordingRequest,
+    pub(super) goal: Goal,
+    pub(super) until: Time,
+    pub(super) nemesis: Option<u64>,
+    /// From when on its states are of interest.
+    pub(super) branches_from: Option<Time>,
+    /// The most events that it may take. Some faults make messages without end.
+    pub(super) events_max: u64,
+}
+
+/// What came of a trial.
+pub struct Outcome {
+    /// The property that was broken first, and when.
+    pub(super) broken: Option<(&'static str, Time)>,
+    /// The faults of its nemesis, in the order they apply.
+    pub(super) struck: Vec<(Time, Fault)>,
+    pub(super) branches: Vec<Branch>,
+}
+
+impl Trial {
+    /// Tries it; `lab` is [its run](Trial::run), started.
+    pub fn outcome(&self, lab: &mut Lab) -> Outcome {
+        let struck = self.nemesis.map(|seed| self.run_with_nemesis(lab, seed));
+        let events = self.events_max.saturating_sub(lab.events());
+        lab.seek(self.until.max(lab.now()), events);
+        let reports = lab.properties().into_iter();
+        let broken = reports.filter_map(|report| match report.state {
+            PropertyState::Violated { at } if self.goal.properties.contains(&report.name) => {
+                Some((report.name, at))
+            }
+            _ => None,
+        });
+        let branches = |from| states::branches(lab, from, &self.goal.faults);
+        Outcome {
+            broken: broken.min_by_key(|(_, at)| *at),
+            struck: struck.unwrap_or_default(),
+            branches: self.branches_from.map(branches).unwrap_or_default(),
+        }
+    }
+
+    /// Goes on instant by instant. The faults are commands like any, so the run replays without
+    /// its nemesis.
+    fn run_with_nemesis(&self, lab: &mut Lab, seed: u64) -> Vec<(Time, Fault)> {
+        let (names, end) = (lab.node_names(), Time::from_nanos(self.run.until));
+        let mut nemesis = Nemesis::new(seed, self.run.seed, &self.goal.faults, names.len(), end);
+        let strike = |lab: &mut Lab, mut faults: Vec<(Time, Fault)>| {
+            faults.retain(|(at, fault)| lab.insert(*at, &fault_text(fault, Names(&names))).is_ok());
+            faults
+        };
+        let mut struck = strike(lab, nemesis.opening());
+        while let Some(next) = lab.next_time().filter(|next| *next <= self.until)
+            && struck.len() < FAULTS_MAX
+            && lab.events() < self.events_max
+        {
+            let first = lab.last_entry() + 1;
+            lab.seek(next, self.events_max);
+            let entries: Vec<_> = lab.entries(first, usize::MAX).collect();
+            let faults = nemesis.answer(&entries).unwrap_or_default();
+            struck.extend(strike(lab, faults));
+        }
+        struck.sort_by_key(|(at, _)| *at);
+        struck
+    }
+}

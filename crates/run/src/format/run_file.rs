@@ -1,0 +1,297 @@
+//! The run as a file: what a link holds, for people to read, to keep and to change by hand.
+//!
+//! ```json
+//! {
+//!   "product": "Faultline",
+//!   "version": 1,
+//!   "system": "sharding",
+//!   "seed": 1,
+//!   "panes": [
+//!     { "id": "modulo", "set": { "strategy": "modulo" } },
+//!     { "id": "ring", "title": "Ring rule" }
+//!   ],
+//!   "commands": [{ "at": "1s", "command": "crash A", "pane": "ring" }],
+//!   "at": "10s"
+//! }
+//! ```
+//!
+//! What comes in is untrusted, as a link is: it has a size limit, a strict schema and the limits
+//! of links, and every error is one line.
+
+use faultline_runtime::text::shortened;
+use faultline_sim::Time;
+use serde::de::{Deserialize, Deserializer, Error as _, IgnoredAny};
+
+use super::layout::{Members, lines, member, quoted};
+use crate::link::LinkError;
+use crate::run::{Pane, Panes, Run, TimedCommand};
+
+/// The version of the form that this Faultline writes and reads.
+const VERSION: u32 = 1;
+/// Bytes of a run file: several times what a link can hold.
+pub const MAX_FILE_BYTES: usize = 1 << 20;
+/// What a file says it is of.
+const PRODUCT: &str = "Faultline";
+
+/// Why a text is no run file, or a run does not fit in one.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum RunFileError {
+    /// Larger than any run.
+    #[error("the file has {given} bytes; a run file has at most {MAX_FILE_BYTES}")]
+    TooLarge {
+        /// How many.
+        given: usize,
+    },
+    /// Not JSON, or JSON of something else.
+    #[error("this is not a run file, {{\"product\": \"Faultline\", \"version\": 1, ...}}: {why}")]
+    NotARunFile {
+        /// What the reader met, with line and column.
+        why: String,
+    },
+    /// Made by a later Faultline.
+    #[error(
+        "the run file has version {given}, made by a newer Faultline; this one reads version \
+         {VERSION}: update it, or reload its page"
+    )]
+    Newer {
+        /// The version given.
+        given: u32,
+    },
+    /// A run file that does not keep to its form.
+    #[error("the run file is not well formed: {why}")]
+    Malformed {
+        /// What the reader met, with line and column.
+        why: String,
+    },
+    /// A part of the run breaks a limit.
+    #[error(transparent)]
+    Limit(#[from] LinkError),
+}
+
+impl Run {
+    /// The run as a run file, which [`Run::from_file`] reads back as the same run.
+    ///
+    /// # Errors
+    /// A run that breaks the limits of links, or whose file would be larger than is read.
+    pub fn to_file(&self) -> Result<String, RunFileError> {
+        self.check_limits()?;
+        let mut members = vec![
+            member("product", &quoted(PRODUCT)),
+            member("version", &VERSION.to_string()),
+            member("system", &quoted(&self.system)),
+        ];
+        if !self.lesson.is_empty() {
+            members.push(member("lesson", &quoted(&self.lesson)));
+        }
+        members.push(member("seed", &self.seed.to_string()));
+        if !self.params.is_empty() {
+            let params = lines(['{', '}'], 2, &params(&self.params));
+            members.push(member("params", &params));
+        }
+        if !self.panes.is_empty() {
+            let panes: Vec<_> = self.panes.iter().map(pane).collect();
+            members.push(member("panes", &lines(['[', ']'], 2, &panes)));
+        }
+        if !self.commands.is_empty() {
+            let commands = self.commands.iter().map(|one| command(one, &self.panes));
+            let commands: Vec<_> = commands.collect();
+            members.push(member("commands", &lines(['[', ']'], 2, &commands)));
+        }
+        members.push(time("at", self.at));
+        if self.steps > 0 {
+            members.push(member("steps", &self.steps.to_string()));
+        }
+        for (name, text) in [("step", &self.step), ("code", &self.code)] {
+            if !text.is_empty() {
+                members.push(member(name, &quoted(text)));
+            }
+        }
+        let text = lines(['{', '}'], 0, &members) + "\n";
+        check_size(&text)?;
+        Ok(text)
+    }
+
+    /// Reads a run file.
+    ///
+    /// # Errors
+    /// Everything that is not a run file within the limits, by what is wrong with it. No text
+    /// makes it panic.
+    pub fn from_file(text: &str) -> Result<Run, RunFileError> {
+        check_size(text)?;
+        // Editors of some systems put a mark in front.
+        let text = text.trim_start_matches('\u{feff}');
+        let other = |why: &str| RunFileError::NotARunFile {
+            why: shortened(why, 300),
+        };
+        let head: Head = serde_json::from_str(text).map_err(|why| other(&why.to_string()))?;
+        if head.product != PRODUCT {
+            return Err(other("its product is another"));
+        }
+        match head.version {
+            VERSION => {}
+            0 => return Err(other("its version is no whole number from 1 on")),
+            given => return Err(RunFileError::Newer { given }),
+        }
+        let file: File = serde_json::from_str(text).map_err(malformed)?;
+        let run = file.run()?;
+        run.check_limits()?;
+        Ok(run)
+    }
+}
+
+fn check_size(text: &str) -> Result<(), RunFileError> {
+    if text.len() <= MAX_FILE_BYTES {
+        return Ok(());
+    }
+    Err(RunFileError::TooLarge { given: text.len() })
+}
+
+fn time(name: &str, nanos: u64) -> String {
+    member(name, &quoted(&Time::from_nanos(nanos).to_string()))
+}
+
+fn params(params: &[(String, String)]) -> Vec<String> {
+    let params = params.iter();
+    params
+        .map(|(name, value)| member(name, &quoted(value)))
+        .collect()
+}
+
+/// An object on one line.
+fn object(members: &[String]) -> String {
+    format!("{{ {} }}", members.join(", "))
+}
+
+fn pane(pane: &Pane) -> String {
+    let mut members = vec![member("id", &quoted(&pane.id))];
+    for (name, text) in [("title", &pane.title), ("term", &pane.term)] {
+        if !text.is_empty() {
+            members.push(member(name, &quoted(text)));
+        }
+    }
+    if !pane.set.is_empty() {
+        members.push(member("set", &object(&params(&pane.set))));
+    }
+    object(&members)
+}
+
+fn command(command: &TimedCommand, panes: &[Pane]) -> String {
+    let mut members = vec![
+        time("at", command.at),
+        member("command", &quoted(&command.text)),
+    ];
+    if let Panes::Only(index) = command.panes
+        && let Some(pane) = panes.get(index)
+    {
+        members.push(member("pane", &quoted(&pane.id)));
+    }
+    object(&members)
+}
+
+/// What every version says first.
+#[derive(serde::Deserialize)]
+struct Head {
+    product: String,
+    version: u32,
+}
+
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    #[serde(rename = "product")]
+    _product: IgnoredAny,
+    #[serde(rename = "version")]
+    _version: IgnoredAny,
+    system: String,
+    #[serde(default)]
+    lesson: String,
+    seed: u64,
+    #[serde(default)]
+    params: Members<String>,
+    #[serde(default)]
+    panes: Vec<PaneEntry>,
+    #[serde(default)]
+    commands: Vec<CommandEntry>,
+    #[serde(default, deserialize_with = "nanos")]
+    at: u64,
+    #[serde(default)]
+    steps: u64,
+    #[serde(default)]
+    step: String,
+    #[serde(default)]
+    code: String,
+}
+
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+struct PaneEntry {
+    id: String,
+    #[serde(default)]
+    title: String,
+    #[serde(default)]
+    term: String,
+    #[serde(default)]
+    set: Members<String>,
+}
+
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+struct CommandEntry {
+    #[serde(deserialize_with = "nanos")]
+    at: u64,
+    command: String,
+    pane: Option<String>,
+}
+
+/// A time as people write it, in nanoseconds.
+fn nanos<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
+    let text = String::deserialize(deserializer)?;
+    let time: Time = text.parse().map_err(D::Error::custom)?;
+    Ok(time.as_nanos())
+}
+
+impl File {
+    fn run(self) -> Result<Run, RunFileError> {
+        let pane = |pane: PaneEntry| Pane {
+            id: pane.id,
+            title: pane.title,
+            term: pane.term,
+            set: pane.set.0,
+        };
+        let panes: Vec<Pane> = self.panes.into_iter().map(pane).collect();
+        let mut run = Run {
+            system: self.system,
+            lesson: self.lesson,
+            seed: self.seed,
+            params: self.params.0,
+            panes,
+            code: self.code,
+            commands: Vec::new(),
+            at: self.at,
+            steps: self.steps,
+            step: self.step,
+        };
+        // Written by hand, they may be in any order; those of equal times keep theirs.
+        for CommandEntry { at, command, pane } in self.commands {
+            let panes = match pane {
+                None => Panes::All,
+                Some(id) => {
+                    let index = run.panes.iter().position(|pane| pane.id == id);
+                    let unknown =
+                        || malformed(format!("there is no pane {id:?}, for which a command is"));
+                    Panes::Only(index.ok_or_else(unknown)?)
+                }
+            };
+            let text = command;
+            run.place(TimedCommand { at, text, panes });
+        }
+        Ok(run)
+    }
+}
+
+/// The text may quote what was given.
+fn malformed(why: impl ToString) -> RunFileError {
+    RunFileError::Malformed {
+        why: shortened(&why.to_string(), 300),
+    }
+}

@@ -1,0 +1,378 @@
+//! A run as text that fits in an address, and back.
+//!
+//! A code is its version, a dot, and then the run in postcard's encoding
+//! (<https://postcard.jamesmunns.com/wire-format>), zlib-compressed, in base64url without padding
+//! (RFC 1950 and RFC 4648 section 5). The version names the form, so that links made today stay
+//! readable when the form changes. zlib's checksum tells a link that was cut off.
+//! A run holds all that it needs: a lesson that was changed since does not change it.
+//! What comes in is untrusted: every part has a limit, and every error is one line that says
+//! what is wrong and what is allowed.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use faultline_runtime::text::shortened;
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use miniz_oxide::inflate::TINFLStatus;
+use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::run::{Panes, Run};
+
+/// The form of link that this Faultline writes and reads.
+pub const LINK_VERSION: u64 = 1;
+/// Characters a run's code may have. Browsers and chat programs carry this much.
+pub const MAX_LINK_CHARS: usize = 32 * 1024;
+/// How hard the bytes are compressed, of 10: runs are small.
+const COMPRESSION: u8 = 9;
+/// Bytes a code may unpack to.
+pub const MAX_RUN_BYTES: usize = 256 * 1024;
+/// Commands a run may have.
+pub const MAX_COMMANDS: usize = 1_000;
+/// Bytes of one command's text.
+pub const MAX_COMMAND_BYTES: usize = 1_024;
+/// Runs side by side.
+pub const MAX_PANES: usize = 3;
+/// Bytes of a pane's title.
+pub const MAX_TITLE_BYTES: usize = 100;
+/// Parameters a run may set, and each of its panes besides.
+pub const MAX_PARAMS: usize = 64;
+/// Bytes of a name: of a lesson, system, step or parameter.
+pub const MAX_NAME_BYTES: usize = 64;
+/// Bytes of a parameter's value.
+pub const MAX_VALUE_BYTES: usize = 200;
+/// Steps into one instant.
+pub const MAX_STEPS: u64 = 1_000_000;
+/// Bytes of the learner's program.
+pub const MAX_CODE_BYTES: usize = 64 * 1024;
+/// The latest virtual time in a run, nanoseconds: a million seconds. Whole numbers up to here
+/// are exact in a browser's numbers too.
+pub const MAX_TIME_NS: u64 = 1_000_000_000_000_000;
+
+/// Why a text is no run, or a run does not fit in a link.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum LinkError {
+    /// An address without a run.
+    #[error("the address holds no run; a shared link has ?run=1.… after the lesson's name")]
+    NoRun,
+    /// No version in front.
+    #[error("a run's code starts with its version, \"1.\"; this one starts with \"{start}\"")]
+    NoVersion {
+        /// The first characters given.
+        start: String,
+    },
+    /// Made by a later Faultline.
+    #[error(
+        "the link has version {given}, made by a newer Faultline; this one reads version \
+         {LINK_VERSION}: update it, or reload its page"
+    )]
+    Newer {
+        /// The version given.
+        given: u64,
+    },
+    /// More characters than a link may have.
+    #[error("the link's code has {given} characters; at most {MAX_LINK_CHARS} are allowed")]
+    TooLong {
+        /// How many.
+        given: usize,
+    },
+    /// A character that no code has.
+    #[error(
+        "character {position} of the link's code is {character:?}; allowed are A-Z a-z 0-9 - _"
+    )]
+    Character {
+        /// Counted from 1, after the version.
+        position: usize,
+        /// Which one.
+        character: char,
+    },
+    /// Cut off or changed on its way.
+    #[error("the link is cut off or damaged, its checksum does not fit: copy it again, all of it")]
+    Damaged,
+    /// Unpacks to more than a run may have.
+    #[error(
+        "the link unpacks to more than {MAX_RUN_BYTES} bytes, which is the most a run may have"
+    )]
+    TooLarge,
+    /// Intact, but what it holds is not a run.
+    #[error("the link is intact but holds no run; allowed are links that Faultline made")]
+    NotARun,
+    /// A part of the run breaks a limit.
+    #[error("the run's {what} {problem}")]
+    Limit {
+        /// Which part, e.g. "command 3".
+        what: String,
+        /// What is wrong and what is allowed, e.g. "has 300 bytes; at most 200 are allowed".
+        problem: String,
+    },
+    /// A story that cannot be told: what is wrong and what is allowed.
+    #[error("the story's {0}")]
+    Story(String),
+    /// An address that names one lesson and holds a run of another.
+    #[error("the address is of {address}, but the run in it is of {run}")]
+    OtherLesson {
+        /// As the address says.
+        address: String,
+        /// As the run says.
+        run: String,
+    },
+}
+
+impl Run {
+    /// The run's code, e.g. `1.eJyr…`: goes after `?run=` in an address.
+    ///
+    /// # Errors
+    /// A part that breaks a limit, or a run whose code is longer than a link may be: what this
+    /// writes, [`Run::from_link`] reads.
+    pub fn to_link(&self) -> Result<String, LinkError> {
+        self.check_limits()?;
+        encode(self)
+    }
+
+    /// Reads a run from a whole address, its fragment, or the bare code. Space and quotation
+    /// marks around it are ignored, since people copy links out of sentences.
+    ///
+    /// # Errors
+    /// Everything that is not a run within the limits, by what is wrong with it. No text makes
+    /// it panic, and none makes it take more memory than 64 times [`MAX_RUN_BYTES`].
+    pub fn from_link(text: &str) -> Result<Run, LinkError> {
+        let run: Run = decode(find_code(text)?)?;
+        run.check_limits()?;
+        Ok(run)
+    }
+
+    /// Whether every part keeps the limits that links have.
+    ///
+    /// # Errors
+    /// [`LinkError::Limit`] for the first part that does not.
+    pub fn check_limits(&self) -> Result<(), LinkError> {
+        check_name("system", &self.system, false)?;
+        check_name("lesson", &self.lesson, true)?;
+        check_name("step", &self.step, true)?;
+        check_params("parameter", &self.params)?;
+        at_most("program", self.code.len(), MAX_CODE_BYTES, "bytes")?;
+        if let Some(bad) = self
+            .code
+            .chars()
+            .find(|c| c.is_control() && !matches!(c, '\n' | '\t'))
+        {
+            return Err(limit(
+                "program",
+                format!("holds the control character {bad:?}"),
+            ));
+        }
+        at_most("list of panes", self.panes.len(), MAX_PANES, "entries")?;
+        for pane in &self.panes {
+            check_name("pane", &pane.id, false)?;
+            check_line("pane's title", &pane.title, MAX_TITLE_BYTES)?;
+            check_line("pane's term", &pane.term, MAX_TITLE_BYTES)?;
+            check_params("pane's parameter", &pane.set)?;
+        }
+        let commands = &self.commands;
+        at_most("list of commands", commands.len(), MAX_COMMANDS, "entries")?;
+        for (index, command) in commands.iter().enumerate() {
+            let what = format!("command {}", index + 1);
+            check_time(&what, command.at)?;
+            check_line(&what, &command.text, MAX_COMMAND_BYTES)?;
+            let is_late = index > 0 && commands[index - 1].at > command.at;
+            if is_late {
+                let problem = "stands before the one before it; the order is that of their times";
+                return Err(limit(&what, problem.to_owned()));
+            }
+            let panes = self.panes.len().max(1);
+            if matches!(command.panes, Panes::Only(pane) if pane >= panes) {
+                let problem = format!("is for a pane that is not there; there are {panes}");
+                return Err(limit(&what, problem));
+            }
+        }
+        check_time("cursor", self.at)?;
+        if self.steps > MAX_STEPS {
+            let problem = format!(
+                "takes {} steps; at most {MAX_STEPS} are allowed",
+                self.steps
+            );
+            return Err(limit("cursor", problem));
+        }
+        Ok(())
+    }
+}
+
+/// The code of a run or a story.
+pub fn encode(value: &impl Serialize) -> Result<String, LinkError> {
+    // Plain data, which postcard can always write.
+    let bytes = postcard::to_allocvec(value).unwrap_or_default();
+    if bytes.len() > MAX_RUN_BYTES {
+        return Err(LinkError::TooLarge);
+    }
+    let packed = compress_to_vec_zlib(&bytes, COMPRESSION);
+    let code = format!("{LINK_VERSION}.{}", URL_SAFE_NO_PAD.encode(packed));
+    if code.len() > MAX_LINK_CHARS {
+        return Err(LinkError::TooLong { given: code.len() });
+    }
+    Ok(code)
+}
+
+/// Reads what [`encode`] wrote, and nothing else.
+pub fn decode<T: DeserializeOwned + Serialize>(code: &str) -> Result<T, LinkError> {
+    if code.len() > MAX_LINK_CHARS {
+        return Err(LinkError::TooLong {
+            given: code.chars().count(),
+        });
+    }
+    let body = match version_and_body(code) {
+        Some((LINK_VERSION, body)) => body,
+        Some((given, _)) if given > LINK_VERSION => {
+            return Err(LinkError::Newer { given });
+        }
+        _ => {
+            return Err(LinkError::NoVersion {
+                start: shortened(code, 12),
+            });
+        }
+    };
+    let bytes = unpack(body)?;
+    let value: T = postcard::from_bytes(&bytes).map_err(|_| LinkError::NotARun)?;
+    // Bytes that follow the value, or numbers with needless zeros, are nothing that we wrote.
+    if postcard::to_allocvec(&value).unwrap_or_default() != bytes {
+        return Err(LinkError::NotARun);
+    }
+    Ok(value)
+}
+
+/// A link without what a sentence has around it.
+pub fn without_sentence(text: &str) -> &str {
+    text.trim_matches(|c: char| c.is_whitespace() || "<>()\"'`“”‘’.,;:!".contains(c))
+}
+
+/// The code within an address, a fragment or alone.
+fn find_code(text: &str) -> Result<&str, LinkError> {
+    let text = without_sentence(text);
+    let is_address = text.contains(['#', '/', '?', '&', '=']);
+    if !is_address {
+        return if text.is_empty() {
+            Err(LinkError::NoRun)
+        } else {
+            Ok(text)
+        };
+    }
+    let fragment = text.split_once('#').map_or(text, |(_, fragment)| fragment);
+    let query = fragment
+        .split_once('?')
+        .map_or(fragment, |(_, query)| query);
+    query
+        .split('&')
+        .find_map(|part| part.strip_prefix("run="))
+        .ok_or(LinkError::NoRun)
+}
+
+/// Splits `12.abc` into 12 and `abc`.
+fn version_and_body(code: &str) -> Option<(u64, &str)> {
+    let (version, body) = code.split_once('.').unwrap_or((code, ""));
+    let digits = !version.is_empty() && version.bytes().all(|b| b.is_ascii_digit());
+    if !digits {
+        return None;
+    }
+    // A version too long for a number is newer than ours all the same.
+    Some((version.parse().unwrap_or(u64::MAX), body))
+}
+
+/// The bytes in a code.
+fn unpack(body: &str) -> Result<Vec<u8>, LinkError> {
+    let foreign = |c: &char| !(c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
+    if let Some((index, character)) = body.chars().enumerate().find(|(_, c)| foreign(c)) {
+        return Err(LinkError::Character {
+            position: index + 1,
+            character,
+        });
+    }
+    let packed = URL_SAFE_NO_PAD.decode(body);
+    let packed = packed.map_err(|_| LinkError::Damaged)?;
+    let mut bytes = vec![0; MAX_RUN_BYTES];
+    let flags = inflate_flags::TINFL_FLAG_PARSE_ZLIB_HEADER
+        | inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
+    let state = &mut Box::<DecompressorOxide>::default();
+    let (status, read, written) = decompress(state, &packed, &mut bytes, 0, flags);
+    match status {
+        // Nothing may follow either.
+        TINFLStatus::Done if read == packed.len() => {
+            bytes.truncate(written);
+            Ok(bytes)
+        }
+        TINFLStatus::HasMoreOutput => Err(LinkError::TooLarge),
+        _ => Err(LinkError::Damaged),
+    }
+}
+
+fn limit(what: &str, problem: String) -> LinkError {
+    LinkError::Limit {
+        what: what.to_owned(),
+        problem,
+    }
+}
+
+fn at_most(what: &str, given: usize, allowed: usize, unit: &str) -> Result<(), LinkError> {
+    if given <= allowed {
+        return Ok(());
+    }
+    Err(limit(
+        what,
+        format!("has {given} {unit}; at most {allowed} are allowed"),
+    ))
+}
+
+fn check_time(what: &str, at: u64) -> Result<(), LinkError> {
+    if at <= MAX_TIME_NS {
+        return Ok(());
+    }
+    Err(limit(
+        what,
+        format!("stands at {at} ns; at most {MAX_TIME_NS} ns are allowed"),
+    ))
+}
+
+/// Text on one line, as commands and values are.
+fn check_line(what: &str, text: &str, allowed: usize) -> Result<(), LinkError> {
+    at_most(what, text.len(), allowed, "bytes")?;
+    match text.chars().find(|c| c.is_control()) {
+        Some(bad) => Err(limit(what, format!("holds the control character {bad:?}"))),
+        None => Ok(()),
+    }
+}
+
+/// A name as lessons, systems, steps and parameters have it.
+fn check_name(what: &str, name: &str, may_be_empty: bool) -> Result<(), LinkError> {
+    at_most(what, name.len(), MAX_NAME_BYTES, "bytes")?;
+    if name.is_empty() && !may_be_empty {
+        return Err(limit(what, "has no name".to_owned()));
+    }
+    if is_name(name) {
+        return Ok(());
+    }
+    Err(limit(
+        what,
+        format!("is named {name:?}; names are made of a-z 0-9 - _"),
+    ))
+}
+
+fn check_params(what: &str, params: &[(String, String)]) -> Result<(), LinkError> {
+    at_most(
+        &format!("list of {what}s"),
+        params.len(),
+        MAX_PARAMS,
+        "entries",
+    )?;
+    for (index, (name, value)) in params.iter().enumerate() {
+        check_name(what, name, false)?;
+        check_line(&format!("{what} {name}"), value, MAX_VALUE_BYTES)?;
+        if params[..index].iter().any(|(earlier, _)| earlier == name) {
+            return Err(limit(what, format!("{name} is set twice")));
+        }
+    }
+    Ok(())
+}
+
+/// Whether a text is made of the characters that names have.
+pub fn is_name(text: &str) -> bool {
+    text.bytes()
+        .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || matches!(b, b'-' | b'_'))
+}

@@ -1,0 +1,199 @@
+//! Placing commands on the timelines of the panes.
+
+use faultline_runtime::Lab;
+use faultline_sim::Time;
+
+use crate::error::RunError;
+use crate::run::{Pane, Panes, TimedCommand};
+
+/// How often commands that were refused are tried again after others were placed. Each time at
+/// least one node becomes known, and systems have few of those.
+const MAX_PASSES: u32 = 32;
+
+/// One pane of a session.
+pub struct SessionPane {
+    /// What sets it apart from the other panes.
+    pub pane: Pane,
+    /// Its run.
+    pub lab: Lab,
+}
+
+/// A command on the timelines.
+pub struct Placed {
+    /// Unique within the session.
+    pub id: u64,
+    /// When it applies.
+    pub at: Time,
+    /// Its normal form.
+    pub text: String,
+    /// The panes it is meant for.
+    pub panes: Panes,
+    /// Its id in each pane; none where the pane does not have it: it is meant for others, or it
+    /// names a node that this one lacks.
+    pub in_panes: Vec<Option<u64>>,
+}
+
+impl Placed {
+    /// As it would be placed again.
+    pub fn command(&self) -> TimedCommand {
+        TimedCommand {
+            at: self.at.as_nanos(),
+            text: self.text.clone(),
+            panes: self.panes,
+        }
+    }
+}
+
+/// A command that cannot be placed whatever else is.
+pub struct Refusal {
+    /// Which one.
+    pub index: usize,
+    /// The pane that refuses it.
+    pub pane: usize,
+    /// Why.
+    pub error: RunError,
+}
+
+/// Places a command in those of its panes that take it, for runs side by side may have different
+/// nodes; at least in one. Those cursors that stood after it may have moved.
+///
+/// # Errors
+/// The first pane that refuses it, and why, if all do.
+pub fn place(
+    panes: &mut [SessionPane],
+    id: u64,
+    given: &TimedCommand,
+) -> Result<Placed, (usize, RunError)> {
+    let at = Time::from_nanos(given.at);
+    let mut in_panes = vec![None; panes.len()];
+    let mut refusal = None;
+    for index in (0..panes.len()).filter(|&pane| given.panes.contain(pane)) {
+        match panes[index].lab.insert(at, &given.text) {
+            Ok(id) => in_panes[index] = Some(id),
+            Err(why) => drop(refusal.get_or_insert((index, why))),
+        }
+    }
+    match refusal {
+        Some((index, why)) if in_panes.iter().all(Option::is_none) => {
+            let pane = (panes.len() > 1).then(|| panes[index].pane.id.clone());
+            let error = RunError::Command {
+                at,
+                text: given.text.clone(),
+                pane,
+                why,
+            };
+            Err((index, error))
+        }
+        _ => Ok(Placed {
+            id,
+            at,
+            text: normal_text(panes, &in_panes, &given.text),
+            panes: given.panes,
+            in_panes,
+        }),
+    }
+}
+
+/// Places commands, in this order. A command may need a later one, as "crash D" at one second
+/// needs "add D" at two: a node is known from the start if it ever joins.
+///
+/// # Errors
+/// The first command that cannot be placed.
+pub fn place_all(
+    panes: &mut [SessionPane],
+    first_id: u64,
+    commands: &[TimedCommand],
+) -> Result<Vec<Placed>, Refusal> {
+    let place_one = |index: usize, panes: &mut [SessionPane]| {
+        let refused = |(pane, error)| Refusal { index, pane, error };
+        place(panes, first_id + index as u64, &commands[index]).map_err(refused)
+    };
+    let is_whole = |index: usize, placed: &Placed| {
+        let mut ids = placed.in_panes.iter().enumerate();
+        ids.all(|(pane, id)| id.is_some() || !commands[index].panes.contain(pane))
+    };
+    let mut placed: Vec<Option<Placed>> = commands.iter().map(|_| None).collect();
+    let mut in_order = true;
+    for pass in 0.. {
+        let (mut refusal, mut progress, mut partly) = (None, false, false);
+        for (index, slot) in placed.iter_mut().enumerate() {
+            // What one pane refused may be possible there once others are placed.
+            let before = match slot {
+                Some(one) if is_whole(index, one) => continue,
+                Some(one) => {
+                    let count = one.in_panes.iter().flatten().count();
+                    take_out(panes, &one.in_panes);
+                    count
+                }
+                None => 0,
+            };
+            match place_one(index, panes) {
+                Ok(one) => {
+                    progress |= one.in_panes.iter().flatten().count() > before;
+                    partly |= !is_whole(index, &one);
+                    *slot = Some(one);
+                }
+                Err(error) => drop(refusal.get_or_insert(error)),
+            }
+        }
+        let again = progress && pass < MAX_PASSES;
+        match refusal {
+            Some(refusal) if !again => return Err(refusal),
+            None if !partly || !again => break,
+            _ => in_order = false,
+        }
+    }
+    if !in_order {
+        // Of commands of equal time, the one placed last applies last.
+        for (index, slot) in placed.iter_mut().enumerate() {
+            take_out(
+                panes,
+                &slot.take().map(|one| one.in_panes).unwrap_or_default(),
+            );
+            *slot = Some(place_one(index, panes)?);
+        }
+    }
+    let mut sorted = Vec::with_capacity(placed.len());
+    placed
+        .into_iter()
+        .flatten()
+        .for_each(|one| keep_in_order(&mut sorted, one));
+    Ok(sorted)
+}
+
+/// Places the commands of a run that has one pane.
+///
+/// # Errors
+/// The first command that cannot be placed.
+pub(crate) fn place_on(lab: Lab, commands: &[(u64, String)]) -> Result<Lab, RunError> {
+    let pane = Pane::default();
+    let mut panes = vec![SessionPane { pane, lab }];
+    let commands = commands.iter();
+    let commands: Vec<_> = commands
+        .map(|(at, text)| TimedCommand::new(*at, text.clone()))
+        .collect();
+    place_all(&mut panes, 1, &commands).map_err(|refusal| refusal.error)?;
+    Ok(panes.swap_remove(0).lab)
+}
+
+/// Adds a command after all that apply before it or at the same time.
+pub fn keep_in_order(placed: &mut Vec<Placed>, command: Placed) {
+    let index = placed.partition_point(|other| other.at <= command.at);
+    placed.insert(index, command);
+}
+
+/// Takes a command out of the panes in which it has an id.
+pub fn take_out(panes: &mut [SessionPane], in_panes: &[Option<u64>]) {
+    for (pane, id) in panes.iter_mut().zip(in_panes) {
+        if let Some(id) = id {
+            pane.lab.remove(*id);
+        }
+    }
+}
+
+/// A command's text as the first of its panes writes it.
+fn normal_text(panes: &[SessionPane], in_panes: &[Option<u64>], given: &str) -> String {
+    let mut both = panes.iter().zip(in_panes);
+    let found = both.find_map(|(pane, id)| pane.lab.command((*id)?));
+    found.map_or_else(|| given.trim().to_owned(), |command| command.text)
+}

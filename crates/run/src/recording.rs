@@ -1,0 +1,166 @@
+//! A run with a learner's program, as it goes to whoever has the engine, and what comes back.
+
+use std::rc::Rc;
+
+use faultline_runtime::code::{Program, Tape};
+use faultline_runtime::{Lab, SystemInfo, Values};
+use serde::{Deserialize, Serialize};
+
+use crate::error::{RunError, listed};
+use crate::explore::{ExploreRequest, Explored};
+use crate::outcome::SeedResult;
+use crate::placing::place_on;
+
+/// What is to be run so that its program is asked all that it will be asked: plain data, without
+/// a lesson.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct RecordingRequest {
+    /// The system's name.
+    pub system: String,
+    /// The program.
+    pub code: String,
+    /// The seed of all panes.
+    pub seed: u64,
+    /// Up to which time, nanoseconds.
+    pub until: u64,
+    /// The panes, in order. Each has the program for itself.
+    pub panes: Vec<RecordingPane>,
+}
+
+/// A pane's run.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct RecordingPane {
+    /// Its parameters that differ from the system's own, as text, by name.
+    pub params: Vec<(String, String)>,
+    /// Its commands, (time in nanoseconds, text), in the order they apply.
+    pub commands: Vec<(u64, String)>,
+}
+
+/// What came of a recording.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Recorded {
+    /// Up to which time, nanoseconds.
+    pub until: u64,
+    /// The panes' tapes, in their order.
+    pub panes: Vec<RecordedPane>,
+}
+
+/// What is wrong with a program, and where.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize, thiserror::Error)]
+#[error("{line}:{column}: {message}")]
+pub struct ProgramError {
+    /// Where it begins: the line, from 1.
+    pub line: u32,
+    /// The character in the line, from 1.
+    pub column: u32,
+    /// Where it ends: the line, from 1.
+    pub end_line: u32,
+    /// The character after the last one, from 1.
+    pub end_column: u32,
+    /// In words for a beginner: one or two sentences, without a full stop at the end.
+    pub message: String,
+    /// What the program printed before.
+    pub printed: Vec<String>,
+}
+
+/// Whoever can run learner code.
+pub trait Engine {
+    /// Runs all panes and writes down what their programs answer.
+    ///
+    /// # Errors
+    /// What is wrong with the program.
+    fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError>;
+}
+
+/// What a pane's program answered.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct RecordedPane {
+    /// Its answers.
+    pub tape: Tape,
+    /// The fingerprint of the run at its end: the one that plays the tape has the same there.
+    pub fingerprint: u64,
+    /// Steps that the program took.
+    pub steps: u64,
+    /// What it printed, line by line.
+    pub printed: Vec<String>,
+    /// What the run came to, where [designs](crate::designs) are compared.
+    pub figures: Vec<f64>,
+}
+
+/// What the page asks of the worker that has the engine.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub enum EngineRequest {
+    /// To run all panes.
+    Record(RecordingRequest),
+    /// To run all panes with seed after seed, from the recording's on, for what they come to.
+    Outcomes {
+        /// The run with its first seed.
+        recording: RecordingRequest,
+        /// The last seed.
+        to: u64,
+    },
+    /// To go on for a while with a search for faults that break a property; to begin it if that is
+    /// another than the last.
+    Explore(ExploreRequest),
+    /// To read a program without running it.
+    Check {
+        /// The name of the system that it is for.
+        system: String,
+        /// The program.
+        code: String,
+    },
+}
+
+/// What the worker says to it.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub enum EngineReply {
+    /// What came of a recording.
+    Recorded(Result<Recorded, ProgramError>),
+    /// What runs came to, one for each seed, as far as the engine has come by now.
+    Outcomes {
+        /// In the order of their seeds; the page asks for what is missing.
+        outcomes: Vec<SeedResult>,
+        /// What is wrong with the program, which showed under the seed after them.
+        fault: Option<ProgramError>,
+    },
+    /// How far a search has come, or why it cannot go on.
+    Explored(Result<Explored, String>),
+    /// What is wrong with a text; none if it is a program.
+    Checked(Option<ProgramError>),
+    /// The order was none: the page and its worker are of two versions.
+    Unknown,
+}
+
+impl RecordingRequest {
+    /// Starts a pane's run, with its commands placed; a system that asks a program is given this one.
+    /// `systems` are those there are.
+    ///
+    /// # Errors
+    /// A system, parameter or command that is not there: nothing that a session asks for.
+    pub fn start(
+        &self,
+        systems: &[&'static SystemInfo],
+        pane: usize,
+        program: Option<Rc<dyn Program>>,
+    ) -> Result<Lab, RunError> {
+        let info = systems.iter().find(|info| info.name == self.system);
+        let info = info.ok_or_else(|| RunError::UnknownSystem {
+            given: self.system.clone(),
+            allowed: listed(systems.iter().map(|info| info.name)),
+        })?;
+        let pane = self.panes.get(pane).ok_or_else(|| RunError::NoPane {
+            given: pane.to_string(),
+            allowed: self.panes.len().to_string(),
+        })?;
+        let values = Values::parse(info.params, &pane.params)?;
+        let lab = match (&info.code, program) {
+            (Some(code), Some(program)) => (code.start)(&values, self.seed, program),
+            _ => (info.start)(&values, self.seed),
+        };
+        place_on(lab, &pane.commands)
+    }
+}

@@ -1,0 +1,217 @@
+//! A run as a value: what a link holds.
+
+use faultline_runtime::CommandError;
+use faultline_runtime::commands::{Names, Words, read_fault};
+use faultline_sim::Fault;
+use serde::{Deserialize, Serialize};
+
+/// Everything that makes a run what it is. State at any time is a function of this value.
+///
+/// Links are this value in postcard's encoding: a change of its fields or their order is a new
+/// version of the [link](crate::link).
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Run {
+    /// The system's name.
+    pub system: String,
+    /// The slug of the lesson on whose page it is shown; empty: none.
+    pub lesson: String,
+    /// The seed: the only entropy.
+    pub seed: u64,
+    /// Parameters of all panes that differ from the system's defaults, as text, by name.
+    pub params: Vec<(String, String)>,
+    /// Runs side by side, with one seed and one cursor. Empty: a single run.
+    pub panes: Vec<Pane>,
+    /// The learner's program; empty for none.
+    pub code: String,
+    /// What the user did, in the order it applies.
+    pub commands: Vec<TimedCommand>,
+    /// Where the cursor stands, nanoseconds.
+    pub at: u64,
+    /// When the cursor stands in the middle of the instant `at`: how many steps into it. 0: all
+    /// of the instant has happened.
+    pub steps: u64,
+    /// The step that the learner is at.
+    pub step: String,
+}
+
+/// One of several runs side by side.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Pane {
+    /// Stable name that checks and exports refer to, e.g. "modulo".
+    pub id: String,
+    /// What it shows in plain words, e.g. "Remainder rule"; empty: as the system says.
+    pub title: String,
+    /// The same in the field's term, e.g. "hash mod n"; may be empty.
+    pub term: String,
+    /// What it sets over the parameters of all panes, as text, by name.
+    pub set: Vec<(String, String)>,
+}
+
+/// A command on the timeline.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct TimedCommand {
+    /// When it applies, nanoseconds.
+    pub at: u64,
+    /// As one would type it.
+    pub text: String,
+    /// The panes that it is for.
+    pub panes: Panes,
+}
+
+/// Which panes something is for.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+pub enum Panes {
+    /// Every pane.
+    #[default]
+    All,
+    /// One of them, by its index.
+    Only(usize),
+}
+
+/// A button: what it does, in this order.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Action {
+    /// Its text, e.g. "Add machine D".
+    pub label: String,
+    /// Another run, which takes the place of the one there is; the program stays.
+    pub run: Option<Run>,
+    /// Parameters to set (this starts the run again), as text.
+    pub set: Vec<(String, String)>,
+    /// A program to run instead of the one there is, as text; empty: none.
+    pub code: String,
+    /// Where the cursor goes then, e.g. "9500ms"; empty: it stays.
+    pub from: String,
+    /// Commands to place at the cursor, e.g. "add".
+    pub commands: Vec<String>,
+    /// Then play for this long, e.g. "3s"; empty: stay paused.
+    pub play: String,
+    /// Virtual seconds per real second while that plays; none: the lesson's.
+    pub speed: Option<f64>,
+}
+
+impl Panes {
+    /// Whether a pane is among them.
+    pub fn contain(self, pane: usize) -> bool {
+        match self {
+            Panes::All => true,
+            Panes::Only(only) => only == pane,
+        }
+    }
+
+    /// Those that are in both; none when there are none.
+    pub fn and(self, other: Panes) -> Option<Panes> {
+        match (self, other) {
+            (Panes::All, panes) | (panes, Panes::All) => Some(panes),
+            (one, other) => (one == other).then_some(one),
+        }
+    }
+}
+
+impl TimedCommand {
+    /// A command for all panes.
+    pub fn new(at: u64, text: impl Into<String>) -> Self {
+        Self {
+            at,
+            text: text.into(),
+            panes: Panes::All,
+        }
+    }
+
+    /// The fault that it is, if it is a command that every system knows; or what is wrong with it.
+    pub fn fault(&self, names: Names) -> Option<Result<Fault, CommandError>> {
+        read_fault(&Words::new(&self.text).ok()?, names)
+    }
+
+    /// Whether it is a command that every system knows.
+    pub fn is_fault(&self) -> bool {
+        self.fault(Names(&[])).is_some()
+    }
+}
+
+impl Run {
+    /// A run of a bare system with its default parameters.
+    pub fn of_system(system: &str, seed: u64) -> Self {
+        Run {
+            system: system.to_owned(),
+            seed,
+            ..Run::default()
+        }
+    }
+
+    /// What it is of: the lesson or, outside lessons, the system.
+    pub fn name(&self) -> &str {
+        match self.lesson.as_str() {
+            "" => &self.system,
+            lesson => lesson,
+        }
+    }
+
+    /// How many of its commands are faults, or end one.
+    pub fn fault_count(&self) -> usize {
+        self.commands.iter().filter(|one| one.is_fault()).count()
+    }
+
+    /// Adds a command after those that apply before it or at the same time.
+    pub fn place(&mut self, command: TimedCommand) {
+        let index = self
+            .commands
+            .partition_point(|other| other.at <= command.at);
+        self.commands.insert(index, command);
+    }
+
+    /// Sets parameters in some panes. What is set in all of them holds in each, whatever it had
+    /// set for itself.
+    pub fn set(&mut self, panes: Panes, params: &[(String, String)]) {
+        let pane = match panes {
+            Panes::All => None,
+            Panes::Only(index) => self.panes.get_mut(index),
+        };
+        if let Some(pane) = pane {
+            pane.set = over(&pane.set, params);
+            return;
+        }
+        self.params = over(&self.params, params);
+        let is_set = |name: &str| params.iter().any(|(other, _)| other == name);
+        for pane in &mut self.panes {
+            pane.set.retain(|(name, _)| !is_set(name));
+        }
+    }
+
+    /// The run with what a button does to it, before anything of that plays.
+    #[must_use]
+    pub fn after(&self, panes: Panes, action: &Action) -> Run {
+        let mut run = match &action.run {
+            Some(other) => Run {
+                code: self.code.clone(),
+                step: self.step.clone(),
+                ..other.clone()
+            },
+            None => self.clone(),
+        };
+        run.set(panes, &action.set);
+        if !action.code.is_empty() {
+            run.code.clone_from(&action.code);
+        }
+        if let Ok(from) = action.from.parse() {
+            run.at = faultline_sim::Time::as_nanos(from);
+        }
+        run.steps = 0;
+        for text in &action.commands {
+            let (at, text) = (run.at, text.clone());
+            run.place(TimedCommand { at, text, panes });
+        }
+        run
+    }
+}
+
+/// `set` over `params`: each name once, in the order first met.
+pub fn over(params: &[(String, String)], set: &[(String, String)]) -> Vec<(String, String)> {
+    let mut all = params.to_vec();
+    for (name, value) in set {
+        match all.iter_mut().find(|(known, _)| known == name) {
+            Some((_, old)) => old.clone_from(value),
+            None => all.push((name.clone(), value.clone())),
+        }
+    }
+    all
+}

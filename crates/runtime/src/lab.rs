@@ -1,0 +1,567 @@
+//! What the page, the worker and the command line hold: a run with a cursor.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use faultline_isolation::Transaction;
+use faultline_linearizability::Operation;
+use faultline_sim::{
+    CommandId, Entry, EntryId, FaultKind, Model as _, NodeId, Placed, Time, Timeline, World,
+};
+use faultline_view::{Label, View};
+use serde::Serialize;
+
+use crate::code::{Program, ProgramCommand};
+use crate::commands::{self, Command, Names, Words};
+use crate::typed::{CommandLine, ReadTyped};
+use crate::{SystemInfo, Values};
+
+mod answer;
+mod inspect;
+pub mod judge;
+mod log;
+mod model;
+mod scene;
+mod spacetime;
+mod system;
+mod topology;
+
+pub use inspect::{
+    Field, MessageEnd, MessageReport, NetworkReport, NodeReport, NodeState, TimerReport,
+};
+pub use scene::Scene;
+pub use spacetime::{MessageEdit, SpaceTimeModel, Window, message_command, space_time};
+pub use system::{OwnCommand, Programmable, ReadCommand, System};
+pub use topology::{on_circle, status, topology};
+
+use crate::Metrics;
+use model::LabModel;
+use scene::{DynScene, SystemCommand, Watched};
+
+/// The most commands a timeline takes.
+pub const COMMANDS_MAX: usize = 1_000;
+/// The most that a learner's program may place there.
+const PROGRAM_COMMANDS_MAX: usize = 5_000;
+
+/// A command placed on the timeline.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct PlacedCommand {
+    /// Names it for [`Lab::remove`] and `edit`; unique within the run.
+    pub id: u64,
+    /// It applies when no event at or before this time is pending.
+    pub at: Time,
+    /// As typed, in its normal form, e.g. "crash 2".
+    pub text: String,
+    /// Why it did nothing when it last applied, e.g. "node 2 is down"; none if it did something
+    /// or has not applied yet.
+    pub refused: Option<String>,
+}
+
+/// Why a command was refused, with what is allowed instead.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+#[error("{0}")]
+pub struct CommandError(pub String);
+
+/// A trace entry as text, for the log, the diagram and exports.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LogEntry {
+    /// Position in the trace.
+    pub id: u64,
+    /// The entry that caused it.
+    pub cause: Option<u64>,
+    /// When.
+    pub at: Time,
+    /// The node it happened at, as the lesson shows it.
+    pub node: Option<Label>,
+    /// What happened, e.g. "sent", "delivered", "dropped", "crashed", "noted".
+    pub kind: &'static str,
+    /// The message's id, e.g. "2.17".
+    pub message: Option<Label>,
+    /// The other node of a message.
+    pub peer: Option<Label>,
+    /// When a message that was sent, copied or delayed is to arrive; none if the network lost it.
+    pub arrives: Option<Time>,
+    /// The payload's short kind, e.g. "Transfer", or the note's text.
+    pub label: Label,
+    /// The payload's fields.
+    pub fields: Vec<Field>,
+}
+
+/// How a property stands.
+#[derive(Clone, Copy, Debug, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "kebab-case", tag = "state")]
+pub enum PropertyState {
+    /// Always: no violation so far. Eventually, sometimes: not seen so far.
+    Open,
+    /// Eventually, sometimes: seen at this time.
+    Held {
+        /// When first.
+        at: Time,
+    },
+    /// Always: violated at this time.
+    Violated {
+        /// When first.
+        at: Time,
+    },
+}
+
+impl PropertyState {
+    /// How checks and files name it: "open", "held" or "violated".
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Open => "open",
+            Self::Held { .. } => "held",
+            Self::Violated { .. } => "violated",
+        }
+    }
+}
+
+/// A property with its state at the cursor.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct PropertyReport {
+    /// Stable name used by checks, e.g. "every_key_has_one_holder".
+    pub name: &'static str,
+    /// A sentence, e.g. "Every key has exactly one holder".
+    pub text: &'static str,
+    /// When it must hold: "always", "eventually" or "sometimes".
+    pub kind: &'static str,
+    /// The faults that it claims to survive.
+    #[serde(skip)]
+    pub survives: &'static [FaultKind],
+    /// How it stands.
+    #[serde(flatten)]
+    pub state: PropertyState,
+}
+
+/// How far a bounded call came.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct Progress {
+    /// Events processed by this call.
+    pub events: u64,
+    /// The asked-for place was reached; otherwise call again.
+    pub reached: bool,
+}
+
+/// A run: a system with its parameters and seed, a cursor in virtual time, and the commands on
+/// its timeline. The same calls give the same state on every platform.
+///
+/// It is one type for all systems: all that depends on the system is behind its scene. A clone
+/// has the same past, and its cursor at the same place.
+#[derive(Clone)]
+pub struct Lab {
+    timeline: Timeline<LabModel>,
+    values: Values,
+    seed: u64,
+    /// Commands up to this id are the system's script: no user placed them.
+    script: u64,
+    /// Those that the learner's program placed: the id, and the program's line.
+    programs: Vec<(u64, u32)>,
+    nodes_at_start: u32,
+}
+
+impl Lab {
+    /// A run of a system at time 0.
+    pub fn start<S: System>(values: &Values, seed: u64) -> Self {
+        Self::of::<S>(S::build(values, seed), values, seed)
+    }
+
+    /// A run that asks a program: what [`CodeSpec::start`](crate::code::CodeSpec::start) is for a
+    /// system.
+    pub fn start_with<S: Programmable>(
+        values: &Values,
+        seed: u64,
+        program: Rc<dyn Program>,
+    ) -> Self {
+        Self::of::<S>(S::build_with(values, seed, program), values, seed)
+    }
+
+    fn of<S: System>(built: (S, World<S::Process>), values: &Values, seed: u64) -> Self {
+        Self::at_start(Box::new(Watched::new(built)), values, seed)
+    }
+
+    fn at_start(scene: Box<dyn DynScene>, values: &Values, seed: u64) -> Self {
+        let nodes_at_start = scene.kernel().node_count();
+        let commands = scene.script(values);
+        let mut timeline = Timeline::new(LabModel(scene));
+        let mut script = 0;
+        for (at, own) in commands {
+            script = timeline.insert(at, Command::System(own)).0;
+        }
+        Self {
+            timeline,
+            values: values.clone(),
+            seed,
+            script,
+            programs: Vec::new(),
+            nodes_at_start,
+        }
+    }
+
+    /// The run at the cursor as its own system knows it.
+    ///
+    /// # Panics
+    /// If the run is of another system.
+    pub fn scene<S: System>(&self) -> &Scene<S> {
+        let scene = self.running().as_any().downcast_ref();
+        scene.expect("a run is asked for the scene of its own system")
+    }
+
+    /// The registry's entry.
+    pub fn info(&self) -> &'static SystemInfo {
+        self.running().info()
+    }
+
+    /// The parameters it was started with.
+    pub fn values(&self) -> &Values {
+        &self.values
+    }
+
+    /// The seed it was started with.
+    pub fn seed(&self) -> u64 {
+        self.seed
+    }
+
+    /// Where the cursor stands.
+    pub fn now(&self) -> Time {
+        self.timeline.now()
+    }
+
+    /// Events processed up to the cursor.
+    pub fn events(&self) -> u64 {
+        self.timeline.event_count()
+    }
+
+    /// The furthest time the run has been computed to.
+    pub fn furthest(&self) -> Time {
+        self.timeline.furthest()
+    }
+
+    /// When the next event or command is due; none when the run is over.
+    pub fn next_time(&self) -> Option<Time> {
+        self.timeline.next_time()
+    }
+
+    /// Moves the cursor to `to`, forward or back, processing at most `max_events`.
+    pub fn seek(&mut self, to: Time, max_events: u64) -> Progress {
+        let progress = self.timeline.seek_within(to, max_events);
+        Progress {
+            events: progress.events,
+            reached: progress.done,
+        }
+    }
+
+    /// Moves one event forward; false when there is none.
+    pub fn step(&mut self) -> bool {
+        self.timeline.step()
+    }
+
+    /// Moves one event back, restoring the exact state; false at the start.
+    pub fn step_back(&mut self) -> bool {
+        self.timeline.step_back()
+    }
+
+    /// The commands that users placed on the timeline, in the order they apply.
+    pub fn commands(&self) -> Vec<PlacedCommand> {
+        self.placed_by(|id| self.is_users(id))
+    }
+
+    /// One of them.
+    pub fn command(&self, id: u64) -> Option<PlacedCommand> {
+        self.placed_by(|one| one == id && self.is_users(id)).pop()
+    }
+
+    /// What the learner's program did to the run by itself, in the order it applies. It is what it
+    /// is: nobody moves or removes it.
+    pub fn program_commands(&self) -> Vec<PlacedCommand> {
+        self.placed_by(|id| self.is_programs(id))
+    }
+
+    fn placed_by(&self, is_theirs: impl Fn(u64) -> bool) -> Vec<PlacedCommand> {
+        let names = self.possible_names();
+        let commands = self.timeline.commands().iter();
+        commands
+            .filter(|placed| is_theirs(placed.id.0))
+            .map(|placed| PlacedCommand {
+                id: placed.id.0,
+                at: placed.at,
+                text: self.write(&placed.command, Names(&names)),
+                refused: placed.refused.as_ref().map(ToString::to_string),
+            })
+            .collect()
+    }
+
+    /// Whether a command can be placed.
+    pub fn can_read(&self, text: &str) -> bool {
+        self.read(text).is_ok()
+    }
+
+    /// Places a command. The cursor stays; the future recomputes.
+    ///
+    /// # Errors
+    /// What is not allowed, with what is; nothing is placed then.
+    pub fn insert(&mut self, at: Time, text: &str) -> Result<u64, CommandError> {
+        let others = self.programs.len() + self.script as usize;
+        let users = self.timeline.commands().len() - others;
+        check_room(users, COMMANDS_MAX)?;
+        let command = self.read(text)?;
+        let id = self.keep_cursor(|timeline| timeline.insert(at, command)).0;
+        self.programs_last(at);
+        Ok(id)
+    }
+
+    /// Places a command for the learner's program. It applies after those that users placed at the
+    /// same time.
+    ///
+    /// # Errors
+    /// As [`Lab::insert`].
+    pub fn insert_for_program(&mut self, wanted: &ProgramCommand) -> Result<(), CommandError> {
+        check_room(self.programs.len(), PROGRAM_COMMANDS_MAX)?;
+        let command = self.read(&wanted.text)?;
+        let id = self.keep_cursor(|timeline| timeline.insert(wanted.at, command));
+        self.programs.push((id.0, wanted.line));
+        Ok(())
+    }
+
+    /// The line of the learner's program that added a node; none if it did not.
+    pub fn line_of(&self, node: &str) -> Option<u32> {
+        let names = self.running().names();
+        let place = names.iter().position(|name| **name == *node)?;
+        let first = self.running().kernel().first_entry(NodeId(place as u32))?;
+        // A command that has not applied yet may have left other entries before: it comes later.
+        let mut commands = self.timeline.commands().iter();
+        let added = commands.find(|placed| placed.entries.contains(&first))?;
+        let known = self.programs.iter().find(|(id, _)| *id == added.id.0);
+        known.map(|(_, line)| *line)
+    }
+
+    /// Has what the program did at a time come after all else: there it was when it was recorded.
+    fn programs_last(&mut self, at: Time) {
+        let same = |placed: &&Placed<LabModel>| placed.at == at && self.is_programs(placed.id.0);
+        let commands = self.timeline.commands().iter().filter(same);
+        let ids: Vec<_> = commands.map(|placed| placed.id).collect();
+        self.keep_cursor(|timeline| {
+            for id in ids {
+                timeline.move_to(id, at);
+            }
+        });
+    }
+
+    /// Takes a command off the timeline; false when there is none of that id.
+    pub fn remove(&mut self, id: u64) -> bool {
+        self.is_users(id) && self.keep_cursor(|timeline| timeline.remove(CommandId(id)).is_some())
+    }
+
+    /// Moves or rewrites a command.
+    pub fn edit(&mut self, id: u64, at: Time, text: &str) -> Result<(), CommandError> {
+        let mut commands = self.timeline.commands().iter();
+        if !self.is_users(id) || !commands.any(|placed| placed.id.0 == id) {
+            return Err(CommandError(format!(
+                "there is no command {id} on the timeline"
+            )));
+        }
+        let command = self.read(text)?;
+        self.keep_cursor(|timeline| {
+            timeline.edit(CommandId(id), command);
+            timeline.move_to(CommandId(id), at);
+        });
+        self.programs_last(at);
+        Ok(())
+    }
+
+    /// What there is to see at the cursor.
+    pub fn view(&self) -> View {
+        self.running().view()
+    }
+
+    /// The metrics at the cursor.
+    pub fn metrics(&self) -> Metrics {
+        self.running().metrics()
+    }
+
+    /// The properties at the cursor.
+    pub fn properties(&self) -> Vec<PropertyReport> {
+        self.running().properties()
+    }
+
+    /// The run as the command line's text output.
+    pub fn text(&self) -> String {
+        self.running().text()
+    }
+
+    /// What a line of a hand-out does to this run; none if it is nothing of the kind.
+    pub fn typed(&self, line: &CommandLine) -> ReadTyped {
+        self.running().typed(line)
+    }
+
+    /// Whether somebody who has typed a command still waits for its answer.
+    pub fn is_awaited(&self) -> bool {
+        self.running().is_awaited()
+    }
+
+    /// What clients asked of a store and were answered up to the cursor; of a long run the
+    /// beginning.
+    pub fn operations(&self) -> Vec<Operation> {
+        let operations = self.shared_operations().iter();
+        operations.map(|one| Operation::clone(one)).collect()
+    }
+
+    /// The same, not copied.
+    pub fn shared_operations(&self) -> &[Arc<Operation>] {
+        self.running().kernel().operations()
+    }
+
+    /// The transactions of clients up to the cursor, if the system has any; of a long run the
+    /// beginning.
+    pub fn transactions(&self) -> Vec<Transaction> {
+        self.running().transactions()
+    }
+
+    /// Names of the nodes, in the kernel's order.
+    pub fn node_names(&self) -> Vec<Label> {
+        self.running().names().to_vec()
+    }
+
+    /// A hash of the trace's meaning up to the cursor, equal on every platform.
+    pub fn fingerprint(&self) -> u64 {
+        self.timeline.fingerprint()
+    }
+
+    fn running(&self) -> &dyn DynScene {
+        &*self.timeline.model().0
+    }
+
+    /// Up to `limit` trace entries from id `from` on, none later than the cursor.
+    pub fn trace(&self, from: u64, limit: usize) -> Vec<LogEntry> {
+        let names = self.running().names();
+        let entries = self.entries(from, limit);
+        let texts = entries.map(|entry| log::entry(entry, Names(names)));
+        texts.collect()
+    }
+
+    /// The same as the kernel has them. A busy run has a hundred thousand a second: writing them
+    /// out would take longer than the run.
+    pub fn entries(&self, from: u64, limit: usize) -> impl Iterator<Item = &Entry> {
+        let after = EntryId(from.saturating_sub(1));
+        self.timeline.entries_since(after, limit)
+    }
+
+    /// The first entry after the one of id `after`, up to the cursor, that is worth a stop: a
+    /// note, a fault, a command, a node that started.
+    pub fn notable_after(&self, after: u64) -> Option<LogEntry> {
+        let mut entries = self.timeline.entries_since(EntryId(after), usize::MAX);
+        let found = entries.find(|entry| log::is_notable(&entry.kind))?;
+        Some(log::entry(found, Names(self.running().names())))
+    }
+
+    /// The last such entry earlier than a time, of those up to the cursor that are kept.
+    pub fn notable_before(&self, before: Time) -> Option<LogEntry> {
+        let next = self.timeline.model().next_entry();
+        let entries = self.timeline.entries_between(Time::ZERO, before);
+        let found = entries
+            .rev()
+            .find(|entry| entry.id < next && entry.time < before && log::is_notable(&entry.kind))?;
+        Some(log::entry(found, Names(self.running().names())))
+    }
+
+    /// How many checkpoints are kept, and how many bytes they hold.
+    pub fn checkpoint_size(&self) -> (usize, usize) {
+        self.timeline.checkpoint_size()
+    }
+
+    /// The id of the last trace entry up to the cursor, kept or not; 0 before the first.
+    pub fn last_entry(&self) -> u64 {
+        self.timeline.model().next_entry().0 - 1
+    }
+
+    /// A node from close by, by its name; none if there is no such node.
+    pub fn inspect(&self, node: &str) -> Option<NodeReport> {
+        let names = self.running().names();
+        let index = names.iter().position(|name| &**name == node)?;
+        let id = NodeId(index as u32);
+        Some(inspect::node(self.running(), Names(names), id))
+    }
+
+    /// A message from close by, by its id; none if it was not sent yet, or so long ago that
+    /// nothing of it is kept.
+    pub fn message(&self, id: &str) -> Option<MessageReport> {
+        let names = self.running().names();
+        let id = Names(names).read_message(id).ok()?;
+        inspect::message(&self.timeline, Names(names), id)
+    }
+
+    /// What is in force for all links.
+    pub fn network(&self) -> NetworkReport {
+        inspect::network(self.running().kernel().network(), self.running().names())
+    }
+
+    /// The names of all nodes that there are or may come to be.
+    fn possible_names(&self) -> Vec<Label> {
+        let own = self
+            .timeline
+            .commands()
+            .iter()
+            .filter_map(|placed| match &placed.command {
+                Command::System(own) => Some(own),
+                Command::Fault(_) | Command::Later(_) => None,
+            });
+        let own: Vec<&SystemCommand> = own.collect();
+        let scene = self.running();
+        let count = scene.possible_nodes(self.nodes_at_start, &own);
+        let name = |id| scene.node_name(NodeId(id));
+        (0..count).map(name).collect()
+    }
+
+    fn read(&self, text: &str) -> Result<Command<SystemCommand>, CommandError> {
+        let words = Words::new(text)?;
+        let names = self.possible_names();
+        let names = Names(&names);
+        if let Some(own) = self.running().read(&words, names) {
+            return own.map(Command::System);
+        }
+        match commands::read_fault(&words, names) {
+            Some(Err(_)) if self.running().buys_machines() => Ok(Command::Later(text.into())),
+            Some(fault) => fault.map(Command::Fault),
+            None => Err(commands::unknown_command(
+                &words,
+                self.running().info().commands,
+            )),
+        }
+    }
+
+    fn write(&self, command: &Command<SystemCommand>, names: Names) -> String {
+        match command {
+            Command::Fault(fault) => commands::fault_text(fault, names),
+            Command::System(own) => self.running().write(own),
+            Command::Later(text) => text.clone(),
+        }
+    }
+
+    /// Changes the timeline and brings the cursor back to where it stood.
+    fn keep_cursor<R>(&mut self, change: impl FnOnce(&mut Timeline<LabModel>) -> R) -> R {
+        let now = self.timeline.now();
+        let result = change(&mut self.timeline);
+        if self.timeline.now() != now {
+            self.timeline.seek(now);
+        }
+        result
+    }
+
+    fn is_users(&self, id: u64) -> bool {
+        id > self.script && !self.is_programs(id)
+    }
+
+    fn is_programs(&self, id: u64) -> bool {
+        self.programs
+            .binary_search_by_key(&id, |(id, _)| *id)
+            .is_ok()
+    }
+}
+
+fn check_room(commands: usize, most: usize) -> Result<(), CommandError> {
+    if commands < most {
+        return Ok(());
+    }
+    Err(CommandError(format!(
+        "there are {most} commands on the timeline already, the most allowed"
+    )))
+}

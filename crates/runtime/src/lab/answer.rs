@@ -1,0 +1,45 @@
+//! What a command led to: its answer.
+
+use faultline_sim::{EntryId, Kind};
+
+use super::{Lab, LogEntry, log};
+use crate::commands::Names;
+
+/// The most lines of an answer.
+const LINES_MAX: usize = 20;
+/// How many trace entries after a command are looked through for its answer.
+const ENTRIES_MAX: usize = 20_000;
+
+impl Lab {
+    /// What the run has noted because of a command up to the cursor, the first 20 lines: what
+    /// the command did itself, and what its messages and timers led to. Empty if it was refused
+    /// or has not applied yet.
+    pub fn answer(&self, id: u64) -> Vec<LogEntry> {
+        let mut commands = self.timeline.commands().iter();
+        let Some(placed) = commands.find(|placed| placed.id.0 == id) else {
+            return Vec::new();
+        };
+        let own = &placed.entries;
+        if own.is_empty() {
+            return Vec::new();
+        }
+        let names = Names(self.running().names());
+        // In ascending order, as the trace is.
+        let mut caused: Vec<EntryId> = Vec::new();
+        let mut lines = Vec::new();
+        for entry in self.entries(own.start.0, ENTRIES_MAX) {
+            let by_cause = |cause| caused.binary_search(&cause).is_ok();
+            if !own.contains(&entry.id) && !entry.cause.is_some_and(by_cause) {
+                continue;
+            }
+            caused.push(entry.id);
+            if matches!(entry.kind, Kind::Noted { .. }) {
+                lines.push(log::entry(entry, names));
+                if lines.len() == LINES_MAX {
+                    break;
+                }
+            }
+        }
+        lines
+    }
+}

@@ -1,0 +1,29 @@
+//! The framework that every protocol builds on.
+//!
+//! A protocol implements [`System`] and describes itself in a [`SystemInfo`]. The page, the tests
+//! and the command line hold a [`Lab`], which runs any system without knowing which one it is.
+//! This crate knows no protocol: they live in `crates/protocols`, and `faultline-systems` lists them.
+
+// The derives emit paths that start with `faultline_systems`.
+extern crate self as faultline_systems;
+
+pub mod code;
+pub mod commands;
+mod info;
+pub mod lab;
+pub mod number;
+pub mod panels;
+pub mod param;
+pub mod record;
+pub mod testing;
+pub mod text;
+pub mod traffic;
+pub mod typed;
+pub mod values;
+
+pub use commands::{COMMAND_CHARS_MAX, COMMON_COMMANDS};
+pub use info::*;
+pub use lab::*;
+pub use param::*;
+pub use record::*;
+pub use values::*;

@@ -1,0 +1,30 @@
+//! What a run answers to a command.
+
+use faultline_sim::Time;
+use faultline_systems::{Lab, Values, find};
+
+fn answer(lab: &Lab, id: u64) -> Vec<String> {
+    let lines = lab.answer(id).into_iter();
+    let node = |line: &faultline_systems::LogEntry| line.node.clone().unwrap_or_default();
+    lines
+        .map(|line| format!("{}: {}", node(&line), line.label))
+        .collect()
+}
+
+#[test]
+fn a_command_answers_what_the_run_noted_because_of_it() {
+    let info = find("breaker").unwrap();
+    let values = Values::parse(info.params, &[("outage".to_owned(), "none".to_owned())]).unwrap();
+    let mut lab = (info.start)(&values, 1);
+    let fail = lab.insert(Time::from_secs(1), "fail").unwrap();
+    let again = lab.insert(Time::from_secs(2), "fail").unwrap();
+    assert!(answer(&lab, fail).is_empty(), "it has not applied yet");
+
+    lab.seek(Time::from_secs(3), u64::MAX);
+    let said = answer(&lab, fail);
+    assert!(said[0].starts_with("server: "), "{said:?}");
+    assert!(answer(&lab, again).is_empty(), "it was refused");
+
+    lab.seek(Time::from_millis(500), u64::MAX);
+    assert!(answer(&lab, fail).is_empty(), "it has not applied yet");
+}

@@ -1,0 +1,9 @@
+//! Tests of the runtime that need real systems, and tests that walk the whole catalogue.
+
+mod answer;
+mod catalogue;
+mod code;
+mod inspect;
+mod judge;
+mod model;
+mod spacetime;

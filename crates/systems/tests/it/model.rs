@@ -1,0 +1,39 @@
+//! Commands that a run refuses.
+
+use faultline_sim::Time;
+use faultline_systems::Values;
+
+/// What a system's first node answers to a command, after those before it.
+fn answers(info: &faultline_systems::SystemInfo, commands: &[&str]) -> Vec<Option<String>> {
+    let mut lab = (info.start)(&Values::defaults(info.params), 1);
+    let node = lab.node_names()[0].to_string();
+    for (index, command) in (1..).zip(commands) {
+        let text = command.replace("NODE", &node);
+        lab.insert(Time::from_millis(index), &text).unwrap();
+    }
+    lab.seek(Time::from_secs(1), u64::MAX);
+    let answers = lab.commands().into_iter();
+    answers
+        .map(|command| command.refused.map(|why| why.replace(&node, "NODE")))
+        .collect()
+}
+
+#[test]
+fn what_is_up_is_not_restarted_by_mistake() {
+    let up = Some("node NODE is up; crash it first, or restart it with --empty".to_owned());
+    for info in faultline_systems::registry() {
+        let name = info.name;
+        assert_eq!(
+            answers(info, &["restart NODE", "start NODE"]),
+            [up.clone(), up.clone()],
+            "{name}"
+        );
+        for meant in [
+            ["crash NODE", "restart NODE"],
+            ["pause NODE", "restart NODE"],
+            ["heal", "restart NODE --empty"],
+        ] {
+            assert_eq!(answers(info, &meant), [None, None], "{name}: {meant:?}");
+        }
+    }
+}

@@ -3,7 +3,7 @@
 //! `time target/release/examples/frames 1000` (frames; 1,000 nodes and 5,000 messages each, or
 //! with `series` or `space-time` after the number another picture).
 
-#[path = "../tests/common/mod.rs"]
+#[path = "../tests/it/common/mod.rs"]
 mod common;
 
 use faultline_view::display::{DisplayList, Size};

@@ -1,7 +1,7 @@
 //! Writes the sample pictures into a folder, to look at them:
 //! `cargo run -p faultline-view --example gallery -- FOLDER`.
 
-#[path = "../tests/common/mod.rs"]
+#[path = "../tests/it/common/mod.rs"]
 mod common;
 
 use std::{env, fs, io, path::PathBuf};

@@ -7,7 +7,7 @@ use faultline_view::display::{DisplayList, Size};
 use faultline_view::theme::Theme;
 use faultline_view::{Panel, paint, svg};
 
-#[path = "../tests/common/sketches.rs"]
+#[path = "../tests/it/common/sketches.rs"]
 mod sketches;
 
 fn main() -> std::io::Result<()> {

@@ -223,7 +223,7 @@ impl Step {
 /// `cargo run -p faultline-cli` would build it again, because fewer packages ask for fewer
 /// features of the dependencies.
 pub fn command_line(context: &Context) -> Result<PathBuf> {
-    let build = "cargo test --quiet --workspace --test command_line --no-run";
+    let build = "cargo test --quiet --workspace --test it --no-run";
     process::run(&mut process::parsed(build, &context.root))?;
     let name = format!("faultline{}", env::consts::EXE_SUFFIX);
     Ok(context.target().join("debug").join(name))

@@ -4,6 +4,7 @@
 
 mod checks;
 mod faults;
+mod invariants;
 mod program;
 mod properties;
 mod sweep;

@@ -1,0 +1,100 @@
+//! `faultline check`: what is broken is found, small and with a link; what is right is not.
+
+use crate::common::{Expect, check, json_of};
+use serde_json::Value;
+
+fn search(line: &str) -> Value {
+    let line = format!("check {line} --format json");
+    json_of(&line.split(' ').collect::<Vec<_>>())
+}
+
+#[test]
+fn broken_settings_are_found_and_their_links_break_again() {
+    for (line, most) in [
+        ("bully --property one_leader --faults partition", 1),
+        ("quorum --set r=1 --set w=1", 3),
+        ("rpc --set semantics=at-least-once --set loss_percent=0", 1),
+        (
+            "rate-limit --set algorithm=fixed-window --property no_double_burst",
+            2,
+        ),
+        ("kv --set reads=follower", 1),
+        ("raft --set left_out=saved-votes --set nodes=3", 12),
+    ] {
+        let report = search(&format!("{line} --budget 2m"));
+        assert_eq!(report["found"], 1, "faultline check {line}");
+        assert!(
+            report["schedule"].as_array().unwrap().len() <= most,
+            "{line}: {report}"
+        );
+        let again = json_of(&["replay", report["link"].as_str().unwrap()]);
+        let property = report["property"].as_str().unwrap();
+        assert_eq!(again["properties"][property], "violated", "{line}: {again}");
+    }
+}
+
+#[test]
+fn in_right_settings_nothing_is_found() {
+    for system in [
+        "bully",
+        "quorum",
+        "rpc",
+        "rate-limit",
+        "kv",
+        "raft",
+        "registry",
+    ] {
+        let report = search(&format!("{system} --budget 500ms"));
+        assert_eq!(report["found"], 0, "faultline check {system}: {report}");
+        assert!(report["explored"].as_u64() > Some(0), "{report}");
+    }
+}
+
+#[test]
+fn what_there_is_not_is_refused_with_what_there_is() {
+    check(
+        &["check", "bully", "--property", "peace"],
+        Expect::Refused(&["one_leader"]),
+    );
+    check(
+        &["check", "bully", "--faults", "fire"],
+        Expect::Refused(&["partition"]),
+    );
+}
+
+/// The search once took this for a broken promise.
+#[test]
+fn a_leader_of_an_old_term_may_lack_what_came_after() {
+    let late = ["--at", "823226458ns", "pause 2", "--at", "3.2s", "resume 2"];
+    let run = json_of(
+        &[
+            &["run", "raft", "--seed", "132", "--format", "json"],
+            &late[..],
+        ]
+        .concat(),
+    );
+    assert_eq!(run["properties"]["leader_completeness"], "open");
+}
+
+#[test]
+fn a_client_that_crashes_makes_no_program_wrong() {
+    let code = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../lessons/36-counter/solution.star"
+    );
+    let run = json_of(&[
+        "run",
+        "lab",
+        "--code",
+        code,
+        "--set=workload=g-counter",
+        "--format=json",
+        "--at",
+        "4.8s",
+        "crash c2",
+        "--at",
+        "9s",
+        "restart c2",
+    ]);
+    assert_eq!(run["metrics"]["passed"], 1, "{run}");
+}

@@ -1,0 +1,450 @@
+//! `faultline history`: verdicts on files, and files that are none.
+
+use std::io::Write;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::{fs, str};
+
+use crate::common::{Expect, check, faultline, stdout};
+use serde_json::{Value, json};
+
+/// Writes a file and gives its path.
+fn file(name: &str, content: impl AsRef<[u8]>) -> String {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::write(&path, content).expect("the file can be written");
+    path.to_str().expect("a path in text").to_owned()
+}
+
+/// A line as a recorder writes it.
+fn line(
+    client: u64,
+    op: &str,
+    value: Value,
+    result: Value,
+    start: u64,
+    end: Option<u64>,
+) -> String {
+    let line = json!({
+        "client": client, "op": op, "key": "x", "value": value, "result": result,
+        "start": start, "end": end,
+    });
+    format!("{line}\n")
+}
+
+/// Client 3 reads 1 again after client 2 has read 2.
+fn stale_read() -> String {
+    [
+        line(1, "write", json!(1), Value::Null, 0, Some(1)),
+        line(1, "write", json!(2), Value::Null, 2, None),
+        line(2, "read", Value::Null, json!(2), 3, Some(4)),
+        line(3, "read", Value::Null, json!(1), 5, Some(8)),
+        line(2, "cas", json!([2, 3]), json!(true), 6, Some(7)),
+    ]
+    .concat()
+}
+
+#[test]
+fn a_verdict_is_for_programs_and_for_people() {
+    let stale = file("stale.jsonl", stale_read());
+    let args = ["history", &stale, "--model", "register"];
+    check(
+        &args,
+        Expect::Failed(&[
+            "Not linearizable: client 3's read of \"x\" (start 5, end 8) answered 1, which no order \
+             of the operations explains; possible would have been 2, 3.",
+        ]),
+    );
+    let output = faultline(&[&args[..], &["--format", "json"]].concat());
+    assert_eq!(output.status.code(), Some(1));
+    let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert_eq!(
+        report,
+        json!({
+            "linearizable": false,
+            "breaks_at": 8,
+            "operation": {
+                "client": 3, "op": "read", "key": "x", "value": null, "result": 1,
+                "start": 5, "end": 8,
+            },
+            "possible": [2, 3],
+        })
+    );
+
+    let right = file(
+        "right.jsonl",
+        stale_read().replace("\"result\":1,", "\"result\":3,"),
+    );
+    let args = ["history", &right, "--model", "register"];
+    check(&args, Expect::Text(&["Linearizable: "]));
+    check(
+        &[&args[..], &["--format", "json"]].concat(),
+        Expect::Json(&[("/linearizable", json!(true)), ("/breaks_at", Value::Null)]),
+    );
+}
+
+#[test]
+fn what_a_run_recorded_is_judged() {
+    let judge = |name: &str, set: &[&str], expected| {
+        let args = ["run", "quorum", "--format", "history"];
+        let recorded = file(name, stdout(&[&args[..], set].concat()));
+        check(&["history", &recorded, "--model", "register"], expected);
+    };
+    let texts = file(
+        "raft.jsonl",
+        stdout(&["run", "raft", "--format", "history"]),
+    );
+    let judged = Expect::Text(&["Linearizable: "]);
+    check(&["history", &texts, "--model", "kv"], judged);
+    let calm = ["--set", "scenario=workload"];
+    judge("calm.jsonl", &calm, Expect::Text(&["Linearizable: "]));
+    let unlucky = ["--set", "scenario=stale", "--set", "r=1", "--set", "w=1"];
+    let expected = Expect::Failed(&["Not linearizable: client 0's read of \"my_key\""]);
+    judge("unlucky.jsonl", &unlucky, expected);
+    // The run's own verdict is the same.
+    let args = [&["run", "quorum", "--format", "json"], &unlucky[..]].concat();
+    let run: Value = serde_json::from_str(&stdout(&args)).expect("JSON");
+    assert_eq!(run["linearizable"], json!(false));
+    let recorded = stdout(&[&["run", "quorum", "--format", "history"], &unlucky[..]].concat());
+    let end = format!("\"end\":{}}}", run["breaks_at"]);
+    assert!(recorded.contains(&end), "{end}");
+    let run: Value = serde_json::from_str(&stdout(&["run", "bully", "--format", "json"])).unwrap();
+    assert_eq!(run.get("linearizable"), None);
+}
+
+#[test]
+fn every_operation_of_both_models_is_read() {
+    let register = [
+        line(1, "cas", json!([null, "a"]), json!(true), 0, Some(1)),
+        line(1, "cas", json!(["b", true]), json!(false), 2, Some(3)),
+        line(1, "write", json!(-1), Value::Null, 4, Some(5)),
+        // Text is no number.
+        line(1, "read", Value::Null, json!("-1"), 6, Some(7)),
+    ];
+    let register = file("all-register.jsonl", register.concat());
+    check(
+        &["history", &register, "--model", "register"],
+        Expect::Failed(&["answered \"-1\"", "; -1 would have been possible"]),
+    );
+    let kv = [
+        line(1, "get", Value::Null, json!(""), 0, Some(1)),
+        line(1, "put", json!("a"), Value::Null, 2, Some(3)),
+        line(1, "append", json!("b"), Value::Null, 4, Some(5)),
+        line(1, "get", Value::Null, json!("ab"), 6, Some(7)),
+        line(1, "get", Value::Null, json!("b"), 8, Some(9)),
+    ];
+    let kv = file("all-kv.jsonl", kv.concat());
+    check(
+        &["history", &kv, "--model", "kv"],
+        Expect::Failed(&["client 1's get of \"x\"", "answered \"b\"", "\"ab\" would"]),
+    );
+}
+
+#[test]
+fn files_of_other_systems_are_read() {
+    let text = format!("\u{feff}{}\n\n", stale_read()).replace('\n', "\r\n");
+    let file = file("windows.jsonl", text);
+    check(
+        &["history", &file, "--model", "register"],
+        Expect::Failed(&["client 3's read"]),
+    );
+
+    let mut child = Command::new(env!("CARGO_BIN_EXE_faultline"))
+        .args(["history", "-", "--model", "register"])
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("the command starts");
+    let mut input = child.stdin.take().expect("a pipe");
+    input.write_all(stale_read().as_bytes()).expect("it reads");
+    drop(input);
+    let output = child.wait_with_output().expect("it ends");
+    let text = str::from_utf8(&output.stdout).expect("text");
+    assert!(text.contains("client 3's read"), "{text}");
+}
+
+#[test]
+fn a_budget_that_is_too_small_is_said() {
+    // Any of these may have taken effect, at any time; and nobody wrote what is read at last.
+    let pairs = (0..64).map(|pair| json!([pair / 8, pair % 8]));
+    let mut lines: Vec<String> = pairs
+        .map(|pair| line(1, "cas", pair, Value::Null, 2, None))
+        .collect();
+    lines.push(line(0, "write", json!(0), Value::Null, 0, Some(1)));
+    lines.extend((1..=30).map(|i| {
+        let value = if i == 30 { 9 } else { i * 3 % 8 };
+        line(
+            0,
+            "read",
+            Value::Null,
+            json!(value),
+            i * 2 + 1,
+            Some(i * 2 + 2),
+        )
+    }));
+    let hard = file("hard.jsonl", lines.concat());
+    let args = ["history", &hard, "--model", "register", "--budget", "1ms"];
+    let output = faultline(&args);
+    let text = str::from_utf8(&output.stdout).expect("text");
+    assert!(text.starts_with("Undecided: in 1ms "), "{text}");
+    assert_eq!(output.status.code(), Some(3));
+    let output = faultline(&[&args[..], &["--format", "json"]].concat());
+    assert_eq!(
+        output.stdout,
+        b"{\"linearizable\":null,\"breaks_at\":null}\n"
+    );
+}
+
+#[test]
+fn a_file_that_is_no_history_is_refused_with_its_line() {
+    let good = line(1, "read", Value::Null, Value::Null, 0, Some(1));
+    let with = |from: &str, to: &str| {
+        assert!(good.contains(from), "{good}");
+        format!("{good}\n{}", good.replace(from, to))
+    };
+    let table: &[(String, &[&str])] = &[
+        (String::new(), &["it is empty", "{\"client\":1,"]),
+        ("\n\n".to_owned(), &["it is empty"]),
+        ("[\n".to_owned(), &[":1: ", "{\"client\":1,"]),
+        (with("}", ""), &[":3: EOF", "{\"client\":1,"]),
+        (with("\"end\"", "\"ends\""), &[":3: missing field `end`"]),
+        (
+            with("\"read\"", "\"raed\""),
+            &[":3: op is \"raed\"; allowed: read, write, cas; did you mean \"read\"?"],
+        ),
+        (
+            with("\"read\"", "\"get\""),
+            &["op is \"get\"", "the other --model"],
+        ),
+        (
+            with("\"read\"", "7"),
+            &["op is 7; allowed: read, write, cas"],
+        ),
+        (with("\"x\"", "null"), &["key is null; allowed: a text"]),
+        (
+            with("\"client\":1", "\"client\":-1"),
+            &["client is -1; allowed: a whole number from 0 on"],
+        ),
+        (
+            with("\"start\":0", "\"start\":0.5"),
+            &["start is 0.5; allowed: a whole number"],
+        ),
+        (
+            with("\"start\":0", "\"start\":2"),
+            &["end is 1; allowed: a whole number from 2 on; null if"],
+        ),
+        (
+            with("\"value\":null", "\"value\":1"),
+            &["value of a read is 1; allowed: null"],
+        ),
+        (
+            with("\"result\":null", "\"result\":1.5"),
+            &["result of a read is 1.5; allowed: a whole number, a text"],
+        ),
+        (
+            with("\"result\":null", "\"result\":[1]"),
+            &["result of a read is [1]"],
+        ),
+        (
+            with("\"read\"", "\"write\""),
+            &["value of a write is null; allowed: a whole number, a text"],
+        ),
+        (
+            with("\"read\"", "\"cas\""),
+            &["value of a cas is null; allowed: [expected, new]"],
+        ),
+        (
+            line(1, "cas", json!([1, 2]), Value::Null, 0, Some(1)),
+            &["result of a cas is null; allowed: true, false"],
+        ),
+        (
+            line(1, "read", Value::Null, json!(1), 0, None),
+            &["result is 1; allowed: null, because end is null"],
+        ),
+    ];
+    for (content, texts) in table {
+        let file = file("refused.jsonl", content);
+        check(
+            &["history", &file, "--model", "register"],
+            Expect::Refused(texts),
+        );
+    }
+    let binary = file("binary.jsonl", [0xff, 0xfe, 0, 1]);
+    check(
+        &["history", &binary, "--model", "kv"],
+        Expect::Refused(&["UTF-8"]),
+    );
+    check(
+        &["history", ".", "--model", "kv"],
+        Expect::Refused(&[".: "]),
+    );
+}
+
+/// Histories of transactions, one a line: what is known of them, and what each did.
+fn transactions(histories: &[&[(&str, Value)]]) -> String {
+    let histories = histories.iter().map(|history| {
+        let txns = history.iter().enumerate().map(|(place, (state, ops))| {
+            let (start, end) = (2 * place, (*state != "unknown").then_some(2 * place + 1));
+            let txn = format!("T{}", place + 1);
+            json!({ "txn": txn, "state": state, "start": start, "end": end, "ops": ops })
+        });
+        let line = json!({ "txns": txns.collect::<Vec<_>>() });
+        format!("{line}\n")
+    });
+    histories.collect()
+}
+
+#[test]
+fn transactions_are_judged_by_four_levels() {
+    let file = file(
+        "transactions.jsonl",
+        transactions(&[
+            &[
+                ("ok", json!([["w", "x", 1], ["a", "y", 2]])),
+                ("ok", json!([["r", "x", 1], ["r", "y", [2]]])),
+            ],
+            &[
+                ("ok", json!([["w", "x", 1]])),
+                ("ok", json!([["r", "x", null]])),
+            ],
+            &[
+                ("ok", json!([["w", "x", 1], ["w", "y", 1]])),
+                ("ok", json!([["r", "x", 1], ["r", "y", null]])),
+            ],
+            &[
+                ("aborted", json!([["a", 7, "a"]])),
+                ("ok", json!([["r", 7, ["a"]]])),
+            ],
+            &[
+                ("unknown", json!([["r", "x", null], ["append", "y", 1]])),
+                ("ok", json!([["r", "y", [1]]])),
+            ],
+        ]),
+    );
+    let args = ["history", &file, "--model", "transactions"];
+    let found = stdout(&[&args[..], &["--format", "json"]].concat());
+    let found: Vec<Value> = found
+        .lines()
+        .map(|line| serde_json::from_str(line).unwrap())
+        .collect();
+    let levels = |id, allowed: [bool; 4]| {
+        let [committed, snapshot, serialisable, strict] = allowed;
+        json!({
+            "id": id, "read_committed": committed, "snapshot_isolation": snapshot,
+            "serialisable": serialisable, "strict": strict,
+        })
+    };
+    let broken = |id, allowed, anomaly: &str, because: &str| {
+        let mut line = levels(id, allowed);
+        line["anomaly"] = anomaly.into();
+        line["because"] = because.into();
+        line
+    };
+    let expected = [
+        levels(1, [true; 4]),
+        broken(
+            2,
+            [true, true, true, false],
+            "real time",
+            "T2 began after T1 was answered, T1 wrote x after T2 read it",
+        ),
+        broken(
+            3,
+            [true, false, false, false],
+            "G-single",
+            "T2 read x from T1, T1 wrote y after T2 read it",
+        ),
+        broken(
+            4,
+            [false; 4],
+            "G1a",
+            "T2 read 7 from a transaction that was undone",
+        ),
+        levels(5, [true; 4]),
+    ];
+    assert_eq!(found, expected);
+    check(
+        &args,
+        Expect::Text(&[
+            "3: read committed yes, snapshot isolation no, serialisable no, strict no (G-single: T2",
+        ]),
+    );
+}
+
+#[test]
+fn transactions_that_are_none_are_refused_with_their_line() {
+    let good = transactions(&[&[
+        ("ok", json!([["w", "x", 1]])),
+        ("unknown", json!([["r", "x", null]])),
+    ]]);
+    let with = |from: &str, to: &str| {
+        assert!(good.contains(from), "{good}");
+        format!("{good}\n{}", good.replace(from, to))
+    };
+    let table: &[(String, &[&str])] = &[
+        (String::new(), &["it is empty", "{\"txns\":["]),
+        (with("\"txns\"", "\"ops\""), &[":3: missing field `txns`"]),
+        (
+            with("\"end\":1", "\"ends\":1"),
+            &[":3: missing field `end`"],
+        ),
+        (
+            with("\"ok\"", "\"okay\""),
+            &[":3: T1: state is \"okay\"; allowed: ok, aborted, unknown"],
+        ),
+        (
+            with("\"end\":1", "\"end\":null"),
+            &[":3: T1: end is null; allowed: a whole number"],
+        ),
+        (
+            with("\"start\":2", "\"start\":-2"),
+            &[":3: T2: start is -2; allowed: a whole number"],
+        ),
+        (
+            with("\"w\"", "\"v\""),
+            &[":3: T1: [\"v\",\"x\",1]: what it does is \"v\"; allowed: r, w, a"],
+        ),
+        (
+            with("[\"w\",\"x\",1]", "[\"w\",\"x\"]"),
+            &["an operation is like [\"r\",\"x\",1]"],
+        ),
+        (
+            with("\"x\",1", "\"x\",1.5"),
+            &["value is 1.5; allowed: a whole number, a text"],
+        ),
+        (
+            with("\"x\",1", "null,1"),
+            &["key is null; allowed: a text, a whole number"],
+        ),
+        (
+            with("\"r\",\"x\",null", "\"a\",\"x\",2"),
+            &[":3: T2: x is a list here and a register there"],
+        ),
+    ];
+    for (content, texts) in table {
+        let file = file("refused-transactions.jsonl", content);
+        check(
+            &["history", &file, "--model", "transactions"],
+            Expect::Refused(texts),
+        );
+    }
+}
+
+#[test]
+fn transactions_of_a_run_are_judged() {
+    let judge = |set: &[&str]| {
+        let args = ["run", "transactions", "--format", "history"];
+        let recorded = file("recorded.jsonl", stdout(&[&args[..], set].concat()));
+        let text = stdout(&[
+            "history",
+            &recorded,
+            "--model",
+            "transactions",
+            "--format",
+            "json",
+        ]);
+        serde_json::from_str::<Value>(&text).expect("a line of JSON")
+    };
+    assert_eq!(judge(&[])["strict"], json!(true));
+    let broken = judge(&["--set", "without=locks", "--set", "every=100ms"]);
+    assert_eq!(broken["serialisable"], json!(false), "{broken}");
+}

@@ -1,0 +1,207 @@
+//! Programs that drive a run: what they do is recorded, and plays like any run.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use faultline_course::{Course, Engine as _, ProgramError, Recorded, Run, Session, TimedCommand};
+use faultline_script::{Limits, Starlark};
+use faultline_sim::Time;
+use faultline_systems::registry;
+
+const DRIVER: &str = "\
+def main():
+    for i in range(100):
+        if not write(\"x\", i):
+            print(\"no quorum for\", i)
+            break
+        print(\"read\", read(\"x\"))
+    print(\"y is\", read(\"y\"))
+";
+
+/// A run of a program, with two nodes that crash after a while.
+fn session(code: &str, commands: &[(u64, &str)]) -> Session {
+    let run = Run {
+        params: vec![("scenario".into(), "none".into())],
+        code: code.into(),
+        commands: commands
+            .iter()
+            .map(|(millis, text)| TimedCommand::new(Time::from_millis(*millis).as_nanos(), *text))
+            .collect(),
+        at: Time::from_secs(10).as_nanos(),
+        ..Run::of_system("quorum", 7)
+    };
+    Session::open(&Course::default(), run).unwrap()
+}
+
+fn record(session: &Session, limits: Limits) -> Result<Recorded, ProgramError> {
+    let engine = Starlark {
+        systems: registry(),
+        name: "driver.star",
+        limits,
+        progress: &|_| {},
+    };
+    engine.record(&session.recording(session.end()).unwrap())
+}
+
+/// Records what is to be recorded, and plays it: every pane is the run that was recorded.
+fn settle(session: &mut Session) {
+    let recorded = record(session, Limits::default()).unwrap();
+    let fingerprints: Vec<_> = recorded.panes.iter().map(|pane| pane.fingerprint).collect();
+    session.play(recorded).unwrap();
+    let at = session.now();
+    assert!(session.seek(session.end(), u64::MAX).reached);
+    assert_eq!(session.fingerprints(), fingerprints);
+    assert!(session.seek(at, u64::MAX).reached);
+}
+
+#[test]
+fn a_program_writes_reads_prints_and_branches() {
+    let mut session = session(DRIVER, &[(200, "crash 1"), (400, "crash 2")]);
+    settle(&mut session);
+    let printed = session.printed(0);
+    assert_eq!(printed[..3], ["read 0", "read 1", "read 2"]);
+    assert!(
+        printed[printed.len() - 2].starts_with("no quorum for "),
+        "{printed:?}"
+    );
+    assert_eq!(printed.last().unwrap(), "y is None");
+    // What it did is on the timeline, and is not the user's.
+    let did = session.lab(0).program_commands();
+    assert_eq!(did[0].text, "write x=0");
+    assert_eq!(did[1].text, "read");
+    assert_eq!(session.commands().len(), 2);
+    assert!(
+        session
+            .lab(0)
+            .commands()
+            .iter()
+            .all(|user| user.text.starts_with("crash"))
+    );
+    let id = did[0].id;
+    let mut lab = session.lab(0).clone();
+    assert!(!lab.remove(id));
+    assert!(lab.edit(id, Time::ZERO, "read").is_err());
+}
+
+#[test]
+fn the_run_goes_back_forks_and_is_shared_like_any() {
+    let mut session = session(DRIVER, &[(2_000, "crash 1")]);
+    settle(&mut session);
+    let fingerprint_at = |session: &mut Session, millis| {
+        assert!(session.seek(Time::from_millis(millis), u64::MAX).reached);
+        session.fingerprint()
+    };
+    let first = [500, 3_000].map(|millis| fingerprint_at(&mut session, millis));
+    let again = [3_000, 500].map(|millis| fingerprint_at(&mut session, millis));
+    assert_eq!(first, [again[1], again[0]]);
+    // A link holds the program alone; whoever opens it records the same.
+    let mut opened = Session::open(&Course::default(), session.run()).unwrap();
+    settle(&mut opened);
+    assert_eq!(fingerprint_at(&mut opened, 500), first[0]);
+    // Taking a change back needs no new recording.
+    let id = session.insert(Time::from_millis(500), "crash 3").unwrap();
+    assert!(session.needs_recording());
+    session.remove(id);
+    assert!(!session.needs_recording());
+    assert_eq!(fingerprint_at(&mut session, 3_000), first[1]);
+    // A fork: each of the two runs has its own program.
+    assert!(session.seek(Time::from_secs(1), u64::MAX).reached);
+    session.fork(0).unwrap();
+    session
+        .insert_in(
+            faultline_course::Panes::Only(1),
+            Time::from_secs(1),
+            "crash 2",
+        )
+        .unwrap();
+    settle(&mut session);
+    assert_eq!(session.pane_count(), 2);
+    assert_ne!(session.printed(0), session.printed(1));
+}
+
+#[test]
+fn what_stands_outside_of_functions_drives_too() {
+    let mut session = session("write(\"x\", \"a b\")\nprint(read(\"x\"))\n", &[]);
+    settle(&mut session);
+    assert_eq!(session.printed(0), ["a b"]);
+}
+
+#[test]
+fn a_driver_that_waits_for_a_node_that_is_down_goes_on_after_the_time_out() {
+    let code = "def main():\n    print(write(\"x\", 1), read(\"x\"))\n";
+    let mut session = session(code, &[(0, "crash client")]);
+    settle(&mut session);
+    assert_eq!(session.printed(0), ["False None"]);
+}
+
+#[test]
+fn a_driver_ends_at_its_limits() {
+    let fault = |code: &str, limits| record(&session(code, &[]), limits).unwrap_err();
+    // It never lets time pass.
+    let endless = "def main():\n    for i in range(10000000):\n        pass\n";
+    let never = fault(endless, Limits::default());
+    assert_eq!(never.line, 2, "{never}");
+    assert!(never.message.contains("too many steps"), "{never}");
+    // It does without end, which ends with the run.
+    let for_ever = "def main():\n    for i in range(10000000):\n        read(\"x\")\n";
+    let recorded = record(&session(for_ever, &[]), Limits::default());
+    match recorded {
+        Ok(recorded) => assert!(recorded.panes[0].tape.commands.len() > 100),
+        Err(fault) => assert!(fault.message.contains("5000 commands"), "{fault}"),
+    }
+    // Its time is up while it waits.
+    let asked = Rc::new(Cell::new(0));
+    let limits = Limits {
+        clock: Some(Rc::new(move || asked.replace(asked.get() + 1) > 3)),
+        ..Limits::default()
+    };
+    let late = fault(for_ever, limits);
+    assert_eq!(late.line, 3, "{late}");
+    // What does something to a run needs one.
+    let used = fault("def main():\n    write(1, 2)\n", Limits::default());
+    assert_eq!(used.message, "a key is a text without =, not 1");
+}
+
+#[test]
+fn a_machine_knows_the_line_that_bought_it() {
+    let code = "\
+def team(size):
+    return [Worker(db) for i in range(size)]
+
+db = Database()
+workers = team(2) + [
+    Worker(db),
+]
+Simulation(LoadBalancer(workers)).run()
+";
+    let run = Run {
+        code: code.into(),
+        at: Time::from_secs(1).as_nanos(),
+        ..Run::of_system("datacenter", 7)
+    };
+    let mut session = Session::open(&Course::default(), run).unwrap();
+    settle(&mut session);
+    let lab = session.lab(0);
+    let lines = ["DB1", "W1", "W2", "W3", "LB1", "users", "W4"].map(|name| lab.line_of(name));
+    let [database, team, more, balancer] = [4, 2, 6, 8].map(Some);
+    assert_eq!(lines, [database, team, team, more, balancer, None, None]);
+}
+
+#[test]
+fn a_rule_that_takes_nothing_is_told_what_it_has_to_take() {
+    let told = |rule: &str| {
+        let code = format!("b = LoadBalancer(Worker(Database()))\n{rule}\nb.set_hash(rule)\n");
+        let run = Run {
+            code,
+            ..Run::of_system("datacenter", 7)
+        };
+        let session = Session::open(&Course::default(), run).unwrap();
+        record(&session, Limits::default()).unwrap_err().message
+    };
+    assert_eq!(
+        told("def rule(): return 1"),
+        "this function has to take one value in its ( ), as in def rule(user):"
+    );
+    let within = "def one(): return 1\ndef rule(user): return one(user)";
+    assert_eq!(told(within), "one() is given 1 too many");
+}

@@ -1,0 +1,24 @@
+//! Lessons, sessions, links and exports, with the script engine where a run has a program.
+
+mod driving;
+mod export;
+mod forks;
+mod fuzz;
+mod lab;
+mod lessons;
+mod link;
+mod link_fuzz;
+mod lint;
+mod recording;
+mod run_file;
+mod samples;
+mod seeds;
+mod session;
+mod story;
+mod tiny;
+
+use faultline_script::memory::Counting;
+
+// It counts per thread, so tests that measure memory can run beside the others.
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;

@@ -1,0 +1,5 @@
+//! The linearizability checker against known histories and a brute-force search.
+
+mod all_orders;
+mod rules;
+mod stores;

@@ -1,0 +1,9 @@
+//! Pictures, their layout and their text alternatives.
+
+mod common;
+mod contrast;
+mod layout;
+mod picture;
+mod pictures;
+mod sentences;
+mod spacetime;

@@ -1,0 +1,163 @@
+//! Pictures that are composed: nothing covers another or leaves its place, from a phone to a
+//! projector, and what they say is what they show.
+
+use crate::common::check::{stray_shape, text_faults, texts};
+use crate::common::sketches;
+use faultline_view::display::{DisplayList, Geometry, Size, TargetKind};
+use faultline_view::picture::*;
+use faultline_view::{Panel, Tone, View, paint, sentences};
+
+/// Phone, tablet, laptop, a projector for a room, and a wall of pixels.
+const SIZES: [(f32, f32, f32); 5] = [
+    (358.0, 560.0, 1.0),
+    (700.0, 900.0, 1.0),
+    (1_352.0, 600.0, 1.0),
+    (1_352.0, 760.0, 1.6),
+    (3_840.0, 1_900.0, 1.0),
+];
+
+fn painted(picture: Picture, size: Size) -> DisplayList {
+    let mut list = DisplayList::new();
+    paint::paint(&Panel::from(picture), size, &mut list);
+    list
+}
+
+#[test]
+fn nothing_covers_another_or_leaves_its_place() {
+    let mut faults = Vec::new();
+    for (width, height, scale) in SIZES {
+        let size = Size {
+            width,
+            height,
+            scale,
+        };
+        for (name, picture) in sketches::all() {
+            let list = painted(picture, size);
+            let found = text_faults(&list, size).into_iter();
+            faults.extend(found.map(|fault| format!("{name} at {width} x {height}: {fault}")));
+            if let Some(shape) = stray_shape(&list, size) {
+                faults.push(format!(
+                    "{name} at {width} x {height}: {shape:?} is outside"
+                ));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// Heaps are as high as their counts say, also in boxes of other widths.
+#[test]
+fn dots_are_of_one_size_and_all_there() {
+    let heap = |count: u32| dots([group(count, Tone::Series(0))]).boxed();
+    let heaps = row([heap(7), heap(300).wide(2.0), heap(1_000)]);
+    for (width, height) in [(320.0, 300.0), (1_300.0, 500.0)] {
+        let list = painted(Picture::new(heaps.clone()), Size::new(width, height));
+        let circles = list
+            .shapes()
+            .iter()
+            .filter_map(|shape| match shape.geometry {
+                Geometry::Circles { centers, radius } => Some((list.points(centers).len(), radius)),
+                _ => None,
+            });
+        let (counts, sizes): (Vec<usize>, Vec<f32>) = circles.unzip();
+        assert_eq!(counts, [7, 300, 1_000]);
+        assert!(
+            sizes.iter().all(|size| *size == sizes[0] && *size > 1.0),
+            "{sizes:?}"
+        );
+    }
+}
+
+#[test]
+fn what_has_no_room_goes_in_its_order() {
+    let picture = || {
+        let explained = text("The machine that leads has a star").optional();
+        let name = either([
+            text("The first of all machines"),
+            text("The first"),
+            text("1"),
+        ]);
+        Picture::new(column([row([name, text("leads")]), explained]))
+    };
+    let words = |width: f32, height: f32| {
+        let texts = texts(&painted(picture(), Size::new(width, height)));
+        texts
+            .into_iter()
+            .map(|(words, ..)| words)
+            .collect::<Vec<_>>()
+    };
+    let all = [
+        "The first of all machines",
+        "leads",
+        "The machine that leads has a star",
+    ];
+    assert_eq!(words(600.0, 100.0), all);
+    assert_eq!(words(600.0, 30.0), all[..2]);
+    assert_eq!(words(120.0, 30.0), ["The first", "leads"]);
+    assert_eq!(words(80.0, 30.0), ["1", "leads"]);
+}
+
+#[test]
+fn nodes_messages_and_named_dots_can_be_reached() {
+    let node = |name: &str| text(name).round().boxed().node(name).wide(0.0);
+    let keys = dots([group(9, Tone::Ink).hollow().label("stayed").named("key_7")]);
+    let picture = Picture::new(row([node("A"), keys, node("B")]))
+        .link(link("A", "B").label("Vote").message("A.3", 0.5));
+    let list = painted(picture, Size::new(400.0, 300.0));
+    for (kind, id, label) in [
+        (TargetKind::Node, "A", "Node A"),
+        (TargetKind::Message, "A.3", "Vote from A to B"),
+        (TargetKind::Key, "key_7", "key_7"),
+    ] {
+        let target = list.find(kind, id).unwrap_or_else(|| panic!("no {id}"));
+        assert_eq!(list.str(target.label), label);
+    }
+}
+
+#[test]
+fn pictures_are_said_in_reading_order() {
+    let view = View {
+        headline: figure("3.6 s").and("nobody\nleads"),
+        stage: Picture::new(column([
+            row([
+                text("A").strong().and(" 82 keys"),
+                dots([
+                    group(82, Tone::Ink).label("stayed"),
+                    group(0, Tone::Ok).label("came"),
+                ]),
+            ]),
+            text("★").says(""),
+        ])),
+        ..View::default()
+    };
+    let words = ["3.6 s nobody leads.", "A 82 keys.", "82 stayed."];
+    assert_eq!(sentences::view(&view), words);
+}
+
+#[test]
+fn odd_pictures_are_painted_without_harm() {
+    let odd = [
+        Picture::default(),
+        Picture::new(row([])),
+        Picture::new(either([])),
+        Picture::new(column([dots([]), queue(0, []), figure(""), text("")])),
+        Picture::new(track(3.0, 3.0, [(f64::NAN, f64::INFINITY, text("never"))])),
+        Picture::new(places([(f32::NAN, 7.0, text("nowhere"))])),
+        Picture::new(text("A").named("A"))
+            .link(link("A", "B"))
+            .link(link("A", ("A", f64::NAN)).lost(f32::NAN))
+            .band(band(["A", "C"], space().soft()).span(2.0, 1.0)),
+        Picture::new(text("nothing to see").points_to("nobody")),
+    ];
+    for picture in odd {
+        for (width, height) in [(0.0, 0.0), (5.0, 400.0), (400.0, 5.0), (400.0, 300.0)] {
+            let size = Size::new(width, height);
+            let list = painted(picture.clone(), size);
+            assert!(
+                stray_shape(&list, size).is_none(),
+                "{picture:?} at {size:?}"
+            );
+        }
+        let _ = sentences::panel(&Panel::from(picture));
+    }
+}

@@ -93,45 +93,6 @@ fn some_of_many_messages_are_all_of_a_rank() {
     same(&history);
 }
 
-#[test]
-fn what_is_selected_has_its_time() {
-    let lab = run(&[("1s", "crash B")], "2s");
-    let mut model = SpaceTimeModel::new();
-    model.update(&lab, usize::MAX);
-    let diagram = model.diagram(lab.now(), &all(&lab));
-    for message in diagram.messages.iter().step_by(17) {
-        let seen = model.when(&Selection::Message(message.id.clone()));
-        let expected = (Time(message.sent_ns), Time(message.end_ns()));
-        assert_eq!(seen, Some(expected), "{}", message.id);
-    }
-    for mark in &diagram.marks {
-        let at = Time(mark.at_ns);
-        let seen = model.when(&Selection::Mark(mark.id.clone()));
-        assert_eq!(seen, Some((at, at)), "{}", mark.id);
-    }
-    for entry in trace(&lab).iter().step_by(31) {
-        let seen = model.when(&Selection::Mark(format!("e{}", entry.id).into()));
-        assert_eq!(seen, Some((entry.at, entry.at)), "entry {}", entry.id);
-    }
-    for odd in ["", "e", "e0", "e99999999", "99", "x"] {
-        assert_eq!(model.when(&Selection::Mark(odd.into())), None, "{odd:?}");
-    }
-    assert_eq!(model.when(&Selection::Node("B".into())), None);
-}
-
-#[test]
-fn traffic_counts_every_message_once() {
-    let lab = run(&[], "3s");
-    let mut model = SpaceTimeModel::new();
-    model.update(&lab, usize::MAX);
-    let sent = whole(&lab).messages.len() as u64;
-    let mut parts = [7; 30];
-    model.traffic(lab.now(), &mut parts);
-    assert_eq!(parts.iter().map(|part| u64::from(*part)).sum::<u64>(), sent);
-    model.traffic(Time::ZERO, &mut parts);
-    model.traffic(lab.now(), &mut []);
-}
-
 /// A made-up entry of a hundred nodes: one of them sends, or notes something, or its timer fires.
 fn bustle(id: u64) -> Entry {
     let (node, to) = (

@@ -6,7 +6,7 @@
 
 pub use faultline_run::outcome::Number;
 use faultline_sim::{Span, Time};
-use faultline_systems::{Lab, MetricValue, Metrics};
+use faultline_systems::{Lab, Metrics};
 use faultline_view::Label;
 
 use crate::run::Run;
@@ -249,6 +249,8 @@ fn first_difference(old: &Run, new: &Run) -> Option<Time> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_systems::MetricValue;
+
     use super::*;
     use crate::run::TimedCommand;
 

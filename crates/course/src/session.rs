@@ -15,7 +15,7 @@ mod search;
 
 use std::rc::Rc;
 
-use faultline_run::placing::{self, Placed, Refusal, SessionPane};
+use faultline_run::placing::{self, Placed, Refusal, SessionPane, place_on};
 use faultline_sim::{Span, Time};
 use faultline_systems::code::{Program, Tape};
 use faultline_systems::{Lab, LogEntry, PlacedCommand, SystemInfo, Values};

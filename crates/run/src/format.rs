@@ -1,5 +1,5 @@
 //! The files that users keep.
 
-mod layout;
+pub mod layout;
 pub mod progress_file;
 pub mod run_file;

@@ -165,7 +165,7 @@ pub fn place_all(
 ///
 /// # Errors
 /// The first command that cannot be placed.
-pub(crate) fn place_on(lab: Lab, commands: &[(u64, String)]) -> Result<Lab, RunError> {
+pub fn place_on(lab: Lab, commands: &[(u64, String)]) -> Result<Lab, RunError> {
     let pane = Pane::default();
     let mut panes = vec![SessionPane { pane, lab }];
     let commands = commands.iter();

@@ -19,7 +19,7 @@ const HASH: FunctionSpec = FunctionSpec {
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let text = match std::env::args().nth(1) {
         Some(path) => std::fs::read_to_string(path)?,
-        None => include_str!("../tests/fuzz/good/fnv.star").into(),
+        None => include_str!("../tests/it/fuzz/good/fnv.star").into(),
     };
     let source = Source {
         name: "hash.star",

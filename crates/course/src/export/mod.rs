@@ -27,6 +27,7 @@ mod replay;
 mod shiviz;
 mod transactions;
 
+use faultline_run::format::layout;
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
 use serde::Serialize;

@@ -15,8 +15,6 @@ use faultline_systems::code::FunctionSpec;
 use faultline_systems::sharding::strategies::BUILTINS;
 use faultline_testing::seeds;
 
-use programs;
-
 const HASH: FunctionSpec = FunctionSpec {
     usage: "hash(key)",
     help: "A whole number for a key.",

@@ -407,7 +407,7 @@ fn every_system_is_found_by_its_module() {
     macro_rules! modules {
         ($($system:ident)*) => { [$((stringify!($system), faultline_systems::$system::INFO.name)),*] };
     }
-    for (module, system) in each_system!(modules) {
+    for (module, system) in faultline_systems::each_system!(modules) {
         assert_eq!(faultline_systems::module_name(system), module);
     }
 }

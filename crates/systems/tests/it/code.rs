@@ -1,7 +1,9 @@
 //! The door for learner code, with programs that are written in Rust here.
 
 use std::cell::RefCell;
+use std::rc::Rc;
 
+use faultline_sim::Time;
 use faultline_systems::code::*;
 use faultline_systems::lab::Lab;
 use faultline_systems::testing::{number, replay};

@@ -4,7 +4,7 @@ use faultline_sim::Time;
 use faultline_systems::Lab;
 use faultline_systems::sharding::INFO;
 use faultline_systems::{SpaceTimeModel, Window};
-use faultline_view::{MessageFate, Selection, SpaceTime};
+use faultline_view::{Selection, SpaceTime};
 
 use super::{all, lab, place, run, seek, trace, whole};
 

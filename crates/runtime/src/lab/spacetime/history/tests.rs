@@ -1,4 +1,5 @@
 use faultline_sim::{Entry, EntryId, Kind, MessageId, NodeId, Time};
+use faultline_view::MessageFate;
 
 use super::History;
 

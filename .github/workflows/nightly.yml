@@ -27,7 +27,7 @@ jobs:
           key: ci-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
           restore-keys: |
             ci-${{ runner.os }}-
-      - run: sudo apt-get update && sudo apt-get install --yes poppler-utils
+      - run: sudo apt-get update && sudo apt-get install --yes poppler-utils webkit2gtk-driver xvfb
       - run: cargo xtask test --full --keep-going
       - run: cargo xtask test --browser firefox
         if: success() || failure()

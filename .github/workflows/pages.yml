@@ -24,7 +24,7 @@ jobs:
       github.event_name == 'workflow_dispatch' ||
       (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     permissions:
       contents: read
     steps:
@@ -41,7 +41,10 @@ jobs:
           key: ci-${{ runner.os }}-${{ hashFiles('Cargo.lock') }}
           restore-keys: |
             ci-${{ runner.os }}-
+      - run: sudo apt-get update && sudo apt-get install --yes poppler-utils
       - run: cargo xtask build
+      # CI tests the development build. This opens the very files that are deployed.
+      - run: cargo xtask test smoke
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

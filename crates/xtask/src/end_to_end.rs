@@ -15,22 +15,45 @@ use crate::setup::browser::Browser;
 use crate::setup::{apt, npm};
 use crate::test;
 
-/// Runs `tests/e2e` against a site: all of them in Chromium, in others what every browser must do.
-pub fn run(context: &Context, site: &Path, browser: Browser) -> Result<()> {
-    let (_driver, mut tests) = tests(context, site, "browser", browser)?;
-    tests.arg("--");
-    if browser != Browser::Chromium {
-        tests.arg("any_browser::");
-    } else {
-        if process::find("pdftotext").is_none() {
-            apt::install("pdftotext, which reads hand-outs,", &["poppler-utils"])?;
-        }
-        tests.args(["--skip", "any_browser::"]);
-        if site != context.dist() {
-            tests.args(["--skip", "published::"]);
-        }
+/// Which tests run in Chromium. Other browsers run what every browser must do.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Suite {
+    /// Those for the development site, on one lesson per system and on changed lessons.
+    Development,
+    /// Those for the published site, on every lesson.
+    Published,
+    /// Every lesson opens and plays, within the size of a first visit.
+    Smoke,
+}
+
+/// Sets up what the tests need, so that anything missing is reported before the builds.
+pub fn prepare(context: &Context, browser: Browser) -> Result<()> {
+    browser.driver(context)?;
+    npm::Packages::required(context)?;
+    if browser == Browser::Chromium && process::find("pdftotext").is_none() {
+        apt::install("pdftotext, which reads hand-outs,", &["poppler-utils"])?;
     }
-    process::run(&mut tests)
+    Ok(())
+}
+
+/// Runs `tests/e2e` against a site.
+pub fn run(context: &Context, site: &Path, browser: Browser, suite: Suite) -> Result<()> {
+    let passes: &[&str] = match suite {
+        _ if browser != Browser::Chromium => &["any_browser::"],
+        Suite::Development => &["--skip any_browser:: --skip published::"],
+        // The test that measures time runs alone.
+        Suite::Published => &[
+            "--skip any_browser:: --skip conformance:: --skip published::opening",
+            "published::opening",
+        ],
+        Suite::Smoke => &["any_browser:: published::size"],
+    };
+    for filters in passes {
+        let (_driver, mut tests) = tests(context, site, "browser", browser)?;
+        tests.envs((suite == Suite::Published).then_some(test::SWEEP));
+        process::run(tests.arg("--").args(filters.split(' ')))?;
+    }
+    Ok(())
 }
 
 /// One of the tests of `tests/e2e`, ready to run against a site, and the driver that it needs.
@@ -41,15 +64,18 @@ pub fn tests(
     browser: Browser,
 ) -> Result<(Driver, Command)> {
     if !site.join("index.html").is_file() {
-        bail!("there is no site to test; build it first: cargo xtask test site e2e");
+        bail!(
+            "there is no site to test; build it first: cargo xtask test site, or cargo xtask build"
+        );
     }
     let driver = Driver::start(context, browser)?;
     let mut tests = process::command("cargo", &context.root);
     tests
-        // The whole workspace, so that dependencies are the same as in the native tests.
-        .args(["test", "--workspace", "--test", name])
+        .args(["test", "--test", name])
+        .args(test::WORKSPACE.split(' '))
         .args(["--features", "faultline-e2e/browser"])
         .env("FAULTLINE_DIST", site)
+        .env("FAULTLINE_AXE_JS", npm::Packages::required(context)?.axe())
         .env("FAULTLINE_CLI", test::command_line(context)?)
         .env("FAULTLINE_BROWSER", browser.name())
         .env("FAULTLINE_PICTURES", context.target().join("e2e"))
@@ -57,12 +83,6 @@ pub fn tests(
             "FAULTLINE_WEBDRIVER_URL",
             format!("http://127.0.0.1:{}", driver.port),
         );
-    match npm::Packages::new(context)? {
-        Some(packages) => {
-            tests.env("FAULTLINE_AXE_JS", packages.axe());
-        }
-        None => println!("  npm is not installed: the accessibility checks are left out"),
-    }
     Ok((driver, tests))
 }
 

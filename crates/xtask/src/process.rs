@@ -54,19 +54,6 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs a command that complains of nothing in particular: its errors are shown if it fails.
-#[cfg(feature = "publish")]
-pub fn run_quietly(command: &mut Command) -> Result<()> {
-    let output = command
-        .output()
-        .with_context(|| format!("could not start: {}", shown(command)))?;
-    if !output.status.success() {
-        let errors = String::from_utf8_lossy(&output.stderr);
-        bail!("failed ({}): {}\n{errors}", output.status, shown(command));
-    }
-    Ok(())
-}
-
 /// Runs a command, gives its standard output, and fails if it fails; its errors are shown.
 pub fn captured(command: &mut Command) -> Result<String> {
     let output = command
@@ -118,10 +105,24 @@ pub fn find(name: &str) -> Option<PathBuf> {
 /// Every executable called `name` on PATH, in order.
 pub fn find_all(name: &str) -> Vec<PathBuf> {
     let path = env::var_os("PATH").unwrap_or_default();
-    let name = format!("{name}{}", env::consts::EXE_SUFFIX);
+    let names = file_names(name, cfg!(windows));
     env::split_paths(&path)
-        .map(|folder| folder.join(&name))
+        .flat_map(|folder| names.iter().map(move |name| folder.join(name)))
         .filter(|candidate| candidate.is_file())
+        .collect()
+}
+
+/// What a program's file may be called. On Windows npm is `npm.cmd`; the `npm` beside it is a shell
+/// script that cannot be started.
+fn file_names(name: &str, windows: bool) -> Vec<String> {
+    let suffixes: &[&str] = if windows {
+        &[".exe", ".cmd", ".bat"]
+    } else {
+        &[""]
+    };
+    suffixes
+        .iter()
+        .map(|suffix| format!("{name}{suffix}"))
         .collect()
 }
 
@@ -145,6 +146,12 @@ mod tests {
             all.any(|(found, value)| found == name && value.is_some())
         };
         assert!(set("A") && set("B") && !set("--config"));
+    }
+
+    #[test]
+    fn on_windows_a_program_may_be_a_batch_file() {
+        assert_eq!(file_names("npm", true), ["npm.exe", "npm.cmd", "npm.bat"]);
+        assert_eq!(file_names("npm", false), ["npm"]);
     }
 
     #[test]

@@ -100,8 +100,10 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     }
     let mut parts = BTreeSet::from([Part::LearnerCode]);
     loop {
-        for part in &parts {
-            rebuild(&site, &toolchain, &page, *part);
+        while let Some(part) = parts.pop_first() {
+            rebuild(&site, &toolchain, &page, part);
+            // A further edit reaches the page before the slower parts of the last one are built.
+            parts.extend(changed_parts(&context.root, changes.try_iter().flatten()));
         }
         let first = changes.recv().context("nothing is watched")?;
         // An editor changes several files at once, and one of them several times.

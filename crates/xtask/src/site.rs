@@ -6,6 +6,7 @@
 //! | `app.js`, `app_bg.wasm` | the page's program |
 //! | `course/` | the lessons |
 //! | `code/` | the editor and the engine for learner code |
+//! | `conformance/` | for the tests: runs that must be equal natively and in a browser |
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,6 +23,13 @@ use crate::setup::wasm::{TARGET, Toolchain};
 /// does.
 const NONCE: &str = " 'nonce-LIVE-RELOAD-NONCE'";
 
+/// The cargo profile of the development site.
+pub const DEVELOPMENT: &str = "site";
+
+/// Every development build names all of these, so that cargo resolves the same features each time
+/// and compiles shared crates once.
+const PACKAGES: [&str; 3] = ["faultline", "faultline-worker", "faultline-conformance"];
+
 /// A folder that a web server can serve, and how its programs are compiled.
 pub struct Site<'a> {
     context: &'a Context,
@@ -34,7 +42,7 @@ pub struct Site<'a> {
 impl<'a> Site<'a> {
     /// The site for development, in `target/site`.
     pub fn new(context: &'a Context) -> Self {
-        Self::with(context, "site", "dev")
+        Self::with(context, "site", DEVELOPMENT)
     }
 
     /// A site in a folder of `target`, with programs of a profile.
@@ -81,19 +89,48 @@ impl<'a> Site<'a> {
 
     /// Builds the page's program.
     pub fn build_program(&self, toolchain: &Toolchain) -> Result<()> {
+        self.compile(toolchain, &PACKAGES, &["--bin", "app"])?;
+        self.bind_if_changed("app", "app", &self.folder)
+    }
+
+    /// Builds the page, the engine and the conformance runs in one go, which keeps all cores busy.
+    pub fn build_all(&self, toolchain: &Toolchain) -> Result<()> {
+        self.compile(toolchain, &PACKAGES, &["--bin", "app", "--lib"])?;
+        self.build_program(toolchain)?;
+        self.build_learner_code(toolchain)?;
+        let folder = self.folder.join("conformance");
+        self.bind_if_changed("faultline_conformance", "runs", &folder)
+    }
+
+    fn compile(&self, toolchain: &Toolchain, packages: &[&str], targets: &[&str]) -> Result<()> {
         let mut cargo = toolchain.cargo(self.context, "build")?;
-        process::run(cargo.args(["--package", "faultline", "--bin", "app"]))?;
-        bind(&self.compiled("app"), "app", &self.folder, false)
+        for package in packages {
+            cargo.args(["--package", package]);
+        }
+        process::run(cargo.args(["--profile", self.profile]).args(targets))
+    }
+
+    fn bind_if_changed(&self, compiled: &str, name: &str, to: &Path) -> Result<()> {
+        let module = self.compiled(compiled);
+        let modified = |path: &Path| fs::metadata(path).and_then(|data| data.modified()).ok();
+        // The script is written last, so an interrupted run does not count as done.
+        if modified(&to.join(format!("{name}.js"))) > modified(&module) {
+            return Ok(());
+        }
+        bind(&module, name, to, false)
     }
 
     /// Builds the engine for learner code, and the editor where npm is there: without it the page
     /// has a plain text area.
     pub fn build_learner_code(&self, toolchain: &Toolchain) -> Result<()> {
         let folder = self.folder.join("code");
-        let mut cargo = toolchain.cargo(self.context, "build")?;
-        cargo.args(["--package", "faultline-worker", "--profile", self.profile]);
-        process::run(&mut cargo)?;
-        bind(&self.compiled("faultline_worker"), "engine", &folder, false)?;
+        // Built by itself, the published engine carries no pictures.
+        let packages: &[&str] = match self.profile {
+            DEVELOPMENT => &PACKAGES,
+            _ => &["faultline-worker"],
+        };
+        self.compile(toolchain, packages, &["--lib"])?;
+        self.bind_if_changed("faultline_worker", "engine", &folder)?;
         match npm::Packages::new(self.context)? {
             Some(packages) => {
                 let editor = self.context.root.join("src/workspace/code/editor.js");
@@ -108,12 +145,7 @@ impl<'a> Site<'a> {
 
     /// What cargo has made of a crate.
     pub fn compiled(&self, name: &str) -> PathBuf {
-        let profile = if self.profile == "dev" {
-            "debug"
-        } else {
-            self.profile
-        };
-        let folder = self.context.wasm_target().join(TARGET).join(profile);
+        let folder = self.context.wasm_target().join(TARGET).join(self.profile);
         folder.join(name).with_extension("wasm")
     }
 }
@@ -139,7 +171,7 @@ pub fn bind(module: &Path, name: &str, to: &Path, has_parts: bool) -> Result<()>
 }
 
 /// Copies a folder and the folders in it.
-fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to).with_context(|| format!("creating {to:?}"))?;
     for entry in fs::read_dir(from).with_context(|| format!("reading {from:?}"))? {
         let entry = entry?;

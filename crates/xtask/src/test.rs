@@ -1,17 +1,17 @@
 //! `cargo xtask test` and `cargo xtask check`: every check, cheapest first.
 
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
 
 use crate::context::Context;
-use crate::end_to_end;
+use crate::end_to_end::{self, Suite};
 use crate::process;
 use crate::setup::browser::{self, Browser};
 use crate::setup::{npm, tools, wasm};
-use crate::site::Site;
+use crate::site::{self, Site};
 use crate::steps::Steps;
 
 /// Options of `cargo xtask test`.
@@ -41,11 +41,11 @@ enum Step {
     Clippy,
     /// Native tests, documentation examples included.
     Native,
-    /// Lesson folders.
+    /// Lesson folders alone; the native tests lint them too.
     Lint,
     /// The page and the engine for learner code, as `cargo xtask serve` builds them.
     Site,
-    /// Tests of wasm32 code in a headless browser.
+    /// Tests under wasm-bindgen-test in a headless browser; only with --full.
     Wasm,
     /// Tests of the page in a headless browser.
     E2e,
@@ -53,15 +53,22 @@ enum Step {
     Doc,
     /// The published site, and the tests of the page on it; only with --full.
     Published,
+    /// Opens every lesson of the site that is in dist/, as a check before deploying it.
+    Smoke,
 }
 
 /// Set for tests that repeat something for many seeds or cases: all of them, not the first few.
-const SWEEP: (&str, &str) = ("FAULTLINE_SWEEP", "full");
+pub const SWEEP: (&str, &str) = ("FAULTLINE_SWEEP", "full");
+
+/// The packages of every native build, so that cargo resolves the same features for all of them.
+/// xtask is tested apart, with the features that it runs with: Windows could not relink it now.
+pub const WORKSPACE: &str = "--workspace --exclude xtask";
 
 /// Every check and test.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
     let wanted = |step: &Step| match options.steps.as_slice() {
         [] if options.browser != Browser::Chromium => matches!(step, Step::Site | Step::E2e),
+        [] if matches!(step, Step::Lint | Step::Smoke) => false,
         [] => options.full || !step.only_full(),
         some => some.contains(step),
     };
@@ -88,7 +95,7 @@ fn run_steps(context: &Context, wanted: &[Step], options: &Options) -> Result<()
     let mut steps = Steps::new(options.keep_going);
     // What is missing should be said now rather than after minutes of other steps.
     if wanted.iter().any(|step| step.needs_tools()) {
-        let expectation = "tools (seven minutes the first time, then a second)";
+        let expectation = "tools (four minutes the first time, then a second)";
         steps.run("setup", expectation, "cargo xtask test", || {
             wanted
                 .iter()
@@ -119,6 +126,7 @@ impl Step {
             Self::E2e => "e2e",
             Self::Doc => "doc",
             Self::Published => "published",
+            Self::Smoke => "smoke",
         }
     }
 
@@ -127,18 +135,19 @@ impl Step {
             Self::Fmt => "the format of every file (a second)",
             Self::Clippy => "lints (2 minutes the first time, then seconds)",
             Self::Native => "native tests (5 minutes the first time, then a minute)",
-            Self::Lint => "lesson folders (a second)",
+            Self::Lint => "lesson folders (seconds)",
             Self::Site => "the page and its engine (6 minutes the first time, then seconds)",
             Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",
             Self::E2e => "the page in a browser (4 minutes)",
             Self::Doc => "documentation (a minute the first time, then seconds)",
-            Self::Published => "the site as it is published (15 minutes the first time)",
+            Self::Published => "the site as it is published (20 minutes the first time)",
+            Self::Smoke => "every lesson of the site in dist/ (3 minutes)",
         }
     }
 
     /// Whether the step is left to the night.
     fn only_full(self) -> bool {
-        matches!(self, Self::Doc | Self::Published)
+        matches!(self, Self::Wasm | Self::Doc | Self::Published)
     }
 
     /// The plain command of a step that is nothing else.
@@ -151,15 +160,17 @@ impl Step {
                 "cargo clippy --workspace --all-targets \
                  --features faultline-e2e/browser,faultline-conformance/speed,xtask/publish -- -D warnings",
             ),
-            Self::Native => Some("cargo test --workspace --no-fail-fast"),
             Self::Doc => Some("RUSTDOCFLAGS=-Dwarnings cargo doc --workspace --no-deps"),
-            Self::Lint | Self::Site | Self::Wasm | Self::E2e | Self::Published => None,
+            _ => None,
         }
     }
 
     /// Whether the step needs more than a Rust toolchain.
     fn needs_tools(self) -> bool {
-        matches!(self, Self::Site | Self::Wasm | Self::E2e | Self::Published)
+        matches!(
+            self,
+            Self::Site | Self::Wasm | Self::E2e | Self::Published | Self::Smoke
+        )
     }
 
     /// Sets up what the step needs.
@@ -173,9 +184,7 @@ impl Step {
                 tools::TEST_RUNNER.provide(context)?;
                 Browser::Chromium.driver(context)?;
             }
-            Self::E2e => {
-                browser.driver(context)?;
-            }
+            Self::E2e | Self::Published | Self::Smoke => end_to_end::prepare(context, browser)?,
             _ => {}
         }
         Ok(())
@@ -183,13 +192,21 @@ impl Step {
 
     fn perform(self, context: &Context, options: &Options) -> Result<()> {
         if let Some(line) = self.native() {
-            let mut command = process::parsed(line, &context.root);
-            if options.full {
-                command.env(SWEEP.0, SWEEP.1);
-            }
-            return process::run(&mut command);
+            return process::run(&mut process::parsed(line, &context.root));
         }
+        let in_browser =
+            |site: &Path, suite| end_to_end::run(context, site, options.browser, suite);
         match self {
+            Self::Native => {
+                // Examples are left to clippy.
+                let tests = format!("cargo test {WORKSPACE} --no-fail-fast --tests");
+                let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
+                for line in [&tests, &docs, "cargo test --package xtask"] {
+                    let mut command = process::parsed(line, &context.root);
+                    process::run(command.envs(options.full.then_some(SWEEP)))?;
+                }
+                Ok(())
+            }
             Self::Lint => {
                 process::run(process::command(command_line(context)?, &context.root).arg("lint"))
             }
@@ -197,34 +214,49 @@ impl Step {
                 let toolchain = wasm::Toolchain::new(context)?;
                 let site = Site::new(context);
                 site.copy_files()?;
-                site.build_lessons()?;
-                site.build_program(&toolchain)?;
-                site.build_learner_code(&toolchain)
+                build_programs(context)?;
+                site.compile_lessons()?;
+                site.build_all(&toolchain)
             }
             Self::Wasm => {
                 let toolchain = wasm::Toolchain::new(context)?;
                 let mut test = toolchain.cargo(context, "test")?;
                 browser::wasm_tests(context, &mut test)?;
-                let packages = ["-p", "faultline", "-p", "faultline-conformance"];
-                process::run(test.args(packages).arg("--tests"))
+                test.args([
+                    "-p",
+                    "faultline",
+                    "-p",
+                    "faultline-conformance",
+                    "-p",
+                    "faultline-worker",
+                ]);
+                test.args(["--test", "component", "--test", "platforms"]);
+                process::run(test.args(["--profile", site::DEVELOPMENT]))
             }
-            Self::E2e => end_to_end::run(context, &Site::new(context).folder, options.browser),
+            Self::E2e => in_browser(&Site::new(context).folder, Suite::Development),
+            Self::Smoke => in_browser(&context.dist(), Suite::Smoke),
             Self::Published => {
                 crate::build(context)?;
-                end_to_end::run(context, &context.dist(), Browser::Chromium)
+                in_browser(&context.dist(), Suite::Published)
             }
-            Self::Fmt | Self::Clippy | Self::Native | Self::Doc => Ok(()),
+            Self::Fmt | Self::Clippy | Self::Doc => Ok(()),
         }
     }
 }
 
-/// The command line that the native tests have built.
-///
-/// `cargo run -p faultline-cli` would build it again, because fewer packages ask for fewer
-/// features of the dependencies.
+/// Builds the command line and the lesson compiler from what the native tests have compiled.
+/// Naming a test target makes cargo resolve the same features as for those.
+fn build_programs(context: &Context) -> Result<()> {
+    let build = format!(
+        "cargo build {WORKSPACE} --bin faultline --bin compile-lessons \
+         --test browser --features faultline-e2e/browser"
+    );
+    process::run(&mut process::parsed(&build, &context.root))
+}
+
+/// The command line, built.
 pub fn command_line(context: &Context) -> Result<PathBuf> {
-    let build = "cargo test --quiet --workspace --test it --no-run";
-    process::run(&mut process::parsed(build, &context.root))?;
+    build_programs(context)?;
     let name = format!("faultline{}", env::consts::EXE_SUFFIX);
     Ok(context.target().join("debug").join(name))
 }

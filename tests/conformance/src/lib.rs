@@ -72,3 +72,19 @@ fn run(info: &'static SystemInfo, change: Option<(&str, &str)>) -> Option<Lab> {
     assert!(progress.reached, "{} takes too many events", info.name);
     Some(lab)
 }
+
+/// The results of the kernel's programs and workloads and of all systems, a line each.
+#[wasm_bindgen::prelude::wasm_bindgen]
+pub fn report() -> String {
+    use faultline_sim::{conformance, workloads};
+
+    let programs = conformance::PROGRAMS.iter();
+    let programs = programs.map(|program| format!("{} {:016x}\n", program.name, program.run()));
+    let workloads = workloads::NAMES.iter().map(|name| {
+        let options = workloads::Options::default();
+        let report = workloads::run(name, workloads::SEED, &options, &mut || 0.0);
+        let report = report.expect("a workload's name");
+        format!("{name} {} {:?}\n", report.events, report.check)
+    });
+    programs.chain(workloads).chain([systems()]).collect()
+}

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
 
+use super::apt;
 use crate::context::Context;
 use crate::process;
 
@@ -23,7 +24,7 @@ impl Packages {
         if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
             return Ok(Some(Self { folder }));
         }
-        let Some(npm) = process::find("npm").or_else(|| process::find("npm.cmd")) else {
+        let Some(npm) = process::find("npm") else {
             return Ok(None);
         };
         let _lock = context.lock(&context.target(), "npm")?;
@@ -41,6 +42,15 @@ impl Packages {
             fs::write(&stamp, wanted).with_context(|| format!("writing {stamp:?}"))?;
         }
         Ok(Some(Self { folder }))
+    }
+
+    /// The same for tasks that cannot do without: installs npm itself where that is possible.
+    pub fn required(context: &Context) -> Result<Self> {
+        if let Some(packages) = Self::new(context)? {
+            return Ok(packages);
+        }
+        apt::install("Node.js with npm", &["nodejs", "npm"])?;
+        Self::new(context)?.context("there is no npm on PATH")
     }
 
     /// Makes one small file of a script or a style sheet and what it imports.
@@ -74,11 +84,6 @@ impl Packages {
 /// What only publishing needs.
 #[cfg(feature = "publish")]
 impl Packages {
-    /// A tool of binaryen's, a script for node.
-    pub fn binaryen_tool(&self, name: &str) -> PathBuf {
-        self.folder.join("binaryen/bin").join(name)
-    }
-
     /// Binaryen, the optimiser, a module for node.
     pub fn binaryen(&self) -> PathBuf {
         self.folder.join("binaryen/index.js")

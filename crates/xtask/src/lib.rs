@@ -1,0 +1,94 @@
+//! `cargo xtask`: everything that is done to this repository, as one program.
+//!
+//! A clone and a Rust toolchain are all it asks for; what else a task needs is
+//! set up on the way and kept in a cache folder outside the checkout.
+
+mod bench;
+mod context;
+mod end_to_end;
+#[cfg(feature = "publish")]
+mod offline;
+mod package;
+mod process;
+#[cfg(feature = "publish")]
+mod publish;
+mod serve;
+mod setup;
+mod site;
+#[cfg(feature = "publish")]
+mod split;
+mod steps;
+mod test;
+
+use std::process::ExitCode;
+
+use anyhow::Result;
+use clap::{Parser, Subcommand};
+use context::Context;
+
+#[derive(Parser)]
+#[command(name = "cargo xtask", about = "Serve, build, test and bench Faultline")]
+struct Arguments {
+    #[command(subcommand)]
+    task: Task,
+}
+
+#[derive(Subcommand)]
+enum Task {
+    /// Set up what is missing, build, and serve the page, rebuilding on every change.
+    Serve(serve::Options),
+    /// Build the static site, ready to be put on any web server, into dist/.
+    Build,
+    /// Build a release archive of the command line, with the course built in, into target/package/.
+    Package,
+    /// Run every check and test there is, in a real browser too.
+    Test(test::Options),
+    /// Run the quick part of the tests: format, clippy and tests, natively.
+    Check,
+    /// Measure the kernel beside a bare event loop.
+    Bench(bench::Options),
+    /// Run cargo for wasm32 with the compiler and tools that the build uses.
+    #[command(after_help = "Example: cargo xtask wasm clippy -p faultline -- -D warnings")]
+    Wasm {
+        /// The cargo subcommand and its arguments; `--target` is added.
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true, required = true)]
+        arguments: Vec<String>,
+    },
+}
+
+/// Performs the task that the command line names.
+pub fn main() -> ExitCode {
+    match perform(&Arguments::parse().task) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("error: {error:#}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+/// Builds the site that is published, with the tools that only publishing needs.
+#[cfg(feature = "publish")]
+fn build(context: &Context) -> Result<()> {
+    publish::run(context)
+}
+
+/// Has this program, with the tools that only publishing needs, build the site.
+#[cfg(not(feature = "publish"))]
+fn build(context: &Context) -> Result<()> {
+    let line = "cargo run --package xtask --features publish --bin xtask-publish -- build";
+    process::run(&mut process::parsed(line, &context.root))
+}
+
+fn perform(task: &Task) -> Result<()> {
+    let context = Context::new()?;
+    match task {
+        Task::Serve(options) => serve::run(&context, options),
+        Task::Build => build(&context),
+        Task::Package => package::run(&context),
+        Task::Test(options) => test::run(&context, options),
+        Task::Check => test::check(&context),
+        Task::Bench(options) => bench::run(&context, options),
+        Task::Wasm { arguments } => setup::wasm::run_cargo(&context, arguments),
+    }
+}

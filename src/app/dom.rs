@@ -163,3 +163,10 @@ pub fn reveal(selector: &str) {
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }
+
+/// Sets or removes an attribute of the root element.
+pub fn flag(name: &str, is_set: bool) {
+    if let Some(root) = root() {
+        let _ = root.toggle_attribute_with_force(name, is_set);
+    }
+}

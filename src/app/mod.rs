@@ -9,15 +9,16 @@ pub mod icon;
 pub mod opening;
 pub mod panic;
 pub mod part;
-pub mod progress;
 pub mod progress_dialog;
 pub mod prose;
+mod recovery;
 pub mod storage;
 pub mod theme;
 
 use std::rc::Rc;
 
 use faultline_course::{Address, AddressError};
+pub use faultline_storage::progress;
 use faultline_view::theme::Theme;
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -25,7 +26,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::DragEvent;
 use yew::prelude::*;
 
-use crate::content::{LessonRef, Unloaded};
+use crate::content::{LessonRef, Unloaded, course};
 use crate::course_page;
 use crate::lesson_page::{self, LessonPage, tools};
 use el::{button, el};
@@ -124,7 +125,7 @@ pub enum Msg {
     Project(bool),
     /// Letter keys are switched on or off.
     LetterKeys,
-    /// Another tab has kept something.
+    /// The storage has changed: by another tab, a restored backup or recovery.
     Storage,
     /// The device changed between light and dark.
     Device(bool),
@@ -195,7 +196,7 @@ impl Component for App {
             device_dark,
             printing: false,
             letter_keys: storage::read(LetterKeys::KEY, LetterKeys::parse),
-            progress: Rc::new(storage::read(progress::KEY, Progress::parse)),
+            progress: Rc::new(stored_progress()),
             notices: Vec::new(),
             course: None,
             sorry: None,
@@ -204,6 +205,12 @@ impl Component for App {
         theme::apply(app.theme());
         app.entitle();
         app.load(ctx);
+        let link = link.clone();
+        spawn_local(async move {
+            if recovery::attempt().await {
+                link.send_message(Msg::Storage);
+            }
+        });
         app
     }
 
@@ -244,7 +251,14 @@ impl Component for App {
                 };
                 storage::write(LetterKeys::KEY, self.letter_keys.name());
             }
-            Msg::Storage => self.progress = Rc::new(storage::read(progress::KEY, Progress::parse)),
+            Msg::Storage => {
+                self.progress = Rc::new(stored_progress());
+                self.letter_keys = storage::read(LetterKeys::KEY, LetterKeys::parse);
+                if self.before.is_none() {
+                    self.choice = storage::read(theme::KEY, theme::Choice::parse);
+                    theme::apply(self.theme());
+                }
+            }
             Msg::Device(dark) => {
                 self.device_dark = dark;
                 theme::apply(self.theme());
@@ -271,9 +285,11 @@ impl Component for App {
                 storage::write(progress::KEY, &progress.to_string());
                 self.progress = Rc::new(progress);
             }
-            Msg::Progress(slug, lesson) => {
-                // Another tab may have kept more since.
-                let mut progress: Progress = storage::read(progress::KEY, Progress::parse);
+            Msg::Progress(slug, mut lesson) => {
+                // Another tab may have kept more since, and the storage may have refused ours.
+                let mut progress = stored_progress();
+                progress.merge((*self.progress).clone());
+                lesson.merge(progress.of(slug));
                 if !progress.set(slug, lesson) {
                     return false;
                 }
@@ -324,6 +340,10 @@ pub async fn prepare() {
         Err(_) => drop(error_pages::load().await),
     }
     dom::yield_to_browser().await;
+}
+
+fn stored_progress() -> Progress {
+    storage::read(progress::KEY, Progress::parse).migrated(course())
 }
 
 /// A run file that is dropped anywhere on the page is opened.
@@ -426,7 +446,7 @@ impl App {
                 let letters = site.letter_keys;
                 let content =
                     Callback::from(move |tools: &'static tools::Tools| (tools.speaker)(letters));
-                return html! { <part::Part {content} /> };
+                return html! { <part::Part<tools::Tools> {content} /> };
             }
             Ok(address @ Address::Lesson { slug, .. }) => match LessonRef::find(slug) {
                 Some(lesson) => {

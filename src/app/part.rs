@@ -5,24 +5,36 @@ use yew::prelude::*;
 
 use super::el::{button_of, el};
 use crate::content::Unloaded;
-use crate::lesson_page::tools::{self, Tools};
+use crate::lesson_page::tools::Tools;
+
+/// A table of functions that loads on demand.
+pub trait Lazy: 'static {
+    /// Loads it, unless that has been done.
+    fn load() -> impl Future<Output = Result<&'static Self, Unloaded>>;
+}
 
 /// What the part shows.
-#[derive(PartialEq, Properties)]
-pub struct Props {
+#[derive(Properties)]
+pub struct Props<T: Lazy = Tools> {
     /// Makes its contents, once they have loaded.
-    pub content: Callback<&'static Tools, Html>,
+    pub content: Callback<&'static T, Html>,
+}
+
+impl<T: Lazy> PartialEq for Props<T> {
+    fn eq(&self, other: &Self) -> bool {
+        self.content == other.content
+    }
 }
 
 /// Its contents or, until they have loaded, that they are on their way.
 #[component]
-pub fn Part(props: &Props) -> Html {
-    let loaded = use_state(|| None::<Result<&'static Tools, Unloaded>>);
+pub fn Part<T: Lazy = Tools>(props: &Props<T>) -> Html {
+    let loaded = use_state(|| None::<Result<&'static T, Unloaded>>);
     let load = {
         let loaded = loaded.clone();
         Callback::from(move |()| {
             let loaded = loaded.clone();
-            spawn_local(async move { loaded.set(Some(tools::load().await)) });
+            spawn_local(async move { loaded.set(Some(T::load().await)) });
         })
     };
     {

@@ -1,15 +1,14 @@
-//! A learner's progress taken to another device, brought from one, or forgotten.
+//! The dialog that saves and restores a backup, and resets progress.
 
-use faultline_course::export::{
-    LessonSteps, MAX_PROGRESS_BYTES, progress_file, read_progress_file,
-};
+use faultline_storage::backup::{Backup, MAX_BYTES};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::Site;
 use super::el::{El, el};
-use super::progress::{LessonProgress, Progress};
+use super::progress::Progress;
+use super::storage::Local;
+use super::{Site, dom};
 use crate::content::course;
 use crate::workspace::download::File;
 
@@ -59,7 +58,8 @@ fn Keeping(props: &Props) -> Html {
         let (progress, said) = (site.progress.clone(), said.clone());
         Callback::from(move |_: MouseEvent| {
             let mut file = File::new();
-            file.text().push_str(&progress_file(&steps(&progress)));
+            file.text()
+                .push_str(&Backup::of(&Local, &progress).to_text());
             let name = "faultline-progress.json";
             said.set(match file.save(name, "application/json") {
                 true => Said::Done(format!("Saved as {name}.")),
@@ -77,7 +77,7 @@ fn Keeping(props: &Props) -> Html {
                 let (site, said) = (site.clone(), said.clone());
                 spawn_local(async move {
                     said.set(match take_over(&site, &file).await {
-                        Ok(steps) => Said::Done(format!("Taken over: {steps} steps done.")),
+                        Ok(words) => Said::Done(words),
                         Err(why) => Said::Failed(why),
                     });
                 });
@@ -111,7 +111,9 @@ fn Keeping(props: &Props) -> Html {
         _ => el("p").id("kept").set("role", "status"),
     };
     let sure = (*said == Said::Sure).then(|| {
-        let ask = el("p").text("Forget every step and prediction on this device?");
+        let ask = el("p").text(
+            "Forget every step and prediction on this device? Your programs and stories stay.",
+        );
         let ways = el("p").class("row").children([
             button("forget-yes", "btn", "Forget all").on_click(forget),
             button("forget-no", "btn", "Keep it").on_click(keep),
@@ -128,18 +130,18 @@ fn Keeping(props: &Props) -> Html {
         .on_change(on_pick);
     let label = el("label")
         .set("for", "open-progress")
-        .text("Take over a saved file. What you have done here stays done.");
+        .text("Restore a backup. It is added to the work in this browser, and replaces nothing.");
     let part = |children: [El; 2]| el("section").class("share-part").children(children);
     el("div")
         .child(el("p").text(format!(
-            "{done} of {all} steps are done. That is kept in this browser, and nowhere else."
+            "{done} of {all} steps are done. Your work is saved only in this browser."
         )))
         .child(part([
-            el("p")
-                .class("muted")
-                .text("For another device, or to be safe:"),
-            el("p")
-                .child(button("save-progress", "btn", "Save progress as a file").on_click(on_save)),
+            el("p").class("muted").text(
+                "A backup holds your progress, every version of your programs, and your \
+                     designs, stories, puzzles and settings.",
+            ),
+            el("p").child(button("save-progress", "btn", "Save a backup").on_click(on_save)),
         ]))
         .child(part([
             el("p").class("muted").child(label),
@@ -153,48 +155,37 @@ fn Keeping(props: &Props) -> Html {
         .into()
 }
 
-fn steps(progress: &Progress) -> Vec<LessonSteps> {
-    let steps = |(slug, lesson): (&str, &LessonProgress)| LessonSteps {
-        slug: slug.to_owned(),
-        done: lesson.done.clone(),
-        guesses: lesson.guesses.clone(),
-    };
-    progress.lessons().map(steps).collect()
-}
-
-/// Adds what is in a file to the progress here; how many steps are done then.
-async fn take_over(site: &Site, file: &web_sys::File) -> Result<usize, String> {
-    if file.size() > MAX_PROGRESS_BYTES as f64 {
-        return Err(format!("{} is too large to be progress.", file.name()));
+/// Merges a backup or a progress file into what is here, and says how that went.
+async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> {
+    if file.size() > MAX_BYTES as f64 {
+        return Err(format!(
+            "{} is too large: a backup has at most {} MB.",
+            file.name(),
+            MAX_BYTES >> 20
+        ));
     }
     let text = JsFuture::from(file.text()).await;
     let text = text.ok().and_then(|text| text.as_string());
-    let text = text.ok_or("the browser could not read it")?;
-    let lessons = read_progress_file(&text).map_err(|why| why.to_string())?;
+    let text = text.ok_or("The browser could not read the file.")?;
+    let backup = Backup::from_text(&text).map_err(|why| why.to_string())?;
+    let restored = backup.restore(&Local, course());
     let mut progress = (*site.progress).clone();
-    for LessonSteps {
-        slug,
-        done,
-        guesses,
-    } in lessons
-    {
-        let mut here = progress.of(&slug);
-        for step in done {
-            if !here.is_done(&step) {
-                here.done.push(step);
-            }
-        }
-        for (step, option) in guesses {
-            if here.guess(&step).is_none() {
-                here.guesses.push((step, option));
-            }
-        }
-        progress.set(&slug, here);
-    }
-    let steps = progress
+    progress.merge(super::stored_progress());
+    progress.merge(backup.progress.clone().migrated(course()));
+    let steps: usize = progress
         .lessons()
         .map(|(_, lesson)| lesson.done.len())
         .sum();
+    // The browser sends this event only to other tabs.
+    dom::announce("storage");
     site.on_all_progress.emit(progress);
-    Ok(steps)
+    restored.map_err(|why| {
+        format!("Only part of the backup was restored, because {why}. Keep the file.")
+    })?;
+    let rest = match backup.has_storage() {
+        true => " Your programs and other saved work have been restored too.",
+        false => "",
+    };
+    let unit = if steps == 1 { "step" } else { "steps" };
+    Ok(format!("Taken over: {steps} {unit} done.{rest}"))
 }

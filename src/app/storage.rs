@@ -1,18 +1,19 @@
 //! What is kept on the device. Storage may be missing (private windows, embedded pages), full
 //! or hold nonsense: the page then works without it and says so once.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
+use faultline_storage::{Full, Store, history, recovery};
 use yew::Callback;
 
 /// What the learner is told when the device keeps nothing.
-const OFF: &str = "This browser keeps nothing for this page, so progress lasts until you close it. \
-                   Links still hold whole runs.";
-const CORRUPT: &str = "What this browser kept for this page was not readable and is set aside. \
-                       Progress starts afresh.";
+const OFF: &str = "This browser keeps nothing new for this page: its storage is full or switched off. \
+                   Before you close the page, copy your program or a link to your run.";
+const CORRUPT: &str = "Some saved data was not readable. It has been set aside, not deleted, and \
+                       backups include it.";
 
 thread_local! {
-    static SAID: Cell<bool> = const { Cell::new(false) };
+    static SAID: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
     static TELL: RefCell<Callback<String>> = RefCell::new(Callback::noop());
 }
 
@@ -27,15 +28,22 @@ pub fn read<T: Default>(key: &str, parse: fn(&str) -> Option<T>) -> T {
         return T::default();
     };
     parse(&text).unwrap_or_else(|| {
-        set_aside(key, &text);
+        if recovery::set_aside(&Local, key, &text).is_ok() {
+            Local.remove(key);
+        }
+        say(CORRUPT);
         T::default()
     })
 }
 
 /// Keeps a text, if the device can.
 pub fn write(key: &str, text: &str) {
-    let kept = storage().is_some_and(|storage| storage.set_item(key, text).is_ok());
-    if !kept {
+    report(history::save(&Local, key, text));
+}
+
+/// Tells the learner if something could not be saved.
+pub fn report(saved: Result<(), Full>) {
+    if saved.is_err() {
         say(OFF);
     }
 }
@@ -50,21 +58,41 @@ fn get(key: &str) -> Option<String> {
     }
 }
 
-/// Keeps what is unreadable under another name, for a later version or a curious person.
-fn set_aside(key: &str, text: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(&format!("{key}.unreadable"), text);
-        let _ = storage.remove_item(key);
+/// The browser's `localStorage`.
+pub struct Local;
+
+impl Store for Local {
+    fn keys(&self) -> Vec<String> {
+        // One snapshot: another tab may change the order while we count through the keys.
+        let keys = storage().map(|storage| js_sys::Object::keys(&storage));
+        keys.into_iter()
+            .flatten()
+            .filter_map(|key| key.as_string())
+            .collect()
     }
-    say(CORRUPT);
+
+    fn get(&self, key: &str) -> Option<String> {
+        get(key)
+    }
+
+    fn set(&self, key: &str, text: &str) -> Result<(), Full> {
+        storage().ok_or(Full)?.set_item(key, text).map_err(|_| Full)
+    }
+
+    fn remove(&self, key: &str) {
+        if let Some(storage) = storage() {
+            let _ = storage.remove_item(key);
+        }
+    }
 }
 
 fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok().flatten()
 }
 
-fn say(what: &str) {
-    if !SAID.with(|said| said.replace(true)) {
+fn say(what: &'static str) {
+    if !SAID.with_borrow(|said| said.contains(&what)) {
+        SAID.with_borrow_mut(|said| said.push(what));
         TELL.with(|tell| tell.borrow().emit(what.to_owned()));
     }
 }

@@ -127,7 +127,7 @@ fn Foot(props: &FootProps) -> Html {
     let dialog = open.then(|| {
         let site = props.site.clone();
         let content = Callback::from(move |tools: &'static Tools| (tools.progress)(&site));
-        let content = html! { <Part {content} /> };
+        let content = html! { <Part<Tools> {content} /> };
         let on_close = Callback::from(move |()| hide.set(false));
         html! { <Dialog id="progress-dialog" title="Your progress" {content} {on_close} /> }
     });
@@ -135,7 +135,7 @@ fn Foot(props: &FootProps) -> Html {
         .class("foot")
         .child(el("p").text("Everything runs on this device. Nothing is sent anywhere."))
         .child(
-            button_of("plain", "Your progress")
+            button_of("plain", "Your progress and backup")
                 .id("your-progress")
                 .on_click(Callback::from(move |_| show.set(true))),
         )

@@ -35,7 +35,7 @@ use web_sys::{Element, HtmlInputElement, Window};
 use yew::prelude::*;
 
 use crate::app::el::el;
-use crate::app::part::Part;
+use crate::app::part::{Lazy as _, Part};
 use crate::app::{Site, dom, error_pages, opening};
 use crate::content::{LessonRef, OpenError, open};
 use crate::workspace::clock;
@@ -49,7 +49,7 @@ use crate::workspace::stage::{PaneText, StageWatch, canvases};
 use crate::workspace::strip;
 use ink::Ink;
 use paper::Paper;
-use tools::Tools;
+use tools::{CodeTools, Tools};
 use vote::Vote;
 
 /// Which lesson, and with which run.
@@ -102,7 +102,7 @@ pub struct LessonPage {
     found: AttrValue,
     sought: Option<SearchGoal>,
     /// What records programs, once a run has needed it.
-    tools: Option<&'static Tools>,
+    tools: Option<&'static CodeTools>,
     /// Counts what has changed, so that the workspace's parts know.
     moment: u64,
     /// The id of what is to have the focus once it is on the page.
@@ -176,7 +176,7 @@ pub enum Msg {
     /// The lesson's system is to be loaded once more.
     Retry,
     /// What records programs has loaded, or did not.
-    Tools(Option<&'static Tools>),
+    Tools(Option<&'static CodeTools>),
     /// The session has something new to read.
     Changed,
     /// A key or a button.
@@ -398,7 +398,7 @@ impl LessonPage {
             None => {
                 let link = ctx.link().clone();
                 spawn_local(async move {
-                    link.send_message(Msg::Tools(tools::load().await.ok()));
+                    link.send_message(Msg::Tools(CodeTools::load().await.ok()));
                 });
             }
         }
@@ -449,7 +449,7 @@ impl LessonPage {
         let lesson = self.lesson;
         let program = self.is_written().then(|| {
             let content =
-                Callback::from(move |tools: &'static Tools| (tools.code)(&workspace, lesson));
+                Callback::from(move |tools: &'static CodeTools| (tools.code)(&workspace, lesson));
             // On a phone it is there when it is needed.
             let step = player.read(Session::step_index);
             let steps = &lesson.0.steps;
@@ -458,7 +458,7 @@ impl LessonPage {
                 .class_if("program", !is_needed, "aside")
                 .id("program")
                 .set("aria-label", "Your program")
-                .child(html! { <Part {content} /> })
+                .child(html! { <Part<CodeTools> {content} /> })
         });
         let about = (lesson.0.code.is_some() && !self.is_written()).then_some("your own rule");
         let on_door = link.callback(Msg::Door);
@@ -610,7 +610,7 @@ impl LessonPage {
                     .child_some(always)
                     .child(close),
             )
-            .child(html! { <Part {content} /> })
+            .child(html! { <Part<Tools> {content} /> })
             .into()
     }
 
@@ -624,7 +624,7 @@ impl LessonPage {
         let content =
             Callback::from(move |tools: &'static Tools| (tools.over)(&workspace, lesson, over));
         let on_close = ctx.link().callback(|()| Msg::Over(None));
-        let content = html! { <Part {content} /> };
+        let content = html! { <Part<Tools> {content} /> };
         html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }
     }
 }

@@ -5,6 +5,7 @@ use web_sys::File;
 use yew::prelude::*;
 
 use super::{Over, break_it, change_it, figures, speaker, text};
+use crate::app::part::Lazy;
 use crate::app::{Site, progress_dialog};
 use crate::content::{LessonRef, Unloaded};
 use crate::lazy::lazy;
@@ -38,12 +39,6 @@ pub struct DoorProps {
 pub struct Tools {
     /// What is behind a door.
     pub door: fn(&DoorProps) -> Html,
-    /// The editor.
-    pub code: fn(&Workspace, LessonRef) -> Html,
-    /// Has a run recorded that has a program.
-    pub record: fn(&Workspace),
-    /// Runs what stands in the editor.
-    pub run: fn(),
     /// What stands over the page.
     pub over: fn(&Workspace, LessonRef, Over) -> Html,
     /// What the dialog on the reader's progress holds.
@@ -56,9 +51,6 @@ pub struct Tools {
 
 static TOOLS: Tools = Tools {
     door,
-    code: code::content,
-    record: code::record,
-    run: code::run,
     over,
     progress: progress_dialog::content,
     speaker: speaker::window::content,
@@ -69,6 +61,38 @@ lazy! { tools:
     /// Loads them, unless that has been done.
     pub fn load() -> Result<&'static Tools, Unloaded> {
         Ok(&TOOLS)
+    }
+}
+
+impl Lazy for Tools {
+    async fn load() -> Result<&'static Self, Unloaded> {
+        load().await
+    }
+}
+
+/// What a lesson with a program needs from the start, without the panels.
+pub struct CodeTools {
+    /// The editor.
+    pub code: fn(&Workspace, LessonRef) -> Html,
+    /// Has a run recorded that has a program.
+    pub record: fn(&Workspace),
+    /// Runs what stands in the editor.
+    pub run: fn(),
+}
+
+lazy! { code_tools:
+    fn load_code() -> Result<&'static CodeTools, Unloaded> {
+        Ok(&CodeTools {
+            code: code::content,
+            record: code::record,
+            run: code::run,
+        })
+    }
+}
+
+impl Lazy for CodeTools {
+    async fn load() -> Result<&'static Self, Unloaded> {
+        load_code().await
     }
 }
 

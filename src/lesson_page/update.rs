@@ -21,6 +21,8 @@ use crate::workspace::share::address;
 /// time runs each costs a frame.
 const ADDRESS_AFTER_MS: u32 = 700;
 const ADDRESS_EVERY_PLAYING_MS: u32 = 9_000;
+/// Set while the address lags behind the run, so that tests can wait for it.
+const ADDRESS_IS_STALE: &str = "data-address-stale";
 
 impl LessonPage {
     /// Does what is said; whether the page looks different then.
@@ -83,6 +85,7 @@ impl LessonPage {
                 if let Ok(address) = player.read(address) {
                     dom::replace_fragment(&address);
                 }
+                dom::flag(ADDRESS_IS_STALE, false);
                 return false;
             }
         }
@@ -381,6 +384,7 @@ impl LessonPage {
         let link = ctx.link().clone();
         let write = move || link.send_message(Msg::Address);
         self.address = Some(Timeout::new(after_ms, write));
+        dom::flag(ADDRESS_IS_STALE, true);
     }
 
     /// Moves the focus once the page shows what has the id.

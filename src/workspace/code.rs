@@ -6,6 +6,7 @@
 mod designs;
 mod editor;
 mod engine;
+mod history;
 mod kept;
 mod ranks;
 pub mod seeds;
@@ -13,6 +14,7 @@ pub mod wire;
 
 use faultline_course::designs::Designs;
 use faultline_course::{ProgramError, Session};
+use faultline_storage::draft::Draft;
 use faultline_view::Selection;
 use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlTextAreaElement};
@@ -23,13 +25,14 @@ use super::intent::{Intent, Workspace};
 use super::player::Player;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
+use crate::app::storage::{self, Local};
 use crate::content::{self, LessonRef};
 use editor::Editor;
 use engine::{Doing, Outcome};
 use ranks::Ranks;
 use seeds::Tally;
 
-/// How long a text rests before it is kept and read.
+/// How long a text rests before it is checked for errors.
 const REST_MS: u32 = 400;
 /// CodeMirror keeps the browser busy while it begins. Beside the stage it does so when the page has
 /// been drawn and is at rest; until then there is a plain field.
@@ -164,6 +167,10 @@ fn give_up(player: &Player, on_intent: &Callback<Intent>, said: String) {
     on_intent.emit(Intent::Show(Door::Code));
 }
 
+fn now_ms() -> u64 {
+    js_sys::Date::now() as u64
+}
+
 /// "0.12 s".
 fn span(ms: f64) -> String {
     format!("{}.{:02} s", ms as u64 / 1000, ms as u64 % 1000 / 10)
@@ -194,6 +201,9 @@ struct Props {
 /// The editor with its buttons.
 struct Code {
     text: String,
+    /// Saves the text as it changes.
+    draft: Draft,
+    shows_history: bool,
     host: NodeRef,
     editor: Option<Editor>,
     /// The line that is lit in it.
@@ -229,6 +239,8 @@ enum Msg {
     Load(usize),
     /// A program that the reader wrote before.
     Design(String),
+    /// The version history opens or closes.
+    History(bool),
     Reset,
     Solution,
     /// To where the fault is.
@@ -258,8 +270,12 @@ impl Component for Code {
             false => 0,
         };
         let loaded = link.callback(Msg::Editor);
+        let text = kept::first_text(*lesson, &running, &template(workspace));
         Self {
-            text: kept::first_text(*lesson, &running, &template(workspace)),
+            // Not part of any run: the number only tells this editor from those in other tabs.
+            draft: Draft::new(&lesson.0.slug, js_sys::Math::random().to_bits(), &text),
+            shows_history: false,
+            text,
             host: NodeRef::default(),
             editor: None,
             lit: None,
@@ -328,17 +344,12 @@ impl Component for Code {
         } = ctx.props();
         let is_replaced = matches!(
             msg,
-            Msg::Run | Msg::Load(_) | Msg::Design(_) | Msg::Reset | Msg::Solution
+            Msg::Load(_) | Msg::Design(_) | Msg::Reset | Msg::Solution
         );
-        if is_replaced && self.rest.take().is_some() {
-            // It has not rested for long enough to be kept, and what comes in its place must not
-            // be kept instead.
-            kept::keep(*lesson, &self.text);
+        if is_replaced || matches!(msg, Msg::Run) {
+            self.rest = None;
         }
-        if is_replaced
-            && !matches!(msg, Msg::Run)
-            && let Some(editor) = &self.editor
-        {
+        if is_replaced && let Some(editor) = &self.editor {
             editor.focus();
         }
         match msg {
@@ -347,6 +358,7 @@ impl Component for Code {
                 if text == self.text {
                     return false;
                 }
+                storage::report(self.draft.edit(&Local, now_ms(), &text));
                 self.text = text;
                 let link = ctx.link().clone();
                 self.rest = Some(Timeout::new(REST_MS, move || {
@@ -355,7 +367,6 @@ impl Component for Code {
             }
             Msg::Rested => {
                 self.rest = None;
-                kept::keep(*lesson, &self.text);
                 let system = workspace.player.read(Session::system).name;
                 let tell = ctx.link().callback(Msg::Checked);
                 engine::check(system, self.text.clone(), tell);
@@ -375,6 +386,7 @@ impl Component for Code {
                 }
             }
             Msg::Run => {
+                storage::report(self.draft.run(&Local, now_ms()));
                 let is_same = workspace
                     .player
                     .read(|session| session.code() == self.text && !session.needs_recording());
@@ -404,6 +416,7 @@ impl Component for Code {
                 }
             }
             Msg::Design(code) => self.show(code),
+            Msg::History(shows) => self.shows_history = shows,
             Msg::Reset => {
                 let text = kept::starter(*lesson, &template(workspace));
                 self.show(text);
@@ -474,7 +487,7 @@ impl Component for Code {
                 &ctx.link().callback(Msg::Design),
             ));
         let own = kept::written(ctx.props().lesson);
-        let hint = match own.is_empty() || own == self.text || self.rest.is_some() {
+        let hint = match own.is_empty() || own == self.text {
             true => el("span").text("You can edit this"),
             false => button_of("why", "Bring back what I wrote")
                 .id("code-own")
@@ -493,6 +506,11 @@ impl Component for Code {
                     .child(self.tools(ctx))
                     .child(out),
             )
+            .child_some(self.shows_history.then(|| {
+                let link = ctx.link();
+                let on_close = link.callback(|()| Msg::History(false));
+                history::dialog(ctx.props().lesson, link.callback(Msg::Design), on_close)
+            }))
             .into()
     }
 }
@@ -500,6 +518,7 @@ impl Component for Code {
 impl Code {
     /// Shows another text.
     fn show(&mut self, text: String) {
+        self.draft.replace(&text);
         self.text = text;
         if let Some(editor) = &self.editor {
             editor.set_text(&self.text);
@@ -540,7 +559,10 @@ impl Code {
             .class("btn")
             .id("code-run")
             .set("type", "button")
-            .set("title", "Run your program (Ctrl+Enter)")
+            .set(
+                "title",
+                "Run your program (Ctrl+Enter, or ⌘+Enter on a Mac)",
+            )
             .on_click(link.callback(|_| Msg::Run))
             .text("Run");
         let stop = self
@@ -549,9 +571,12 @@ impl Code {
         let reset = plain("code-reset", "Reset")
             .set(
                 "title",
-                "Back to the program that the lesson began with; undo brings yours back",
+                "Back to the program that the lesson began with; yours stays in History",
             )
             .on_click(link.callback(|_| Msg::Reset));
+        let history = plain("code-history", "History")
+            .set("title", "Earlier versions of your program")
+            .on_click(link.callback(|_| Msg::History(true)));
         let has_solution = lesson
             .0
             .code
@@ -565,7 +590,7 @@ impl Code {
                     "title",
                     match waits {
                         true => "Run a program of your own first",
-                        false => "Show a program that works; undo brings yours back",
+                        false => "Show a program that works; yours stays in History",
                     },
                 )
                 .on_click(link.callback(|_| Msg::Solution))
@@ -600,6 +625,7 @@ impl Code {
             .child_some(load)
             .child(reset)
             .child_some(solution)
+            .child(history)
     }
 
     /// A plain text area, which is there until CodeMirror hides it.

@@ -143,6 +143,8 @@ function mount(host, text, label, keys, changed, run) {
         }),
         keymap.of([
           { key: "Mod-Enter", run: () => (run(), true) },
+          // On a Mac, Mod is Command; Ctrl+Enter works there too.
+          { key: "Ctrl-Enter", run: () => (run(), true) },
           // Escape, then Tab, leaves the editor: CodeMirror's own rule.
           indentWithTab,
           ...lintKeymap,

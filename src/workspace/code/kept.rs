@@ -4,9 +4,10 @@
 use std::cell::{Cell, RefCell};
 
 use faultline_course::ProgramError;
+use faultline_storage::history;
 use yew::Callback;
 
-use crate::app::storage;
+use crate::app::storage::Local;
 use crate::content::LessonRef;
 
 /// How the last run of a program went.
@@ -41,8 +42,6 @@ thread_local! {
     static SEEN: RefCell<String> = RefCell::default();
     /// A text to show first, which does not run.
     static OFFERED: RefCell<Option<String>> = RefCell::default();
-    /// What this page has read or written last where the device keeps the reader's program.
-    static OURS: RefCell<String> = RefCell::default();
 }
 
 /// How the last run went.
@@ -110,7 +109,6 @@ pub fn brought(running: &str) -> bool {
 pub fn first_text(lesson: LessonRef, running: &str, template: &str) -> String {
     brought(running);
     let own = written(lesson);
-    OURS.set(own.clone());
     if let Some(offered) = OFFERED.take() {
         return offered;
     }
@@ -123,7 +121,7 @@ pub fn first_text(lesson: LessonRef, running: &str, template: &str) -> String {
 
 /// What the reader wrote last; empty for nothing.
 pub fn written(lesson: LessonRef) -> String {
-    storage::read(&key(lesson), |text| Some(text.to_owned()))
+    history::latest(&Local, &lesson.0.slug)
 }
 
 /// What the lesson begins with.
@@ -138,38 +136,13 @@ pub fn starter(lesson: LessonRef, template: &str) -> String {
     first.map_or_else(|| template.to_owned(), |example| example.code.clone())
 }
 
-/// Texts that can be loaded, each with a label: the lesson's, and what the reader wrote, here or in
-/// another tab, if it does not stand in the editor.
+/// Texts that can be loaded, each with a label: the lesson's, and what the reader wrote last if it
+/// does not stand in the editor.
 pub fn choices(lesson: LessonRef, now: &str) -> Vec<(String, String)> {
     let examples = lesson.0.code.iter().flat_map(|code| &code.examples);
     let examples = examples.map(|example| (example.label.clone(), example.code.clone()));
-    let other = storage::read(&other_key(lesson), |text| Some(text.to_owned()));
-    let own = [
-        ("What you wrote", written(lesson)),
-        ("What you wrote in another tab", other),
-    ];
-    let own = own.map(|(label, code)| (label.to_owned(), code));
-    let own = own
-        .into_iter()
-        .filter(|(_, code)| !code.is_empty() && code != now);
-    examples.chain(own).collect()
-}
-
-/// Keeps what the reader wrote. What another tab has kept in the meantime is kept as well.
-pub fn keep(lesson: LessonRef, text: &str) {
-    let there = written(lesson);
-    let is_ours = OURS.with_borrow(|ours| *ours == there);
-    if !is_ours && !there.is_empty() && there != text {
-        storage::write(&other_key(lesson), &there);
-    }
-    storage::write(&key(lesson), text);
-    OURS.set(text.to_owned());
-}
-
-fn other_key(lesson: LessonRef) -> String {
-    format!("faultline.code.{}.other", lesson.0.slug)
-}
-
-fn key(lesson: LessonRef) -> String {
-    format!("faultline.code.{}", lesson.0.slug)
+    let own = Some(written(lesson)).filter(|code| !code.is_empty() && code != now);
+    examples
+        .chain(own.map(|code| ("What you wrote".to_owned(), code)))
+        .collect()
 }

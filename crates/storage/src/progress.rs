@@ -3,7 +3,11 @@
 //! It is kept as text, a line per lesson: `05-sharding look-up add-node=2`. After the slug come
 //! the steps that are done, then the predictions made, each with the option's index.
 
+mod first_course;
+
 use std::fmt;
+
+use faultline_course::Course;
 
 /// The name under which progress is kept.
 pub const KEY: &str = "faultline.progress";
@@ -28,6 +32,20 @@ impl LessonProgress {
     /// Whether a step is done.
     pub fn is_done(&self, step: &str) -> bool {
         self.done.iter().any(|id| id == step)
+    }
+
+    /// Adds the steps done elsewhere, and the predictions that were made only there.
+    pub fn merge(&mut self, other: Self) {
+        for step in other.done {
+            if !self.is_done(&step) {
+                self.done.push(step);
+            }
+        }
+        for (step, option) in other.guesses {
+            if self.guess(&step).is_none() {
+                self.guesses.push((step, option));
+            }
+        }
     }
 
     /// The prediction made at a step.
@@ -72,6 +90,26 @@ impl Progress {
             None => self.0.push((slug.to_owned(), lesson)),
         }
         true
+    }
+
+    /// Adds progress that was made elsewhere.
+    pub fn merge(&mut self, other: Self) {
+        for (slug, lesson) in other.0 {
+            let mut here = self.of(&slug);
+            here.merge(lesson);
+            self.set(&slug, here);
+        }
+    }
+
+    /// The same progress, with the steps of earlier releases translated to those of this course.
+    #[must_use]
+    pub fn migrated(mut self, course: &Course) -> Self {
+        for (slug, progress) in &mut self.0 {
+            if let Some(lesson) = course.lesson(slug) {
+                first_course::migrate(progress, lesson);
+            }
+        }
+        self
     }
 
     /// Reads what was kept; none for any other text.

@@ -1,0 +1,162 @@
+//! Everything that the browser has stored, as one file.
+//!
+//! A backup is version 2 of the progress file: version 1's `lessons`, plus `storage`, which holds
+//! every stored text under its key. New kinds of stored data are backed up without a change here.
+
+use std::collections::BTreeMap;
+
+use faultline_course::Course;
+use faultline_course::export::{LessonSteps, progress_file, read_progress_file};
+use faultline_runtime::text::shortened;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::merge::{Merged, merge};
+use crate::progress::{LessonProgress, Progress};
+use crate::recovery::{original_key, set_aside};
+use crate::{Full, PREFIX, Store, history};
+
+const VERSION: u64 = 2;
+/// The largest file that is read: several times what a browser stores for a site.
+pub const MAX_BYTES: usize = 32 << 20;
+/// The most stored values in a file.
+const MAX_KEYS: usize = 100_000;
+
+/// Why a text is not a backup.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+#[error("{0}")]
+pub struct BackupError(String);
+
+/// The contents of a backup or a progress file.
+#[derive(Debug)]
+pub struct Backup {
+    /// The steps done, as the file names them.
+    pub progress: Progress,
+    storage: BTreeMap<String, String>,
+}
+
+/// Versions 1 and 2 of the file.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    product: String,
+    version: u64,
+    lessons: Value,
+    #[serde(default)]
+    storage: BTreeMap<String, String>,
+}
+
+/// What every version starts with.
+#[derive(Deserialize)]
+struct Head {
+    product: String,
+    version: u64,
+}
+
+impl Backup {
+    /// A backup of a store. Progress is passed apart because the page has it even without storage.
+    pub fn of(store: &dyn Store, progress: &Progress) -> Self {
+        let ours = store
+            .keys()
+            .into_iter()
+            .filter(|key| key.starts_with(PREFIX));
+        Self {
+            progress: progress.clone(),
+            storage: ours
+                .filter_map(|key| Some((key.clone(), store.get(&key)?)))
+                .collect(),
+        }
+    }
+
+    /// The file's text.
+    pub fn to_text(&self) -> String {
+        let steps = |(slug, lesson): (&str, &LessonProgress)| LessonSteps {
+            slug: slug.to_owned(),
+            done: lesson.done.clone(),
+            guesses: lesson.guesses.clone(),
+        };
+        let lessons: Vec<_> = self.progress.lessons().map(steps).collect();
+        let mut file: Value = serde_json::from_str(&progress_file(&lessons)).unwrap_or_default();
+        file["version"] = json!(VERSION);
+        file["storage"] = json!(self.storage);
+        format!("{file:#}\n")
+    }
+
+    /// Reads a backup, or a progress file of any earlier release.
+    ///
+    /// # Errors
+    /// Any other text, with what is wrong with it.
+    pub fn from_text(text: &str) -> Result<Self, BackupError> {
+        let bad = |why: &str| {
+            BackupError(format!(
+                "This is not a Faultline backup: {}.",
+                shortened(why, 300)
+            ))
+        };
+        if text.len() > MAX_BYTES {
+            return Err(bad(&format!("it is larger than {} MB", MAX_BYTES >> 20)));
+        }
+        let head: Head = serde_json::from_str(text).map_err(|why| bad(&why.to_string()))?;
+        if head.product != "Faultline progress" {
+            return Err(bad(&format!(
+                "its product is {:?}. Run files open under Share in a lesson",
+                head.product
+            )));
+        }
+        if head.version > VERSION {
+            return Err(BackupError(format!(
+                "This backup has version {}, from a newer Faultline. Reload the page to update it.",
+                head.version
+            )));
+        }
+        let file: File = serde_json::from_str(text).map_err(|why| bad(&why.to_string()))?;
+        if file.storage.len() > MAX_KEYS {
+            return Err(bad(&format!("it has more than {MAX_KEYS} stored values")));
+        }
+        if let Some(key) = file.storage.keys().find(|key| !key.starts_with(PREFIX)) {
+            return Err(bad(&format!(
+                "the key {key:?} does not start with {PREFIX:?}"
+            )));
+        }
+        let first = json!({ "product": file.product, "version": file.version.min(1), "lessons": file.lessons });
+        let lessons =
+            read_progress_file(&first.to_string()).map_err(|why| BackupError(why.to_string()))?;
+        let mut progress = Progress::default();
+        for LessonSteps {
+            slug,
+            done,
+            guesses,
+        } in lessons
+        {
+            progress.set(&slug, LessonProgress { done, guesses });
+        }
+        Ok(Self {
+            progress,
+            storage: file.storage,
+        })
+    }
+
+    /// Whether it holds more than progress.
+    pub fn has_storage(&self) -> bool {
+        !self.storage.is_empty()
+    }
+
+    /// Merges the stored values into a store. Settings that the store has already stay as they are.
+    ///
+    /// # Errors
+    /// The store filled up part way. Restoring the same file again is harmless.
+    pub fn restore(&self, store: &dyn Store, course: &Course) -> Result<(), Full> {
+        for (key, text) in &self.storage {
+            if let Some(original) = original_key(key) {
+                set_aside(store, original, text)?;
+                continue;
+            }
+            match merge(store, course, key, text)? {
+                Merged::Unreadable => set_aside(store, key, text)?,
+                Merged::UnknownKind if store.get(key).is_none() => history::save(store, key, text)?,
+                Merged::UnknownKind | Merged::Done => {}
+            }
+        }
+        Ok(())
+    }
+}

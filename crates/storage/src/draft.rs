@@ -1,0 +1,166 @@
+//! Turns what happens in one editor into versions.
+//!
+//! Every keystroke is saved at once. Typing updates the newest version in place; a new one begins
+//! after a run, when another program takes the editor, when text is deleted, and every two minutes.
+
+use crate::history::{self, Kind, Version};
+use crate::{Full, Store};
+
+/// Typing updates one version for at most this long.
+const VERSION_MS: u64 = 120_000;
+/// Deleting fewer bytes than this in a row is correcting a typo.
+const DELETION_BYTES: usize = 8;
+/// A lesson's program that differs by at most this many bytes is not yet the learner's latest work.
+const STRAY_BYTES: usize = 3;
+
+/// The text in one editor.
+pub struct Draft {
+    slug: String,
+    editor: u64,
+    versions_made: u32,
+    text: String,
+    /// The text that editing started from.
+    base: String,
+    /// The key of the version that typing updates, and when that began.
+    open: Option<(String, u64)>,
+    /// The text before the deletions that are under way, until it has been saved.
+    undeleted: Option<String>,
+    is_deleting: bool,
+    /// What this editor last stored as the latest program.
+    latest: String,
+}
+
+impl Draft {
+    /// An editor opens with a text. `editor` is a random number that sets it apart from all others.
+    pub fn new(slug: &str, editor: u64, text: &str) -> Self {
+        Self {
+            slug: slug.to_owned(),
+            editor,
+            versions_made: 0,
+            text: text.to_owned(),
+            base: text.to_owned(),
+            open: None,
+            undeleted: None,
+            is_deleting: false,
+            latest: String::new(),
+        }
+    }
+
+    /// Another program takes the editor: an example, the solution, an older version.
+    pub fn replace(&mut self, text: &str) {
+        *self = Self {
+            versions_made: self.versions_made,
+            ..Self::new(&self.slug, self.editor, text)
+        };
+    }
+
+    /// The learner has changed the text.
+    ///
+    /// # Errors
+    /// It could not be saved.
+    pub fn edit(&mut self, store: &dyn Store, now_ms: u64, text: &str) -> Result<(), Full> {
+        let before = std::mem::replace(&mut self.text, text.to_owned());
+        let deleted = removed(&before, text);
+        if deleted == 0 || !self.is_deleting {
+            self.undeleted = (deleted > 0).then(|| before.clone());
+        }
+        self.is_deleting = deleted > 0;
+        let is_blank = text.trim().is_empty();
+        if let Some((_, since)) = self.open {
+            let undeleted = self
+                .undeleted
+                .take_if(|old| is_blank || removed(old, text) >= DELETION_BYTES);
+            if deleted >= DELETION_BYTES || is_blank && deleted > 1 {
+                // If most of it is gone, no later version continues this one.
+                let kind = if deleted * 2 > before.len() {
+                    Kind::Draft
+                } else {
+                    Kind::Autosave
+                };
+                self.close(store, now_ms, kind, before)?;
+            } else if let Some(old) = undeleted {
+                // A held key may go on to delete all of it.
+                self.close(store, now_ms, Kind::Draft, old)?;
+            } else if now_ms.abs_diff(since) >= VERSION_MS {
+                self.close(store, now_ms, Kind::Autosave, before)?;
+            }
+        } else {
+            // The text before is a closed version already, or the lesson's.
+            self.undeleted = None;
+        }
+        if is_blank {
+            return Ok(());
+        }
+        let (key, _) = self.open.get_or_insert_with(|| {
+            self.versions_made += 1;
+            let id = format!("{:x}-{:04}", self.editor, self.versions_made);
+            (history::key(&self.slug, &id), now_ms)
+        });
+        let version = Version {
+            saved_ms: now_ms,
+            kind: Kind::Draft,
+            code: text.to_owned(),
+        };
+        history::save(store, key, &version.to_string())?;
+
+        let latest = history::latest(store, &self.slug);
+        let continues = ["", &self.latest, &self.base].contains(&latest.as_str());
+        if continues || removed(&self.base, text).max(removed(text, &self.base)) > STRAY_BYTES {
+            self.make_latest(store)?;
+        }
+        Ok(())
+    }
+
+    /// The learner runs the text.
+    ///
+    /// # Errors
+    /// It could not be saved.
+    pub fn run(&mut self, store: &dyn Store, now_ms: u64) -> Result<(), Full> {
+        if self.open.is_none() || self.text.trim().is_empty() {
+            return Ok(());
+        }
+        self.close(store, now_ms, Kind::Ran, self.text.clone())?;
+        self.make_latest(store)
+    }
+
+    fn close(
+        &mut self,
+        store: &dyn Store,
+        saved_ms: u64,
+        kind: Kind,
+        code: String,
+    ) -> Result<(), Full> {
+        let version = Version {
+            saved_ms,
+            kind,
+            code,
+        };
+        self.open.take().map_or(Ok(()), |(key, _)| {
+            history::save(store, &key, &version.to_string())
+        })
+    }
+
+    fn make_latest(&mut self, store: &dyn Store) -> Result<(), Full> {
+        let there = history::latest(store, &self.slug);
+        if there != self.latest {
+            // An earlier release kept its only copy here.
+            history::adopt(store, &self.slug, &Version::undated(&there))?;
+        }
+        history::save(store, &history::latest_key(&self.slug), &self.text)?;
+        self.latest.clone_from(&self.text);
+        Ok(())
+    }
+}
+
+/// How many bytes of `old` lie between the start and the end that it shares with `new`.
+fn removed(old: &str, new: &str) -> usize {
+    let is_same = |(one, other): &(u8, u8)| one == other;
+    let start = old.bytes().zip(new.bytes()).take_while(is_same).count();
+    let end = old
+        .bytes()
+        .rev()
+        .zip(new.bytes().rev())
+        .take_while(is_same)
+        .count();
+    old.len() - (start + end).min(old.len()).min(new.len())
+}

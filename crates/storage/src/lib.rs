@@ -1,0 +1,38 @@
+//! A learner's work in browser storage, as plain Rust over a [`Store`].
+//!
+//! - [`progress`]: the steps done and the predictions made.
+//! - [`history`]: the versions of each lesson's program, which a [`draft::Draft`] records.
+//! - [`backup`]: everything in one file.
+//! - [`recovery`]: values that could not be read.
+//!
+//! `docs/storage.md` describes the keys and their formats.
+
+pub mod backup;
+pub mod draft;
+pub mod history;
+mod merge;
+pub mod progress;
+pub mod recovery;
+
+/// What all our keys start with. Other sites on the same origin share the storage.
+pub const PREFIX: &str = "faultline.";
+
+/// Texts by key, shared between tabs: the browser's `localStorage`.
+pub trait Store {
+    /// All keys, in any order.
+    fn keys(&self) -> Vec<String>;
+    /// The text under a key.
+    fn get(&self, key: &str) -> Option<String>;
+    /// Stores a text.
+    ///
+    /// # Errors
+    /// There is no room; the key keeps its value.
+    fn set(&self, key: &str, text: &str) -> Result<(), Full>;
+    /// Removes a key.
+    fn remove(&self, key: &str);
+}
+
+/// The store refused a write.
+#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+#[error("this browser's storage is full or switched off")]
+pub struct Full;

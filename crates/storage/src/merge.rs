@@ -1,0 +1,91 @@
+//! Adds a value from a backup, or a recovered one, to what the store holds.
+
+use faultline_course::Course;
+use faultline_course::designs::Designs;
+use faultline_course::puzzle::Puzzles;
+use faultline_course::story::Story;
+
+use crate::history::{self, Version};
+use crate::progress::Progress;
+use crate::recovery::set_aside;
+use crate::{Full, Store};
+
+/// What became of a value.
+#[derive(PartialEq)]
+pub enum Merged {
+    Done,
+    Unreadable,
+    /// A setting, or something of a later release. Nothing was written.
+    UnknownKind,
+}
+
+/// Merges a value so that neither side loses work.
+pub fn merge(store: &dyn Store, course: &Course, key: &str, text: &str) -> Result<Merged, Full> {
+    let mut words = key.split('.').skip(1);
+    let (kind, slug) = (words.next().unwrap_or(""), words.next().unwrap_or(""));
+    let adopt = |code: &str| history::adopt(store, slug, &Version::undated(code));
+    match kind {
+        "history" | "code" | "ran" => {
+            match store.get(key) {
+                None => history::save(store, key, text)?,
+                Some(here) if here == text => {}
+                Some(_) if kind == "history" => history::adopt(store, slug, &Version::read(text))?,
+                Some(_) => adopt(text)?,
+            }
+            Ok(Merged::Done)
+        }
+        "progress" => combine(store, key, text, Progress::parse, |here, other| {
+            let mut all = here.migrated(course);
+            all.merge(other.migrated(course));
+            Ok(all.to_string())
+        }),
+        "stories" => combine(
+            store,
+            key,
+            text,
+            Story::list_from_text,
+            |mut here, mut other| {
+                other.retain(|story| !here.contains(story));
+                here.extend(other);
+                Ok(Story::list_to_text(&here))
+            },
+        ),
+        "puzzles" => combine(store, key, text, Puzzles::from_text, |mut here, other| {
+            here.merge(other);
+            Ok(here.to_text())
+        }),
+        "designs" => combine(store, key, text, Designs::from_text, |here, other| {
+            // The list is short, so the history takes the programs that drop out of it.
+            let mut all = Designs::default();
+            for design in other.0.into_iter().chain(here.0) {
+                adopt(&design.code)?;
+                if !all.0.contains(&design) {
+                    all.add(design);
+                }
+            }
+            Ok(all.to_text())
+        }),
+        _ => Ok(Merged::UnknownKind),
+    }
+}
+
+fn combine<T>(
+    store: &dyn Store,
+    key: &str,
+    text: &str,
+    parse: fn(&str) -> Option<T>,
+    both: impl FnOnce(T, T) -> Result<String, Full>,
+) -> Result<Merged, Full> {
+    let Some(other) = parse(text) else {
+        return Ok(Merged::Unreadable);
+    };
+    let mut merged = text.to_owned();
+    if let Some(stored) = store.get(key).filter(|stored| stored != text) {
+        match parse(&stored) {
+            Some(here) => merged = both(here, other)?,
+            None => set_aside(store, key, &stored)?,
+        }
+    }
+    history::save(store, key, &merged)?;
+    Ok(Merged::Done)
+}

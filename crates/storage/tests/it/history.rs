@@ -1,0 +1,124 @@
+use faultline_storage::Full;
+use faultline_storage::draft::Draft;
+use faultline_storage::history::latest;
+use proptest::prelude::*;
+
+use crate::{Memory, seeded};
+
+const OWN: &str = "def hash(key): return 31 * len(key)";
+
+fn typed(store: &Memory) -> Draft {
+    let mut draft = Draft::new("l", 1, "");
+    for end in 1..=OWN.len() {
+        draft.edit(store, 1, &OWN[..end]).unwrap();
+    }
+    draft
+}
+
+#[test]
+fn typing_and_correcting_a_typo_make_one_version() {
+    let store = Memory::default();
+    let mut draft = typed(&store);
+    draft.edit(&store, 2, &format!("{OWN}é")).unwrap();
+    draft.edit(&store, 3, OWN).unwrap();
+    assert_eq!(store.programs("l"), [OWN]);
+}
+
+#[test]
+fn a_stray_key_in_the_lessons_program_does_not_replace_the_learners() {
+    let store = Memory::default();
+    let mut draft = typed(&store);
+    draft.replace("example");
+    draft.edit(&store, 2, "example#").unwrap();
+    assert_eq!(latest(&store, "l"), OWN);
+    assert_eq!(store.programs("l"), ["example#", OWN]);
+    draft.run(&store, 3).unwrap();
+    assert_eq!(latest(&store, "l"), "example#");
+    assert_eq!(store.programs("l"), ["example#", OWN]);
+}
+
+#[test]
+fn deleting_at_once_or_key_by_key_keeps_the_text() {
+    let held: Vec<_> = (0..OWN.len()).rev().map(|end| &OWN[..end]).collect();
+    for edits in [&["x"][..], &["", "x"], &held] {
+        let store = Memory::default();
+        let mut draft = typed(&store);
+        for text in edits {
+            draft.edit(&store, 2, text).unwrap();
+        }
+        let programs = store.programs("l");
+        assert_eq!((programs.len(), &*programs[1]), (2, OWN), "{edits:?}");
+    }
+}
+
+#[test]
+fn programs_of_earlier_releases_join_the_history() {
+    let store = Memory::with(&[
+        ("faultline.code.l", "wrote"),
+        ("faultline.code.l.other", "other tab"),
+        ("faultline.ran.l", "ran"),
+    ]);
+    assert_eq!(store.programs("l"), ["wrote", "other tab", "ran"]);
+    typed(&store);
+    assert_eq!(store.programs("l"), [OWN, "wrote", "other tab", "ran"]);
+}
+
+#[test]
+fn a_full_store_gives_up_only_autosaves() {
+    let store = Memory {
+        quota: Some(1_000),
+        ..Memory::default()
+    };
+    let mut draft = typed(&store);
+    draft.run(&store, 1).unwrap();
+    let mut text = OWN.to_owned();
+    for hour in 1..50 {
+        text.push('#');
+        draft.edit(&store, hour * 3_600_000, &text).unwrap();
+    }
+    assert!((4..10).contains(&store.programs("l").len()));
+    assert_eq!(
+        draft.edit(&store, 50 * 3_600_000, &text.repeat(20)),
+        Err(Full)
+    );
+    assert_eq!(latest(&store, "l"), text);
+    assert!(store.programs("l").contains(&OWN.to_owned()));
+}
+
+proptest! {
+    #![proptest_config(seeded())]
+
+    #[test]
+    fn two_tabs_keep_every_text_that_was_run_replaced_or_left(
+        actions in prop::collection::vec((0..2usize, 0..7u8, "[a-zé]{1,12}"), 1..60),
+    ) {
+        let store = Memory::default();
+        let mut tabs = [1, 2].map(|id| (Draft::new("l", id, ""), String::new(), false));
+        let mut due = Vec::new();
+        for (now, (tab, action, word)) in (1..).zip(actions) {
+            let (draft, text, is_own) = &mut tabs[tab];
+            if action < 3 && *is_own {
+                due.push(text.clone());
+            }
+            match action {
+                0 => draft.run(&store, now).unwrap(),
+                1 => draft.replace(&word),
+                2 => *draft = Draft::new("l", 100 + now, &word),
+                3 => drop(text.pop()),
+                4 => text.clone_from(&word),
+                _ => text.push_str(&word),
+            }
+            if action >= 3 {
+                draft.edit(&store, now * 10_000, text).unwrap();
+                *is_own = !text.is_empty();
+            } else if action > 0 {
+                (*text, *is_own) = (word, false);
+            }
+        }
+        due.extend(tabs.into_iter().filter(|tab| tab.2).map(|tab| tab.1));
+        let programs = store.programs("l");
+        for text in due {
+            prop_assert!(programs.contains(&text), "{text} is not in {programs:?}");
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! Brings back stored values that were set aside as unreadable.
+
+use faultline_storage::{Store, recovery};
+
+use super::storage::{self, Local};
+use super::{LetterKeys, theme};
+use crate::content::{Unloaded, course};
+use crate::lazy::lazy;
+
+lazy! { recovery:
+    fn load() -> Result<fn(), Unloaded> {
+        Ok(|| storage::report(recovery::recover(&Local, course(), is_setting)))
+    }
+}
+
+/// Restores what can be read, and says whether there was anything to try. The readers load only then.
+pub async fn attempt() -> bool {
+    let is_due = Local
+        .keys()
+        .iter()
+        .any(|key| recovery::original_key(key).is_some());
+    is_due && load().await.map(|recover| recover()).is_ok()
+}
+
+fn is_setting(key: &str, text: &str) -> bool {
+    match key {
+        theme::KEY => theme::Choice::parse(text).is_some(),
+        LetterKeys::KEY => LetterKeys::parse(text).is_some(),
+        _ => false,
+    }
+}

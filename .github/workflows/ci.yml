@@ -26,6 +26,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # The browser tests ask git which lessons have changed.
+          fetch-depth: 0
       - uses: actions/cache@v5
         with:
           # The tools and the downloaded crates, then what was built from them.

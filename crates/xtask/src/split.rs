@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, anyhow};
 
 use crate::context::Context;
+use crate::packs::{Lists, packs};
 use crate::site::bind;
 
 /// From this size on, a shared chunk is worth a request of its own.
@@ -57,9 +58,6 @@ const part = (...names) => async (callback, data) => {
   first().__indirect_function_table.get(callback)(data, loaded);
 };
 ";
-
-/// Lists of names, by name.
-type Lists = BTreeMap<String, Vec<String>>;
 
 /// A program that has been split.
 pub struct Parts {
@@ -122,22 +120,4 @@ impl Parts {
         }
         Ok(fs::write(site.join(LOADER), loader)?)
     }
-}
-
-/// The packs that a part loads, each with its chunks.
-fn packs(needs: &Lists, part: &str, is_large: impl Fn(&str) -> bool) -> Lists {
-    let mut packs = Lists::new();
-    for chunk in &needs[part] {
-        let is_shared = needs.values().filter(|list| list.contains(chunk)).count() > 1;
-        let pack = if is_shared && is_large(chunk) {
-            chunk
-        } else {
-            part
-        };
-        packs
-            .entry(pack.to_owned())
-            .or_default()
-            .push(chunk.clone());
-    }
-    packs
 }

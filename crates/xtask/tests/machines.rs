@@ -63,6 +63,18 @@ fn without_a_browser_the_tests_say_what_to_install_before_anything_is_built() {
 }
 
 #[test]
+fn a_missing_npm_is_named_before_anything_is_built() {
+    let machine = Machine::new("no-npm")
+        .with("id", "echo 1000")
+        .with("chromium", "")
+        .with("chromedriver", "");
+    fs::write(machine.root.join("package-lock.json"), "{}").unwrap();
+    let text = machine.failure(&["test", "clippy", "e2e"], true);
+    assert!(text.contains("Node.js with npm is missing"), "{text}");
+    assert!(!text.contains("== clippy"), "{text}");
+}
+
+#[test]
 fn rustup_is_asked_for_the_target_where_it_may_install() {
     let machine = Machine::new("no-target");
     let asked = machine.root.join("asked");

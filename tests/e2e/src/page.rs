@@ -75,6 +75,16 @@ impl Page {
         }
     }
 
+    /// Waits until a JavaScript expression is true.
+    pub async fn until(&self, condition: &str) -> Result<()> {
+        let (script, start) = (format!("return Boolean({condition});"), Instant::now());
+        while self.run(&script).await? != true {
+            ensure!(start.elapsed() < PATIENCE, "still false: {condition}");
+            sleep(LOOK_EVERY).await;
+        }
+        Ok(())
+    }
+
     /// The visible text of an element.
     pub async fn text(&self, selector: &str) -> Result<String> {
         Ok(self.wait_for(selector).await?.text().await?)
@@ -125,13 +135,8 @@ impl Page {
     }
 
     /// Fails on any violation that axe finds in the page as it is now.
-    ///
-    /// Without npm there is no axe, and nothing is checked.
     pub async fn assert_accessible(&self) -> Result<()> {
-        let Ok(path) = setting("FAULTLINE_AXE_JS") else {
-            eprintln!("accessibility not checked: FAULTLINE_AXE_JS is not set");
-            return Ok(());
-        };
+        let path = setting("FAULTLINE_AXE_JS")?;
         // Once for each document: it is half a megabyte to read.
         if self.run("return typeof axe === 'undefined';").await? == true {
             let axe = fs::read_to_string(&path).with_context(|| format!("reading {path}"))?;

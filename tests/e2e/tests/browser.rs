@@ -9,6 +9,7 @@ mod browser {
     mod charts;
     mod code;
     mod compare;
+    mod conformance;
     mod console;
     mod damaged_link;
     mod device;
@@ -16,6 +17,7 @@ mod browser {
     mod explore;
     mod first_sight;
     mod handout;
+    mod history;
     mod keys;
     mod link;
     mod messages;
@@ -29,6 +31,7 @@ mod browser {
     }
     mod share;
     mod start;
+    mod stored;
     mod story;
     mod support;
     mod time;

@@ -6,7 +6,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use faultline_e2e::{Page, visit_in_any_browser};
 use tokio::time::{Instant, sleep};
 
-use super::first_sight::lessons;
+use super::support::course;
 use super::support::lesson::{self, content, door, go_on, time};
 
 /// Chooses the last of everything that is a free choice.
@@ -72,7 +72,7 @@ async fn runs_a_program(page: &Page) -> Result<()> {
 #[tokio::test]
 async fn every_lesson_opens_plays_and_goes_on() -> Result<()> {
     visit_in_any_browser("any-browser", async |page| {
-        for address in lessons(page).await? {
+        for address in course::all() {
             let tried = async {
                 lesson::open(page, &address).await?;
                 plays(page).await?;

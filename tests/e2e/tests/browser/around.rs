@@ -51,10 +51,10 @@ async fn after_a_new_release_the_page_begins_again_with_its_run() -> Result<()> 
         let before = lesson::time(page).await?;
         lesson::address(page).await?;
         page.run("window.old = true;").await?;
-        site.remove("code/editor.js")?;
+        site.remove_asset("code/editor.js")?;
         set_version(site.folder(), "new")?;
         door(page, "#door-code").await?;
-        while page.run("return window.old === true;").await? == true {}
+        page.until("!window.old").await?;
         lesson::shown(page).await?;
         let after = lesson::time(page).await?;
         ensure!(after == before, "it was {before}, now it is {after}");

@@ -16,7 +16,7 @@ use super::support::run::shared;
 use super::support::saved;
 
 /// The lessons in which a hash and a policy are written.
-const HASH: &str = "#/13-hash";
+pub const HASH: &str = "#/13-hash";
 const POLICY: &str = "#/14-policy";
 /// The lesson in which the first data centre is built.
 const SERVER: &str = "#/20-one-server";
@@ -46,7 +46,7 @@ async fn written(page: &Page) -> Result<String> {
 }
 
 /// Waits until the editor is there, with some words in it.
-async fn until_written(page: &Page, words: &str) -> Result<()> {
+pub async fn until_written(page: &Page, words: &str) -> Result<()> {
     let start = Instant::now();
     loop {
         let found = written(page).await?;
@@ -59,7 +59,7 @@ async fn until_written(page: &Page, words: &str) -> Result<()> {
 }
 
 /// Types a program over the one in the editor, as a person does.
-async fn write(page: &Page, program: &str) -> Result<()> {
+pub async fn write(page: &Page, program: &str) -> Result<()> {
     until_written(page, "").await?;
     page.run(
         "document.getElementById('code-editor').shadowRoot.querySelector('.cm-content').focus();",

@@ -4,14 +4,14 @@ use anyhow::{Result, ensure};
 use faultline_e2e::{Visit, visit};
 use tokio::time::{Duration, Instant, sleep};
 
-use super::first_sight::lessons;
+use super::support::course;
 use super::support::keyboard::{Key, press, tab_to};
 use super::support::lesson::{self, SHARDING, content, expect, go_on, step};
 
 /// Goes through every other lesson.
 async fn to_the_end(name: &str, odd: bool) -> Result<()> {
     visit(name, Visit::default(), async |page| {
-        let all = lessons(page).await?.into_iter().enumerate();
+        let all = course::sample().into_iter().enumerate();
         for (_, address) in all.filter(|(index, _)| (index % 2 == 1) == odd) {
             lesson::open(page, &address).await?;
             let (_, last) = step(page).await?;

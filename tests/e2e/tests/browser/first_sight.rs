@@ -7,6 +7,7 @@ use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
+use super::support::course;
 use super::support::keyboard::press;
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, SHARDING};
@@ -35,15 +36,18 @@ const COUNT: &str = "
     const stage = pictures.reduce((sum, one) => sum + one, program ? area(program) : 0);
     return [words, controls.filter(seen).length, Math.round(100 * stage / innerWidth / innerHeight)];";
 
-/// The addresses of all lessons, as the course page has them.
-pub async fn lessons(page: &Page) -> Result<Vec<String>> {
-    page.open("").await?;
-    page.wait_for("#begin").await?;
-    let script = "return [...document.querySelectorAll('[data-lesson]')]
-        .map((one) => `#/${one.dataset.lesson}`);";
-    let found: Vec<String> = serde_json::from_value(page.run(script).await?)?;
-    ensure!(found.len() >= 14, "only {found:?}");
-    Ok(found)
+#[tokio::test]
+async fn the_course_page_lists_every_lesson() -> Result<()> {
+    visit("all-lessons", Visit::at_start(), async |page| {
+        page.wait_for("#begin").await?;
+        let script = "return [...document.querySelectorAll('[data-lesson]')]
+            .map((one) => `#/${one.dataset.lesson}`).sort();";
+        let mut all = course::all();
+        all.sort();
+        assert_eq!(page.run(script).await?, json!(all));
+        Ok(())
+    })
+    .await
 }
 
 /// Makes the screen this large, with fingers or a mouse.
@@ -84,7 +88,7 @@ async fn every_lesson_begins_with_a_picture_and_few_words() -> Result<()> {
     };
     visit("first-sight", still, async |page| {
         let mut faults = Vec::new();
-        for address in lessons(page).await? {
+        for address in course::sample() {
             screen(page, 1440, 900, false).await?;
             lesson::open(page, &address).await?;
             let name = address.trim_start_matches("#/").to_owned();

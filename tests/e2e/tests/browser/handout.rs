@@ -7,8 +7,8 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::fantoccini::wd::{PrintConfiguration, PrintSize};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::first_sight::lessons;
 use super::support::cli::faultline;
+use super::support::course;
 use super::support::lesson::{self, SHARDING};
 
 /// The text of each page that the browser prints, without spaces.
@@ -46,12 +46,12 @@ const TEXTS: &str = r"
     const sheet = new DOMParser().parseFromString(arguments[0], 'text/html');
     const texts = (selector) => [...sheet.querySelectorAll(selector)]
         .map((one) => one.textContent.replace(/\s/g, ''));
-    return [texts('svg text').filter((one) => /^\w+$/.test(one)), texts('h2 + p')];";
+    return [texts('svg text'), texts('h2 + p')];";
 
 #[tokio::test]
 async fn every_lesson_prints_with_all_its_steps_and_its_whole_picture() -> Result<()> {
     visit("handouts", Visit::default(), async |page| {
-        for address in lessons(page).await? {
+        for address in course::sample() {
             lesson::open(page, &address).await?;
             let html = faultline(&["handout", &address[2..], "--format", "html"])?;
             let (_, body) = html.split_once("</style>").context("no style")?;
@@ -61,6 +61,12 @@ async fn every_lesson_prints_with_all_its_steps_and_its_whole_picture() -> Resul
                 steps.len() >= lesson::step(page).await?.1,
                 "{address}: {steps:?}"
             );
+            let cut: Vec<_> = picture
+                .iter()
+                .filter(|label| label.ends_with('…'))
+                .collect();
+            ensure!(cut.is_empty(), "{address}: labels are cut short: {cut:?}");
+            ensure!(!picture.is_empty(), "{address}: the picture has no labels");
             for size in [PrintSize::A4, PrintSize::US_LETTER] {
                 let pages = printed(page, size).await?;
                 ensure!((2..=4).contains(&pages.len()), "{address}: {pages:#?}");

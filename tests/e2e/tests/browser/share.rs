@@ -253,7 +253,7 @@ async fn progress_goes_along_as_a_file_and_can_be_forgotten() -> Result<()> {
         page.click("#your-progress").await?;
         let field = page.wait_for("#open-progress").await?;
         field.send_keys(&wrong.to_string_lossy()).await?;
-        page.wait_for_text("#kept", "not a file of progress")
+        page.wait_for_text("#kept", "not a Faultline backup")
             .await?;
         let field = page.wait_for("#open-progress").await?;
         field.send_keys(&path.to_string_lossy()).await?;

@@ -103,7 +103,7 @@ async fn a_new_version_waits_for_the_readers_word() -> Result<()> {
         );
         page.run("window.old = true;").await?;
         page.click("#take-over").await?;
-        while page.run("return window.old === true;").await? == true {}
+        page.until("!window.old").await?;
         lesson::shown(page).await?;
         let after = lesson::moment(page).await?;
         ensure!(

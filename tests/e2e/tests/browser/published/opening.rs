@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::browser::support::lesson::{self, SHARDING};
 use crate::browser::support::{layout, pixels};
 
-/// Loads until one is fast enough: a machine that is busy with other tests is no fault of the page.
+/// The median of so many loads counts. xtask runs this test alone, so that others do not slow it.
 const TRIES: usize = 5;
 
 #[tokio::test]
@@ -41,13 +41,11 @@ async fn the_lesson_is_drawn_within_a_second() -> Result<()> {
                 )
                 .await?;
             times_ms.push(time.as_f64().context("no time")?.round());
-            if times_ms.last().is_some_and(|time| *time <= 1000.0) {
-                break;
-            }
         }
+        times_ms.sort_by(f64::total_cmp);
         eprintln!("drawn after {times_ms:?} ms");
         ensure!(
-            times_ms.iter().any(|time| *time <= 1000.0),
+            times_ms[TRIES / 2] <= 1000.0,
             "drawn after {times_ms:?} ms"
         );
         layout::assert_sound(page, ".lesson", false, "opened").await?;

@@ -1,21 +1,16 @@
 //! The command line, for comparison with the page.
 
 use std::env;
-use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
 
 /// Runs `faultline`, which `FAULTLINE_CLI` names, in the checkout and gives what it prints.
 pub fn faultline(arguments: &[&str]) -> Result<String> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .ancestors()
-        .nth(2)
-        .context("the checkout")?;
     let program = env::var_os("FAULTLINE_CLI")
         .context("FAULTLINE_CLI is not set; run these tests by: cargo xtask test e2e")?;
     let output = Command::new(program)
-        .current_dir(root)
+        .current_dir(super::course::checkout())
         .args(arguments)
         .output()
         .context("starting faultline")?;

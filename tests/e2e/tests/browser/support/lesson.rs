@@ -95,9 +95,12 @@ pub async fn go_on(page: &Page) -> Result<()> {
             // The solution is there once one has tried; the editor hands it over a little later.
             page.run("document.getElementById('code-solution').click();")
                 .await?;
-            sleep(Duration::from_millis(500)).await;
-            page.run("document.getElementById('go').click();").await?;
-            sleep(Duration::from_millis(500)).await;
+            frames(page).await?;
+            if step(page).await? == before {
+                page.run("document.getElementById('go').click();").await?;
+            }
+            frames(page).await?;
+            page.wait_for("#code-said:not(:has(progress))").await?;
         }
         sleep(Duration::from_millis(20)).await;
     }
@@ -202,10 +205,17 @@ pub async fn seek(page: &Page, millis: u32) -> Result<()> {
     rest(page).await
 }
 
+/// Waits until the page has drawn what was done so far.
+async fn frames(page: &Page) -> Result<()> {
+    let script = "requestAnimationFrame(() => requestAnimationFrame(arguments[0]));";
+    page.client.execute_async(script, Vec::new()).await?;
+    Ok(())
+}
+
 /// The address, once it has come to hold the run as it is now.
 pub async fn address(page: &Page) -> Result<String> {
-    // The page writes it at most every 700 ms, once what writes it has loaded.
-    sleep(Duration::from_millis(1600)).await;
+    frames(page).await?;
+    page.wait_for("html:not([data-address-stale])").await?;
     Ok(page.client.current_url().await?.into())
 }
 

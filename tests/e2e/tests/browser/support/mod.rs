@@ -2,6 +2,7 @@
 
 pub mod canary;
 pub mod cli;
+pub mod course;
 pub mod keyboard;
 pub mod layout;
 pub mod lesson;

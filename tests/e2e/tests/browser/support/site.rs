@@ -32,6 +32,18 @@ impl Copy {
         }
     }
 
+    /// Removes a file that the published site keeps in the folder of its version.
+    pub fn remove_asset(&self, name: &str) -> Result<()> {
+        let folders = fs::read_dir(&self.0)?.flatten().map(|entry| entry.path());
+        let mut files = folders
+            .chain([self.0.clone()])
+            .map(|folder| folder.join(name));
+        let file = files.find(|file| file.is_file());
+        Ok(fs::remove_file(
+            file.with_context(|| format!("the site has no {name}"))?,
+        )?)
+    }
+
     /// From now on the server does not have this file or folder; the empty name is all of it.
     pub fn remove(&self, name: &str) -> Result<()> {
         let path = self.0.join(name);

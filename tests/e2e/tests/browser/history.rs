@@ -1,0 +1,42 @@
+//! The version history of the learner's program.
+
+use anyhow::Result;
+use faultline_e2e::{Visit, visit};
+
+use super::code::{HASH, until_written, write};
+use super::support::keyboard::press;
+use super::support::layout::assert_sound;
+use super::support::lesson;
+
+#[tokio::test]
+async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
+    visit("history", Visit::default(), async |page| {
+        let (mine, other) = ("def hash(key): return 31", "# from another tab");
+        lesson::open(page, HASH).await?;
+        write(page, mine).await?;
+        lesson::go_on(page).await?;
+        until_written(page, "ord(").await?;
+        page.click("#code-editor").await?;
+        press(page, ['#']).await?;
+
+        let first = page.client.window().await?;
+        let second = page.client.new_window(true).await?.handle;
+        page.client.switch_to_window(second).await?;
+        lesson::open(page, HASH).await?;
+        page.click("#code-own").await?;
+        until_written(page, mine).await?;
+        write(page, other).await?;
+        page.client.close_window().await?;
+        page.client.switch_to_window(first).await?;
+
+        page.click("#code-history").await?;
+        page.wait_for_text("#history-code", other).await?;
+        page.assert_accessible().await?;
+        assert_sound(page, "#history-dialog", false, "the history").await?;
+        page.click(".versions label:nth-child(3)").await?;
+        page.click("#history-restore").await?;
+        until_written(page, mine).await?;
+        page.until("!document.querySelector('dialog')").await
+    })
+    .await
+}

@@ -1,0 +1,93 @@
+//! What earlier releases stored opens in the page. The data is in `tests/compat`.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::Result;
+use faultline_e2e::{Page, Visit, visit};
+use serde_json::Value;
+
+use super::support::course::checkout;
+use super::support::lesson::{self, door};
+use super::support::saved;
+
+fn pinned(file: &str) -> PathBuf {
+    checkout().join("tests/compat").join(file)
+}
+
+/// Opens the course page in a browser that has stored these values, given as JSON.
+async fn come_back_with(page: &Page, values: &str) -> Result<()> {
+    page.wait_for("#begin").await?;
+    page.run(&format!(
+        "localStorage.clear(); Object.assign(localStorage, {values});"
+    ))
+    .await?;
+    page.open("").await
+}
+
+async fn choose(page: &Page, field: &str, file: &Path) -> Result<()> {
+    Ok(page
+        .wait_for(field)
+        .await?
+        .send_keys(&file.to_string_lossy())
+        .await?)
+}
+
+#[tokio::test]
+async fn stored_work_travels_through_a_backup() -> Result<()> {
+    visit("stored-backup", Visit::at_start(), async |page| {
+        let stored = fs::read_to_string(pinned("1386b63/storage.json"))?;
+        saved::catch(page).await?;
+        come_back_with(page, &stored).await?;
+        page.click("#your-progress").await?;
+        let (_, backup) = saved::by(page, "#save-progress").await?;
+        let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("backup.json");
+        fs::write(&file, backup)?;
+
+        come_back_with(page, "{}").await?;
+        page.click("#your-progress").await?;
+        choose(page, "#open-progress", &file).await?;
+        page.wait_for_text("#kept", "Taken over: 15 steps done.")
+            .await?;
+        assert_eq!(
+            page.run("return { ...localStorage };").await?,
+            serde_json::from_str::<Value>(&stored)?
+        );
+        page.wait_for("html[data-theme='dark']").await?;
+        page.wait_for_text("[data-lesson='34-cut-cable']", ", done")
+            .await?;
+
+        lesson::open(page, "#/27-your-design").await?;
+        page.wait_for_text("#code-designs .best", "57").await?;
+        page.click("#code-history").await?;
+        page.wait_for_text("#history-code", "# my second design")
+            .await?;
+        lesson::open(page, "#/09-bully").await?;
+        door(page, "#door-break").await?;
+        page.wait_for_text("#drawer", "Your best: 1 fault").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_first_releases_progress_and_programs_are_there() -> Result<()> {
+    visit("stored-first", Visit::at_start(), async |page| {
+        let stored = r##"{
+            "faultline.progress": "14-policy first turn write grow first=1\n",
+            "faultline.progress.unreadable": "05-sharding look-up add-node\n<damaged>",
+            "faultline.ran.14-policy": "# ran long ago"
+        }"##;
+        come_back_with(page, stored).await?;
+        page.wait_for_text("[data-lesson='14-policy']", ", done")
+            .await?;
+        page.wait_for_text("[data-lesson='05-sharding']", "2 of")
+            .await?;
+        lesson::open(page, "#/14-policy").await?;
+        page.click("#code-history").await?;
+        page.wait_for_text("#history-code", "# ran long ago")
+            .await?;
+        Ok(())
+    })
+    .await
+}

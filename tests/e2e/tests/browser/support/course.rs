@@ -1,0 +1,62 @@
+//! Which lessons a test walks through.
+
+use std::collections::BTreeSet;
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::LazyLock;
+
+use faultline_course::{Course, Lesson, compile};
+use faultline_lessons::read_folder;
+
+/// The course, read from the lesson folders rather than from the page under test.
+pub static COURSE: LazyLock<Course> =
+    LazyLock::new(|| compile(&read_folder(&checkout().join("lessons")).unwrap()).unwrap());
+
+/// The root of the repository.
+pub fn checkout() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .unwrap()
+        .to_owned()
+}
+
+fn address(lesson: &Lesson) -> String {
+    format!("#/{}", lesson.slug)
+}
+
+/// The addresses of all lessons.
+pub fn all() -> Vec<String> {
+    COURSE.lessons.iter().map(address).collect()
+}
+
+/// The first lesson of each system and every changed one; all of them in a full sweep.
+pub fn sample() -> Vec<String> {
+    if env::var_os("FAULTLINE_SWEEP").is_some() {
+        return all();
+    }
+    let (changed, mut systems) = (changed_files(), BTreeSet::new());
+    let lessons = COURSE.lessons.iter().filter(|lesson| {
+        systems.insert(&lesson.opening.system)
+            || changed.contains(&format!("lessons/{}/", lesson.slug))
+    });
+    lessons.map(address).collect()
+}
+
+/// Lesson files that are new, uncommitted, unpushed or part of the last commit.
+fn changed_files() -> String {
+    let questions = [
+        "ls-files --others",
+        "diff --name-only HEAD~1",
+        "diff --name-only --merge-base origin/main",
+    ];
+    let answers = questions.iter().filter_map(|question| {
+        let mut git = Command::new("git");
+        git.current_dir(checkout())
+            .args(question.split(' '))
+            .args(["--", "lessons"]);
+        String::from_utf8(git.output().ok()?.stdout).ok()
+    });
+    answers.collect()
+}

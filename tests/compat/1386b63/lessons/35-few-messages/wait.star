@@ -1,0 +1,20 @@
+def on_start(node):
+    node.state["seen"] = []
+    node.state["new"] = []
+
+def on_message(node, message):
+    if message.type == "broadcast":
+        node.reply(message)
+        # Wait a second for more.
+        if not node.state["new"]:
+            node.set_timer("tell", 1000)
+        node.state["new"].append(message.message)
+    elif message.type == "news":
+        node.state["seen"].extend(message.messages)
+    elif message.type == "read":
+        node.reply(message, {"messages": node.state["seen"]})
+
+def on_timer(node, name):
+    node.state["seen"].extend(node.state["new"])
+    node.broadcast({"type": "news", "messages": node.state["new"]})
+    node.state["new"] = []

@@ -1,0 +1,19 @@
+# Each tells only those with a higher number, and nothing ever comes back to the lower ones.
+def on_start(node):
+    node.state["seen"] = []
+
+def on_message(node, message):
+    if message.type == "broadcast":
+        node.reply(message)
+        learn(node, message)
+    elif message.type == "news":
+        learn(node, message)
+    elif message.type == "read":
+        node.reply(message, {"messages": node.state["seen"]})
+
+def learn(node, message):
+    if message.message not in node.state["seen"]:
+        node.state["seen"].append(message.message)
+        for other in node.neighbours:
+            if int(other[1:]) > int(node.id[1:]):
+                node.send(other, {"type": "news", "message": message.message})

@@ -1,12 +1,14 @@
 //! The page's addresses. All of a route is in the fragment: it reaches no server, and the site
 //! works from any folder.
 //!
-//! `#/` is the course page, `#/05-sharding` a lesson as it opens, `#/05-sharding?run=1.…` a
-//! lesson with a run; `&embed` shows the stage alone, for other people's pages. `story=1.…` has
+//! `#/` is the course page, `#/05-sharding` a lesson as it opens, `#/05-sharding?run=3.…` a
+//! lesson with a run; `&embed` shows the stage alone, for other people's pages. `story=3.…` has
 //! somebody's own steps in the place of the lesson's. `#/speaker` is the speaker's window.
 
 use std::fmt;
 
+use crate::format::SavedRun;
+use crate::format::v0::Openings;
 use crate::lesson::Lesson;
 use crate::link::{LinkError, MAX_LINK_CHARS, MAX_NAME_BYTES, is_name, without_sentence};
 use crate::run::Run;
@@ -131,9 +133,17 @@ impl Address {
     /// # Errors
     /// A run that does not fit in a link.
     pub fn of_run(run: &Run, embed: bool) -> Result<Address, LinkError> {
+        Address::of_saved(&run.clone().into(), embed)
+    }
+
+    /// The address that holds a run and its fingerprint.
+    ///
+    /// # Errors
+    /// A run that does not fit in a link.
+    pub fn of_saved(saved: &SavedRun, embed: bool) -> Result<Address, LinkError> {
         Ok(Address::Lesson {
-            slug: run.name().to_owned(),
-            code: Some(run.to_link()?),
+            slug: saved.run.name().to_owned(),
+            code: Some(saved.to_link()?),
             story: None,
             embed,
         })
@@ -171,6 +181,17 @@ impl Address {
         matches!(self, Address::Lesson { code, story, .. } if code.is_some() || story.is_some())
     }
 
+    /// The story in this address.
+    ///
+    /// # Errors
+    /// What [`Story::from_link`] says.
+    pub fn saved_story(&self) -> Result<Option<Story>, LinkError> {
+        match self {
+            Address::Lesson { story, .. } => story.as_deref().map(Story::from_link).transpose(),
+            _ => Ok(None),
+        }
+    }
+
     /// The story in this address, as a lesson in the place of the one that it names.
     ///
     /// # Errors
@@ -192,6 +213,14 @@ impl Address {
     /// # Errors
     /// What [`Run::from_link`] says, and a run of another lesson than the address.
     pub fn run(&self) -> Result<Option<Run>, LinkError> {
+        Ok(self.saved(&|_| None)?.map(|saved| saved.run))
+    }
+
+    /// The run in this address with its fingerprint.
+    ///
+    /// # Errors
+    /// As [`Address::run`].
+    pub fn saved(&self, openings: Openings) -> Result<Option<SavedRun>, LinkError> {
         let Address::Lesson {
             slug,
             code: Some(code),
@@ -200,14 +229,15 @@ impl Address {
         else {
             return Ok(None);
         };
-        let run = Run::from_link(code)?;
+        let saved = SavedRun::from_link(code, openings)?;
+        let run = &saved.run;
         if run.name() != slug {
             return Err(LinkError::OtherLesson {
                 address: slug.clone(),
                 run: run.name().to_owned(),
             });
         }
-        Ok(Some(run))
+        Ok(Some(saved))
     }
 
     /// The whole address on a site, e.g. `https://example.org/faultline/#/05-sharding`. A

@@ -5,10 +5,12 @@
 //! The caller reads the files and hands them over as a map from path to text, so that this crate
 //! needs no file system.
 
+mod archive;
 mod diagnostic;
 mod folder;
 mod manifest;
 mod markdown;
+pub mod migrate;
 mod play;
 mod prose;
 mod rules;
@@ -17,6 +19,7 @@ mod story;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub use archive::MAX_ARCHIVE_BYTES;
 pub use diagnostic::Diagnostic;
 pub use still::still;
 
@@ -84,6 +87,9 @@ fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Dra
     let mut drafts = Vec::new();
     for folder in &folders {
         let manifest = manifest::read(&folder.toml, diagnostics);
+        if manifest.is_none() && migrate::is_old(folder.toml.text) {
+            continue;
+        }
         let prose = prose::read(&folder.md, &slugs, diagnostics);
         let Some(manifest) = manifest else {
             continue;

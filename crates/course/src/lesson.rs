@@ -2,6 +2,7 @@
 //! (`lesson.toml`, `lesson.md`) at build time; the page reads it as it is.
 
 use faultline_sim::Span;
+use faultline_systems::SystemInfo;
 use serde::{Deserialize, Serialize};
 
 use crate::puzzle::Puzzle;
@@ -255,6 +256,38 @@ impl Course {
 }
 
 impl Lesson {
+    /// A one-step lesson that frames a run of a bare system, or of a lesson from another course.
+    pub fn standalone(run: &Run, system: &SystemInfo) -> Lesson {
+        let say =
+            "This run is not part of a lesson. Play it, rewind it or inject faults of your own.";
+        Lesson {
+            slug: run.name().to_owned(),
+            track: "workshop".to_owned(),
+            title: system.title.to_owned(),
+            promise: system.summary.to_owned(),
+            teaches: vec![system.name.to_owned()],
+            opening: Run {
+                lesson: run.name().to_owned(),
+                ..run.with_fewest_params(system)
+            },
+            controls: system
+                .params
+                .iter()
+                .map(|spec| spec.name.to_owned())
+                .collect(),
+            duration: system.duration.to_string(),
+            speed: 1.0,
+            code: system.code.as_ref().map(|_| Code::default()),
+            steps: vec![Step {
+                id: "run".to_owned(),
+                event: format!("A shared run of the {} system", system.name),
+                say: vec![Inline::Text(say.to_owned())],
+                ..Step::default()
+            }],
+            ..Lesson::default()
+        }
+    }
+
     /// What a list of lessons needs of it: all but its prose and what its steps do.
     pub fn entry(&self) -> Lesson {
         let step = |step: &Step| Step {

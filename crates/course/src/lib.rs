@@ -37,7 +37,7 @@ pub use address::*;
 #[cfg(feature = "author")]
 pub use author::{Diagnostic, compile, lint, still};
 pub use check::{Found, Readings};
-pub use faultline_run::{designs, explore, link, recording, run};
+pub use faultline_run::{SavedRun, designs, explore, format, link, recording, run};
 pub use lesson::*;
 pub use link::*;
 pub use recording::*;

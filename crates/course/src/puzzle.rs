@@ -5,6 +5,7 @@ use faultline_systems::commands::Names;
 use faultline_systems::{PropertyState, SystemInfo, Values};
 use serde::{Deserialize, Serialize};
 
+use crate::format::storage;
 use crate::run::{Run, TimedCommand};
 use crate::session::Session;
 
@@ -98,12 +99,51 @@ pub struct Puzzles(pub Vec<Tried>);
 impl Puzzles {
     /// Reads what [`Puzzles::to_text`] wrote.
     pub fn from_text(text: &str) -> Option<Self> {
-        serde_json::from_str(text).ok()
+        let kind = |name: &String| {
+            FaultKind::ALL
+                .iter()
+                .copied()
+                .find(|kind| kind.name() == name)
+        };
+        let tried = |stored: storage::Tried| {
+            Some(Tried {
+                puzzle: Puzzle {
+                    property: stored.puzzle.property,
+                    faults: stored
+                        .puzzle
+                        .faults
+                        .iter()
+                        .map(kind)
+                        .collect::<Option<_>>()?,
+                    par: stored.puzzle.par.into(),
+                },
+                begun: stored.begun,
+                best: stored.best.map(Run::from),
+            })
+        };
+        let all: Option<_> = storage::read(text)?.into_iter().map(tried).collect();
+        all.map(Self)
     }
 
     /// As the device keeps it.
     pub fn to_text(&self) -> String {
-        serde_json::to_string(self).unwrap_or_default()
+        storage::write(self.0.iter().cloned().map(|tried| {
+            storage::Tried {
+                version: storage::Version,
+                puzzle: storage::Puzzle {
+                    property: tried.puzzle.property,
+                    faults: tried
+                        .puzzle
+                        .faults
+                        .iter()
+                        .map(|kind| kind.name().to_owned())
+                        .collect(),
+                    par: tried.puzzle.par.into(),
+                },
+                begun: tried.begun,
+                best: tried.best.map(Into::into),
+            }
+        }))
     }
 
     /// Adds a puzzle on a system; of two on the same run and property the one with fewer faults stays.

@@ -11,6 +11,7 @@ mod difference;
 mod disturbed;
 mod fork;
 mod progress;
+mod saved;
 mod search;
 
 use std::rc::Rc;
@@ -342,7 +343,9 @@ impl Setup {
     /// The run with its parameters in normal form: those that differ from the system's defaults
     /// and, of a pane, from those of all panes. Its commands are kept elsewhere.
     fn normal_form(&self, run: &Run) -> Result<Run, RunError> {
-        let all = self.values(&run.params)?;
+        let params = self.values(&run.params)?.differences();
+        // Parsed again: a default that is no longer spelled out gives way to a pane's preset.
+        let all = self.values(&params)?;
         let pane = |pane: &Pane| -> Result<Pane, RunError> {
             let own = self.values(&over(&run.params, &pane.set))?;
             let set = own.differences_from(&all);
@@ -352,7 +355,7 @@ impl Setup {
             })
         };
         Ok(Run {
-            params: all.differences(),
+            params,
             panes: run.panes.iter().map(pane).collect::<Result<_, _>>()?,
             commands: Vec::new(),
             at: 0,

@@ -2,6 +2,8 @@
 //!
 //! It is shown as a [lesson](Story::lesson), so that whatever shows lessons shows stories.
 
+mod stored;
+
 use faultline_sim::Span;
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +11,7 @@ use crate::lesson::{
     Action, Block, Inline, Lesson, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, Step,
     text_problem,
 };
-use crate::link::{LinkError, decode, encode};
+use crate::link::LinkError;
 use crate::run::Run;
 use crate::session::MAX_END;
 
@@ -24,8 +26,6 @@ const MAX_PLAY_S: f64 = 6.0;
 
 /// A title and a few steps. While it is written it may be anything; a link holds only one that
 /// can be told.
-///
-/// Links are this value in postcard's encoding, as they are of a [`Run`].
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Story {
     /// What it is called.
@@ -47,35 +47,11 @@ pub struct StoryStep {
     pub options: Vec<String>,
     /// Index of the right one.
     pub answer: usize,
+    /// The moment's fingerprint when the author chose it; see [`Story::take_fingerprints`].
+    pub fingerprint: Option<u64>,
 }
 
 impl Story {
-    /// Its code: goes after `story=` in an address.
-    ///
-    /// # Errors
-    /// What is missing in it or breaks a limit.
-    pub fn to_link(&self) -> Result<String, LinkError> {
-        encode(&self.checked()?)
-    }
-
-    /// Reads a code, which is untrusted.
-    ///
-    /// # Errors
-    /// Everything that is not a story within the limits.
-    pub fn from_link(code: &str) -> Result<Story, LinkError> {
-        decode::<Story>(code)?.checked()
-    }
-
-    /// Reads what [`Story::list_to_text`] wrote.
-    pub fn list_from_text(text: &str) -> Option<Vec<Story>> {
-        serde_json::from_str(text).ok()
-    }
-
-    /// Stories, finished or not, as a device keeps them.
-    pub fn list_to_text(stories: &[Story]) -> String {
-        serde_json::to_string(stories).unwrap_or_default()
-    }
-
     /// The story without spaces at the ends of its texts and without choices left blank.
     ///
     /// # Errors
@@ -183,6 +159,7 @@ impl StoryStep {
             moment,
             options,
             answer,
+            fingerprint: self.fingerprint,
         })
     }
 

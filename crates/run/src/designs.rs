@@ -3,6 +3,8 @@
 use faultline_runtime::{Lab, MetricValue};
 use serde::{Deserialize, Serialize};
 
+use crate::format::storage;
+
 /// So many designs are kept: the last ones, and the best.
 const KEPT_MAX: usize = 6;
 
@@ -44,12 +46,24 @@ impl Design {
 impl Designs {
     /// Reads what [`Designs::to_text`] wrote.
     pub fn from_text(text: &str) -> Option<Self> {
-        serde_json::from_str(text).ok()
+        let design = |stored: storage::Design| Design {
+            code: stored.code,
+            figures: stored
+                .figures
+                .into_iter()
+                .map(Option::unwrap_or_default)
+                .collect(),
+        };
+        Some(Self(storage::read(text)?.into_iter().map(design).collect()))
     }
 
     /// As the device keeps it.
     pub fn to_text(&self) -> String {
-        serde_json::to_string(self).unwrap_or_default()
+        storage::write(self.0.iter().map(|design| storage::Design {
+            version: storage::Version,
+            code: design.code.clone(),
+            figures: design.figures.iter().copied().map(Some).collect(),
+        }))
     }
 
     /// The place of the best one: the highest first figure, if it is above 0; of equals the lowest

@@ -1,5 +1,76 @@
-//! The files that users keep.
+//! Everything that users keep: links, files and browser storage. See `docs/formats.md`.
+//!
+//! The types in [`v0`], [`v1`], [`v3`] and [`storage`] are frozen. They share nothing with the
+//! working [`Run`], so a change to that shows up as a compile error in a conversion. To store
+//! something new, add a version.
 
+mod bounded;
 pub mod layout;
 pub mod progress_file;
 pub mod run_file;
+pub mod storage;
+pub mod text;
+pub mod v0;
+pub mod v1;
+pub mod v3;
+
+use faultline_runtime::{SystemInfo, Values};
+
+use crate::run::{Run, over};
+
+/// The contents of a link or a run file.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SavedRun {
+    /// The run.
+    pub run: Run,
+    /// Its fingerprint at the cursor when it was saved, if that is known.
+    pub fingerprint: Option<u64>,
+}
+
+impl From<Run> for SavedRun {
+    fn from(run: Run) -> Self {
+        Self {
+            run,
+            fingerprint: None,
+        }
+    }
+}
+
+impl Run {
+    /// The same run with every parameter spelled out, so that a later change to a default or a
+    /// preset cannot affect it. A run with invalid parameters is left as it is.
+    #[must_use]
+    pub fn with_all_params(&self, system: &SystemInfo) -> Run {
+        let all = |values: &Values| {
+            values
+                .iter()
+                .map(|(spec, value)| (spec.name.to_owned(), value.to_string()))
+                .collect()
+        };
+        self.respelled(system, all).unwrap_or_else(|| self.clone())
+    }
+
+    /// The same run with only the parameters that differ from their defaults and presets. A run
+    /// with invalid parameters is left as it is.
+    #[must_use]
+    pub fn with_fewest_params(&self, system: &SystemInfo) -> Run {
+        self.respelled(system, Values::differences)
+            .unwrap_or_else(|| self.clone())
+    }
+
+    fn respelled(
+        &self,
+        system: &SystemInfo,
+        spell: fn(&Values) -> Vec<(String, String)>,
+    ) -> Option<Run> {
+        let parse = |params: &[(String, String)]| Values::parse(system.params, params).ok();
+        let mut run = self.clone();
+        run.params = spell(&parse(&self.params)?);
+        // A pane's preset gives way to the shared parameters, so their spelling matters to it.
+        let shared = parse(&run.params)?;
+        for pane in &mut run.panes {
+            pane.set = parse(&over(&self.params, &pane.set))?.differences_from(&shared);
+        }
+        Some(run)
+    }
+}

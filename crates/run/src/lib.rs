@@ -17,6 +17,7 @@ pub mod recording;
 pub mod run;
 
 pub use error::RunError;
+pub use format::SavedRun;
 pub use link::*;
 pub use recording::*;
 pub use run::*;

@@ -17,10 +17,12 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use crate::format::v0::Openings;
+use crate::format::{SavedRun, v0, v1, v3};
 use crate::run::{Panes, Run};
 
-/// The form of link that this Faultline writes and reads.
-pub const LINK_VERSION: u64 = 1;
+/// The form of link that this Faultline writes. It reads all earlier ones too.
+pub const LINK_VERSION: u64 = 3;
 /// Characters a run's code may have. Browsers and chat programs carry this much.
 pub const MAX_LINK_CHARS: usize = 32 * 1024;
 /// How hard the bytes are compressed, of 10: runs are small.
@@ -53,17 +55,19 @@ pub const MAX_TIME_NS: u64 = 1_000_000_000_000_000;
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum LinkError {
     /// An address without a run.
-    #[error("the address holds no run; a shared link has ?run=1.… after the lesson's name")]
+    #[error("the address holds no run; a shared link has ?run=3.… after the lesson's name")]
     NoRun,
     /// No version in front.
-    #[error("a run's code starts with its version, \"1.\"; this one starts with \"{start}\"")]
+    #[error(
+        "a run's code starts with its version, such as \"3.\"; this one starts with \"{start}\""
+    )]
     NoVersion {
         /// The first characters given.
         start: String,
     },
     /// Made by a later Faultline.
     #[error(
-        "the link has version {given}, made by a newer Faultline; this one reads version \
+        "the link has version {given}, made by a newer Faultline; this one reads versions up to \
          {LINK_VERSION}: update it, or reload its page"
     )]
     Newer {
@@ -118,15 +122,63 @@ pub enum LinkError {
     },
 }
 
+impl SavedRun {
+    /// The code that goes after `?run=` in an address.
+    ///
+    /// # Errors
+    /// As [`Run::to_link`].
+    pub fn to_link(&self) -> Result<String, LinkError> {
+        self.run.check_limits()?;
+        encode(&v3::Run {
+            run: self.run.clone().into(),
+            fingerprint: self.fingerprint,
+        })
+    }
+
+    /// Reads a link of any release.
+    ///
+    /// # Errors
+    /// As [`Run::from_link`].
+    pub fn from_link(text: &str, openings: Openings) -> Result<Self, LinkError> {
+        let (version, bytes) = decode(find_code(text)?)?;
+        let saved = match version {
+            1 => read_version_1(&bytes, openings)?.into(),
+            2 => v0::Run::from_bytes(version, &bytes)?
+                .upgrade(openings)?
+                .into(),
+            _ => {
+                let v3::Run { run, fingerprint } = from_bytes(&bytes)?;
+                Self {
+                    run: run.into(),
+                    fingerprint,
+                }
+            }
+        };
+        saved.run.check_limits()?;
+        Ok(saved)
+    }
+}
+
+/// Two releases used this number for different layouts. In the rare case that both fit, the later
+/// one wins if it gives a valid run that starts with a system's name.
+fn read_version_1(bytes: &[u8], openings: Openings) -> Result<Run, LinkError> {
+    let later = from_bytes::<v1::Run>(bytes).map(Run::from);
+    let is_valid = later.as_ref().is_ok_and(|run| run.check_limits().is_ok());
+    match v0::Run::from_bytes(1, bytes) {
+        Ok(first) if first.is_of_lesson() || !is_valid => first.upgrade(openings),
+        _ => later,
+    }
+}
+
 impl Run {
-    /// The run's code, e.g. `1.eJyr…`: goes after `?run=` in an address.
+    /// The run's code, e.g. `3.eJyr…`: goes after `?run=` in an address. It has no fingerprint;
+    /// to share a run, use [`SavedRun::to_link`].
     ///
     /// # Errors
     /// A part that breaks a limit, or a run whose code is longer than a link may be: what this
     /// writes, [`Run::from_link`] reads.
     pub fn to_link(&self) -> Result<String, LinkError> {
-        self.check_limits()?;
-        encode(self)
+        SavedRun::from(self.clone()).to_link()
     }
 
     /// Reads a run from a whole address, its fragment, or the bare code. Space and quotation
@@ -134,11 +186,9 @@ impl Run {
     ///
     /// # Errors
     /// Everything that is not a run within the limits, by what is wrong with it. No text makes
-    /// it panic, and none makes it take more memory than 64 times [`MAX_RUN_BYTES`].
+    /// it panic, and none makes it take more memory than 16 times [`MAX_RUN_BYTES`].
     pub fn from_link(text: &str) -> Result<Run, LinkError> {
-        let run: Run = decode(find_code(text)?)?;
-        run.check_limits()?;
-        Ok(run)
+        Ok(SavedRun::from_link(text, &|_| None)?.run)
     }
 
     /// Whether every part keeps the limits that links have.
@@ -212,26 +262,25 @@ pub fn encode(value: &impl Serialize) -> Result<String, LinkError> {
     Ok(code)
 }
 
-/// Reads what [`encode`] wrote, and nothing else.
-pub fn decode<T: DeserializeOwned + Serialize>(code: &str) -> Result<T, LinkError> {
+/// The version of a code, and its unpacked bytes.
+pub fn decode(code: &str) -> Result<(u64, Vec<u8>), LinkError> {
     if code.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong {
             given: code.chars().count(),
         });
     }
-    let body = match version_and_body(code) {
-        Some((LINK_VERSION, body)) => body,
-        Some((given, _)) if given > LINK_VERSION => {
-            return Err(LinkError::Newer { given });
-        }
-        _ => {
-            return Err(LinkError::NoVersion {
-                start: shortened(code, 12),
-            });
-        }
-    };
-    let bytes = unpack(body)?;
-    let value: T = postcard::from_bytes(&bytes).map_err(|_| LinkError::NotARun)?;
+    match version_and_body(code) {
+        Some((version @ 1..=LINK_VERSION, body)) => Ok((version, unpack(body)?)),
+        Some((given, _)) if given > LINK_VERSION => Err(LinkError::Newer { given }),
+        _ => Err(LinkError::NoVersion {
+            start: shortened(code, 12),
+        }),
+    }
+}
+
+/// Reads unpacked bytes that are exactly one value of a frozen type.
+pub fn from_bytes<T: DeserializeOwned + Serialize>(bytes: &[u8]) -> Result<T, LinkError> {
+    let value: T = postcard::from_bytes(bytes).map_err(|_| LinkError::NotARun)?;
     // Bytes that follow the value, or numbers with needless zeros, are nothing that we wrote.
     if postcard::to_allocvec(&value).unwrap_or_default() != bytes {
         return Err(LinkError::NotARun);
@@ -242,6 +291,23 @@ pub fn decode<T: DeserializeOwned + Serialize>(code: &str) -> Result<T, LinkErro
 /// A link without what a sentence has around it.
 pub fn without_sentence(text: &str) -> &str {
     text.trim_matches(|c: char| c.is_whitespace() || "<>()\"'`“”‘’.,;:!".contains(c))
+}
+
+/// The first link in a text file: an address anywhere in it, or a bare code. None for JSON, where
+/// a link would be part of something else.
+pub fn link_in(text: &str) -> Option<&str> {
+    if text.trim_start().starts_with('{') {
+        return None;
+    }
+    let words = text.split(|c: char| c.is_whitespace() || "<>()[]\"".contains(c));
+    words.map(without_sentence).find(|word| {
+        // Our zlib header begins with "e" in base64, which tells a code from a decimal number.
+        let is_code = version_and_body(word).is_some_and(|(_, body)| body.starts_with('e'));
+        is_code
+            || word
+                .split(['?', '&'])
+                .any(|part| part.starts_with("run=") || part.starts_with("story="))
+    })
 }
 
 /// The code within an address, a fragment or alone.
@@ -340,7 +406,7 @@ fn check_line(what: &str, text: &str, allowed: usize) -> Result<(), LinkError> {
 }
 
 /// A name as lessons, systems, steps and parameters have it.
-fn check_name(what: &str, name: &str, may_be_empty: bool) -> Result<(), LinkError> {
+pub(crate) fn check_name(what: &str, name: &str, may_be_empty: bool) -> Result<(), LinkError> {
     at_most(what, name.len(), MAX_NAME_BYTES, "bytes")?;
     if name.is_empty() && !may_be_empty {
         return Err(limit(what, "has no name".to_owned()));
@@ -354,7 +420,7 @@ fn check_name(what: &str, name: &str, may_be_empty: bool) -> Result<(), LinkErro
     ))
 }
 
-fn check_params(what: &str, params: &[(String, String)]) -> Result<(), LinkError> {
+pub(crate) fn check_params(what: &str, params: &[(String, String)]) -> Result<(), LinkError> {
     at_most(
         &format!("list of {what}s"),
         params.len(),

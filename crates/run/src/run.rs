@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// Everything that makes a run what it is. State at any time is a function of this value.
 ///
-/// Links are this value in postcard's encoding: a change of its fields or their order is a new
-/// version of the [link](crate::link).
+/// It is stored through the frozen types in [`mod@crate::format`], never directly.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Run {
     /// The system's name.

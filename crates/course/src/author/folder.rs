@@ -11,6 +11,7 @@ use super::manifest::{
 };
 use super::prose::Prose;
 use super::{Files, MAX_FILE_BYTES};
+use crate::format::text::normalize;
 use crate::lesson::{Action, Check, Code, Example, Lesson, Step, Track, text_problem};
 use crate::puzzle::Puzzle;
 use crate::run::{Pane, Panes, Run, TimedCommand};
@@ -50,7 +51,7 @@ impl<'a> Folder<'a> {
     fn program(&self, name: &str) -> String {
         self.programs
             .get(name)
-            .map_or_else(String::new, |source| source.text.to_owned())
+            .map_or_else(String::new, |source| normalize(source.text))
     }
 }
 

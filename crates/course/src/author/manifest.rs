@@ -231,6 +231,12 @@ pub(super) fn read<T: de::DeserializeOwned>(
 ) -> Option<T> {
     match toml::from_str(source.text) {
         Ok(read) => Some(read),
+        Err(_) if super::migrate::is_old(source.text) => {
+            let message = "this lesson is in the format of release 4f50318; convert it with \
+                           `faultline migrate FOLDER`";
+            diagnostics.add_file(source.path, message);
+            None
+        }
         Err(error) => {
             let span: Range<usize> = error.span().unwrap_or(0..0);
             diagnostics.add(source, span, error.message());

@@ -8,6 +8,7 @@ use toml::Spanned;
 use super::Draft;
 use super::diagnostic::Diagnostics;
 use super::manifest::{StepEntry, Text};
+use crate::format::text::normalize;
 use crate::lesson::{Course, Lesson};
 use crate::puzzle::{Attempt, Puzzle};
 use crate::recording::Engine;
@@ -239,7 +240,7 @@ impl Player<'_, '_, '_> {
     fn refuses_wrong(&mut self, session: &mut Session, step: &StepEntry) -> bool {
         let before = (self.draft.toml.path, session.code().to_owned());
         let wrong = self.draft.wrong_programs.iter();
-        let wrong = wrong.map(|program| (program.path, program.text.to_owned()));
+        let wrong = wrong.map(|program| (program.path, normalize(program.text)));
         let mut good = true;
         for (path, text) in std::iter::once(before).chain(wrong) {
             if session.set_code(&text).is_err() || !self.press(session, step) {

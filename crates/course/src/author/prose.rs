@@ -11,7 +11,7 @@ use crate::lesson::{Block, Inline, MAX_SENTENCE, plain, text_problem};
 /// The sections after the steps, in this order; `Notes` may be missing.
 const SECTIONS: [&str; 3] = ["Remember", "Read on", "Notes"];
 /// Characters of the line above the stage.
-const MAX_EVENT: usize = 60;
+pub(super) const MAX_EVENT: usize = 60;
 
 /// All of `lesson.md`.
 #[derive(Default)]

@@ -9,7 +9,7 @@ use faultline_sim::Span;
 use toml::Spanned;
 
 pub(super) use code::check_code;
-pub(super) use steps::check_steps_match;
+pub(super) use steps::{MAX_BUTTON, MAX_FAILURES, check_steps_match};
 
 use super::diagnostic::{Diagnostics, Source};
 use super::folder::Folder;

@@ -119,6 +119,7 @@ fn story_of(lesson: &Lesson) -> Story {
         moment: lesson.moment(index),
         options: step.options.clone(),
         answer: step.answer,
+        fingerprint: None,
     });
     Story {
         title: lesson.title.clone(),
@@ -140,7 +141,7 @@ fn program_file(step: &Step) -> String {
 }
 
 /// A line of TOML; none for an empty text or list.
-fn field(name: &str, value: impl Into<Value>) -> String {
+pub(super) fn field(name: &str, value: impl Into<Value>) -> String {
     match value.into() {
         Value::String(text) if text.is_empty() => String::new(),
         Value::Array(list) if list.is_empty() => String::new(),
@@ -180,7 +181,7 @@ fn manifest_of(lesson: &Lesson) -> String {
     lines.concat()
 }
 
-fn run_table(name: &str, run: &Run) -> String {
+pub(super) fn run_table(name: &str, run: &Run) -> String {
     let at = |nanos| field("at", Time::from_nanos(nanos).to_string());
     let settings = |name, set: &[(String, String)]| {
         let set = set
@@ -239,7 +240,7 @@ fn prose_of(lesson: &Lesson, base: &Lesson) -> String {
 }
 
 /// Markdown that says a text as it stands (CommonMark 0.31, section 2.4).
-fn literal(text: &str) -> String {
+pub(super) fn literal(text: &str) -> String {
     let mut out = String::new();
     // Before the first letter any sign may begin a list, a heading or a rule.
     let mut has_begun = false;

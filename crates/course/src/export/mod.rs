@@ -237,7 +237,7 @@ impl Export {
             Format::Csv { every: Some(every) } => {
                 Work::Series(Box::new(csv::Series::of(session, every)?))
             }
-            Format::RunFile => Work::Text(session.run().to_file()?),
+            Format::RunFile => Work::Text(session.saved().to_file()?),
         };
         Ok(Self { work })
     }

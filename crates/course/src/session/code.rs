@@ -60,7 +60,7 @@ impl Session {
         !self.run.code.is_empty() && !self.is_recorded(self.end())
     }
 
-    fn is_recorded(&self, until: Time) -> bool {
+    pub(super) fn is_recorded(&self, until: Time) -> bool {
         let played = self.played.as_ref();
         played.is_some_and(|played| played.until >= until && played.run == self.recorded_run())
     }

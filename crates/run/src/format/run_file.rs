@@ -3,7 +3,7 @@
 //! ```json
 //! {
 //!   "product": "Faultline",
-//!   "version": 1,
+//!   "version": 3,
 //!   "system": "sharding",
 //!   "seed": 1,
 //!   "panes": [
@@ -18,16 +18,20 @@
 //! What comes in is untrusted, as a link is: it has a size limit, a strict schema and the limits
 //! of links, and every error is one line.
 
+mod first_release;
+
 use faultline_runtime::text::shortened;
 use faultline_sim::Time;
 use serde::de::{Deserialize, Deserializer, Error as _, IgnoredAny};
 
+use super::SavedRun;
 use super::layout::{Members, lines, member, quoted};
+use super::v0::Openings;
 use crate::link::LinkError;
 use crate::run::{Pane, Panes, Run, TimedCommand};
 
-/// The version of the form that this Faultline writes and reads.
-const VERSION: u32 = 1;
+/// The version of the form that this Faultline writes. It reads all earlier ones too.
+const VERSION: u32 = 3;
 /// Bytes of a run file: several times what a link can hold.
 pub const MAX_FILE_BYTES: usize = 1 << 20;
 /// What a file says it is of.
@@ -43,14 +47,14 @@ pub enum RunFileError {
         given: usize,
     },
     /// Not JSON, or JSON of something else.
-    #[error("this is not a run file, {{\"product\": \"Faultline\", \"version\": 1, ...}}: {why}")]
+    #[error("this is not a run file, {{\"product\": \"Faultline\", \"version\": 3, ...}}: {why}")]
     NotARunFile {
         /// What the reader met, with line and column.
         why: String,
     },
     /// Made by a later Faultline.
     #[error(
-        "the run file has version {given}, made by a newer Faultline; this one reads version \
+        "the run file has version {given}, made by a newer Faultline; this one reads versions up to \
          {VERSION}: update it, or reload its page"
     )]
     Newer {
@@ -74,6 +78,10 @@ impl Run {
     /// # Errors
     /// A run that breaks the limits of links, or whose file would be larger than is read.
     pub fn to_file(&self) -> Result<String, RunFileError> {
+        self.file_with(None)
+    }
+
+    fn file_with(&self, fingerprint: Option<u64>) -> Result<String, RunFileError> {
         self.check_limits()?;
         let mut members = vec![
             member("product", &quoted(PRODUCT)),
@@ -101,6 +109,12 @@ impl Run {
         if self.steps > 0 {
             members.push(member("steps", &self.steps.to_string()));
         }
+        if let Some(fingerprint) = fingerprint {
+            members.push(member(
+                "fingerprint",
+                &quoted(&format!("{fingerprint:016x}")),
+            ));
+        }
         for (name, text) in [("step", &self.step), ("code", &self.code)] {
             if !text.is_empty() {
                 members.push(member(name, &quoted(text)));
@@ -117,6 +131,24 @@ impl Run {
     /// Everything that is not a run file within the limits, by what is wrong with it. No text
     /// makes it panic.
     pub fn from_file(text: &str) -> Result<Run, RunFileError> {
+        Ok(SavedRun::from_file(text, &|_| None)?.run)
+    }
+}
+
+impl SavedRun {
+    /// Writes a run file.
+    ///
+    /// # Errors
+    /// As [`Run::to_file`].
+    pub fn to_file(&self) -> Result<String, RunFileError> {
+        self.run.file_with(self.fingerprint)
+    }
+
+    /// Reads a run file of any release.
+    ///
+    /// # Errors
+    /// As [`Run::from_file`].
+    pub fn from_file(text: &str, openings: Openings) -> Result<Self, RunFileError> {
         check_size(text)?;
         // Editors of some systems put a mark in front.
         let text = text.trim_start_matches('\u{feff}');
@@ -128,14 +160,18 @@ impl Run {
             return Err(other("its product is another"));
         }
         match head.version {
+            // Two releases used the number 1. Only the first had "of".
+            1 if head.of.is_none() => {}
+            1 | 2 => return Ok(first_release::read(text)?.upgrade(openings)?.into()),
             VERSION => {}
             0 => return Err(other("its version is no whole number from 1 on")),
             given => return Err(RunFileError::Newer { given }),
         }
         let file: File = serde_json::from_str(text).map_err(malformed)?;
+        let fingerprint = file.fingerprint;
         let run = file.run()?;
         run.check_limits()?;
-        Ok(run)
+        Ok(Self { run, fingerprint })
     }
 }
 
@@ -193,8 +229,10 @@ fn command(command: &TimedCommand, panes: &[Pane]) -> String {
 struct Head {
     product: String,
     version: u32,
+    of: Option<IgnoredAny>,
 }
 
+/// Version 3, and without the fingerprint version 1 of release 1386b63. Frozen.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
@@ -220,6 +258,8 @@ struct File {
     step: String,
     #[serde(default)]
     code: String,
+    #[serde(default, deserialize_with = "hexadecimal")]
+    fingerprint: Option<u64>,
 }
 
 #[derive(serde::Deserialize)]
@@ -248,6 +288,14 @@ fn nanos<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
     let text = String::deserialize(deserializer)?;
     let time: Time = text.parse().map_err(D::Error::custom)?;
     Ok(time.as_nanos())
+}
+
+fn hexadecimal<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u64>, D::Error> {
+    let text = String::deserialize(deserializer)?;
+    match u64::from_str_radix(&text, 16) {
+        Ok(number) if text.len() == 16 => Ok(Some(number)),
+        _ => Err(D::Error::custom("a fingerprint has 16 hexadecimal digits")),
+    }
 }
 
 impl File {

@@ -12,9 +12,9 @@ use crate::link::{MAX_PANES, MAX_TITLE_BYTES};
 use crate::session::listed;
 
 /// Failure modes of a lesson.
-const MAX_FAILURES: usize = 8;
+pub(in crate::author) const MAX_FAILURES: usize = 8;
 /// Characters of the black button.
-const MAX_BUTTON: usize = 28;
+pub(in crate::author) const MAX_BUTTON: usize = 28;
 
 impl Rules<'_, '_> {
     pub fn failures(&mut self) {

@@ -45,7 +45,6 @@ fn pinned_links_stay_readable() {
     for line in lines {
         let (code, json) = line.split_once(' ').expect("a code and a run");
         let run: Run = serde_json::from_str(json).expect("a run as JSON");
-        assert_eq!(run.to_link().as_deref(), Ok(code), "the form has changed");
         assert_eq!(Run::from_link(code), Ok(run), "{code}");
     }
 }
@@ -104,12 +103,12 @@ fn each_fault_has_its_own_answer() {
     check("https://example.org/#/05-sharding?embed", "holds no run");
     check(
         "hello",
-        "starts with its version, \"1.\"; this one starts with \"hello\"",
+        "starts with its version, such as \"3.\"; this one starts with \"hello\"",
     );
     check("0.abc", "starts with its version");
     check(
-        "2.abc",
-        "version 2, made by a newer Faultline; this one reads version 1",
+        "4.abc",
+        "version 4, made by a newer Faultline; this one reads versions up to 3",
     );
     check("99999999999999999999999.abc", "reload its page");
     check(

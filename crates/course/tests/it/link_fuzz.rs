@@ -4,13 +4,14 @@
 use crate::fuzz::{Random, any_run};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use faultline_course::story::Story;
 use faultline_course::{Address, MAX_RUN_BYTES, Run, TimedCommand};
 use faultline_script::memory;
 use faultline_testing::seeds;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 
 /// What one decoding may take: the unpacked text, its growth, and the run made of it.
-const MAX_DECODE_BYTES: usize = 64 * MAX_RUN_BYTES;
+const MAX_DECODE_BYTES: usize = 16 * MAX_RUN_BYTES;
 
 #[test]
 fn any_text_is_a_run_or_a_clear_error() {
@@ -50,10 +51,41 @@ fn any_text_is_a_run_or_a_clear_error() {
     }
 }
 
+/// Zeros decode to the smallest entries of any list, so they need the most memory per byte.
+#[test]
+fn a_huge_list_anywhere_in_any_layout_stays_within_the_memory_bound() {
+    // The ones lead into nested lists: a story's step, a pane, a comparison.
+    for prefix in [
+        &[][..],
+        &[0, 1],
+        &[0, 0, 0, 0, 1],
+        &[0, 0, 0, 0, 0, 0, 0, 1],
+    ] {
+        for zeros in 0..14 {
+            let length = postcard::to_allocvec(&130_000_u32).unwrap();
+            let mut bytes = [prefix, &vec![0; zeros], &length].concat();
+            bytes.resize(MAX_RUN_BYTES, 0);
+            let code = pack(&bytes);
+            for version in ["1", "2", "3"] {
+                let code = code.replacen('1', version, 1);
+                let before = memory::taken();
+                memory::reset_peak();
+                assert!(Run::from_link(&code).is_err() && Story::from_link(&code).is_err());
+                let taken = usize::try_from(memory::peak() - before).unwrap();
+                assert!(taken <= MAX_DECODE_BYTES, "{prefix:?} {zeros}: {taken}");
+            }
+        }
+    }
+}
+
 fn valid_codes() -> Vec<String> {
     let random = &mut Random::new(0);
     let runs = (0..20).map(|_| any_run(random));
+    let old = include_str!("../../../../tests/compat/4f50318/links.txt")
+        .lines()
+        .skip(1);
     runs.map(|run| run.to_link().expect("within the limits"))
+        .chain(old.filter_map(|line| Some(line.split_once(' ')?.0.to_owned())))
         .collect()
 }
 
@@ -91,7 +123,7 @@ fn input(seed: u64, random: &mut Random, valid: &[String]) -> String {
             let code = random.pick::<String>(valid);
             let mut bytes = unpack(code);
             mutate(random, &mut bytes);
-            pack(&bytes)
+            pack(&bytes).replacen('1', &code[..1], 1)
         }
         // The zlib stream itself changed.
         6 => {

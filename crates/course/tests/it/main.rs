@@ -9,12 +9,16 @@ mod lessons;
 mod link;
 mod link_fuzz;
 mod lint;
+mod prose;
 mod recording;
 mod run_file;
 mod samples;
+mod saved;
 mod seeds;
 mod session;
+mod stored;
 mod story;
+mod text;
 mod tiny;
 
 use faultline_script::memory::Counting;

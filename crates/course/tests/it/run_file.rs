@@ -63,7 +63,10 @@ fn v1() -> Run {
 
 #[test]
 fn the_form_is_pinned() {
-    assert_eq!(v1().to_file().as_deref(), Ok(V1));
+    assert_eq!(
+        v1().to_file(),
+        Ok(V1.replace("\"version\": 1", "\"version\": 3"))
+    );
     assert_eq!(Run::from_file(V1), Ok(v1()));
     assert_eq!(Run::from_file(&format!("\u{feff}{V1}")), Ok(v1()));
 }
@@ -115,8 +118,8 @@ fn each_fault_has_its_own_answer() {
             "no whole number from 1",
         ),
         (
-            &with("\"version\": 1", "\"version\": 2, \"new\": 1"),
-            "version 2, made by a newer Faultline; this one reads version 1",
+            &with("\"version\": 1", "\"version\": 4, \"new\": 1"),
+            "version 4, made by a newer Faultline; this one reads versions up to 3",
         ),
         (
             &with("\"pane\": \"ring\"", "\"pane\": \"x\""),

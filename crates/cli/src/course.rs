@@ -1,51 +1,87 @@
-//! The lessons, from their folder.
+//! The lessons, from their folder or built in.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline_course::author::Files;
-use faultline_course::{Address, Course, Run, RunError, compile};
+use faultline_course::author::migrate::is_old;
+use faultline_course::format::text::decode;
+use faultline_course::{Address, Course, Lesson, Run, RunError, compile};
 use faultline_lessons::read_folder;
 use faultline_systems::{SystemInfo, find, registry};
 
-use crate::failure::Failure;
+use crate::execute::{execute, warn_if_different};
+use crate::failure::{Failure, one_line, say};
+use crate::program::UNNAMED;
+use crate::source::{Source, names_file};
 use faultline_course::nearest::did_you_mean;
 
 /// Where lessons are looked for in the working directory and above it.
 const FOLDER: &str = "lessons";
+/// The files of the built-in course, listed by `build.rs`.
+const BUILT_IN: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
 /// Where the lessons are.
 #[derive(clap::Args)]
 pub struct LessonsFolder {
-    /// The lessons' folder; the nearest `lessons` from here upward when not given.
+    /// The lessons' folder; by default the nearest `lessons` from here upward, or else the built-in
+    /// course.
     #[arg(long, value_name = "FOLDER")]
     lessons: Option<PathBuf>,
 }
 
 impl LessonsFolder {
-    /// The course, if there is a folder; without one, a course without lessons.
+    /// The course in the lessons folder, or the built-in one if there is no such folder.
     pub fn course_if_any(&self) -> Result<Course, Failure> {
-        match &self.lessons {
-            Some(folder) => read_course(folder),
-            None => nearest_folder().map_or_else(|| Ok(Course::default()), |f| read_course(&f)),
+        match self.lessons.clone().or_else(nearest_folder) {
+            Some(folder) => compiled(&read_files(&folder)?, &folder.display().to_string()),
+            None => compiled(&built_in()?, "the built-in course"),
         }
     }
 
-    /// A course of one lesson: the one of a name or a link, or the story in that link.
+    /// A lesson's opening run. If the course cannot be read, says why on standard error.
+    pub fn opening(&self, slug: &str) -> Option<Run> {
+        let course = self
+            .course_if_any()
+            .inspect_err(|why| say(&one_line(&format!("note: {why}"))));
+        Some(course.ok()?.lesson(slug)?.opening.clone())
+    }
+
+    /// A course of one lesson: the one of a name or a link, or the story in a link or a file.
     pub fn only(&self, given: &str) -> Result<Course, Failure> {
         let course = self.course_if_any()?;
-        let address = match given.contains('#') {
-            true => Address::parse(given).map_err(Failure::refused)?,
-            false => Address::lesson(given),
+        let address = if given.contains('#') || names_file(given) {
+            match Source::read(given, self)? {
+                Source::Link(link) => Address::parse(&link).map_err(Failure::refused)?,
+                Source::RunFile(saved) => Address::lesson(saved.run.name()),
+                Source::StoryZip(story) => {
+                    Address::of_story(&story.slug(), &story, false).map_err(Failure::refused)?
+                }
+            }
+        } else {
+            Address::lesson(given)
         };
         let name = match &address {
             Address::Lesson { slug, .. } => slug,
             _ => given,
         };
-        let lesson = course.lesson(name).ok_or_else(|| {
+        let mut standalone = None;
+        if let Some(story) = address.saved_story().map_err(Failure::refused)? {
+            let first = &story.steps[0].moment;
+            standalone = Some(Lesson::standalone(first, system_named(&first.system)?));
+            for step in story
+                .steps
+                .into_iter()
+                .filter(|step| step.fingerprint.is_some())
+            {
+                warn_if_different(&execute(&course, step.moment, UNNAMED)?, step.fingerprint);
+            }
+        }
+        let lesson = course.lesson(name).or(standalone.as_ref()).ok_or_else(|| {
             let slugs: Vec<_> = course.lessons.iter().map(|one| &*one.slug).collect();
             let hint = did_you_mean(name, slugs.iter().copied());
             Failure::Refused(match slugs.is_empty() {
-                true => "no lessons folder was found here or above; see --lessons".to_owned(),
+                true => "the lessons folder has no lessons; see --lessons".to_owned(),
                 false => format!(
                     "{name:?} is not a lesson; allowed: {}{hint}",
                     slugs.join(", ")
@@ -73,7 +109,7 @@ pub fn run_named(course: &Course, name: &str, seed: u64) -> Result<Run, Failure>
             return Failure::refused(error);
         };
         let no_lessons = match course.lessons.is_empty() {
-            true => " (no lessons folder was found here or above; see --lessons)",
+            true => " (the lessons folder has no lessons; see --lessons)",
             false => "",
         };
         let hint = did_you_mean(name, allowed.split(", "));
@@ -98,15 +134,33 @@ pub fn nearest_folder() -> Option<PathBuf> {
     let here = std::env::current_dir().ok()?;
     here.ancestors()
         .map(|folder| folder.join(FOLDER))
-        .find(|folder| folder.is_dir())
+        .find(|folder| is_course(folder))
 }
 
-fn read_course(folder: &Path) -> Result<Course, Failure> {
-    compile(&read_files(folder)?).map_err(|faults| {
+/// Tells a course, even a broken one, from somebody's unrelated folder of the same name.
+fn is_course(folder: &Path) -> bool {
+    let mentions = |file: PathBuf, words: [&str; 2]| {
+        let bytes = fs::read(file).unwrap_or_default();
+        decode(&bytes).is_ok_and(|text| words.iter().all(|word| text.contains(word)))
+    };
+    let mut entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    mentions(folder.join("course.toml"), ["tracks", "summary"])
+        || entries.any(|entry| mentions(entry.path().join("lesson.toml"), ["system", "promise"]))
+}
+
+fn built_in() -> Result<Files, Failure> {
+    let file = |&(path, bytes): &(&str, &[u8])| match decode(bytes) {
+        Ok(text) => Ok((path.to_owned(), text)),
+        Err(why) => Err(Failure::Failed(format!("the built-in {path}: {why}"))),
+    };
+    BUILT_IN.iter().map(file).collect()
+}
+
+fn compiled(files: &Files, origin: &str) -> Result<Course, Failure> {
+    compile(files).map_err(|faults| {
         let first = faults.first().map_or_else(String::new, ToString::to_string);
         Failure::Failed(format!(
-            "{}: {first} ({} in all; see faultline lint)",
-            folder.display(),
+            "{origin}: {first} ({} in all; see faultline lint)",
             faults.len()
         ))
     })
@@ -120,5 +174,12 @@ pub fn read_files(folder: &Path) -> Result<Files, Failure> {
             folder.display()
         )));
     }
-    read_folder(folder).map_err(Failure::Failed)
+    let files = read_folder(folder).map_err(Failure::Failed)?;
+    if files.get("lesson.toml").is_some_and(|text| is_old(text)) {
+        return Err(Failure::Failed(format!(
+            "{0} is a lesson in the format of release 4f50318; convert it with `faultline migrate {0}`",
+            folder.display()
+        )));
+    }
+    Ok(files)
 }

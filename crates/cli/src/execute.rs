@@ -66,6 +66,18 @@ pub fn note_what_did_nothing(session: &Session) {
     }
 }
 
+/// Warns if a replay's fingerprint is not the saved one, and returns the saved one in that case.
+pub fn warn_if_different(session: &Session, saved: Option<u64>) -> Option<u64> {
+    let now = session.fingerprint();
+    let saved = saved.filter(|saved| *saved != now)?;
+    say(&format!(
+        "warning: this run replays differently than when it was saved (fingerprint {now:016x}, \
+         saved as {saved:016x}); either the simulator has changed (see CHANGELOG.md) or the run \
+         was edited"
+    ));
+    Some(saved)
+}
+
 /// What was probably meant, for an error that lists what is allowed.
 fn hint(error: &RunError, system: Option<&SystemInfo>) -> String {
     let params = || system.map_or([].as_slice(), |system| system.params);

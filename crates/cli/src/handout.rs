@@ -20,7 +20,8 @@ pub const CSS: &str = include_str!("../../../static/page/handout.css");
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lesson, as `faultline list` names it, or the link of a story.
+    /// A lesson, as `faultline list` names it, or a story: its link, a text file with the link, or
+    /// its zip file.
     lesson: String,
     /// What to print.
     #[arg(long, default_value = "html", value_parser = ["html"])]

@@ -1,18 +1,18 @@
 //! A recorded history: a file with one operation a line, as JSON.
 
-use std::fs::File;
-use std::io::{self, Read as _};
 use std::path::Path;
 
 use faultline_course::export::HistoryLine;
+use faultline_course::format::text::decode;
 use faultline_linearizability::{Action, Model, Operation, Value as Held};
 use serde_json::Value;
 
 use crate::failure::Failure;
+use crate::input;
 use faultline_course::nearest::did_you_mean;
 
 /// The largest file: some two million operations.
-const MAX_BYTES: u64 = 256 << 20;
+const MAX_BYTES: usize = 256 << 20;
 
 const EXAMPLE: &str =
     r#"{"client":1,"op":"read","key":"x","value":null,"result":7,"start":3,"end":5}"#;
@@ -60,23 +60,8 @@ impl HistoryFile {
 
 /// The text of a file, or of standard input if the name is `-`.
 pub fn text(path: &Path) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    let read = if path == Path::new("-") {
-        let input = io::stdin().lock();
-        input.take(MAX_BYTES + 1).read_to_end(&mut bytes)
-    } else {
-        File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_end(&mut bytes))
-    };
-    read.map_err(|error| match error.kind() {
-        io::ErrorKind::NotFound => "there is no such file".to_owned(),
-        _ => error.to_string(),
-    })?;
-    if bytes.len() as u64 > MAX_BYTES {
-        return Err(format!("a history has at most {MAX_BYTES} bytes"));
-    }
-    // Some editors begin a file with a byte-order mark.
-    let text = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
-    String::from_utf8(text.to_vec()).map_err(|_| "a history is UTF-8 text".to_owned())
+    let bytes = input::bytes(path, "a history", MAX_BYTES)?;
+    decode(&bytes).map_err(|why| why.to_string())
 }
 
 fn parse(line: &str) -> Result<HistoryLine, String> {

@@ -69,7 +69,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 }
 
 /// Plays the lessons' programs.
-struct Engine;
+pub struct Engine;
 
 impl faultline_course::Engine for Engine {
     fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError> {
@@ -77,6 +77,6 @@ impl faultline_course::Engine for Engine {
     }
 }
 
-fn counted(count: usize, what: &str) -> String {
+pub fn counted(count: usize, what: &str) -> String {
     format!("{count} {what}{}", if count == 1 { "" } else { "s" })
 }

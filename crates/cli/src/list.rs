@@ -17,7 +17,7 @@ use crate::output::{Plain, json, table};
 ///
 /// A parameter is shown with what it may be, its default and its unit.
 /// Lessons are read from the `lessons` folder of the working directory or of the nearest folder
-/// above it; systems are built in.
+/// above it. Without such a folder, the built-in course is listed.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {

@@ -8,8 +8,10 @@ mod failure;
 mod handout;
 mod history;
 mod history_file;
+mod input;
 mod lint;
 mod list;
+mod migrate;
 mod node;
 mod output;
 mod program;
@@ -72,6 +74,7 @@ enum Command {
     Bench(bench::Args),
     History(history::Args),
     Node(node::Args),
+    Migrate(migrate::Args),
 }
 
 fn main() -> ExitCode {
@@ -87,6 +90,7 @@ fn main() -> ExitCode {
         Command::Check(args) => check::command(&args, &mut out),
         Command::Repl(args) => repl::command(&args, &mut out),
         Command::Lint(args) => lint::command(&args, &mut out),
+        Command::Migrate(args) => migrate::command(&args, &mut out),
         Command::Storyboard(args) => storyboard::command(&args, &mut out),
         Command::Handout(args) => handout::command(&args, &mut out),
         Command::Bench(args) => bench::command(&args, &mut out),

@@ -1,7 +1,7 @@
 //! `faultline node`: a learner's program as a real process.
 
 use std::collections::BTreeMap;
-use std::io::{BufRead, Write, stdin};
+use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::rc::Rc;
@@ -81,7 +81,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 fn serve(program: &dyn Program, out: &mut dyn Write) -> Result<(), Failure> {
     let (sender, lines) = channel();
     thread::spawn(move || {
-        for line in stdin().lock().lines() {
+        for line in crate::input::lines() {
             if sender.send(line).is_err() {
                 break;
             }

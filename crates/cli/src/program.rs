@@ -1,6 +1,5 @@
 //! Learner code on the command line: its file, and the engine that runs it.
 
-use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
@@ -10,6 +9,7 @@ use faultline_script::{Limits, Starlark};
 use faultline_systems::{Lab, registry};
 
 use crate::failure::{Failure, say};
+use crate::input;
 
 /// How long a pane's program may run.
 const TIME_MAX: Duration = Duration::from_secs(10);
@@ -19,22 +19,11 @@ pub const UNNAMED: &str = "program";
 /// Reads a program. Lines may end as on Windows.
 pub fn read(path: &Path) -> Result<String, Failure> {
     let refused = |why: String| Failure::Refused(format!("--code {}: {why}", path.display()));
-    let length = fs::metadata(path).map_err(|error| match error.kind() {
-        std::io::ErrorKind::NotFound => refused("there is no such file".into()),
-        _ => refused(error.to_string()),
-    })?;
-    if length.len() > MAX_CODE_BYTES as u64 {
-        return Err(refused(format!(
-            "it has {} bytes; a program has at most {MAX_CODE_BYTES}",
-            length.len()
-        )));
-    }
-    let bytes = fs::read(path).map_err(|error| refused(error.to_string()))?;
-    let text = String::from_utf8(bytes).map_err(|_| refused("a program is UTF-8 text".into()))?;
+    let text = input::text(path, "a program", MAX_CODE_BYTES).map_err(refused)?;
     if text.trim().is_empty() {
         return Err(refused("the file is empty".into()));
     }
-    Ok(text.replace("\r\n", "\n"))
+    Ok(text)
 }
 
 /// How a program is called in messages: by its file's name.

@@ -4,16 +4,16 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_course::{Address, Course, Panes, Run, TimedCommand};
+use faultline_course::{Address, Course, Panes, Run, SavedRun, TimedCommand};
 use faultline_sim::{Span, Time};
 use faultline_systems::find;
 
 use crate::course::{LessonsFolder, run_named};
-use crate::execute::{execute, note_what_did_nothing};
+use crate::execute::{execute, note_what_did_nothing, warn_if_different};
 use crate::failure::Failure;
 use crate::output::{self, Format, Plain, Sampling};
 use crate::program;
-use crate::source::run_in_file;
+use crate::source::{Source, names_file};
 use crate::sweep::{self, Seeds};
 
 /// Runs a system or a lesson and prints what came of it.
@@ -81,13 +81,13 @@ const SEED: u64 = 1;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     args.sampling.check(args.format)?;
-    let file = run_in_file(&args.of).transpose()?;
+    let file = names_file(&args.of).then(|| saved_run(args)).transpose()?;
     // A run in a file holds all that it needs.
     let course = match file {
         Some(_) => Course::default(),
         None => args.lessons.course_for(&args.of)?,
     };
-    let mut run = run_of(args, file, &course)?;
+    let mut run = run_of(args, file.clone().map(|saved| saved.run), &course)?;
     let mut named = program::UNNAMED.to_owned();
     if let Some(path) = &args.code {
         run.code = program::read(path)?;
@@ -106,15 +106,30 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         sweep::command(&course, &run, &named, seeds, format, out)?;
         return Ok(ExitCode::SUCCESS);
     }
+    // The saved fingerprint says nothing about a run that the flags have changed.
+    let expected = file
+        .filter(|saved| saved.run == run)
+        .and_then(|saved| saved.fingerprint);
     let session = execute(&course, run, &named)?;
+    let mismatch = warn_if_different(&session, expected);
     note_what_did_nothing(&session);
     if args.link {
-        let address = Address::of_run(&session.run(), false).map_err(Failure::refused)?;
+        let address = Address::of_saved(&session.saved(), false).map_err(Failure::refused)?;
         writeln!(out, "{address}")?;
     } else {
-        output::write(&session, args.format, &args.sampling, out)?;
+        output::write(&session, mismatch, args.format, &args.sampling, out)?;
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// A file's run without its default parameters, which would override a preset chosen with --set.
+fn saved_run(args: &Args) -> Result<SavedRun, Failure> {
+    let mut saved = Source::read(&args.of, &args.lessons)?.run(None, &args.lessons)?;
+    // A file without a fingerprint has only the parameters that somebody set on purpose.
+    if let Some(system) = find(&saved.run.system).filter(|_| saved.fingerprint.is_some()) {
+        saved.run = saved.run.with_fewest_params(system);
+    }
+    Ok(saved)
 }
 
 /// What was asked for, as the value that a link holds. A file's run is where it starts from.

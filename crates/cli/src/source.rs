@@ -1,42 +1,88 @@
-//! A run that somebody kept: a link, or a run file.
+//! A run or a story that somebody saved: a link, or a file.
 
 use std::path::Path;
-use std::{fs, io};
 
-use faultline_course::Run;
-use faultline_course::export::{MAX_FILE_BYTES, RunFileError};
+use faultline_course::author::MAX_ARCHIVE_BYTES;
+use faultline_course::export::MAX_FILE_BYTES;
+use faultline_course::story::Story;
+use faultline_course::{Address, LinkError, SavedRun, link_in};
 
+use crate::course::LessonsFolder;
 use crate::failure::Failure;
+use crate::input;
 
-/// The run in a file, if this text is the name of one. Lessons, systems and links' codes have
-/// no name that ends so, and a file of another ending is one if it is there.
-pub fn run_in_file(given: &str) -> Option<Result<Run, Failure>> {
-    let path = Path::new(given);
-    let is_json = path
+/// What an argument holds, or the file that it names.
+pub enum Source {
+    Link(String),
+    RunFile(SavedRun),
+    StoryZip(Story),
+}
+
+/// Whether an argument names a file. Lessons, systems and links never have these extensions, and
+/// a file without a dot or a slash must not hide a lesson or system of the same name.
+pub fn names_file(given: &str) -> bool {
+    given == input::STDIN
+        || ["json", "txt", "zip"]
+            .iter()
+            .any(|one| has_extension(given, one))
+        || given.contains(['.', '/', '\\']) && Path::new(given).is_file()
+}
+
+fn has_extension(given: &str, wanted: &str) -> bool {
+    Path::new(given)
         .extension()
-        .is_some_and(|ending| ending.eq_ignore_ascii_case("json"));
-    let is_named = given.contains(['.', '/', '\\']) && path.is_file();
-    (is_json || is_named).then(|| read(path))
+        .is_some_and(|one| one.eq_ignore_ascii_case(wanted))
 }
 
-/// The run in a run file or, if there is no such file, in a link.
-pub fn kept_run(given: &str) -> Result<Run, Failure> {
-    run_in_file(given).unwrap_or_else(|| Run::from_link(given).map_err(Failure::refused))
-}
-
-fn read(path: &Path) -> Result<Run, Failure> {
-    let refused =
-        |why: &dyn std::fmt::Display| Failure::Refused(format!("{}: {why}", path.display()));
-    let unreadable = |error: io::Error| match error.kind() {
-        io::ErrorKind::NotFound => refused(&"there is no such file"),
-        _ => refused(&error),
-    };
-    let length = fs::metadata(path).map_err(unreadable)?.len();
-    if length > MAX_FILE_BYTES as u64 {
-        let given = usize::try_from(length).unwrap_or(usize::MAX);
-        return Err(refused(&RunFileError::TooLarge { given }));
+impl Source {
+    /// Reads the file of this name or, if there is none, takes the argument for a link.
+    pub fn read(given: &str, lessons: &LessonsFolder) -> Result<Self, Failure> {
+        let path = Path::new(given);
+        if !names_file(given) && !path.is_file() {
+            return Ok(Self::Link(given.to_owned()));
+        }
+        let refused = |why: String| Failure::Refused(format!("{given}: {why}"));
+        if has_extension(given, "zip") {
+            let bytes = input::bytes(path, "a story", MAX_ARCHIVE_BYTES).map_err(refused)?;
+            let story =
+                Story::from_archive(&[(given.to_owned(), bytes)], &lessons.course_if_any()?);
+            return story.map(Self::StoryZip).map_err(refused);
+        }
+        let text = input::text(path, "a run file", MAX_FILE_BYTES).map_err(refused)?;
+        if let Some(link) = link_in(&text) {
+            return Ok(Self::Link(link.to_owned()));
+        }
+        SavedRun::from_file(&text, &|slug| lessons.opening(slug))
+            .map(Self::RunFile)
+            .map_err(|why| refused(why.to_string()))
     }
-    let bytes = fs::read(path).map_err(unreadable)?;
-    let text = String::from_utf8(bytes).map_err(|_| refused(&"a run file is UTF-8 text"))?;
-    Run::from_file(&text).map_err(|error| refused(&error))
+
+    /// Its run. For a story, that of a step counted from 1, by default the last.
+    pub fn run(self, step: Option<usize>, lessons: &LessonsFolder) -> Result<SavedRun, Failure> {
+        let (run, story) = match self {
+            Self::RunFile(saved) => (Ok(saved), None),
+            Self::StoryZip(story) => (Err(LinkError::NoRun), Some(story)),
+            Self::Link(link) => {
+                let run = SavedRun::from_link(&link, &|slug| lessons.opening(slug));
+                if step.is_none() && run != Err(LinkError::NoRun) {
+                    return run.map_err(Failure::refused);
+                }
+                let address = Address::parse(&link).unwrap_or_default();
+                (run, address.saved_story().map_err(Failure::refused)?)
+            }
+        };
+        let Some(mut story) = story else {
+            return match step {
+                Some(_) => Err(Failure::refused("--step: only a story has steps")),
+                None => run.map_err(Failure::refused),
+            };
+        };
+        let count = story.steps.len();
+        match step.unwrap_or(count) {
+            step if (1..=count).contains(&step) => Ok(story.steps.swap_remove(step - 1).into()),
+            step => Err(Failure::Refused(format!(
+                "--step {step}: the story has steps 1 to {count}"
+            ))),
+        }
+    }
 }

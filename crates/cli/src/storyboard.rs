@@ -17,7 +17,8 @@ use crate::{handout, program};
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lesson, as `faultline list` names it, or the link of a story.
+    /// A lesson, as `faultline list` names it, or a story: its link, a text file with the link, or
+    /// its zip file.
     lesson: String,
     /// The stages' width, pixels.
     #[arg(long, default_value_t = 1352, value_parser = clap::value_parser!(u16).range(200..=8000))]

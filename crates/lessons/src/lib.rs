@@ -5,7 +5,10 @@ use std::fs;
 use std::path::Path;
 
 use faultline_course::author::Files;
+use faultline_course::format::text;
 
+/// What `faultline migrate` appends to the names of the originals, which are then skipped.
+pub const ORIGINAL_SUFFIX: &str = ".orig";
 /// The largest file read, bytes. A lesson is text.
 const FILE_BYTES_MAX: u64 = 1 << 20;
 /// The most files read.
@@ -33,7 +36,7 @@ fn read_below(folder: &Path, prefix: &str, depth: usize, files: &mut Files) -> R
             return Err(unreadable(&path, &"its name is not UTF-8 text"));
         };
         // Editors and file managers leave their own files about.
-        if name.starts_with('.') || name.ends_with('~') {
+        if name.starts_with('.') || name.ends_with('~') || name.ends_with(ORIGINAL_SUFFIX) {
             continue;
         }
         let within = format!("{prefix}{name}");
@@ -50,7 +53,8 @@ fn read_below(folder: &Path, prefix: &str, depth: usize, files: &mut Files) -> R
             let limit = format!("at most {FILES_MAX} files of {FILE_BYTES_MAX} bytes are read");
             return Err(unreadable(&path, &limit));
         }
-        let text = fs::read_to_string(&path).map_err(|error| unreadable(&path, &error))?;
+        let bytes = fs::read(&path).map_err(|error| unreadable(&path, &error))?;
+        let text = text::decode(&bytes).map_err(|error| unreadable(&path, &error))?;
         files.insert(within, text);
     }
     Ok(())

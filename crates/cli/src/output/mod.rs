@@ -69,9 +69,10 @@ impl Sampling {
     }
 }
 
-/// Writes what came of a run.
+/// Writes what came of a run. `mismatch` is the saved fingerprint of one that replayed differently.
 pub fn write(
     session: &Session,
+    mismatch: Option<u64>,
     format: Format,
     sampling: &Sampling,
     out: &mut dyn Write,
@@ -92,7 +93,7 @@ pub fn write(
             Ok(())
         }
         Format::Svg => Ok(out.write_all(svg::picture(session.lab(0)).as_bytes())?),
-        Format::Json => write_export(session, export::Format::Json, out),
+        Format::Json => write_json(session, mismatch, out),
         Format::Jsonl => write_export(session, export::Format::JsonLines, out),
         Format::History => write_export(session, export::Format::History, out),
         Format::Shiviz => write_export(session, export::Format::ShiViz, out),
@@ -102,6 +103,20 @@ pub fn write(
         }
         Format::Run => write_export(session, export::Format::RunFile, out),
     }
+}
+
+fn write_json(
+    session: &Session,
+    mismatch: Option<u64>,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
+    let mut object = Export::new(session, 0, export::Format::Json)?.finish()?;
+    // Only on a mismatch, so that a faithful replay prints the same bytes as the original run.
+    if let Some(saved) = mismatch {
+        let fields = format!(r#""replays_differently":true,"saved_fingerprint":"{saved:016x}","#);
+        object.insert_str("{".len(), &fields);
+    }
+    Ok(out.write_all(object.as_bytes())?)
 }
 
 /// What the run noted because of each command, if it noted anything.

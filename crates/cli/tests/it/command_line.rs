@@ -179,16 +179,20 @@ fn parameters_commands_and_links_that_make_no_sense_are_refused_in_one_line() {
         );
     }
     let table: &[(&str, &[&str])] = &[
-        ("", &["run=1."]),
-        ("-", &["1."]),
-        ("junk", &["1."]),
+        ("", &["run=3."]),
+        ("-", &["not a run file"]),
+        ("-x", &["3."]),
+        ("junk", &["3."]),
         ("1.!x", &["A-Z a-z 0-9"]),
         ("1.AAAA", &["damaged"]),
         (
             "9.AAAA",
-            &["version 9, made by a newer Faultline", "reads version 1"],
+            &[
+                "version 9, made by a newer Faultline",
+                "reads versions up to 3",
+            ],
         ),
-        ("https://example.org/faultline/#/05-sharding", &["run=1."]),
+        ("https://example.org/faultline/#/05-sharding", &["run=3."]),
         (&long, &["32768"]),
     ];
     for (link, texts) in table {

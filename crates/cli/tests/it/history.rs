@@ -268,7 +268,7 @@ fn a_file_that_is_no_history_is_refused_with_its_line() {
             Expect::Refused(texts),
         );
     }
-    let binary = file("binary.jsonl", [0xff, 0xfe, 0, 1]);
+    let binary = file("binary.jsonl", [0xff, 0xd8, 0, 1]);
     check(
         &["history", &binary, "--model", "kv"],
         Expect::Refused(&["UTF-8"]),

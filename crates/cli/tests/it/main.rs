@@ -3,8 +3,12 @@
 mod check;
 mod command_line;
 mod common;
+mod compat;
 mod hand_outs;
 mod history;
 mod learner_code;
+mod migrate;
 mod node;
 mod runs;
+mod saved;
+mod scratch;

@@ -295,7 +295,7 @@ fn a_fork_is_replayed_in_both_panes() {
     let path = path.to_str().expect("a plain name");
     let of_file = json_of(&["replay", path]);
     let link = stdout(&["run", path, "--until", "20s", "--link"]);
-    assert!(link.starts_with("#/bully?run=1."), "{link}");
+    assert!(link.starts_with("#/bully?run=3."), "{link}");
     assert_eq!(json_of(&["replay", link.trim()]), of_file);
     let panes = of_file["panes"].as_array().expect("panes");
     let figures = |index: usize| {
@@ -400,18 +400,22 @@ fn a_run_file_replays_to_the_same_run_and_can_be_run_on() {
 fn a_file_that_is_no_run_file_is_refused() {
     let link = stdout(&["run", "sharding", "--link"]);
     let trace = stdout(&["run", "sharding", "--format", "jsonl"]);
-    let newer = r#"{"product": "Faultline", "version": 2, "system": "sharding", "news": []}"#;
+    let newer = r#"{"product": "Faultline", "version": 4, "system": "sharding", "news": []}"#;
     let extra = r#"{"product": "Faultline", "version": 1, "system": "sharding", "sed": 1}"#;
     let unknown = r#"{"product": "Faultline", "version": 1, "system": "shardng", "seed": 1}"#;
     let large = " ".repeat(1 << 21);
     for (name, bytes, texts) in [
         ("empty.json", b"".as_slice(), ["not a run file", "line 1"]),
-        ("link.json", link.as_bytes(), ["not a run file", "line 1"]),
+        (
+            "link.json",
+            &link.as_bytes()[..60],
+            ["cut off", "copy it again"],
+        ),
         ("trace.json", trace.as_bytes(), ["not a run file", "line 1"]),
         (
             "newer.json",
             newer.as_bytes(),
-            ["version 2", "newer Faultline"],
+            ["version 4", "newer Faultline"],
         ),
         (
             "extra.json",
@@ -493,7 +497,7 @@ fn a_link_replays_to_the_same_run() {
             "2s",
         ];
         let link = stdout(&[args.as_slice(), &["--link"]].concat());
-        assert!(link.starts_with(&format!("#/{of}?run=1.")), "{link}");
+        assert!(link.starts_with(&format!("#/{of}?run=3.")), "{link}");
         let ran = stdout(&[args.as_slice(), &["--format", "json"]].concat());
         let address = format!("https://example.org/faultline/{link}");
         assert_eq!(stdout(&["replay", &link]), ran);

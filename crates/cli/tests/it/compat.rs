@@ -1,0 +1,262 @@
+//! What earlier releases offered and stored still works. See `tests/compat/README.md`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::scratch::{Reply, call, pinned};
+
+#[allow(unused_imports, deprecated)]
+mod public_paths {
+    macro_rules! items {
+        ($($module:ident)::+: $($item:ident)*) => { use $($module)::+::{$($item as _),*}; };
+    }
+    macro_rules! methods {
+        ($type:ty: $($method:ident)*) => { const _: () = { $(let _ = <$type>::$method;)* }; };
+    }
+    include!("../../../../tests/compat/1386b63/paths.rs");
+}
+
+/// A call and what it gave.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Case {
+    args: Vec<String>,
+    stdin: String,
+    exit: i32,
+    /// Options that the help lists.
+    flags: Vec<String>,
+    /// Words in the output.
+    words: Vec<String>,
+    /// `path:type` of the JSON fields; no type where the value was null.
+    fields: Vec<String>,
+    /// Values by JSON pointer. An object may have gained members.
+    results: BTreeMap<String, Value>,
+}
+
+fn read(file: &str) -> String {
+    std::fs::read_to_string(pinned(file)).expect(file)
+}
+
+/// Each row is a case, a JSON pointer, the new value and a phrase from the changelog.
+fn corrections(table: &str, changelog: &str) -> Result<BTreeMap<(String, String), Value>, String> {
+    let changelog = changelog.split_whitespace().collect::<Vec<_>>().join(" ");
+    let row = |line: &str| match line.split('\t').collect::<Vec<_>>()[..] {
+        [case, pointer, value, phrase]
+            if phrase.split_whitespace().count() >= 3 && changelog.contains(phrase) =>
+        {
+            let value = value.parse().map_err(|_| format!("not JSON: {value}"))?;
+            Ok(((case.to_owned(), pointer.to_owned()), value))
+        }
+        _ => Err(format!(
+            "must end in three or more words from CHANGELOG.md: {line}"
+        )),
+    };
+    table
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .map(row)
+        .collect()
+}
+
+fn collect_fields(value: &Value, path: &str, fields: &mut BTreeSet<String>) {
+    let kind = match value {
+        Value::Object(members) => {
+            members
+                .iter()
+                .for_each(|(name, one)| collect_fields(one, &format!("{path}/{name}"), fields));
+            ""
+        }
+        Value::Array(list) => {
+            list.iter()
+                .for_each(|one| collect_fields(one, &format!("{path}/*"), fields));
+            ""
+        }
+        Value::Null => "",
+        Value::Bool(_) => "bool",
+        Value::Number(_) => "number",
+        Value::String(_) => "string",
+    };
+    fields.extend([format!("{path}:"), format!("{path}:{kind}")]);
+}
+
+impl Case {
+    /// What the reply no longer has.
+    fn removals(&self, reply: &Reply) -> Vec<String> {
+        let mut fields = BTreeSet::new();
+        for value in serde_json::Deserializer::from_str(&reply.out)
+            .into_iter()
+            .map_while(Result::ok)
+        {
+            collect_fields(&value, "", &mut fields);
+        }
+        let words: Vec<_> = reply.out.split([' ', '\n', '\r', ',', ':']).collect();
+        let options = reply
+            .out
+            .lines()
+            .filter(|line| line.starts_with("  -") || line.starts_with("      --"));
+        let flags: Vec<_> = options.flat_map(str::split_whitespace).collect();
+        let gone = self
+            .fields
+            .iter()
+            .filter(|one| !fields.contains(*one))
+            .chain(
+                self.words
+                    .iter()
+                    .filter(|one| !words.contains(&one.as_str())),
+            )
+            .chain(
+                self.flags
+                    .iter()
+                    .filter(|one| !flags.contains(&one.as_str())),
+            );
+        let exit =
+            (reply.code != self.exit).then(|| format!("exit code {} {}", self.exit, reply.err));
+        gone.cloned().chain(exit).collect()
+    }
+
+    /// The results that differ, as pointer and value.
+    fn differences(&self, reply: &Reply, corrected: impl Fn(&str) -> Option<Value>) -> Vec<String> {
+        let mut wanted = Vec::new();
+        for (pointer, value) in &self.results {
+            match value {
+                Value::Object(members) => wanted.extend(
+                    members
+                        .iter()
+                        .map(|(name, one)| (format!("{pointer}/{name}"), one)),
+                ),
+                _ => wanted.push((pointer.clone(), value)),
+            }
+        }
+        let json: Value = reply.out.parse().unwrap_or_default();
+        let differs = |(pointer, value): (String, &Value)| {
+            let found = json.pointer(&pointer).unwrap_or(&Value::Null);
+            (found != corrected(&pointer).as_ref().unwrap_or(value))
+                .then(|| format!("{pointer}\t{found}"))
+        };
+        wanted.into_iter().filter_map(differs).collect()
+    }
+}
+
+fn check_file(file: &str, count: usize, parse: fn(&str) -> Case) {
+    let corrections = corrections(&read("corrections.tsv"), &read("../../CHANGELOG.md")).unwrap();
+    let text = read(file);
+    assert_eq!(text.lines().count(), count, "{file} must not change");
+    let mut problems = String::new();
+    for (number, case) in (1..).zip(text.lines().map(parse)) {
+        let name = format!("{file}:{number}");
+        let args: Vec<_> = case.args.iter().map(String::as_str).collect();
+        let reply = call(&pinned(""), &args, case.stdin.as_bytes());
+        problems.extend(
+            case.removals(&reply)
+                .iter()
+                .map(|what| format!("{name} has lost {what}\n")),
+        );
+        let corrected = |pointer: &str| {
+            corrections
+                .get(&(name.clone(), pointer.to_owned()))
+                .cloned()
+        };
+        problems.extend(
+            case.differences(&reply, corrected)
+                .iter()
+                .map(|row| format!("{name}\t{row}\n")),
+        );
+    }
+    assert!(
+        problems.is_empty(),
+        "see tests/compat/README.md:\n{problems}"
+    );
+}
+
+fn json_case(line: &str) -> Case {
+    serde_json::from_str(line).expect(line)
+}
+
+#[test]
+fn commands_flags_exit_codes_and_json_fields_remain() {
+    check_file("1386b63/cli.jsonl", 64, json_case);
+}
+
+#[test]
+fn pinned_programs_give_the_same_results() {
+    check_file("1386b63/results.jsonl", 27, json_case);
+}
+
+#[test]
+fn the_first_releases_runs_mean_what_they_meant() {
+    check_file("4f50318/results.jsonl", 25, json_case);
+}
+
+#[test]
+fn version_3_samples_replay() {
+    check_file("v3/results.jsonl", 3, json_case);
+}
+
+#[test]
+fn links_replay_with_their_fingerprints() {
+    check_file("1386b63/links.tsv", 20, |line| {
+        let (link, fingerprint) = line.split_once('\t').expect(line);
+        json_case(
+            &json!({"args": ["replay", link], "results": {"/fingerprint": fingerprint}})
+                .to_string(),
+        )
+    });
+}
+
+#[test]
+fn names_remain() {
+    fn named<'a>(list: &'a Value, name: &str) -> &'a Value {
+        list.as_array()
+            .unwrap()
+            .iter()
+            .find(|one| one["name"] == name)
+            .expect(name)
+    }
+    let all = call(&pinned(""), &["list", "--format", "json"], b"").json();
+    for line in read("1386b63/names.txt").lines() {
+        let (place, names) = line.split_once(": ").expect(line);
+        let system = |name| named(&all["systems"], name);
+        let (list, pointer) = match place.split(' ').collect::<Vec<_>>()[..] {
+            ["lessons"] => (&all["lessons"], "/slug"),
+            ["commands"] => (&all["common_commands"], "/usage"),
+            [name, "commands"] => (&system(name)["commands"], "/usage"),
+            [name, kind] => (&system(name)[kind], "/name"),
+            [name, "options", param] => (&named(&system(name)["params"], param)["options"], ""),
+            _ => panic!("{line}"),
+        };
+        let entries = list.as_array().expect(line).iter();
+        let found: Vec<_> = entries
+            .filter_map(|one| one.pointer(pointer)?.as_str()?.split(' ').next())
+            .collect();
+        for name in names.split(' ') {
+            assert!(found.contains(&name), "{place}: {name} is gone");
+        }
+    }
+}
+
+#[test]
+fn removals_changes_and_unannounced_corrections_are_caught() {
+    let case = json_case(r#"{"fields": ["/m/a:number"], "results": {"/m": {"a": 1}}}"#);
+    let problems = |code, out: &str, corrected: Option<i32>| {
+        let reply = Reply {
+            code,
+            out: out.into(),
+            err: String::new(),
+        };
+        [
+            case.removals(&reply).len(),
+            case.differences(&reply, |_| corrected.map(Value::from))
+                .len(),
+        ]
+    };
+    assert_eq!(problems(0, r#"{"m": {"a": 1, "b": 2}}"#, None), [0, 0]);
+    assert_eq!(problems(1, r#"{"m": {"a": "1"}}"#, None), [2, 1]);
+    assert_eq!(problems(0, r#"{"m": {"a": 2}}"#, None), [0, 1]);
+    assert_eq!(problems(0, r#"{"m": {"a": 2}}"#, Some(2)), [0, 0]);
+    assert_eq!(problems(0, r#"{"m": {"a": 1}}"#, Some(2)), [0, 1]);
+    let row = "file:1\t/m/a\t2\tReplicas fail over";
+    assert!(corrections(row, "- Replicas fail\n  over now.").is_ok());
+    assert!(corrections(row, "- Something else.").is_err());
+}

@@ -1,0 +1,126 @@
+//! `faultline migrate` on the lessons of release 4f50318.
+
+use faultline_course::author::Files;
+use faultline_lessons::read_folder;
+
+use crate::scratch::{Scratch, pinned};
+
+fn old_course(name: &str, wanted: fn(&str) -> bool) -> (Scratch, Files) {
+    let (here, mut files) = (
+        Scratch::new(name),
+        read_folder(&pinned("4f50318/lessons")).unwrap(),
+    );
+    files.retain(|path, _| path == "course.toml" || wanted(path));
+    for (path, text) in &files {
+        here.write(&format!("lessons/{path}"), text);
+    }
+    (here, files)
+}
+
+#[test]
+fn the_whole_course_converts_without_losing_text() {
+    let (here, files) = old_course("migrate-all", |_| true);
+    for command in [
+        "lint",
+        "lint lessons/09-bully",
+        "list",
+        "run 09-bully",
+        "handout 09-bully",
+    ] {
+        let reply = here.call(command);
+        assert!(
+            reply.code == 1 && (reply.out + &reply.err).contains("faultline migrate"),
+            "{command}"
+        );
+    }
+    let report = here.call("migrate lessons");
+    assert!(
+        report.code == 0 && report.out.contains("14 lessons converted"),
+        "{report:?}"
+    );
+    assert!(
+        report
+            .out
+            .contains("step \"add-node\": shortened its question")
+    );
+    // Lint has played every converted step against the checks that its author wrote.
+    assert!(!report.out.contains("To fix"), "{}", report.out);
+    for (path, old) in files.iter().filter(|(path, _)| path.contains("/lesson.")) {
+        assert_eq!(here.read(&format!("lessons/{path}.orig")), *old);
+        let (slug, name) = path.split_once('/').unwrap();
+        let [manifest, prose] =
+            ["toml", "md"].map(|end| here.read(&format!("lessons/{slug}/lesson.{end}")));
+        if name == "lesson.md" {
+            let is_structure =
+                |line: &str| line.starts_with("### ") || ["---", "## Steps"].contains(&line);
+            assert_eq!(
+                old.lines()
+                    .find(|line| !is_structure(line) && !prose.contains(line)),
+                None
+            );
+            continue;
+        }
+        let both = (manifest + &prose).replace('\\', "");
+        let (comments, settings): (Vec<_>, Vec<_>) =
+            old.lines().partition(|line| line.starts_with('#'));
+        let strings = settings
+            .iter()
+            .flat_map(|line| line.split('"').skip(1).step_by(2));
+        for text in strings.filter(|text| text.contains(' ')).chain(comments) {
+            assert!(both.contains(&text.replace('\\', "")), "{path}: {text}");
+        }
+        assert_eq!(
+            here.call(&format!("run {slug} --until 2s")).code,
+            0,
+            "{slug}"
+        );
+    }
+    assert!(here.call("migrate .").out.contains("\n0 lessons converted"));
+}
+
+#[test]
+fn a_lesson_that_cannot_be_converted_is_left_alone() {
+    let (here, files) = old_course("migrate-one", |path| path.starts_with("05"));
+    let (path, old) = (
+        "lessons/05-sharding/lesson.toml",
+        &files["05-sharding/lesson.toml"],
+    );
+    here.write("lessons/05-sharding/lesson.toml.orig", "precious");
+    for (text, says) in [
+        (
+            old.replace("minutes", "minuets"),
+            "lesson.toml:8:1: unknown field",
+        ),
+        (old.replace("\"look-up\"", "\"look\""), "must be in both"),
+        (old.clone(), "move it away first"),
+    ] {
+        here.write(path, &text);
+        let reply = here.call("migrate lessons/05-sharding");
+        assert!(reply.code == 1 && reply.out.contains(says), "{reply:?}");
+        assert_eq!(here.read(path), text);
+        assert_eq!(
+            here.read("lessons/05-sharding/lesson.md"),
+            files["05-sharding/lesson.md"]
+        );
+    }
+    assert_eq!(here.call("migrate nowhere").code, 2);
+}
+
+#[test]
+fn surplus_buttons_are_merged_and_failing_checks_reported() {
+    let (here, files) = old_course("migrate-long", |path| path.starts_with("05"));
+    let waits = format!(
+        "actions = [{}{{",
+        "{ label = \"Wait\", play = \"10ms\" }, ".repeat(3)
+    );
+    let manifest = files["05-sharding/lesson.toml"]
+        .replace("actions = [{", &waits)
+        .replace("\"open\"", "\"violated\"");
+    here.write("lessons/05-sharding/lesson.toml", manifest);
+    let report = here.call("migrate lessons/05-sharding").out;
+    assert!(
+        report.contains("merged into one") && report.contains("(found: open)"),
+        "{report}"
+    );
+    assert_eq!(report.matches("To fix").count(), 1, "{report}");
+}

@@ -1,10 +1,12 @@
 //! The course: lessons and their small pictures are files beside the program, which
 //! `compile-lessons` has made of the lesson folders.
 
+mod link;
+
 use std::cell::RefCell;
 use std::sync::OnceLock;
 
-use faultline_course::{Address, Course, Lesson, LinkError, Run, RunError, Session};
+use faultline_course::{Address, Course, Lesson, RunError, SavedRun, Session};
 use faultline_systems::{SystemInfo, Values};
 use faultline_view::display::DisplayList;
 use futures_util::future::join3;
@@ -90,20 +92,11 @@ impl From<Unloaded> for OpenError {
 const BITE_MS: f64 = 6.0;
 const BITE_EVENTS: u64 = 64;
 
-/// What an address holds: a story in the place of a lesson, and a run.
-type Held = (Option<Lesson>, Option<Run>);
-type ReadLink = fn(&Address, &Lesson) -> Result<Held, LinkError>;
-
-lazy! { link:
-    /// What reads links: most visits begin without one.
-    fn link() -> Result<ReadLink, Unloaded> {
-        Ok(|address, lesson| Ok((address.story(lesson)?, address.run()?)))
-    }
-}
-
 /// Loads the system of a name. Each is a part of the published program.
 macro_rules! load_system {
     ($($system:ident)*) => {
+        const SYSTEM_MODULES: &[&str] = &[$(stringify!($system)),*];
+
         async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
             $(
                 lazy! { $system:
@@ -123,27 +116,26 @@ faultline_systems::each_system!(load_system);
 
 /// Loads a lesson with its system, unless that has been done, and opens the run in its address,
 /// by default its own. Gives the whole lesson: what [`LessonRef::find`] gives has no prose.
+/// Also gives the runs in the address that were saved with a fingerprint.
 ///
 /// # Errors
 /// What is wrong with the run, or that something did not load.
-pub async fn open(lesson: LessonRef, address: &Address) -> Result<(LessonRef, Session), OpenError> {
-    let LessonRef(entry) = lesson;
-    // All asked for together: none waits for the others.
-    let reader = async {
-        match address.has_codes() {
-            true => link().await.map(Some),
-            false => Ok(None),
-        }
-    };
-    let (lesson, system, reader) =
-        join3(whole(entry), load_system(&entry.opening.system), reader).await;
-    let (lesson, system) = (lesson?, system?);
-    let held = reader?.map(|read| read(address, lesson.0)).transpose();
-    let (story, run) = held.map_err(RunError::Limit)?.unwrap_or_default();
-    // Stories are small, and nobody opens many.
-    let lesson = story.map_or(lesson, |story| LessonRef(Box::leak(Box::new(story))));
+pub async fn open(
+    lesson: LessonRef,
+    address: &Address,
+) -> Result<(LessonRef, Session, Vec<SavedRun>), OpenError> {
+    let (lesson, system, reader) = load(lesson, address).await?;
+    let held = reader
+        .map(|reader| (reader.read)(address, lesson.0))
+        .transpose();
+    let link::Held {
+        story,
+        run,
+        mut expected,
+    } = held.map_err(RunError::Limit)?.unwrap_or_default();
+    let lesson = story.map_or(lesson, LessonRef::leak);
     let only = Course::of(lesson.0.clone());
-    let run = run.unwrap_or_else(|| lesson.0.opening.clone());
+    let SavedRun { run, fingerprint } = run.unwrap_or_else(|| lesson.0.opening.clone().into());
     dom::yield_to_browser().await;
     let mut session = Session::open_among(&[system], &only, run)?;
     let mut until = dom::clock_ms() + BITE_MS;
@@ -154,7 +146,43 @@ pub async fn open(lesson: LessonRef, address: &Address) -> Result<(LessonRef, Se
         }
     }
     dom::yield_to_browser().await;
-    Ok((lesson, session))
+    if fingerprint.is_some() {
+        // As the session spells it, so that the session recognises it later.
+        expected.push(SavedRun {
+            run: session.run(),
+            fingerprint,
+        });
+    }
+    Ok((lesson, session, expected))
+}
+
+/// Loads the whole lesson, its system and, if the address needs them, the link decoders.
+async fn load(
+    lesson: LessonRef,
+    address: &Address,
+) -> Result<(LessonRef, &'static SystemInfo, Option<link::Reader>), OpenError> {
+    if !lesson.is_in_course() {
+        // Only the link knows the system.
+        let reader = link::load().await?;
+        let run = (reader.first_run)(address)?;
+        let system = load_system(&run.system).await?;
+        let lesson = LessonRef::leak((reader.standalone)(&run, system));
+        return Ok((lesson, system, Some(reader)));
+    }
+    // All asked for together: none waits for the others.
+    let reader = async {
+        match address.has_codes() {
+            true => link::load().await.map(Some),
+            false => Ok(None),
+        }
+    };
+    let (lesson, system, reader) = join3(
+        whole(lesson.0),
+        load_system(&lesson.0.opening.system),
+        reader,
+    )
+    .await;
+    Ok((lesson?, system?, reader?))
 }
 
 /// A lesson with its prose.
@@ -202,6 +230,34 @@ impl LessonRef {
     pub fn find(slug: &str) -> Option<Self> {
         let lessons = &course().lessons;
         lessons.iter().find(|lesson| lesson.slug == slug).map(Self)
+    }
+
+    /// The lesson that an address leads to. A run or story from outside the course gets a
+    /// placeholder, which [`open`] replaces.
+    pub fn at(address: &Address) -> Option<Self> {
+        static PLACEHOLDER: OnceLock<Lesson> = OnceLock::new();
+        let Address::Lesson { slug, .. } = address else {
+            return None;
+        };
+        let placeholder = || Lesson {
+            title: "A shared run".to_owned(),
+            ..Lesson::default()
+        };
+        Self::find(slug).or_else(|| {
+            address
+                .has_codes()
+                .then(|| Self(PLACEHOLDER.get_or_init(placeholder)))
+        })
+    }
+
+    /// Whether it is a lesson of the course, or a story on one.
+    pub fn is_in_course(self) -> bool {
+        Self::find(&self.0.slug).is_some()
+    }
+
+    /// Lessons made from links are small, and nobody opens many.
+    fn leak(lesson: Lesson) -> Self {
+        Self(Box::leak(Box::new(lesson)))
     }
 
     /// The lesson that follows in the course.

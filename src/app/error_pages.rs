@@ -56,6 +56,9 @@ fn nowhere(site: &Site, title: &'static str, why: String) -> Html {
 
 /// A link whose run cannot be opened, with the lesson afresh.
 fn broken_link(site: &Site, lesson: LessonRef, why: &RunError) -> Html {
+    if !lesson.is_in_course() {
+        return nowhere(site, "This run cannot be opened", why.to_string());
+    }
     let body = el("p").text(
         "The lesson itself is fine. Ask for the link again, or begin with the lesson as it opens.",
     );

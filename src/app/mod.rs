@@ -409,7 +409,7 @@ impl App {
                 });
             }
             Ok(Address::Course | Address::Speaker) => {}
-            Ok(Address::Lesson { slug, .. }) if LessonRef::find(slug).is_some() => {}
+            Ok(address) if LessonRef::at(address).is_some() => {}
             _ if !matches!(self.sorry, Some(Ok(_))) => {
                 spawn_local(
                     async move { link.send_message(Msg::Sorry(error_pages::load().await)) },
@@ -428,7 +428,7 @@ impl App {
                     Callback::from(move |tools: &'static tools::Tools| (tools.speaker)(letters));
                 return html! { <part::Part {content} /> };
             }
-            Ok(address @ Address::Lesson { slug, .. }) => match LessonRef::find(slug) {
+            Ok(address @ Address::Lesson { slug, .. }) => match LessonRef::at(address) {
                 Some(lesson) => {
                     let address = address.clone();
                     return html! {
@@ -457,10 +457,7 @@ impl App {
 
     /// Names the page in the browser's tab and history.
     fn entitle(&self) {
-        let lesson = match &self.address {
-            Ok(Address::Lesson { slug, .. }) => LessonRef::find(slug),
-            _ => None,
-        };
+        let lesson = self.address.as_ref().ok().and_then(LessonRef::at);
         dom::document().set_title(&match lesson {
             Some(lesson) => format!("{} \u{b7} Faultline", lesson.0.title),
             None => "Faultline: a distributed-systems lab".to_owned(),

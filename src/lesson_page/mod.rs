@@ -11,6 +11,7 @@ mod figures;
 mod ink;
 mod measured;
 mod paper;
+mod replay;
 mod scale;
 mod sentence;
 mod speaker;
@@ -24,7 +25,7 @@ mod vote;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_course::{Address, Panes, RunError, SearchGoal, Session};
+use faultline_course::{Address, Panes, RunError, SavedRun, SearchGoal, Session};
 use faultline_sim::Time;
 use faultline_view::picture::{Picture, row, space};
 use faultline_view::{Panel, sentences};
@@ -68,6 +69,8 @@ pub struct LessonPage {
     /// The lesson; without its prose until that has loaded.
     lesson: LessonRef,
     player: Result<Player, NoPlayer>,
+    /// The link's runs whose saved fingerprints have yet to be checked.
+    expected: Vec<SavedRun>,
     /// Answers given, by step: the option's index.
     guesses: Vec<(String, usize)>,
     /// The current step's button was pressed, and what it does plays until then.
@@ -140,7 +143,7 @@ pub enum NoPlayer {
 }
 
 /// What came of opening a lesson.
-type Opened = Result<(LessonRef, Session), NoPlayer>;
+type Opened = Result<(LessonRef, Session, Vec<SavedRun>), NoPlayer>;
 
 thread_local! {
     /// A lesson that was opened before there was a page of it, by its address.
@@ -149,9 +152,7 @@ thread_local! {
 
 /// Opens the lesson of an address for the page that is about to be made of it.
 pub async fn prepare(address: Address) {
-    if let Address::Lesson { slug, .. } = &address
-        && let Some(lesson) = LessonRef::find(slug)
-    {
+    if let Some(lesson) = LessonRef::at(&address) {
         let opened = opened(lesson, address.clone()).await;
         READY.set(Some((address, opened)));
     }
@@ -232,6 +233,7 @@ impl Component for LessonPage {
         let mut page = Self {
             lesson: ctx.props().lesson,
             player: Err(NoPlayer::Loading),
+            expected: Vec::new(),
             guesses: Vec::new(),
             playing_to: None,
             refused: None,
@@ -325,6 +327,7 @@ impl Component for LessonPage {
                 let shows = self.handle(ctx, &player, msg);
                 if !merely_plays {
                     self.tell_speaker(&player);
+                    self.check_replay(ctx, &player);
                 }
                 self.record(ctx, &player);
                 return shows;
@@ -362,7 +365,8 @@ impl LessonPage {
     fn opened(&mut self, ctx: &Context<Self>, opened: Opened) {
         let site = &ctx.props().site;
         let known = site.progress.of(&self.lesson.0.slug);
-        self.player = opened.map(|(lesson, mut session)| {
+        self.player = opened.map(|(lesson, mut session, expected)| {
+            self.expected = expected;
             self.lesson = lesson;
             session.mark_done(known.done.iter().map(String::as_str));
             let on_change = ctx.link().callback(|()| Msg::Changed);
@@ -384,6 +388,7 @@ impl LessonPage {
         (self.door, self.always) = (Door::next().or(kept), kept.is_some());
         if let Ok(player) = self.player.as_ref().cloned() {
             self.mark(&player);
+            self.check_replay(ctx, &player);
             self.record(ctx, &player);
         }
     }

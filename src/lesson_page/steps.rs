@@ -146,7 +146,7 @@ impl LessonPage {
     }
 
     pub(super) fn keep_progress(&self, ctx: &Context<Self>, player: &Player) {
-        if self.is_story() {
+        if self.is_story() || !self.lesson.is_in_course() {
             return;
         }
         let steps = self.lesson.0.steps.iter().map(|step| &step.id);

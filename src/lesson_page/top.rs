@@ -28,11 +28,11 @@ impl LessonPage {
             .set("type", "button")
             .set("title", "The whole lesson as text")
             .on_click(link.callback(|_| Msg::Over(Some(Over::Text))))
-            .child(
+            .child_some(self.lesson.is_in_course().then(|| {
                 el("small")
                     .class("wide-only")
-                    .text(format!("{} ", lesson.number)),
-            )
+                    .text(format!("{} ", lesson.number))
+            }))
             .child(el("h1").text(lesson.title.as_str()));
         let press = |id, name, press| {
             button_of("plain wide-only", name)

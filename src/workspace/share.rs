@@ -46,7 +46,7 @@ const EVERY: &str = "100ms";
 /// # Errors
 /// Why there is none: the run is too large for a link.
 pub fn address(session: &Session) -> Result<String, String> {
-    Address::of_run(&session.run(), false)
+    Address::of_saved(&session.saved(), false)
         .map(|address| address.telling(session.lesson()).to_string())
         .map_err(|error| error.to_string())
 }
@@ -156,6 +156,8 @@ struct Share {
     /// The reader's own story, and whether link and frame are of that.
     story: Story,
     tells: bool,
+    /// The story as its link holds it.
+    linked: Story,
     /// Which pane the pictures and events are of.
     pane: usize,
     every: String,
@@ -247,10 +249,12 @@ impl Component for Share {
             }
         });
         let panes = ctx.props().workspace.player.read(Session::pane_count);
-        let (story, tells) = story::kept::current(ctx.props().lesson.0);
+        let system = ctx.props().workspace.player.read(Session::system);
+        let (story, tells) = story::kept::current(ctx.props().lesson.0, system);
         Self {
             // Who asks to share wants the link; who writes a story may have a sentence to paste.
             copies: !tells,
+            linked: for_link(ctx, story.clone()),
             story,
             tells,
             copied: Copied::NotYet,
@@ -277,6 +281,7 @@ impl Component for Share {
             }
             Msg::Copied(copied) => self.copied = copied,
             Msg::Story(story) => {
+                self.linked = for_link(ctx, story.clone());
                 (self.story, self.tells, self.copied) = (story, true, Copied::NotYet)
             }
             Msg::Tell(tells) => (self.tells, self.copies) = (tells, true),
@@ -303,13 +308,15 @@ impl Component for Share {
         let player = &ctx.props().workspace.player;
         let (run, fingerprint) = player.read(|session| {
             let fingerprint = format!("{:016x}", session.fingerprint());
-            (session.run(), fingerprint)
+            (session.saved(), fingerprint)
         });
         let lesson = ctx.props().lesson;
         let address = |embed| {
             let address = match self.told() {
                 Some(story) => Address::of_story(&lesson.0.slug, story, embed),
-                None => Address::of_run(&run, embed).map(|address| address.telling(Some(lesson.0))),
+                None => {
+                    Address::of_saved(&run, embed).map(|address| address.telling(Some(lesson.0)))
+                }
             };
             let address = address.map_err(|error| error.to_string());
             address.map(|address| address.on(&dom::base_address()))
@@ -331,6 +338,7 @@ impl Component for Share {
         };
         let frame = address(true).ok().map(|address| self.frame(ctx, &address));
         let (player, story) = (player.clone(), self.story.clone());
+        let linked = self.linked.clone();
         let on_change = ctx.link().callback(Msg::Story);
         let on_copy = ctx.link().callback(|()| Msg::Tell(true));
         el("div")
@@ -338,7 +346,7 @@ impl Component for Share {
             .children(link)
             .child_some(self.choice(ctx))
             .child_some(self.told().is_none().then_some(foot))
-            .child(html! { <Editor {player} {lesson} {story} {on_change} {on_copy} /> })
+            .child(html! { <Editor {player} {lesson} {story} {linked} {on_change} {on_copy} /> })
             .child_some(frame)
             .child(self.files(ctx))
             .child(self.opener(ctx))
@@ -346,10 +354,18 @@ impl Component for Share {
     }
 }
 
+/// A story with its fingerprints and all its parameters.
+fn for_link(ctx: &Context<Share>, mut story: Story) -> Story {
+    ctx.props().workspace.player.read(|session| {
+        story.take_fingerprints(session);
+        story.with_all_params(session.system())
+    })
+}
+
 impl Share {
     /// The story that link and frame are of, if they are.
     fn told(&self) -> Option<&Story> {
-        Some(&self.story).filter(|story| self.tells && story.checked().is_ok())
+        Some(&self.linked).filter(|story| self.tells && story.checked().is_ok())
     }
 
     /// Whether link and frame are of the story, once there is one.
@@ -546,7 +562,7 @@ impl Share {
         let field = el("input")
             .id("open-run")
             .set("type", "file")
-            .set("accept", ".json,application/json")
+            .set("accept", ".json,.txt,application/json,text/plain")
             .on_change(on_pick);
         let label = el("label")
             .set("for", "open-run")

@@ -1,14 +1,18 @@
 //! Opening a run file. What comes in is untrusted: it is small, it is read strictly, and what is
 //! wrong with it is said.
 
+use std::error::Error;
+
 use faultline_course::export::MAX_FILE_BYTES;
-use faultline_course::{Address, Run};
+use faultline_course::format::text::decode;
+use faultline_course::{Address, SavedRun, link_in};
+use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
 use yew::Callback;
 
 use crate::app::dom;
-use crate::content::LessonRef;
+use crate::content::course;
 
 /// Reads a file and goes to the run in it; says why not.
 pub fn open(file: File, refuse: Callback<String>) {
@@ -28,15 +32,28 @@ async fn read(file: &File) -> Result<Address, String> {
             file.size()
         ));
     }
-    let text = JsFuture::from(file.text()).await;
-    let text = text.ok().and_then(|text| text.as_string());
-    let text = text.ok_or("the browser could not read it.")?;
-    let run = Run::from_file(&text).map_err(|why| format!("{why}."))?;
-    if LessonRef::find(&run.lesson).is_none() {
-        let name = run.name();
-        return Err(format!(
-            "it is a run of {name:?}, which is no lesson here; faultline replay runs it."
-        ));
+    let bytes = JsFuture::from(file.array_buffer()).await;
+    let bytes = bytes.map_err(|_| "the browser could not read it.")?;
+    address_in(&Uint8Array::new(&bytes).to_vec()).map_err(|why| format!("{why}."))
+}
+
+/// Where a run file, or a text file with a link, leads.
+fn address_in(bytes: &[u8]) -> Result<Address, Box<dyn Error>> {
+    let text = decode(bytes)?;
+    let saved = match link_in(&text) {
+        Some(link) if link.contains('#') => return Ok(Address::parse(link)?),
+        Some(code) => SavedRun::from_link(code, &|_| None)?,
+        None => SavedRun::from_file(&text, &|_| None)?,
+    };
+    let system = &saved.run.system;
+    if !course()
+        .lessons
+        .iter()
+        .any(|lesson| lesson.opening.system == *system)
+    {
+        return Err(
+            format!("it is a run of the system {system:?}, which no lesson here uses").into(),
+        );
     }
-    Address::of_run(&run, false).map_err(|why| format!("{why}."))
+    Ok(Address::of_saved(&saved, false)?)
 }

@@ -21,6 +21,8 @@ pub struct Props {
     pub player: Player,
     pub lesson: LessonRef,
     pub story: Story,
+    /// The story as its link holds it.
+    pub linked: Story,
     pub on_change: Callback<Story>,
     /// Its link is wanted.
     pub on_copy: Callback<()>,
@@ -142,6 +144,10 @@ impl Component for Editor {
                 return true;
             }
         }
+        // A story that is only opened must stay equal to its stored copy, or both would be kept.
+        if was.is_some() {
+            player.read(|session| story.take_fingerprints(session));
+        }
         kept::keep(base, was, &story);
         ctx.props().on_change.emit(story.clone());
         // Shown with the old story, a field would lose the place of its cursor.
@@ -203,8 +209,8 @@ fn apply(
     match edit {
         Edit::Say(say) => step.say = say,
         Edit::Note(note) => step.note = note,
-        Edit::Time(text) => step.moment.at = clock::read(&text)?,
-        Edit::Retake => step.moment = player.read(Session::run),
+        Edit::Time(text) => (step.moment.at, step.fingerprint) = (clock::read(&text)?, None),
+        Edit::Retake => (step.moment, step.fingerprint) = (player.read(Session::run), None),
         Edit::Ask if step.options.is_empty() => step.options.push(String::new()),
         Edit::Ask => step.options.clear(),
         Edit::Choice(place, words) => {
@@ -301,7 +307,7 @@ fn uses(ctx: &Context<Editor>) -> El {
         ..
     } = ctx.props();
     let row = el("p").class("row");
-    let row = match Address::of_story(&lesson.0.slug, story, false) {
+    let row = match Address::of_story(&lesson.0.slug, &ctx.props().linked, false) {
         Ok(address) => {
             let show = Callback::from(move |_| dom::go(&address.to_string()));
             row.child(
@@ -329,15 +335,10 @@ fn uses(ctx: &Context<Editor>) -> El {
 fn others(ctx: &Context<Editor>) -> El {
     let Props { lesson, story, .. } = ctx.props();
     let mut all = kept::all(lesson.0);
-    if !all.iter().any(|one| kept::is_shown(one, lesson.0)) {
-        all.extend(
-            lesson
-                .0
-                .story
-                .iter()
-                .flat_map(|code| Story::from_link(code)),
-        );
-    }
+    let system = ctx.props().player.read(Session::system);
+    let shown =
+        kept::shown(lesson.0).filter(|shown| !all.iter().any(|one| one.is_same(shown, system)));
+    all.extend(shown.map(|shown| shown.with_fewest_params(system)));
     let open = |other: Story| {
         let words = format!("Edit \u{201c}{}\u{201d}", other.title);
         button(ctx, words, move || Msg::Open(other.clone()))

@@ -2,25 +2,22 @@
 //! part of the program of its own.
 
 use std::error::Error;
-use std::io::{Cursor, Read, Write};
+use std::io::{Cursor, Write};
 
 use faultline_course::Lesson;
-use faultline_course::author::{Files, MAX_FILE_BYTES};
+use faultline_course::author::MAX_ARCHIVE_BYTES as MAX_BYTES;
 use faultline_course::story::Story;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, File};
+use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
-use zip::{ZipArchive, ZipWriter};
 
 use crate::content::{Unloaded, course};
 use crate::lazy::lazy;
 use crate::workspace::download;
 use crate::workspace::share::saved;
 
-/// Bytes of a file that is picked, and files in a zip file.
-const MAX_BYTES: usize = 1 << 20;
-const MAX_FILES: usize = 100;
 const UNLOADED: &str = "What reads and writes folders did not load. Check the connection.";
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
@@ -29,12 +26,12 @@ type Picked = (String, Vec<u8>);
 
 struct Part {
     write: fn(&Story, &Lesson) -> Outcome<Vec<u8>>,
-    read: fn(&[Picked]) -> Outcome<Story>,
+    read: fn(&[Picked]) -> Result<Story, String>,
 }
 
 lazy! { story_folder:
     fn load() -> Result<Part, Unloaded> {
-        Ok(Part { write, read })
+        Ok(Part { write, read: |picked| Story::from_archive(picked, course()) })
     }
 }
 
@@ -61,7 +58,7 @@ pub async fn import(files: Vec<File>, base: &Lesson) -> Result<Story, String> {
         picked.push((name, Uint8Array::new(&bytes).to_vec()));
     }
     let part = load().await.map_err(|_| UNLOADED)?;
-    let story = (part.read)(&picked).map_err(|why| refused(why.to_string()))?;
+    let story = (part.read)(&picked).map_err(refused)?;
     story.lesson(base).map_err(|why| {
         let mut lessons = course().lessons.iter();
         match lessons.find(|one| one.opening.system == story.steps[0].moment.system) {
@@ -82,41 +79,4 @@ fn write(story: &Story, base: &Lesson) -> Outcome<Vec<u8>> {
         zip.write_all(text.as_bytes())?;
     }
     Ok(zip.finish()?.into_inner())
-}
-
-fn read(picked: &[Picked]) -> Outcome<Story> {
-    let mut files = Files::new();
-    for (name, bytes) in picked {
-        if !name.to_ascii_lowercase().ends_with(".zip") {
-            add(&mut files, name.clone(), &bytes[..])?;
-            continue;
-        }
-        let zip = ZipArchive::new(Cursor::new(bytes));
-        let mut zip = zip.map_err(|_| format!("{name} is damaged, or no zip file"))?;
-        if zip.len() > MAX_FILES {
-            return Err(format!("{name} holds more than {MAX_FILES} files").into());
-        }
-        for index in 0..zip.len() {
-            let file = zip.by_index(index)?;
-            let path = String::from_utf8_lossy(file.name_raw()).replace('\\', "/");
-            add(&mut files, path, file)?;
-        }
-    }
-    Ok(Story::from_folder(&files, course())?)
-}
-
-/// Reads a file, unless it is of no kind that lessons have.
-fn add(files: &mut Files, path: String, file: impl Read) -> Outcome<()> {
-    if [".toml", ".md", ".star"]
-        .iter()
-        .any(|end| path.ends_with(end))
-        && !path.contains("/._")
-    {
-        let mut bytes = Vec::new();
-        // One byte too many is enough for it to be refused.
-        file.take(MAX_FILE_BYTES as u64 + 1)
-            .read_to_end(&mut bytes)?;
-        files.insert(path, String::from_utf8_lossy(&bytes).into_owned());
-    }
-    Ok(())
 }

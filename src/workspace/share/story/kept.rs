@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use faultline_course::Lesson;
 use faultline_course::story::Story;
+use faultline_systems::SystemInfo;
 
 use crate::app::storage;
 
@@ -27,21 +28,21 @@ pub fn open(lesson: &Lesson) -> Option<Story> {
 }
 
 /// The one to work on, and whether this page has worked on it or shows it.
-pub fn current(lesson: &Lesson) -> (Story, bool) {
+pub fn current(lesson: &Lesson, system: &SystemInfo) -> (Story, bool) {
     if let Some(open) = open(lesson) {
         return (open, true);
     }
     let all = all(lesson);
-    let shown = all.iter().find(|story| is_shown(story, lesson));
+    let shown = shown(lesson).and_then(|shown| all.iter().find(|one| one.is_same(&shown, system)));
     (
         shown.or(all.first()).cloned().unwrap_or_default(),
         shown.is_some(),
     )
 }
 
-/// Whether a lesson was made of a story.
-pub fn is_shown(story: &Story, lesson: &Lesson) -> bool {
-    lesson.story.is_some() && story.to_link().ok() == lesson.story
+/// The story that a lesson was made of, if any.
+pub fn shown(lesson: &Lesson) -> Option<Story> {
+    Story::from_link(lesson.story.as_ref()?).ok()
 }
 
 /// Keeps a story in the place of what it was. If another tab has changed that, both stay.

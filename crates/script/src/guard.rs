@@ -61,7 +61,11 @@ impl Operator {
             Self::And => left.bit_and(right, heap),
             Self::Or => left.bit_or(right, heap),
             Self::Xor => left.bit_xor(right, heap),
-            Self::Shl => left.left_shift(right, heap),
+            Self::Shl => match (left.unpack_i32(), right.unpack_i32()) {
+                // Starlark does these in 32 bits and drops what overflows.
+                (Some(number), Some(by @ 0..32)) => Ok(heap.alloc(i64::from(number) << by)),
+                _ => left.left_shift(right, heap),
+            },
             Self::Shr => left.right_shift(right, heap),
         }
     }

@@ -18,7 +18,7 @@ const HASH: FunctionSpec = FunctionSpec {
 };
 
 /// Runs a program with one key: its fault or its answer, the seconds and the most bytes it took.
-fn run(text: &str, limits: &Limits) -> (Result<Datum, CodeError>, f64, usize) {
+pub fn run(text: &str, limits: &Limits) -> (Result<Datum, CodeError>, f64, usize) {
     let source = Source {
         name: "hash.star",
         text,
@@ -37,7 +37,7 @@ fn run(text: &str, limits: &Limits) -> (Result<Datum, CodeError>, f64, usize) {
 }
 
 /// A program with this body of `hash(key)`.
-fn body(lines: &str) -> String {
+pub fn body(lines: &str) -> String {
     let lines = lines.trim().lines().map(|line| format!("    {line}\n"));
     format!(
         "def hash(key):\n{}    return 1\n",

@@ -4,6 +4,7 @@ mod fuzz;
 mod limits;
 mod messages;
 mod recording;
+mod shifts;
 
 use faultline_script::memory::Counting;
 

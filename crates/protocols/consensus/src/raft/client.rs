@@ -132,6 +132,10 @@ impl Client {
     pub fn ask(&mut self, ask: Ask, is_users: bool, out: &mut Out) {
         if self.waiting.len() < WAITING_MAX {
             self.waiting.push_back((ask, is_users));
+        } else {
+            out.log(format!(
+                "Rejected '{ask}': {WAITING_MAX} requests are waiting already."
+            ));
         }
         self.go_on(out);
     }
@@ -205,6 +209,13 @@ impl Client {
 
     pub fn on_reply(&mut self, number: u32, answer: &Answer, out: &mut Out) {
         let is_it = |open: &mut Open| open.number == number;
+        if let Answer::Transferring(_) = answer {
+            // A transfer usually takes far less than the request's timeout.
+            if let Some(open) = self.open.as_ref().filter(|open| open.number == number) {
+                out.reset_timer(open.timer, out.config().heartbeat_every);
+            }
+            return;
+        }
         if let Answer::NotLeader(leader) = answer {
             // Without a leader, it asks again when it has waited.
             if let Some(leader) = leader.filter(|leader| *leader != self.leader)
@@ -337,7 +348,7 @@ impl Operation {
     pub fn end(self, answer: &Answer, out: &mut Out) {
         let Some((id, asked)) = self.0 else { return };
         let action = match answer {
-            Answer::NotLeader(_) => return,
+            Answer::NotLeader(_) | Answer::Transferring(_) => return,
             Answer::Value(value) | Answer::Done(Ok(value))
                 if matches!(asked, Action::Read { .. }) =>
             {

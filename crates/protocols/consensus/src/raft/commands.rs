@@ -7,7 +7,7 @@ use faultline_sim::{Fault, NodeId, Status, World};
 use faultline_view::Label;
 
 use super::chat::{Request, hash};
-use super::process::{Answer, Ask, CLIENT, Node, Order};
+use super::process::{Answer, Ask, CLIENT, Node, Order, Rule};
 use super::server::Role;
 use super::server::elections::FIRST_LEADER;
 use super::{Raft, leader, nodes};
@@ -145,11 +145,8 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
             tell_leader(run, Order::Snapshot)
         })),
         "snapshot" => to_node("snapshot [node]", Order::Snapshot),
-        "transfer" => node("transfer <node>").map(|(to, text)| {
-            Own::new(text, move |run: &mut Scene<Raft>| {
-                tell_leader(run, Order::Transfer { to })
-            })
-        }),
+        "transfer" => node("transfer <node>")
+            .map(|(to, text)| Own::new(text, move |run: &mut Scene<Raft>| transfer(run, to))),
         ADD => match words.rest() {
             "" => Ok(Own::new(ADD.to_owned(), |run: &mut Scene<Raft>| {
                 join(run, None)
@@ -188,6 +185,27 @@ fn tell_leader(run: &mut Scene<Raft>, order: Order) -> Result<(), CommandError> 
     run.ask(leader, order)
 }
 
+/// A transfer blocks writes, so one that is pointless or cannot succeed is refused.
+fn transfer(run: &mut Scene<Raft>, to: NodeId) -> Result<(), CommandError> {
+    let (id, server) = leader(run).ok_or_else(|| CommandError("nobody leads".into()))?;
+    let members = run.disk(id).log.members();
+    let votes = |disk| members.has_voter(to, disk);
+    let obstacle = match server.transfer_target() {
+        Some(target) if target == to => Some("is already the target of a transfer"),
+        Some(_) if to == id => None,
+        None if to == id => Some("is already the leader"),
+        _ if members.nodes().all(|node| node != to) => Some("is not a member"),
+        _ if run.is_down(to) => Some("is down"),
+        _ if !run.is_up(to) => Some("is paused"),
+        _ if !run.disk(to).id.is_some_and(votes) => Some("is not a voter until it has caught up"),
+        _ => None,
+    };
+    match obstacle {
+        Some(obstacle) => Err(CommandError(format!("node {to} {obstacle}"))),
+        None => run.ask(id, Order::Transfer { to }),
+    }
+}
+
 /// Somebody at a machine adds a text.
 fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
     let usage = "say <node> <text>";
@@ -195,6 +213,16 @@ fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
     let (node, text) = (names.node(name)?, text(usage, rest.trim())?);
     let written = format!("say {} {text}", names.of(node));
     Ok(Own::new(written, move |run: &mut Scene<Raft>| {
+        // A later `add-member` makes the name valid before the node exists.
+        if run.status(node).is_none() {
+            return Err(CommandError(format!("there is no node {node} yet")));
+        }
+        if let Node::Server(server) = run.node(node)
+            && let Some(to) = server.transfer_target()
+            && run.is_up(node)
+        {
+            return Err(CommandError(Answer::Transferring(to).to_string()));
+        }
         let leads = matches!(run.node(node), Node::Server(server) if matches!(server.role, Role::Leader(_)));
         if run.is_up(node) && !leads {
             let leader = leader(run).map(|(leader, _)| leader);
@@ -208,7 +236,7 @@ fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
 /// The members may change one at a time.
 fn check_may_change(run: &Scene<Raft>) -> Result<(), CommandError> {
     let (id, server) = leader(run).ok_or_else(|| CommandError("nobody leads".into()))?;
-    match server.may_change_members(run.disk(id)) {
+    match server.may_change_members(run.disk(id)) || run.config().left_out == Rule::SingleChanges {
         true => Ok(()),
         false => Err(CommandError(
             "the members change one at a time, and the last change is not safe yet".into(),
@@ -238,8 +266,12 @@ fn join(run: &mut Scene<Raft>, node: Option<NodeId>) -> Result<(), CommandError>
 
 fn leave(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
     check_may_change(run)?;
+    let is_last_voter = leader(run).is_some_and(
+        |(id, _)| matches!(&*run.disk(id).log.members().voters, [only] if only.node == node),
+    );
     match &*members(run) {
         [last] if *last == node => Err(CommandError(format!("{node} is the last member"))),
+        _ if is_last_voter => Err(CommandError(format!("node {node} is the last voter"))),
         members if members.contains(&node) => tell_leader(run, Order::Leave { node }),
         _ => Err(CommandError(format!("{node} is no member"))),
     }

@@ -120,6 +120,9 @@ pub enum Rule {
     /// committed.
     #[choice("One change of members at a time")]
     SingleChanges,
+    /// A leader never overwrites its log. Without this, a new write replaces an uncommitted one.
+    #[choice("A leader only appends to its log")]
+    AppendOnly,
 }
 
 /// With these, the damage shows soon.
@@ -254,6 +257,8 @@ pub enum Answer {
     Value(Label),
     /// "I do not lead"; and who does, as far as is known.
     NotLeader(Option<NodeId>),
+    /// The write was rejected, because the leader is handing over to this node.
+    Transferring(NodeId),
 }
 
 impl Display for Answer {
@@ -266,6 +271,9 @@ impl Display for Answer {
                 write!(f, "Not the leader. Current leader is {leader}")
             }
             Self::NotLeader(None) => f.write_str("Not the leader. There is none"),
+            Self::Transferring(to) => {
+                write!(f, "Leadership is being transferred to node {to}. Try again")
+            }
         }
     }
 }

@@ -17,6 +17,8 @@ pub struct Safety {
     applied: Vec<Option<(Entry, u32)>>,
     /// What each node looked like the last time.
     seen: Vec<Seen>,
+    /// The last entry of each log then: overwritten in the same term, it would keep its id.
+    tails: Vec<Option<Entry>>,
     /// Which properties are broken.
     pub broken: Broken,
 }
@@ -42,7 +44,7 @@ pub struct Broken {
 
 /// For how many election time-outs there may be no leader while most can talk. It is much, for many
 /// messages may be lost.
-const LEADERLESS_MAX: f64 = 20.0;
+pub const LEADERLESS_MAX: f64 = 20.0;
 
 /// Whether a cluster that could have a leader gets one.
 #[derive(Clone, Copy, Debug, Default)]
@@ -86,6 +88,7 @@ impl Safety {
     pub fn observe(&mut self, world: &World<Node>) {
         self.seen
             .resize(world.node_count() as usize, Seen::default());
+        self.tails.resize(self.seen.len(), None);
         for (id, server, disk) in servers(world) {
             let now = Seen {
                 last: disk.log.last(),
@@ -93,9 +96,15 @@ impl Safety {
                 leads: matches!(server.role, Role::Leader(_)).then_some(disk.term),
             };
             let before = std::mem::replace(&mut self.seen[id.index()], now);
-            if before == now {
+            let tail = &mut self.tails[id.index()];
+            let is_rewritten = disk
+                .log
+                .entry(before.last.index)
+                .is_some_and(|entry| Some(entry) != tail.as_ref());
+            if before == now && !is_rewritten {
                 continue;
             }
+            *tail = disk.log.entries.last().cloned();
             if now.leads != before.leads {
                 self.look_at_leader(id, now, disk);
             } else if now.leads.is_some() {
@@ -103,9 +112,10 @@ impl Safety {
                     .log
                     .id_at(before.last.index)
                     .is_none_or(|one| one == before.last);
-                self.broken.leader_append_only |= now.last < before.last || !is_kept;
+                self.broken.leader_append_only |=
+                    now.last < before.last || !is_kept || is_rewritten;
             }
-            if now.last != before.last {
+            if now.last != before.last || is_rewritten {
                 self.broken.log_matching |=
                     servers(world).any(|(.., other)| !logs_match(disk, other));
             }

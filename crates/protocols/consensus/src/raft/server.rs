@@ -7,6 +7,7 @@ mod clients;
 pub(super) mod elections;
 mod membership;
 mod replication;
+mod transfer;
 
 use faultline_sim::{NodeId, Outbox, Time, TimerId};
 

@@ -1,7 +1,9 @@
 //! Schedules with the right outcome, many seeds of random faults, and what happens without each of
 //! the rules that keep Raft safe.
 
+mod membership;
 mod schedules;
+mod transfer;
 
 use faultline_linearizability::{Model, Verdict, check};
 use faultline_runtime::commands::{Names, Words, read_fault};
@@ -29,6 +31,14 @@ fn expect_promises(lab: &Lab) {
         let is_broken = matches!(state, PropertyState::Violated { .. });
         assert!(!is_broken, "{name}: {}", replay(lab));
     }
+}
+
+/// Why commands were refused, in order.
+fn refusals(lab: &Lab) -> Vec<String> {
+    lab.commands()
+        .into_iter()
+        .filter_map(|command| command.refused)
+        .collect()
 }
 
 /// Commands that do harm at random, and repair all at last. With `empties`, disks are emptied, too:

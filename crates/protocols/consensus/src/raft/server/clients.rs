@@ -5,7 +5,7 @@ use faultline_sim::{NodeId, Time};
 use super::{Out, PendingRead, Role, Server};
 use crate::raft::client::Operation;
 use crate::raft::log::{Entry, Update};
-use crate::raft::process::{Answer, Ask, Message, Reads};
+use crate::raft::process::{Answer, Ask, Message, Reads, Rule};
 
 impl Server {
     pub(super) fn on_request(&mut self, client: NodeId, number: u32, ask: Ask, out: &mut Out) {
@@ -19,8 +19,10 @@ impl Server {
             out.send(client, Message::Reply { number, answer });
             return;
         };
-        if leader.transfer.is_some() {
-            // The next leader will be asked again.
+        if let (Ask::Write(_), Some((to, _))) = (&ask, leader.transfer) {
+            // New entries would keep the target from catching up.
+            let answer = Answer::Transferring(to);
+            out.send(client, Message::Reply { number, answer });
             return;
         }
         match ask {
@@ -38,6 +40,9 @@ impl Server {
                     number,
                     request,
                 };
+                if out.config().left_out == Rule::AppendOnly {
+                    self.discard_uncommitted_write(out);
+                }
                 self.append(update, out);
             }
             Ask::Read | Ask::Get(_) => {
@@ -52,6 +57,35 @@ impl Server {
                     self.send_entries(out);
                 }
                 self.answer_clients(out);
+            }
+        }
+    }
+
+    /// What a leader must never do: followers may have the entry already.
+    fn discard_uncommitted_write(&self, out: &mut Out) {
+        let is_write = |entry: &mut Entry| matches!(entry.update, Update::Request { .. });
+        if out.disk().log.last().index > self.commit_index {
+            out.write_disk(|disk| _ = disk.log.entries.pop_if(is_write));
+        }
+    }
+
+    /// A leader that steps down tells its local users, who unlike clients do not retry.
+    pub(super) fn abandon_local_requests(&mut self, out: &mut Out) {
+        let Role::Leader(leader) = &self.role else {
+            return;
+        };
+        let writes = leader
+            .writes
+            .iter()
+            .map(|write| (*write, "the write may or may not be committed"));
+        let reads = leader
+            .reads
+            .iter()
+            .map(|read| ((read.client, read.number), "the read has failed"));
+        for ((client, number), outcome) in writes.chain(reads) {
+            if client == out.me() {
+                self.asked.retain(|(asked, _)| *asked != number);
+                out.report(format!("Leadership lost: {outcome}"));
             }
         }
     }

@@ -45,7 +45,7 @@ impl Server {
             return;
         }
         self.reset_election_timer(out);
-        if !is_voter(out) {
+        if !is_voter(out) && !self.is_being_removed(out) {
             return;
         }
         let me = out.me();
@@ -58,7 +58,7 @@ impl Server {
             out.log(format!("wants to lead in term {}", out.disk().term));
         }
         self.leader = None;
-        let votes = vec![me];
+        let votes = Vec::from_iter(is_voter(out).then_some(me));
         self.role = Role::Candidate { pre_vote, votes };
         let disk = out.disk();
         let (term, last) = (disk.term + u32::from(pre_vote), disk.log.last());
@@ -170,6 +170,7 @@ impl Server {
         if let Some(timer) = self.heartbeat.take() {
             out.cancel_timer(timer);
         }
+        self.abandon_local_requests(out);
         self.role = Role::Follower;
         self.leader = leader;
         if leader.is_some() {
@@ -205,9 +206,9 @@ impl Server {
     pub fn on_heartbeat(&mut self, out: &mut Out) {
         let (now, settings) = (out.clock(), out.config().clone());
         let heard = self.most_have(now, |peer| peer.last_heard, out);
-        let Role::Leader(leader) = &mut self.role else {
+        if !matches!(self.role, Role::Leader(_)) {
             return;
-        };
+        }
         if now.since(heard) < settings.election_timeout {
             self.last_heard = now;
         } else if settings.check_quorum {
@@ -215,19 +216,8 @@ impl Server {
             self.heartbeat = None;
             return self.become_follower(None, out);
         }
-        leader.transfer = leader
-            .transfer
-            .filter(|(_, since)| now.since(*since) < settings.election_timeout);
+        self.review_transfer(out);
         self.send_entries(out);
         self.heartbeat = Some(out.set_timer(Timer::Heartbeat, settings.heartbeat_every));
-    }
-
-    /// Lets a node lead, once that has all entries.
-    pub fn transfer_leadership(&mut self, to: NodeId, out: &mut Out) {
-        let now = out.clock();
-        if let Role::Leader(leader) = &mut self.role {
-            leader.transfer = Some((to, now));
-            self.send_entries(out);
-        }
     }
 }

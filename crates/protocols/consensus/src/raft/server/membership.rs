@@ -28,6 +28,23 @@ impl Server {
         let members = change(out.disk().log.members().clone());
         out.log(format!("members: {members}"));
         self.append(Update::Members(members), out);
+        self.review_transfer(out);
+    }
+
+    /// Whether this node was a voter before a change that it does not know to be committed. It may
+    /// have the only up-to-date log, so it must still campaign, without counting its own vote
+    /// (section 4.2.2).
+    pub(super) fn is_being_removed(&self, out: &Out) -> bool {
+        let Disk { log, id, .. } = out.disk();
+        let mut change = log.members_index();
+        while change > self.commit_index.max(log.snapshot.last.index) {
+            let (index, before) = log.members_up_to(change - 1);
+            if id.is_some_and(|id| before.has_voter(out.me(), id)) {
+                return true;
+            }
+            change = index;
+        }
+        false
     }
 
     /// A voter whose disk was emptied must learn again, and a learner that has the log may vote.

@@ -1,0 +1,51 @@
+//! Leadership transfer (the dissertation's section 3.10).
+
+use faultline_sim::NodeId;
+
+use super::{Out, Role, Server};
+
+impl Server {
+    /// The node that this leader is handing over to. Until that ends, it rejects writes.
+    pub fn transfer_target(&self) -> Option<NodeId> {
+        match &self.role {
+            Role::Leader(leader) => leader.transfer.map(|(to, _)| to),
+            _ => None,
+        }
+    }
+
+    /// Lets a voter lead, once it has all entries. This replaces a transfer under way, and naming
+    /// the leader itself cancels one.
+    pub fn transfer_leadership(&mut self, to: NodeId, out: &mut Out) {
+        self.abort_transfer(&format!("node {to} is to lead instead"), out);
+        if let Role::Leader(leader) = &mut self.role
+            && to != out.me()
+        {
+            leader.transfer = Some((to, out.clock()));
+            self.send_entries(out);
+        }
+    }
+
+    /// Ends a transfer that can no longer succeed, so that writes are accepted again.
+    pub(super) fn review_transfer(&mut self, out: &mut Out) {
+        let Role::Leader(leader) = &self.role else {
+            return;
+        };
+        let Some((to, since)) = leader.transfer else {
+            return;
+        };
+        let voters = &out.disk().log.members().voters;
+        if voters.iter().all(|voter| voter.node != to) {
+            self.abort_transfer("it is no longer a voter", out);
+        } else if out.clock().since(since) >= out.config().election_timeout {
+            self.abort_transfer("it timed out", out);
+        }
+    }
+
+    fn abort_transfer(&mut self, why: &str, out: &mut Out) {
+        if let Role::Leader(leader) = &mut self.role
+            && let Some((to, _)) = leader.transfer.take()
+        {
+            out.report(format!("aborts the transfer to node {to}: {why}"));
+        }
+    }
+}

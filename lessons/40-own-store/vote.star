@@ -32,6 +32,9 @@ def on_timer(node, name):
 
 def see_term(node, term):
     if term > node.disk["term"]:
+        # A leader has no election timer, so it needs one when it steps down.
+        if node.state["leader"] == node.id:
+            wait_for_leader(node)
         node.disk["term"] = term
         node.disk["vote"] = None
         node.state["leader"] = None
@@ -67,14 +70,27 @@ def count_votes(node):
     if 2 * len(node.state["votes"]) > len(node.ids) and node.state["leader"] == None:
         node.log(f"leads in term {node.disk['term']}")
         node.state["leader"] = node.id
-        node.state["waiting"] = {}
         for other in node.ids:
             node.state["next"][other] = len(node.disk["log"])
             node.state["same"][other] = 0
         node.cancel_timer("election")
-        copy_log(node)
+        # The no-op commits whatever earlier leaders left in the log.
+        propose(node, [{"type": "no-op", "id": node.disk["term"]}] + unanswered(node))
 
 # The log.
+
+# Only the leader appends; a follower forwards. The id keeps a command from being appended twice.
+def propose(node, commands):
+    leader = node.state["leader"]
+    if leader == node.id:
+        known = [command["id"] for _, command in node.disk["log"]]
+        for command in commands:
+            if command["id"] not in known:
+                node.disk["log"].append([node.disk["term"], command])
+        find_committed(node)
+        copy_log(node)
+    elif leader != None and commands:
+        node.send(leader, {"type": "forward", "term": node.disk["term"], "commands": commands})
 
 def copy_log(node):
     log = node.disk["log"]
@@ -94,7 +110,9 @@ def copy_log(node):
 def on_append(node, message):
     if message.term < node.disk["term"]:
         return
-    node.state["leader"] = message.src
+    if node.state["leader"] != message.src:
+        node.state["leader"] = message.src
+        propose(node, unanswered(node))
     wait_for_leader(node)
     log = node.disk["log"]
     if message.index > len(log) or last_term(log[:message.index]) != message.term_before:
@@ -125,14 +143,27 @@ def find_committed(node):
 def commit(node, length):
     node.state["committed"] = max(length, node.state["committed"])
     for index in range(node.state["applied"], node.state["committed"]):
-        answer = apply(node.state["store"], node.disk["log"][index][1])
+        command = node.disk["log"][index][1]
+        answer = apply(node.state["store"], command)
         node.state["applied"] = index + 1
-        if index in node.state["waiting"] and node.state["leader"] == node.id:
-            node.reply(node.state["waiting"].pop(index), answer)
+        if command["id"] in node.state["waiting"]:
+            node.reply(node.state["waiting"].pop(command["id"]), answer)
 
 # The store.
 
+# The node that received a request replies once it has applied the command.
+def on_request(node, message):
+    number = message.body.get("msg_id", randint(0, 999999999))
+    id = f"{message.src}-{number}"
+    node.state["waiting"][id] = message
+    propose(node, [dict(message.body, id=id)])
+
+def unanswered(node):
+    return [dict(message.body, id=id) for id, message in node.state["waiting"].items()]
+
 def apply(store, command):
+    if command["type"] == "no-op":
+        return {}
     held = store.get(command["key"])
     if command["type"] == "write":
         store[command["key"]] = command["value"]
@@ -148,13 +179,7 @@ def apply(store, command):
 
 def on_message(node, message):
     if message.type in ["read", "write", "cas"]:
-        if node.state["leader"] != node.id:
-            node.reply(message, {"type": "error", "code": 11, "text": f"ask {node.state['leader']}"})
-            return
-        node.state["waiting"][len(node.disk["log"])] = message
-        node.disk["log"].append([node.disk["term"], message.body])
-        find_committed(node)
-        copy_log(node)
+        on_request(node, message)
         return
     see_term(node, message.term)
     if message.type == "vote":
@@ -165,3 +190,5 @@ def on_message(node, message):
         on_append(node, message)
     elif message.type == "append_ok":
         on_append_ok(node, message)
+    elif message.type == "forward":
+        propose(node, message.commands)

@@ -37,7 +37,7 @@ pub struct Args {
     /// A program in Python syntax, for a system that asks one.
     #[arg(long, value_name = "FILE")]
     code: Option<PathBuf>,
-    /// What must hold; all that the system says must always hold when not given.
+    /// The invariant or liveness property to check; all invariants when not given.
     #[arg(long, value_name = "NAME", default_value = "")]
     property: String,
     /// What may happen: kinds of faults, with commas between them.
@@ -46,6 +46,10 @@ pub struct Args {
     /// How long to search, in real time: 30s, 5m.
     #[arg(long, value_name = "TIME", default_value = "30s")]
     budget: Span,
+    /// Gives up once this many runs have found nothing, for a result that is the same on every
+    /// computer. Runs come in batches of up to 32, and --budget still applies.
+    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u64).range(1..))]
+    runs: Option<u64>,
     /// The seed of the first run, and of the search.
     #[arg(long, value_name = "NUMBER", default_value_t = 1)]
     seed: u64,
@@ -128,6 +132,10 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         let one = |trial: &Trial| program::start(&trial.run, &named, |lab| trial.outcome(lab));
         let outcomes: Result<Vec<Outcome>, Failure> = trials.par_iter().map(one).collect();
         search.take(outcomes?);
+        let so_far = search.explored();
+        if so_far.found.is_none() && args.runs.is_some_and(|most| so_far.runs >= most) {
+            break;
+        }
     }
     let Explored {
         runs,

@@ -101,6 +101,27 @@ pub enum Verdict {
     Undecided,
 }
 
+impl Verdict {
+    /// Whether the history is linearizable; `None` if that is undecided, which is evidence neither
+    /// for the store nor against it.
+    pub fn is_linearizable(&self) -> Option<bool> {
+        match self {
+            Self::Linearizable => Some(true),
+            Self::NotLinearizable { .. } => Some(false),
+            Self::Undecided => None,
+        }
+    }
+
+    /// Its name in reports.
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Linearizable => "linearizable",
+            Self::NotLinearizable { .. } => "not-linearizable",
+            Self::Undecided => "undecided",
+        }
+    }
+}
+
 /// Decides whether a history is linearizable. Its operations may stand in any order.
 ///
 /// Deciding can take time that grows exponentially with the operations that are open at one time.

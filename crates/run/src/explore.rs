@@ -120,9 +120,9 @@ pub struct Counterexample {
     pub commands: Vec<(u64, String)>,
 }
 
-/// A system without a property of this name that must always hold.
+/// A system without a property of this name that can be violated.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[error("{system} has no property {given:?} that must always hold; use {allowed}")]
+#[error("{system} has no property {given:?} that can be violated; use {allowed}")]
 pub struct NoProperty {
     system: &'static str,
     given: String,
@@ -135,17 +135,21 @@ impl Exploration {
     /// # Errors
     /// No such property.
     pub fn new(request: ExploreRequest, lab: &mut Lab) -> Result<Self, NoProperty> {
-        lab.seek(Time::from_nanos(request.run.until), SETTLE_EVENTS);
         let ExploreRequest {
-            run,
+            mut run,
             property,
             faults,
         } = request;
-        let mut always = lab.properties();
-        always.retain(|report| report.kind == "always");
-        let is_meant = |report: &&PropertyReport| property.is_empty() || report.name == property;
+        let mut checkable = lab.properties();
+        checkable.retain(|report| report.kind != "sometimes");
+        let is_meant = |report: &&PropertyReport| match property.as_str() {
+            "" => report.kind == "always",
+            name => report.name == name,
+        };
         let mut goals: Vec<Goal> = Vec::new();
-        for report in always.iter().filter(is_meant) {
+        for report in checkable.iter().filter(is_meant) {
+            // A deadline may be longer than the system's usual run.
+            run.until += report.within.unwrap_or_default().as_nanos();
             let faults = faults.as_deref().unwrap_or(report.survives);
             match goals.iter_mut().find(|goal| goal.faults == faults) {
                 Some(goal) => goal.properties.push(report.name),
@@ -159,9 +163,10 @@ impl Exploration {
             return Err(NoProperty {
                 system: lab.info().name,
                 given: property,
-                allowed: listed(always.iter().map(|report| report.name)),
+                allowed: listed(checkable.iter().map(|report| report.name)),
             });
         }
+        lab.seek(Time::from_nanos(run.until), SETTLE_EVENTS);
         Ok(Self {
             run,
             names: lab.node_names(),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use faultline_isolation::Transaction;
 use faultline_linearizability::Operation;
 use faultline_sim::{
-    CommandId, Entry, EntryId, FaultKind, Model as _, NodeId, Placed, Time, Timeline, World,
+    CommandId, Entry, EntryId, FaultKind, Model as _, NodeId, Placed, Span, Time, Timeline, World,
 };
 use faultline_view::{Label, View};
 use serde::Serialize;
@@ -91,14 +91,14 @@ pub struct LogEntry {
 #[derive(Clone, Copy, Debug, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "kebab-case", tag = "state")]
 pub enum PropertyState {
-    /// Always: no violation so far. Eventually, sometimes: not seen so far.
+    /// Always: no violation so far. Eventually: not met now, but not overdue. Sometimes: not seen.
     Open,
-    /// Eventually, sometimes: seen at this time.
+    /// Eventually: met since this time. Sometimes: seen at this time.
     Held {
         /// When first.
         at: Time,
     },
-    /// Always: violated at this time.
+    /// Always: violated at this time. Eventually: overdue since this time.
     Violated {
         /// When first.
         at: Time,
@@ -128,6 +128,9 @@ pub struct PropertyReport {
     /// The faults that it claims to survive.
     #[serde(skip)]
     pub survives: &'static [FaultKind],
+    /// Eventually: how long it may go without progress.
+    #[serde(skip)]
+    pub within: Option<Span>,
     /// How it stands.
     #[serde(flatten)]
     pub state: PropertyState,

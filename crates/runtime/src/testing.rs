@@ -1,5 +1,6 @@
 //! What the systems' tests ask of a run.
 
+use faultline_linearizability::{Action, Operation};
 use faultline_sim::{Purpose, Span, Stream, Time};
 use faultline_view::sentences;
 
@@ -123,4 +124,29 @@ pub fn property(lab: &Lab, name: &str) -> PropertyState {
     let reports = lab.properties();
     let found = reports.iter().find(|one| one.name == name);
     found.unwrap_or_else(|| panic!("no property {name}")).state
+}
+
+/// A history of the key `x` on which the linearizability checker runs out of budget.
+pub fn undecided_history() -> Vec<Operation> {
+    // Any of these may have taken effect, at any time; and nobody wrote what is read at last.
+    let value = |number: u64| Some(number.to_string());
+    let operation = |action, start, end| Operation {
+        client: 0,
+        key: "x".into(),
+        action,
+        start,
+        end,
+    };
+    let cas = |pair: u64| Action::Cas {
+        expected: value(pair / 8),
+        new: value(pair % 8),
+        changed: false,
+    };
+    let mut history = vec![operation(Action::Write { value: value(0) }, 0, Some(1))];
+    history.extend((0..64).map(|pair| operation(cas(pair), 2, None)));
+    history.extend((1..=30).map(|i| {
+        let result = value(if i == 30 { 9 } else { i * 3 % 8 });
+        operation(Action::Read { result }, i * 2 + 1, Some(i * 2 + 2))
+    }));
+    history
 }

@@ -1,20 +1,24 @@
 //! Properties: named predicates over the states of a run.
 //!
 //! The three kinds are those of explicit-state model checkers: *always* must hold in every
-//! state, *eventually* must hold in some state before the run ends, *sometimes* is an example
-//! that one looks for.
+//! state, *eventually* must come true before a deadline whenever it is false, *sometimes* is an
+//! example that one looks for.
+
+mod liveness;
 
 use std::fmt;
 use std::sync::Arc;
 
-use crate::{EntryId, FaultKind, Kernel, Outcome, Process, Stop, Time, World};
+use crate::{EntryId, FaultKind, Kernel, Outcome, Process, Span, Stop, Time, World};
+pub use liveness::Goal;
+use liveness::Liveness;
 
 /// When a predicate must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quantifier {
     /// In every state.
     Always,
-    /// In some state before the run ends.
+    /// Again and again: whenever it is false, it must come true in time.
     Eventually,
     /// In some state, if an example can be found; a run without one proves nothing.
     Sometimes,
@@ -34,16 +38,16 @@ pub struct Moment {
 /// What is known of a property so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// *Always* has held so far; *eventually* and *sometimes* have not yet.
+    /// *Always* has held so far; *eventually* does not hold now; *sometimes* has not yet.
     Open,
-    /// *Eventually* or *sometimes* held, first at this moment; *always* held to the end.
+    /// *Eventually* has held since this moment, *sometimes* first did; *always* held to the end.
     Holds(Moment),
-    /// *Always* was broken, first at this moment; *eventually* was not met by the end.
+    /// *Always* was broken, first at this moment; *eventually* has been overdue since.
     Violated(Moment),
 }
 
 /// A predicate over states.
-type Predicate<W> = Arc<dyn Fn(&W) -> bool + Send + Sync>;
+type Predicate<W> = Arc<dyn Fn(&W) -> Goal + Send + Sync>;
 
 /// A named predicate over the states of a run.
 pub struct Property<W> {
@@ -51,6 +55,7 @@ pub struct Property<W> {
     text: &'static str,
     quantifier: Quantifier,
     survives: &'static [FaultKind],
+    within: fn(&W) -> Span,
     holds: Predicate<W>,
 }
 
@@ -85,21 +90,29 @@ impl<W> Property<W> {
         self.quantifier
     }
 
-    /// The faults that *always* claims to hold in spite of.
+    /// The faults that it claims to hold in spite of.
     pub fn survives(&self) -> &'static [FaultKind] {
         self.survives
     }
 
     /// Whether the predicate holds in a state.
     pub fn holds(&self, state: &W) -> bool {
-        (self.holds)(state)
+        matches!(
+            (self.holds)(state),
+            Goal::Met | Goal::Ongoing(_) | Goal::Attempts { succeeded: 1.., .. }
+        )
+    }
+
+    /// How long it may go without progress in this run, if it has a deadline.
+    pub fn within(&self, state: &W) -> Option<Span> {
+        Some((self.within)(state)).filter(|within| *within != Span::MAX)
     }
 }
 
 /// Watches properties as a run advances.
 #[derive(Debug)]
 pub struct Monitor<W> {
-    watched: Vec<(Property<W>, Verdict)>,
+    watched: Vec<(Property<W>, Verdict, Option<Liveness>)>,
 }
 
 impl<W> Default for Monitor<W> {
@@ -128,17 +141,52 @@ impl<W> Monitor<W> {
         survives: &'static [FaultKind],
         holds: impl Fn(&W) -> bool + Send + Sync + 'static,
     ) {
-        self.watch(name, text, Quantifier::Always, survives, Arc::new(holds));
+        self.watch(
+            name,
+            text,
+            Quantifier::Always,
+            survives,
+            |_| Span::MAX,
+            predicate(holds),
+        );
     }
 
-    /// What must hold in some state before the run ends.
+    /// A goal that must be met, or come closer, `within` a span that follows from the run's
+    /// settings. It claims to survive these kinds of faults even if they are never repaired.
+    pub fn eventually_within(
+        &mut self,
+        name: &'static str,
+        text: &'static str,
+        survives: &'static [FaultKind],
+        within: fn(&W) -> Span,
+        goal: impl Fn(&W) -> Goal + Send + Sync + 'static,
+    ) {
+        self.watch(
+            name,
+            text,
+            Quantifier::Eventually,
+            survives,
+            within,
+            Arc::new(goal),
+        );
+    }
+
+    /// What must hold when the run is [finished](Self::finish). A run that can always go on needs
+    /// [`eventually_within`](Self::eventually_within).
     pub fn eventually(
         &mut self,
         name: &'static str,
         text: &'static str,
         holds: impl Fn(&W) -> bool + Send + Sync + 'static,
     ) {
-        self.watch(name, text, Quantifier::Eventually, &[], Arc::new(holds));
+        self.watch(
+            name,
+            text,
+            Quantifier::Eventually,
+            &[],
+            |_| Span::MAX,
+            predicate(holds),
+        );
     }
 
     /// An example to look for.
@@ -148,7 +196,14 @@ impl<W> Monitor<W> {
         text: &'static str,
         holds: impl Fn(&W) -> bool + Send + Sync + 'static,
     ) {
-        self.watch(name, text, Quantifier::Sometimes, &[], Arc::new(holds));
+        self.watch(
+            name,
+            text,
+            Quantifier::Sometimes,
+            &[],
+            |_| Span::MAX,
+            predicate(holds),
+        );
     }
 
     fn watch(
@@ -157,6 +212,7 @@ impl<W> Monitor<W> {
         text: &'static str,
         quantifier: Quantifier,
         survives: &'static [FaultKind],
+        within: fn(&W) -> Span,
         holds: Predicate<W>,
     ) {
         let property = Property {
@@ -164,20 +220,28 @@ impl<W> Monitor<W> {
             text,
             quantifier,
             survives,
+            within,
             holds,
         };
-        self.watched.push((property, Verdict::Open));
+        self.watched.push((property, Verdict::Open, None));
     }
 
     /// Looks at a state and its kernel. Later states must come later in the run.
     pub fn observe(&mut self, state: &W, kernel: &Kernel) {
-        for (property, verdict) in &mut self.watched {
+        for (property, verdict, liveness) in &mut self.watched {
+            if property.quantifier == Quantifier::Eventually {
+                let liveness =
+                    liveness.get_or_insert_with(|| Liveness::new((property.within)(state)));
+                liveness.observe((property.holds)(state), moment(kernel));
+                *verdict = liveness.verdict(kernel.now());
+                continue;
+            }
             if *verdict != Verdict::Open {
                 continue;
             }
             match (property.quantifier, property.holds(state)) {
                 (Quantifier::Always, false) => *verdict = Verdict::Violated(moment(kernel)),
-                (Quantifier::Eventually | Quantifier::Sometimes, true) => {
+                (Quantifier::Sometimes, true) => {
                     *verdict = Verdict::Holds(moment(kernel));
                 }
                 _ => {}
@@ -185,11 +249,18 @@ impl<W> Monitor<W> {
         }
     }
 
-    /// The run ends in this state: *always* that was not broken holds, *eventually* that was not
+    /// A fault was injected or repaired: the system gets its full time to recover from it.
+    pub fn restart_deadlines(&mut self, kernel: &Kernel) {
+        for liveness in self.watched.iter_mut().flat_map(|(.., liveness)| liveness) {
+            liveness.restart(moment(kernel));
+        }
+    }
+
+    /// The run ends in this state: *always* that was not broken holds, *eventually* that is not
     /// met is violated, *sometimes* stays open.
     pub fn finish(&mut self, state: &W, kernel: &Kernel) {
         self.observe(state, kernel);
-        for (property, verdict) in &mut self.watched {
+        for (property, verdict, _) in &mut self.watched {
             match (property.quantifier, *verdict) {
                 (Quantifier::Always, Verdict::Open) => *verdict = Verdict::Holds(moment(kernel)),
                 (Quantifier::Eventually, Verdict::Open) => {
@@ -204,23 +275,33 @@ impl<W> Monitor<W> {
     pub fn verdicts(&self) -> impl Iterator<Item = (&Property<W>, Verdict)> {
         self.watched
             .iter()
-            .map(|(property, verdict)| (property, *verdict))
+            .map(|(property, verdict, _)| (property, *verdict))
+    }
+
+    /// The verdicts at a time after the last observation, when a deadline may have passed.
+    pub fn verdicts_at(&self, now: Time) -> impl Iterator<Item = (&Property<W>, Verdict)> {
+        self.watched.iter().map(
+            move |(property, verdict, liveness)| match (verdict, liveness) {
+                (Verdict::Violated(_), _) | (_, None) => (property, *verdict),
+                (_, Some(liveness)) => (property, liveness.verdict(now)),
+            },
+        )
     }
 
     /// What is known of a property.
     pub fn verdict(&self, name: &str) -> Option<Verdict> {
         self.watched
             .iter()
-            .find(|(property, _)| property.name == name)
-            .map(|&(_, verdict)| verdict)
+            .find(|(property, ..)| property.name == name)
+            .map(|&(_, verdict, _)| verdict)
     }
 
     /// The names of the properties that are violated.
     pub fn violated(&self) -> impl Iterator<Item = &'static str> {
         self.watched
             .iter()
-            .filter(|(_, verdict)| matches!(verdict, Verdict::Violated(_)))
-            .map(|(property, _)| property.name)
+            .filter(|(_, verdict, _)| matches!(verdict, Verdict::Violated(_)))
+            .map(|(property, ..)| property.name)
     }
 }
 
@@ -245,6 +326,10 @@ impl<P: Process> Monitor<World<P>> {
             stop: Stop::Budget,
         }
     }
+}
+
+fn predicate<W>(holds: impl Fn(&W) -> bool + Send + Sync + 'static) -> Predicate<W> {
+    Arc::new(move |state| Goal::met_if(holds(state)))
 }
 
 fn moment(kernel: &Kernel) -> Moment {

@@ -2,7 +2,7 @@
 
 use faultline_linearizability::Verdict;
 use faultline_sim::Time;
-use faultline_systems::{Metrics, PlacedCommand, PropertyReport, Values};
+use faultline_systems::{Metrics, PlacedCommand, PropertyReport, PropertyState, Values};
 use faultline_view::Label;
 use serde::{Serialize, Serializer};
 use serde_json::Number;
@@ -80,10 +80,16 @@ struct Figures<'a> {
     /// Each property's name, and whether it is "open", "held" or "violated".
     #[serde(serialize_with = "as_states")]
     properties: Vec<PropertyReport>,
+    /// The liveness properties in more detail, by name.
+    #[serde(serialize_with = "as_liveness")]
+    liveness: Vec<PropertyReport>,
     /// Whether an order of all requests explains what the clients of a store were answered; null
     /// if that could not be decided.
     #[serde(skip_serializing_if = "Option::is_none")]
     linearizable: Option<Option<bool>>,
+    /// The same as "linearizable", "not-linearizable" or "undecided".
+    #[serde(skip_serializing_if = "Option::is_none")]
+    linearizability: Option<&'static str>,
     /// The end of the first answer that no order explains, nanoseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     breaks_at: Option<u64>,
@@ -106,11 +112,9 @@ impl<'a> Figures<'a> {
             fingerprint: format!("{fingerprint:016x}"),
             metrics: lab.metrics(),
             properties: lab.properties(),
-            linearizable: verdict.as_ref().map(|verdict| match verdict {
-                Verdict::Linearizable => Some(true),
-                Verdict::NotLinearizable { .. } => Some(false),
-                Verdict::Undecided => None,
-            }),
+            liveness: lab.properties(),
+            linearizable: verdict.as_ref().map(Verdict::is_linearizable),
+            linearizability: verdict.as_ref().map(Verdict::name),
             breaks_at: match verdict {
                 Some(Verdict::NotLinearizable {
                     operation,
@@ -134,6 +138,31 @@ fn as_states<S: Serializer>(
 ) -> Result<S::Ok, S::Error> {
     let states = properties.iter();
     serializer.collect_map(states.map(|property| (property.name, property.state.name())))
+}
+
+#[derive(Serialize)]
+struct Liveness {
+    state: &'static str,
+    /// Since when it has held, or been overdue.
+    since_ms: Option<Number>,
+    /// How long it may go without progress.
+    within_ms: Option<Number>,
+}
+
+fn as_liveness<S: Serializer>(
+    properties: &[PropertyReport],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    let details = |property: &PropertyReport| Liveness {
+        state: property.state.name(),
+        since_ms: match property.state {
+            PropertyState::Open => None,
+            PropertyState::Held { at } | PropertyState::Violated { at } => Some(millis(at)),
+        },
+        within_ms: property.within.map(|within| millis(Time::ZERO + within)),
+    };
+    let goals = properties.iter().filter(|one| one.kind == "eventually");
+    serializer.collect_map(goals.map(|property| (property.name, details(property))))
 }
 
 /// A time in milliseconds: whole ones as an integer, else with a fraction.

@@ -14,6 +14,7 @@ use faultline_runtime::typed::{CommandLine, ReadTyped};
 use faultline_runtime::{
     NodeState, ReadCommand, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Monitor, Network, NodeId, World};
 use faultline_view::{Label, View};
 
@@ -235,10 +236,20 @@ impl System for Canary {
             FaultKind::BUT_EMPTY,
             |run| !run.system.agreement.is_decision_broken,
         );
-        monitor.eventually(
+        monitor.eventually_within(
             "everyone_agrees",
             "All running machines go by the same state",
-            |run| run.running().all(|id| run.node(id).routing == newest(run)),
+            &[FaultKind::Crash, FaultKind::Pause, FaultKind::Duplicate],
+            // Any heartbeat brings a node up to date.
+            |run| (run.config().heartbeat_every + run.config().latency) * 5,
+            |run| {
+                let states = || run.running().map(|id| run.node(id).routing);
+                match states().min_by_key(|state| state.version) {
+                    None => Goal::Idle,
+                    Some(oldest) if states().all(|state| state == oldest) => Goal::Met,
+                    Some(oldest) => Goal::Pending(oldest.version.into()),
+                }
+            },
         );
     }
 

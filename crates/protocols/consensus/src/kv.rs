@@ -97,7 +97,10 @@ impl System for Kv {
 
     metrics! { |run|
         /// 1 while one order of all operations explains every answer, else 0.
-        "linearizable" = run.system.judge.wrong.is_none();
+        "linearizable" = run.system.judge.is_linearizable() == Some(true);
+
+        /// 1 if the linearizability checker ran out of budget: the history may be right or wrong.
+        "undecided" = run.system.judge.is_linearizable().is_none();
 
         /// Answers that one order explains.
         "explained" = run.system.judge.explained;
@@ -176,7 +179,8 @@ impl System for Kv {
                 _ => None,
             });
         self.held.record(world.now(), held);
-        self.judge.observe(world);
+        self.judge
+            .observe(world.operations(), world.counter("answered"));
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
@@ -211,9 +215,10 @@ impl System for Kv {
 
     /// What the machines said, and whether the answers fit.
     fn text(run: &Scene<Self>) -> String {
-        let verdict = match run.system.judge.wrong {
-            None => "One order explains every answer.",
-            Some(_) => "An answer fits no order of all questions.",
+        let verdict = match run.system.judge.is_linearizable() {
+            None => "Undecided: the linearizability checker ran out of budget.",
+            Some(true) => "One order explains every answer.",
+            Some(false) => "An answer fits no order of all questions.",
         };
         format!("{}\n{verdict}\n", run.log_text(|node| run.name(node)))
     }

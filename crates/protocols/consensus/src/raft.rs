@@ -18,6 +18,7 @@ use faultline_runtime::typed::{CommandLine, Prints, ReadTyped, Typed};
 use faultline_runtime::{
     Curve, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
@@ -209,7 +210,13 @@ impl System for Raft {
             &[FaultKind::Crash, FaultKind::Pause, FaultKind::Partition],
             |run| !run.system.liveness.is_broken,
         );
-        monitor.eventually("a_leader", "A node leads", |run| leader(run).is_some());
+        monitor.eventually_within(
+            "a_leader",
+            "A node leads",
+            &[FaultKind::Duplicate],
+            |run| run.config().election_timeout.scaled(safety::LEADERLESS_MAX),
+            |run| Goal::met_if(leader(run).is_some()),
+        );
     }
 
     /// The chat's demonstration runs nodes 1 and 2 on one machine, the others on a second.

@@ -16,6 +16,7 @@ use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
     Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
@@ -104,14 +105,15 @@ fn blocked(world: &World<Node>) -> impl Iterator<Item = Id> {
     prepared.filter(|id| !world.is_up(id.by))
 }
 
-/// Whether some order of the transactions, one after another, explains what clients have read.
-fn is_serializable(run: &Scene<Transactions>) -> bool {
+/// Whether some order of the transactions, one after another, explains what clients have read; none
+/// if that is undecided.
+fn is_serializable(run: &Scene<Transactions>) -> Option<bool> {
     let mut questions = 0;
     let verdict = check(&Transactions::transactions(run), &mut || {
         questions += 1;
         questions < QUESTIONS_MAX
     });
-    verdict.allows(Level::Serializable) == Some(true)
+    verdict.allows(Level::Serializable)
 }
 
 /// All accounts hold something before the first client comes.
@@ -149,7 +151,10 @@ impl System for Transactions {
 
         /// Whether some order of the transactions, one after another, explains what clients have
         /// read: 1 or 0.
-        "serializable" = is_serializable(run);
+        "serializable" = is_serializable(run) == Some(true);
+
+        /// 1 if the serializability checker ran out of budget, so that a 0 above proves nothing.
+        "undecided" = is_serializable(run).is_none();
 
         /// What all accounts hold together.
         "total" = totals(run)[0] as f64;
@@ -264,9 +269,20 @@ impl System for Transactions {
                 held == expected
             },
         );
-        monitor.eventually("a_transfer", "A transaction is done", |run| {
-            run.counter("commits") > 0
-        });
+        monitor.eventually_within(
+            "a_transfer",
+            "A transaction is done",
+            &[FaultKind::Duplicate],
+            |run| {
+                let settings = run.config();
+                (settings.every + settings.timeout + settings.write_time + settings.latency * 4)
+                    * 10
+            },
+            |run| match run.counter("commits") {
+                0 => Goal::Pending(0),
+                commits => Goal::Ongoing(commits),
+            },
+        );
     }
 
     fn view(run: &Scene<Self>) -> View {

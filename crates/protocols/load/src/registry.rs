@@ -17,6 +17,7 @@ use faultline_runtime::{
     Curve, Integral, Latest, NodeState, OwnCommand, Scene, States, System, SystemInfo, Values,
     metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{Fault, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
@@ -310,10 +311,21 @@ impl System for Registry {
                 !states.any(|(one, since)| one.is_missing() && run.now().since(*since) > patience)
             },
         );
-        monitor.eventually("everyone_listed", "All nodes that run are listed", |run| {
-            let missing = run.system.count(State::is_missing);
-            missing == 0 && run.system.count(|one| one.runs) > 0
-        });
+        monitor.eventually_within(
+            "everyone_listed",
+            "All nodes that run are listed",
+            &[],
+            |run| (run.config().heartbeat_every + run.config().latency) * 5 + run.config().timeout,
+            |run| {
+                let states = run.system.states.current().iter();
+                let missing = states.filter(|(state, _)| state.is_missing());
+                match missing.map(|(_, since)| since.as_nanos()).min() {
+                    Some(earliest) => Goal::Pending(earliest),
+                    None if run.system.count(|one| one.runs) == 0 => Goal::Idle,
+                    None => Goal::Met,
+                }
+            },
+        );
     }
 
     fn view(run: &Scene<Self>) -> View {

@@ -28,6 +28,7 @@ use faultline_runtime::typed::{CommandLine, ReadTyped};
 use faultline_runtime::{
     Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{Monitor, Network, NodeId, Span, Status, Summary, Time, World};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
@@ -474,9 +475,16 @@ impl System for Service {
             &[],
             |run| run.system.lost_gets == 0,
         );
-        monitor.eventually("a_request_succeeds", "A request succeeds", |run| {
-            run.counter("requests_ok") > 0
-        });
+        monitor.eventually_within(
+            "a_request_succeeds",
+            "A request succeeds",
+            &[],
+            |run| run.config().timeout * 2,
+            |run| Goal::Attempts {
+                succeeded: run.counter("requests_ok"),
+                failed: run.counter("timeouts") + run.counter("refused"),
+            },
+        );
     }
 
     fn view(run: &Scene<Self>) -> View {

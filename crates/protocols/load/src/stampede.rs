@@ -23,6 +23,7 @@ use faultline_runtime::{
     CommandError, CommandSpec, Curve, NodeState, OwnCommand, ReadCommand, Sampled, Scene, System,
     SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, World};
 use faultline_view::{Label, View};
 
@@ -255,12 +256,27 @@ impl System for Stampede {
             "A key is queried while it is being queried already",
             |run| run.counter("duplicates") > 0,
         );
-        monitor.eventually(
+        monitor.eventually_within(
             "all_answered",
             "All who have asked have their answer",
+            &[],
             |run| {
-                let asked = run.counter("requests");
-                asked > 0 && run.counter("answered") == asked
+                // The oldest request may queue behind a query for every client and every key.
+                let settings = run.config();
+                let rounds = (settings.clients + settings.key_count).div_ceil(settings.connections);
+                (settings.query_time * rounds.into() + settings.latency * 4) * 3
+            },
+            |run| {
+                let has_answers = run.counter("answered") > 0;
+                // Under steady traffic some request is nearly always in flight.
+                let is_steady = has_answers && run.config().asks == Asks::Again;
+                match nodes(run).0.calls.iter().next() {
+                    _ if run.is_down(CLIENTS) => Goal::Idle,
+                    Some((oldest, ..)) if is_steady => Goal::Ongoing(oldest.into()),
+                    Some((oldest, ..)) => Goal::Pending(oldest.into()),
+                    None if has_answers => Goal::Met,
+                    None => Goal::Idle,
+                }
             },
         );
     }

@@ -139,6 +139,9 @@ impl System for OwnNodes {
         /// 1 if the machines did what the clients want, else 0.
         "passed" = run.system.judge.verdict(run.config()).0;
 
+        /// 1 if the linearizability checker ran out of budget: the run neither passed nor failed.
+        "undecided" = run.system.judge.is_undecided(run.config());
+
         /// Why they did, or did not.
         "reason" = Label::from(run.system.judge.verdict(run.config()).1);
 
@@ -267,9 +270,14 @@ impl System for OwnNodes {
             &[FaultKind::Crash, FaultKind::Partition],
             |run| run.system.judge.wrong(run.config()).is_none(),
         );
-        monitor.eventually("passed", "The machines do what the clients want", |run| {
-            run.system.judge.verdict(run.config()).0
-        });
+        monitor.eventually_within(
+            "passed",
+            "The machines do what the clients want",
+            &[],
+            // The end of the workload is the deadline.
+            |_| Span::MAX,
+            |run| run.system.judge.goal(run.config()),
+        );
     }
 
     fn view(run: &Scene<Self>) -> View {
@@ -296,7 +304,11 @@ impl System for OwnNodes {
             format!("{:8.3} s [{}] {text}\n", at.as_secs_f64(), run.name(*node))
         });
         let (passed, reason) = run.system.judge.verdict(run.config());
-        let verdict = if passed { "passed" } else { "not passed" };
+        let verdict = match passed {
+            true => "passed",
+            false if run.system.judge.is_undecided(run.config()) => "undecided",
+            false => "not passed",
+        };
         said.collect::<String>() + &format!("\n{verdict}: {reason}\n")
     }
 }

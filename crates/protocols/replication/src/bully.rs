@@ -9,6 +9,7 @@ use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     Curve, NodeState, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Latency, Link, Monitor, Network, NodeId, Status, World};
 use faultline_view::View;
 
@@ -165,10 +166,20 @@ impl System for Bully {
             &[FaultKind::Crash],
             |run| run.system.several.longest(run.now()) <= run.config().timeout,
         );
-        monitor.eventually(
+        monitor.eventually_within(
             "everyone_agrees",
             "All running nodes follow the same leader",
-            |run| leaders(run).any(|leader| followers(run, leader) == run.running().count()),
+            &[FaultKind::Crash],
+            |run| {
+                // Long enough to notice a dead leader and to hold an election, twice over.
+                let settings = run.config();
+                let exchange = settings.timeout + settings.latency;
+                (settings.poll_every + exchange * 2 + settings.coordinator_wait) * 2
+            },
+            |run| match run.running().count() {
+                0 => Goal::Idle,
+                all => Goal::met_if(leaders(run).any(|leader| followers(run, leader) == all)),
+            },
         );
         monitor.sometimes(
             "two_leaders",

@@ -15,7 +15,8 @@ use faultline_runtime::{
     CommandSpec, Curve, Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo,
     Values, metrics,
 };
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, Status, Time, World};
+use faultline_sim::property::Goal;
+use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
 use process::{Mode, Node, Settings, Update};
@@ -57,6 +58,7 @@ pub struct Gossip {
     /// From the last restart until all live nodes knew the same.
     catch_up: Elapsed,
     informed: Curve,
+    last_census: Census,
     /// When users updated which nodes.
     updates: Vec<(Time, NodeId)>,
     /// The counters of changes, updates and restarts, and of events, at the last look.
@@ -165,6 +167,7 @@ impl System for Gossip {
             spread: Elapsed::default(),
             catch_up: Elapsed::default(),
             informed: Curve::default(),
+            last_census: Census::default(),
             updates: Vec::new(),
             seen: [0; 4],
         };
@@ -248,6 +251,7 @@ impl System for Gossip {
             self.catch_up.begin(now);
         }
         let census = self.census(world);
+        self.last_census = census;
         if self.news.is_some() {
             self.informed.record(now, census.informed.into());
         }
@@ -266,10 +270,21 @@ impl System for Gossip {
             FaultKind::BUT_EMPTY,
             |run| run.counter("forgotten") == 0,
         );
-        monitor.eventually(
+        monitor.eventually_within(
             "everyone_informed",
             "An update reaches every live node",
-            |run| run.system.news.is_some() && !run.system.spread.goes_on(),
+            &[FaultKind::Duplicate],
+            |run| {
+                // The last node is found at random, which can take many rounds more than expected.
+                let settings = run.config();
+                let expected = Span::from_secs(1).scaled(run.system.epidemic.spread_s());
+                expected * 2 + (settings.period + settings.latency) * 15 + settings.anti_entropy * 3
+            },
+            |run| match (run.system.news, run.system.last_census) {
+                (None, _) | (_, Census { live: 0, .. }) => Goal::Idle,
+                (_, census) if census.informed == census.live => Goal::Met,
+                (Some(news), _) => Goal::Pending(news.at.as_nanos()),
+            },
         );
     }
 

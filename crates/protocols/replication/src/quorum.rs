@@ -17,6 +17,7 @@ use faultline_runtime::{
     CommandError, CommandSpec, Curve, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene,
     System, SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{
     Fault, FaultKind, Latency, Link, Monitor, Network, NodeId, Span, Status, Time, World,
 };
@@ -359,9 +360,16 @@ impl System for Quorum {
             FaultKind::BUT_EMPTY,
             |run| copies(run).any(|held| held.version >= run.system.version()),
         );
-        monitor.eventually("a_read_succeeds", "A read succeeds", |run| {
-            run.counter("reads_ok") > 0
-        });
+        monitor.eventually_within(
+            "a_read_succeeds",
+            "A read succeeds",
+            &[FaultKind::Duplicate],
+            |run| run.config().timeout * 5,
+            |run| Goal::Attempts {
+                succeeded: run.counter("reads_ok"),
+                failed: run.counter("reads_failed"),
+            },
+        );
     }
 
     fn view(run: &Scene<Self>) -> View {

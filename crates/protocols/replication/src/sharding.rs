@@ -25,6 +25,7 @@ use faultline_runtime::{
     CommandError, CommandSpec, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
     System, SystemInfo, Values, metrics,
 };
+use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
@@ -352,10 +353,17 @@ impl System for Sharding {
             FaultKind::BUT_EMPTY,
             |run| run.system.lost == 0,
         );
-        monitor.eventually(
+        monitor.eventually_within(
             "every_key_with_its_owner",
             "After the change, every key reaches its owner",
-            |run| run.system.misplaced == 0 && !run.system.awaits_change,
+            &[FaultKind::Duplicate],
+            // Many retries without a single key arriving.
+            |_| Span::from_secs(5),
+            |run| match run.system.misplaced {
+                0 if run.system.awaits_change => Goal::Idle,
+                0 => Goal::Met,
+                keys => Goal::Pending(keys as u64),
+            },
         );
     }
 

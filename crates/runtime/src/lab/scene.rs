@@ -219,6 +219,9 @@ impl<S: System> DynScene for Watched<S> {
 
     fn apply_fault(&mut self, fault: &Fault) -> Result<(), FaultError> {
         let done = self.scene.world.apply(fault);
+        if done.is_ok() {
+            self.monitor.restart_deadlines(&self.scene.world);
+        }
         self.look();
         done
     }
@@ -292,12 +295,13 @@ impl<S: System> DynScene for Watched<S> {
     }
 
     fn properties(&self) -> Vec<PropertyReport> {
-        let verdicts = self.monitor.verdicts();
+        let verdicts = self.monitor.verdicts_at(self.scene.now());
         let report = |(property, verdict): (&Property<_>, _)| PropertyReport {
             name: property.name(),
             text: property.text(),
             kind: kind(property.quantifier()),
             survives: property.survives(),
+            within: property.within(&self.scene),
             state: state(verdict),
         };
         verdicts.map(report).collect()

@@ -4,9 +4,6 @@ use std::sync::Arc;
 
 use faultline_linearizability::{Action, Model, Operation, Verdict};
 use faultline_runtime::lab::judge::judge;
-use faultline_sim::World;
-
-use crate::raft::process::Node;
 
 /// What the judge has found.
 #[derive(Clone, Debug, Default)]
@@ -17,6 +14,8 @@ pub struct Judge {
     pub explained: u64,
     /// The first answer that no order explains.
     pub wrong: Option<Wrong>,
+    /// Keys on whose latest history the checker ran out of budget.
+    undecided: Vec<String>,
 }
 
 /// An answer that no order explains.
@@ -36,21 +35,34 @@ pub fn value(operation: &Operation) -> Option<&str> {
 }
 
 impl Judge {
-    pub fn observe(&mut self, world: &World<Node>) {
-        let answered = world.counter("answered");
+    /// As [`Verdict::is_linearizable`], for all keys together.
+    pub fn is_linearizable(&self) -> Option<bool> {
+        match self.wrong {
+            Some(_) => Some(false),
+            None => self.undecided.is_empty().then_some(true),
+        }
+    }
+
+    pub fn observe(&mut self, operations: &[Arc<Operation>], answered: u64) {
         if answered == self.seen || self.wrong.is_some() {
             return;
         }
         self.seen = answered;
-        let all = world.operations().iter();
+        let all = operations.iter();
         let Some(last) = all.clone().max_by_key(|one| one.end) else {
             return;
         };
         // Keys are independent of each other.
         let of_key: Vec<_> = all.filter(|one| one.key == last.key).collect();
         let history: Vec<Operation> = of_key.iter().map(|one| Operation::clone(one)).collect();
-        let Verdict::NotLinearizable { operation, .. } = judge(Model::Kv, &history) else {
-            self.explained = answered;
+        let verdict = judge(Model::Kv, &history);
+        self.undecided.retain(|key| *key != last.key);
+        let Verdict::NotLinearizable { operation, .. } = verdict else {
+            if verdict == Verdict::Undecided {
+                self.undecided.push(last.key.clone());
+            } else if self.undecided.is_empty() {
+                self.explained = answered;
+            }
             return;
         };
         let answer = of_key[operation];

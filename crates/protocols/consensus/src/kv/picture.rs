@@ -38,6 +38,9 @@ fn headline(run: &Scene<Kv>) -> Block {
     let judge = &run.system.judge;
     let figure = figure(grouped(judge.explained));
     match &judge.wrong {
+        None if judge.is_linearizable().is_none() => {
+            figure.and("answers are linearizable.\nThe rest are undecided")
+        }
         None => figure.and("answers,\nand one order explains them all"),
         Some(Wrong { answer, .. }) => {
             let client = run.name(NodeId(answer.client as u32));

@@ -1,11 +1,15 @@
 //! Whether clients are answered right, by each way to read and whatever fails.
 
-use faultline_linearizability::Verdict;
+use std::sync::Arc;
+
+use faultline_linearizability::{Action, Operation, Verdict};
 use faultline_runtime::Lab;
-use faultline_runtime::testing::{is_violated, number, play, replay, seek, troubles};
+use faultline_runtime::testing::{
+    is_violated, number, play, replay, seek, troubles, undecided_history,
+};
 use faultline_testing::seeds;
 
-use super::Kv;
+use super::{Judge, Kv};
 
 /// The judge of the run has seen what the one of the lab sees, who looks at all operations at once.
 fn expect_verdict(lab: &Lab, is_right: bool) {
@@ -76,5 +80,29 @@ fn the_nearest_machine_answers_sooner() {
             near * 1.5 < leader.min(log),
             "{near} {leader} {log}: seed {seed}"
         );
+    }
+}
+
+#[test]
+fn an_undecided_history_is_neither_right_nor_wrong() {
+    let mut history: Vec<_> = undecided_history().into_iter().map(Arc::new).collect();
+    let mut judge = Judge::default();
+    judge.observe(&history[..1], 1);
+    assert_eq!((judge.is_linearizable(), judge.explained), (Some(true), 1));
+    judge.observe(&history, 31);
+    assert_eq!((judge.is_linearizable(), judge.explained), (None, 1));
+    // A correct read of another key settles nothing; an impossible one does.
+    for (answered, read, expected) in [(32, "", None), (33, "7", Some(false))] {
+        history.push(Arc::new(Operation {
+            client: 0,
+            key: "y".into(),
+            action: Action::Read {
+                result: Some(read.into()),
+            },
+            start: answered * 10,
+            end: Some(answered * 10 + 1),
+        }));
+        judge.observe(&history, answered);
+        assert_eq!((judge.is_linearizable(), judge.explained), (expected, 1));
     }
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_linearizability::{Action, Operation, Verdict};
 use faultline_runtime::text::{grouped, listed};
 use faultline_runtime::traffic::Latencies;
+use faultline_sim::property::Goal;
 use faultline_sim::{NodeId, Span, Time, World};
 use faultline_view::Label;
 use litemap::LiteMap;
@@ -12,6 +13,9 @@ use litemap::LiteMap;
 use super::client::STARTS;
 use super::process::{Line, Node, Settings};
 use super::workload::{Answer, Ask, Workload, echoed, key_name};
+
+const UNDECIDED: &str = "no error was found, but the linearizability checker ran out of budget: \
+                         try a lower rate or a shorter run";
 
 /// A value that was broadcast.
 #[derive(Clone, Copy, Debug)]
@@ -58,7 +62,7 @@ pub struct Judge {
     /// Clients that have no more to ask.
     done: Vec<NodeId>,
     /// Whether an order explains all answers of the store, once that was looked at.
-    verdict: Option<bool>,
+    verdict: Option<Verdict>,
     /// The first answer that no order explains: whose client's, and when it came.
     pub unexplained: Option<(NodeId, Time)>,
 }
@@ -208,7 +212,7 @@ impl Judge {
 
     /// Keeps the verdict on a store's answers, which is there once the clients are done.
     pub fn decide(&mut self, operations: &[Operation], verdict: &Verdict) {
-        self.verdict = Some(*verdict == Verdict::Linearizable);
+        self.verdict = Some(verdict.clone());
         if let Verdict::NotLinearizable { operation, .. } = verdict {
             let operation = &operations[*operation];
             let end = Time::from_nanos(operation.end.unwrap_or(operation.start));
@@ -253,11 +257,29 @@ impl Judge {
     pub fn verdict(&self, settings: &Settings) -> (bool, String) {
         match self.fault(settings) {
             Some(why) => (false, why),
+            None if self.is_undecided(settings) => (false, UNDECIDED.into()),
             None => (
                 true,
                 format!("{} questions, and all is right", grouped(self.asked())),
             ),
         }
+    }
+
+    /// Whether the checker gave up on a run that has no other fault.
+    pub fn is_undecided(&self, settings: &Settings) -> bool {
+        self.verdict == Some(Verdict::Undecided) && self.fault(settings).is_none()
+    }
+
+    /// The verdict as a liveness goal. An inconclusive run is not held against the program.
+    pub fn goal(&self, settings: &Settings) -> Goal {
+        let was_cut_short = self.workload.has_last_reads() && !self.had_time(settings);
+        if !self.has_verdict(settings)
+            || self.is_undecided(settings)
+            || was_cut_short && self.wrong.is_none()
+        {
+            return Goal::Idle;
+        }
+        self.fault(settings).map_or(Goal::Met, |_| Goal::Missed)
     }
 
     /// Values that machines said they have.
@@ -354,9 +376,6 @@ impl Judge {
             _ if self.silent.is_some() => None,
             Workload::Broadcast => self.missing(settings),
             Workload::GCounter => self.miscounted(settings),
-            Workload::LinKv if self.verdict == Some(false) => {
-                Some("it takes too long to find an order that explains all answers".into())
-            }
             _ => None,
         };
         self.wrong.clone().or_else(at_the_end)
@@ -400,3 +419,6 @@ impl Judge {
         })
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -60,7 +60,11 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
             of(judge.answered, judge.asked()).and("questions were answered")
         }
     };
-    let tone = if passed { Tone::Ok } else { Tone::Bad };
+    let tone = match passed {
+        true => Tone::Ok,
+        false if judge.is_undecided(settings) => Tone::Muted,
+        false => Tone::Bad,
+    };
     match judge.has_verdict(settings) {
         true => block.and(format!("\n{reason}")).strong().tone(tone),
         false => block,

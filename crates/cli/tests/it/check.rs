@@ -1,7 +1,7 @@
 //! `faultline check`: what is broken is found, small and with a link; what is right is not.
 
 use crate::common::{Expect, check, json_of};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 fn search(line: &str) -> Value {
     let line = format!("check {line} --format json");
@@ -12,6 +12,8 @@ fn search(line: &str) -> Value {
 fn broken_settings_are_found_and_their_links_break_again() {
     for (line, most) in [
         ("bully --property one_leader --faults partition", 1),
+        ("bully --property everyone_agrees --faults partition", 1),
+        ("raft --set nodes=3 --property a_leader --faults crash", 2),
         ("quorum --set r=1 --set w=1", 3),
         ("rpc --set semantics=at-least-once --set loss_percent=0", 1),
         (
@@ -37,6 +39,7 @@ fn broken_settings_are_found_and_their_links_break_again() {
 fn in_right_settings_nothing_is_found() {
     for system in [
         "bully",
+        "bully --property everyone_agrees",
         "quorum",
         "rpc",
         "rate-limit",
@@ -44,9 +47,9 @@ fn in_right_settings_nothing_is_found() {
         "raft",
         "registry",
     ] {
-        let report = search(&format!("{system} --budget 500ms"));
+        let report = search(&format!("{system} --runs 256 --budget 10m"));
         assert_eq!(report["found"], 0, "faultline check {system}: {report}");
-        assert!(report["explored"].as_u64() > Some(0), "{report}");
+        assert_eq!(report["explored"], 256, "{report}");
     }
 }
 
@@ -97,4 +100,20 @@ fn a_client_that_crashes_makes_no_program_wrong() {
         "restart c2",
     ]);
     assert_eq!(run["metrics"]["passed"], 1, "{run}");
+}
+
+#[test]
+fn a_run_reports_when_a_liveness_deadline_passed() {
+    let run = json_of(&[
+        "run",
+        "sharding",
+        "--format=json",
+        "--until=20s",
+        "--at",
+        "0s",
+        "loss 100",
+    ]);
+    let expected = json!({ "state": "violated", "since_ms": 6_000, "within_ms": 5_000 });
+    assert_eq!(run["liveness"]["every_key_with_its_owner"], expected);
+    assert_eq!(run["properties"]["every_key_with_its_owner"], "violated");
 }

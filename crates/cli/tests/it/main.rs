@@ -7,4 +7,5 @@ mod hand_outs;
 mod history;
 mod learner_code;
 mod node;
+mod raft;
 mod runs;

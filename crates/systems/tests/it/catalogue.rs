@@ -9,10 +9,12 @@ use faultline_systems::{
     Values,
 };
 use faultline_systems::{find, registry};
-use faultline_view::display::{DisplayList, Size};
+use faultline_view::View;
+use faultline_view::display::{DisplayList, Geometry, Size};
 use faultline_view::picture::Stage;
 
 const SEED: u64 = 42;
+const CANVAS: Size = Size::new(800.0, 500.0);
 /// Events that one walk to a time may take: enough for every system's default run.
 const EVENTS_MAX: u64 = 5_000_000;
 
@@ -82,13 +84,61 @@ fn check_metrics(lab: &Lab) {
     );
 }
 
+fn paint(view: &View) -> DisplayList {
+    let mut list = DisplayList::new();
+    Stage::new([(view, CANVAS)], &[]).paint([&mut list]);
+    list
+}
+
+/// The picture without its title and headline, which are painted even if it is empty.
+fn picture(view: &View) -> DisplayList {
+    paint(&View {
+        stage: view.stage.clone(),
+        ..View::default()
+    })
+}
+
+/// Once something has happened, the picture has both drawings and labels.
+fn check_picture(lab: &Lab) {
+    let picture = picture(&lab.view());
+    let shapes = picture.shapes().iter();
+    let labels = shapes
+        .filter(|shape| matches!(shape.geometry, Geometry::Text(_)))
+        .count();
+    assert!(labels > 0, "no label: {}", replay(lab));
+    assert!(
+        labels < picture.shapes().len(),
+        "no drawing: {}",
+        replay(lab)
+    );
+}
+
+/// Every text is on the canvas and free of NaN.
+fn check_stage(lab: &Lab, view: &View) {
+    let list = paint(view);
+    assert!(!list.shapes().is_empty(), "no stage: {}", replay(lab));
+    for shape in list.shapes() {
+        let Geometry::Text(text) = &shape.geometry else {
+            continue;
+        };
+        let (words, bounds) = (list.str(text.content), list.text_bounds(text));
+        let is_inside = bounds.x.min(bounds.y) >= -0.5
+            && bounds.right() <= CANVAS.width + 0.5
+            && bounds.bottom() <= CANVAS.height + 0.5;
+        assert!(is_inside, "{words:?} is at {bounds:?}: {}", replay(lab));
+        let mut parts = words.split(|letter: char| !letter.is_alphabetic());
+        assert!(
+            !parts.any(|part| ["NaN", "inf"].contains(&part)),
+            "{words:?}: {}",
+            replay(lab)
+        );
+    }
+}
+
 fn check_face(lab: &Lab) {
     check_metrics(lab);
     let view = lab.view();
-    let mut list = DisplayList::new();
-    let size = Size::new(800.0, 500.0);
-    Stage::new([(&view, size)], &[]).paint([&mut list]);
-    assert!(!list.shapes().is_empty(), "no stage: {}", replay(lab));
+    check_stage(lab, &view);
     assert!(!view.title.is_empty(), "no title: {}", replay(lab));
     assert!(!lab.text().trim().is_empty(), "no text: {}", replay(lab));
     assert!(!lab.node_names().is_empty(), "no nodes: {}", replay(lab));
@@ -142,11 +192,34 @@ fn every_system_runs_twice_alike_and_keeps_its_properties() {
         assert_eq!(state(&one), state(&other), "{}", replay(&one));
         assert_eq!(one.view(), other.view(), "{}", replay(&one));
         check_face(&one);
+        check_picture(&one);
         check_charts(&one);
         for property in one.properties() {
-            let held = !matches!(property.state, PropertyState::Violated { .. });
-            assert!(held, "{} is violated: {}", property.name, replay(&one));
+            let is_kept = match property.state {
+                PropertyState::Held { .. } => true,
+                PropertyState::Open => property.kind != "eventually",
+                PropertyState::Violated { .. } => false,
+            };
+            assert!(is_kept, "{property:?}: {}", replay(&one));
         }
+    }
+}
+
+#[test]
+fn every_stage_shows_the_progress_of_a_run_and_an_outage() {
+    for info in registry() {
+        let shapes = |lab: &Lab| picture(&lab.view()).shapes().to_vec();
+        let (mut broken, healthy) = (lab(info, &[]), shapes(&run(info, &[])));
+        assert!(shapes(&broken) != healthy, "{} stands still", info.name);
+        for node in broken.node_names() {
+            broken
+                .insert(Time::from_secs(2), &format!("crash {node}"))
+                .unwrap();
+        }
+        seek(&mut broken, end(info));
+        check_face(&broken);
+        check_picture(&broken);
+        assert!(shapes(&broken) != healthy, "{}", replay(&broken));
     }
 }
 
@@ -298,6 +371,7 @@ fn every_command_reads_its_own_normal_form_and_can_be_taken_back() {
             assert_eq!(lab.commands()[0].id, id);
             seek(&mut lab, end(info));
             check_face(&lab);
+            check_picture(&lab);
             // From the end, in the past: the cursor stays, and all is as it was.
             let ran = state(&lab);
             assert!(lab.remove(id));

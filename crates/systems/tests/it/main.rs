@@ -6,4 +6,5 @@ mod code;
 mod inspect;
 mod judge;
 mod model;
+mod properties;
 mod spacetime;

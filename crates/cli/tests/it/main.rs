@@ -9,6 +9,7 @@ mod history;
 mod learner_code;
 mod migrate;
 mod node;
+mod raft;
 mod runs;
 mod saved;
 mod scratch;

@@ -21,6 +21,7 @@ mod inspect;
 pub mod judge;
 mod log;
 mod model;
+mod outages;
 mod scene;
 mod spacetime;
 mod system;

@@ -14,6 +14,8 @@ use serde::{Deserialize, Serialize};
 use crate::{Described, MessageId, NodeId, Payload, Rule, Span};
 
 /// Something done to the cluster from outside.
+///
+/// Where a fault for every link meets a link's own setting, the worse of the two applies.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "fault", rename_all = "snake_case")]
 pub enum Fault {
@@ -66,24 +68,24 @@ pub enum Fault {
         /// From 0.001 to 1000; 1 is right.
         factor: f64,
     },
-    /// Every link without settings of its own loses this share of messages.
+    /// Every link loses this share of messages.
     Loss {
         /// From 0 to 100.
         percent: f64,
     },
-    /// Every link without settings of its own takes this long, evenly distributed.
+    /// Every link takes this long, evenly distributed.
     Latency {
         /// The least latency.
         min: Span,
         /// The greatest latency.
         max: Span,
     },
-    /// Every link without settings of its own delivers this share of messages twice.
+    /// Every link delivers this share of messages twice.
     Duplicate {
         /// From 0 to 100.
         percent: f64,
     },
-    /// On every link without settings of its own, this share of messages is held back.
+    /// On every link, this share of messages is held back.
     Reorder {
         /// From 0 to 100.
         percent: f64,

@@ -13,6 +13,7 @@
 
 mod link;
 mod rule;
+mod wiring;
 
 pub use link::{Latency, Link};
 pub use rule::{Rule, Verdict};
@@ -21,6 +22,7 @@ use litemap::LiteMap;
 use std::borrow::Cow;
 
 use crate::{LinkChange, MessageId, NodeId, Purpose, Span, Stream, Time};
+use wiring::Wiring;
 
 /// The most rules that can be in force at once.
 pub const RULES_MAX: usize = 256;
@@ -39,6 +41,9 @@ pub(crate) enum Fate {
 pub struct Network {
     link: Link,
     links: LiteMap<(NodeId, NodeId), Link>,
+    /// What sets each of those links apart; a network-wide fault never makes it better than this.
+    handicaps: LiteMap<(NodeId, NodeId), Link>,
+    wiring: Wiring,
     /// Links that let nothing pass, and are as before once they are joined.
     cuts: Vec<(NodeId, NodeId)>,
     /// The group of each node, empty when there is no partition.
@@ -60,6 +65,8 @@ impl Network {
         let mut network = Self {
             link,
             links: LiteMap::new(),
+            handicaps: LiteMap::new(),
+            wiring: Wiring::default(),
             cuts: Vec::new(),
             groups: Vec::new(),
             rules: Vec::new(),
@@ -105,6 +112,25 @@ impl Network {
     /// Gives one direction of a link its own settings.
     pub fn set_link(&mut self, from: NodeId, to: NodeId, link: Link) {
         self.links.insert((from, to), link);
+        self.handicaps.insert((from, to), link.without(&self.link));
+        self.refresh();
+    }
+
+    /// Applies a network-wide fault. A link with a setting of its own gets the worse of the two.
+    pub(crate) fn change_all_links(&mut self, change: &dyn Fn(&mut Link)) {
+        change(&mut self.link);
+        for ((_, link), handicap) in self.links.iter_mut().zip(self.handicaps.values()) {
+            change(link);
+            link.worsen_to(handicap);
+        }
+        self.refresh();
+    }
+
+    /// Wires the first nodes together: `neighbours[n]` lists those that node `n` has a link to.
+    /// A message between two of them then needs a path of intact links. Other nodes stay directly
+    /// connected to everyone.
+    pub fn set_wiring(&mut self, neighbours: Vec<Vec<NodeId>>) {
+        self.wiring = Wiring::new(neighbours);
         self.refresh();
     }
 
@@ -179,6 +205,10 @@ impl Network {
     /// Whether messages from one node to another are lost by a partition or a cut link.
     /// A node always reaches itself.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.is_cut_directly(from, to) || self.wiring.separates(from, to)
+    }
+
+    fn is_cut_directly(&self, from: NodeId, to: NodeId) -> bool {
         from != to
             && (self.group(from) != self.group(to)
                 || self.cuts.contains(&(from, to))
@@ -226,6 +256,9 @@ impl Network {
     }
 
     fn refresh(&mut self) {
+        let mut wiring = std::mem::take(&mut self.wiring);
+        wiring.reroute(|from, to| self.is_cut_directly(from, to));
+        self.wiring = wiring;
         self.plain = self.links.is_empty()
             && self.cuts.is_empty()
             && self.groups.is_empty()
@@ -327,7 +360,8 @@ impl Network {
 
     /// About how many bytes the network holds.
     pub(crate) fn size_bytes(&self) -> usize {
-        self.links.len() * size_of::<((NodeId, NodeId), Link)>()
+        (self.links.len() + self.handicaps.len()) * size_of::<((NodeId, NodeId), Link)>()
+            + self.wiring.size_bytes()
             + self.groups.len() * size_of::<u32>()
             + self.rules.len() * size_of::<(Rule, u32)>()
             + self.arrivals.len() * size_of::<((NodeId, NodeId), Time)>()

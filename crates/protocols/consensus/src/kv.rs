@@ -160,8 +160,11 @@ impl System for Kv {
         let side = raft_settings(&settings).members_from_leader().take(few);
         let groups = vec![side.chain([CLIENT]).collect()];
         vec![
-            (CUT.0, OwnCommand::fault("cut", Fault::Partition { groups })),
-            (CUT.1, OwnCommand::fault("heal", Fault::Heal)),
+            (
+                CUT.0,
+                OwnCommand::outage("cut", Fault::Partition { groups }),
+            ),
+            (CUT.1, OwnCommand::outage("heal", Fault::Heal)),
         ]
     }
 

@@ -65,6 +65,8 @@ pub struct Breaker {
     /// Second by second: calls that succeeded, messages sent, messages spared, late replies.
     calls: Buckets<4>,
     queue_max: usize,
+    /// The user made the server fail, so the end of a scripted outage must not repair it.
+    failed_by_user: bool,
     /// When the server last recovered, and when a call last failed since.
     recovered_at: Option<Time>,
     failed_at: Option<Time>,
@@ -199,6 +201,7 @@ impl System for Breaker {
             roles: States::default(),
             calls: Buckets::new(Span::from_secs(1)),
             queue_max: 0,
+            failed_by_user: false,
             recovered_at: None,
             failed_at: None,
             seen: [0; 2],
@@ -218,8 +221,8 @@ impl System for Breaker {
             Outage::Short => (5, 8),
         };
         vec![
-            (Time::from_secs(fails), ask(Ask::Fail)),
-            (Time::from_secs(recovers), ask(Ask::Recover)),
+            (Time::from_secs(fails), scripted(Ask::Fail)),
+            (Time::from_secs(recovers), scripted(Ask::Recover)),
         ]
     }
 
@@ -376,15 +379,25 @@ fn ask(ask: Ask) -> OwnCommand<Breaker> {
         Ask::Fail => "fail",
         Ask::Recover => "recover",
     };
-    OwnCommand::new(text, move |run| {
-        let refused = match (ask, server(run).failing) {
-            (Ask::Fail, true) => "the server fails already",
-            (Ask::Recover, false) => "the server does not fail",
-            _ if run.world.command(SERVER, ask) => return Ok(()),
-            _ => "the server is down",
-        };
-        Err(CommandError(refused.into()))
-    })
+    OwnCommand::new(text, move |run| switch(run, ask, true))
+}
+
+fn scripted(ask: Ask) -> OwnCommand<Breaker> {
+    OwnCommand::new("outage", move |run| switch(run, ask, false))
+}
+
+fn switch(run: &mut Scene<Breaker>, ask: Ask, by_user: bool) -> Result<(), CommandError> {
+    let refused = match (ask, server(run).failing) {
+        (Ask::Fail, true) => "the server fails already",
+        (Ask::Recover, false) => "the server does not fail",
+        (Ask::Recover, true) if run.system.failed_by_user && !by_user => return Ok(()),
+        _ if run.world.command(SERVER, ask) => {
+            run.system.failed_by_user = by_user && matches!(ask, Ask::Fail);
+            return Ok(());
+        }
+        _ => "the server is down",
+    };
+    Err(CommandError(refused.into()))
 }
 
 #[cfg(test)]

@@ -230,10 +230,10 @@ impl System for Registry {
         }
         let node = NodeId(self.client.0 - 1);
         vec![
-            (FREEZE.0, OwnCommand::fault("pause", Fault::Pause { node })),
+            (FREEZE.0, OwnCommand::outage("pause", Fault::Pause { node })),
             (
                 FREEZE.1,
-                OwnCommand::fault("resume", Fault::Resume { node }),
+                OwnCommand::outage("resume", Fault::Resume { node }),
             ),
         ]
     }

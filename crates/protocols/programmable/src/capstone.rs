@@ -93,10 +93,7 @@ impl Monkey {
 
 /// The monkey crashes one of the machines that run, by chance; none once more before all others.
 fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
-    let mut alive: Vec<_> = MACHINES
-        .into_iter()
-        .filter(|id| !run.is_down(*id))
-        .collect();
+    let mut alive: Vec<_> = MACHINES.into_iter().filter(|id| run.is_up(*id)).collect();
     let killed = run.system.monkey.killed.iter().flatten();
     let deaths = MACHINES.map(|id| killed.clone().filter(|one| **one == id).count());
     let fewest = alive.iter().map(|id| deaths[id.index() - 1]).min();
@@ -119,7 +116,7 @@ fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
     };
     monkey.lines.record(now, line);
     match victim {
-        Some(node) => fault(run, &Fault::Crash { node }),
+        Some(node) => run.apply_outage(&Fault::Crash { node }),
         None => Ok(()),
     }
 }
@@ -130,15 +127,10 @@ fn bring_back(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError>
     match run.system.monkey.killed.get(visit as usize) {
         Some(Some(node)) if run.is_down(*node) => {
             let node = *node;
-            fault(run, &Fault::Restart { node, empty_disk })
+            run.apply_outage(&Fault::Restart { node, empty_disk })
         }
         _ => Ok(()),
     }
-}
-
-fn fault(run: &mut Scene<Capstone>, fault: &Fault) -> Result<(), CommandError> {
-    let refused = |error: faultline_sim::FaultError| CommandError(error.to_string());
-    run.world.apply(fault).map_err(refused)
 }
 
 impl System for Capstone {

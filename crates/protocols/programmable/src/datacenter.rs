@@ -459,21 +459,15 @@ fn fail(run: &mut Scene<DataCenter>, failure: usize) -> Result<(), CommandError>
     let place = random.index(running.len().max(1));
     let victim = running.get(place).copied();
     run.system.failed.push(victim);
-    let done = victim.map(|node| run.world.apply(&Fault::Crash { node }));
-    done.transpose()
-        .map_err(|error| CommandError(error.to_string()))?;
-    Ok(())
+    victim.map_or(Ok(()), |node| run.apply_outage(&Fault::Crash { node }))
 }
 
 fn bring_back(run: &mut Scene<DataCenter>, failure: usize) -> Result<(), CommandError> {
-    if let Some(Some(node)) = run.system.failed.get(failure).copied()
-        && run.is_down(node)
-    {
-        let empty_disk = false;
-        let started = run.world.apply(&Fault::Restart { node, empty_disk });
-        started.map_err(|error| CommandError(error.to_string()))?;
-    }
-    Ok(())
+    let Some(&Some(node)) = run.system.failed.get(failure) else {
+        return Ok(());
+    };
+    let empty_disk = false;
+    run.apply_outage(&Fault::Restart { node, empty_disk })
 }
 
 /// A line as the workshop's simulator prints it.

@@ -78,7 +78,11 @@ pub struct OwnNodes {
 }
 
 fn start(settings: Settings, seed: u64) -> (OwnNodes, World<Node>) {
-    let network = Network::around(settings.latency);
+    let mut network = Network::around(settings.latency);
+    if settings.cables != process::Cables::All {
+        let machines = (0..settings.nodes).map(NodeId);
+        network.set_wiring(machines.map(|node| settings.neighbours(node)).collect());
+    }
     let nodes = settings.nodes + settings.clients();
     let system = OwnNodes {
         judge: Judge::new(settings.workload),
@@ -200,7 +204,7 @@ impl System for OwnNodes {
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let settings = Settings::read(values);
         let at = |part: f64| Time::ZERO + STARTS + settings.lasts.scaled(part);
-        let fault = |at: Time, fault: Fault| (at, OwnCommand::fault("trouble", fault));
+        let fault = |at: Time, fault: Fault| (at, OwnCommand::outage("trouble", fault));
         match settings.trouble {
             Trouble::None => Vec::new(),
             Trouble::Partition => {

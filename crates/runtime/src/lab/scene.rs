@@ -13,6 +13,7 @@ use faultline_sim::{
 };
 use faultline_view::{Label, View};
 
+use super::outages::Outages;
 use super::{CommandError, NodeState, OwnCommand, PropertyReport, PropertyState, System};
 use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
@@ -29,6 +30,7 @@ pub struct Scene<S: System> {
     pub names: Rc<[Label]>,
     /// What the run shows in plain words, and in the field's term.
     pub(super) titles: [Label; 2],
+    pub(super) outages: Outages,
 }
 
 impl<S: System> Deref for Scene<S> {
@@ -96,6 +98,7 @@ impl<S: System> Watched<S> {
         let mut watched = Self {
             scene: Scene {
                 names: Rc::default(),
+                outages: Outages::default(),
                 titles: system.titles(&world).map(Label::from),
                 world,
                 system,
@@ -219,6 +222,10 @@ impl<S: System> DynScene for Watched<S> {
 
     fn apply_fault(&mut self, fault: &Fault) -> Result<(), FaultError> {
         let done = self.scene.world.apply(fault);
+        if done.is_ok() {
+            self.scene.outages.record_user_fault(fault);
+            S::on_fault(&mut self.scene, fault);
+        }
         self.look();
         done
     }

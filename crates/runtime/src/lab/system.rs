@@ -120,6 +120,11 @@ pub trait System: Clone + 'static {
         Vec::new()
     }
 
+    /// Reacts to a fault that the user has just injected.
+    fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
+        let _ = (run, fault);
+    }
+
     /// Takes in a line that a node has logged in the event or command that has just run.
     fn on_line(
         &mut self,
@@ -208,7 +213,8 @@ impl<S: System> OwnCommand<S> {
         }
     }
 
-    /// A fault, for a [script](System::script).
+    /// A fault, for a [script](System::script). Use [`OwnCommand::outage`] if the script also
+    /// repairs it.
     pub fn fault(text: impl Into<String>, fault: Fault) -> Self {
         Self::new(text, move |run| {
             let refused = |error: FaultError| CommandError(error.to_string());

@@ -34,6 +34,14 @@ pub enum Latency {
 }
 
 impl Latency {
+    fn mean(&self) -> Span {
+        match *self {
+            Latency::Constant(mean) | Latency::Normal { mean, .. } => mean,
+            Latency::Uniform { min, max } => Span(min.0.midpoint(max.0)),
+            Latency::Exponential { floor, mean } => floor + mean,
+        }
+    }
+
     /// Draws a latency.
     pub fn draw(&self, stream: &mut Stream) -> Span {
         match *self {
@@ -79,6 +87,33 @@ impl Link {
             reorder_by: Span::ZERO,
             fifo: false,
             cut: false,
+        }
+    }
+
+    /// This link with every setting that it shares with `common` set to zero.
+    pub(super) fn without(&self, common: &Link) -> Self {
+        let own = |value: f64, common: f64| if value == common { 0.0 } else { value };
+        Self {
+            latency: match self.latency == common.latency {
+                true => Latency::Constant(Span::ZERO),
+                false => self.latency,
+            },
+            loss_percent: own(self.loss_percent, common.loss_percent),
+            duplicate_percent: own(self.duplicate_percent, common.duplicate_percent),
+            reorder_percent: own(self.reorder_percent, common.reorder_percent),
+            ..*self
+        }
+    }
+
+    /// Takes over each setting in which `other` is worse.
+    pub(super) fn worsen_to(&mut self, other: &Link) {
+        if other.latency.mean() > self.latency.mean() {
+            self.latency = other.latency;
+        }
+        self.loss_percent = self.loss_percent.max(other.loss_percent);
+        self.duplicate_percent = self.duplicate_percent.max(other.duplicate_percent);
+        if other.reorder_percent > self.reorder_percent {
+            (self.reorder_percent, self.reorder_by) = (other.reorder_percent, other.reorder_by);
         }
     }
 

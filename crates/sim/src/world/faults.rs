@@ -189,7 +189,6 @@ impl Kernel {
     /// Applies a fault that concerns only the network.
     fn change_network(&mut self, fault: &Fault) {
         let network = &mut self.network;
-        let mut link = *network.default_link();
         match fault {
             Fault::Partition { groups } => network.partition(groups),
             Fault::Heal => network.heal(),
@@ -197,26 +196,22 @@ impl Kernel {
             Fault::Link { from, to, change } => network.change_link(*from, *to, change),
             Fault::AddRule { rule } => network.add_rule(rule.clone()),
             Fault::ClearRules => network.clear_rules(),
-            Fault::Loss { percent } => {
+            Fault::Loss { percent } => network.change_all_links(&|link| {
                 link.loss_percent = *percent;
-                network.set_default_link(link);
-            }
-            Fault::Latency { min, max } => {
+            }),
+            Fault::Latency { min, max } => network.change_all_links(&|link| {
                 link.latency = Latency::Uniform {
                     min: *min,
                     max: *max,
                 };
-                network.set_default_link(link);
-            }
-            Fault::Duplicate { percent } => {
+            }),
+            Fault::Duplicate { percent } => network.change_all_links(&|link| {
                 link.duplicate_percent = *percent;
-                network.set_default_link(link);
-            }
-            Fault::Reorder { percent, by } => {
+            }),
+            Fault::Reorder { percent, by } => network.change_all_links(&|link| {
                 link.reorder_percent = *percent;
                 link.reorder_by = *by;
-                network.set_default_link(link);
-            }
+            }),
             Fault::Crash { .. }
             | Fault::Restart { .. }
             | Fault::Pause { .. }

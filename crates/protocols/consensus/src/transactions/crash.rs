@@ -74,7 +74,7 @@ pub fn commands(at: Time, node: NodeId, back_after: Span) -> [(Time, OwnCommand<
         empty_disk: false,
     };
     [
-        (at, OwnCommand::fault("crash", Fault::Crash { node })),
-        (at + back_after, OwnCommand::fault("restart", restart)),
+        (at, OwnCommand::outage("crash", Fault::Crash { node })),
+        (at + back_after, OwnCommand::outage("restart", restart)),
     ]
 }

@@ -3,6 +3,7 @@
 mod check;
 mod command_line;
 mod common;
+mod failover;
 mod hand_outs;
 mod history;
 mod learner_code;

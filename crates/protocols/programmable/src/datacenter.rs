@@ -1,6 +1,7 @@
 //! A data centre that a learner's program buys, connects and tries out: how many requests a second
 //! does it survive?
 
+mod failover;
 mod picture;
 mod process;
 mod program;
@@ -48,6 +49,8 @@ const FIRST: [&str; 2] = ["DB1", "W1"];
 const LINES: usize = 16;
 /// So many machines fail at most.
 const FAILURES_MAX: usize = 500;
+/// The share of requests that must be answered for a simulation to count as survived, percent.
+const ANSWERED_MIN: u64 = 90;
 /// A message takes no time to speak of.
 const LATENCY: Span = Span::from_micros(100);
 
@@ -58,6 +61,8 @@ pub struct DataCenter {
     attempts: Vec<Attempt>,
     /// A program says what there is.
     has_program: bool,
+    /// The user has injected a fault, so the machines watch for failures.
+    expects_faults: bool,
     /// How many updates of each user were said to be saved.
     saved: LiteMap<User, u32>,
     /// The machines that have failed, one after the other.
@@ -73,8 +78,20 @@ pub struct DataCenter {
 struct Machine {
     kind: Kind,
     name: Label,
-    /// How many machines it hands its work to.
-    behind: usize,
+    /// The machines that it hands its work to.
+    behind: Vec<NodeId>,
+    /// For a balancer, which of them serves each user.
+    routes: Vec<(User, u32)>,
+}
+
+impl Machine {
+    fn role(&self) -> Role {
+        match self.kind {
+            Kind::Database => Role::Database,
+            Kind::Worker => Role::Worker(self.behind.clone()),
+            Kind::Balancer => Role::Balancer(self.behind.clone()),
+        }
+    }
 }
 
 /// A simulation with a certain traffic.
@@ -85,6 +102,9 @@ struct Attempt {
     began: Time,
     ended: Option<Time>,
     overflow: Option<Overflow>,
+    /// It ended without an overflow and with nearly all requests answered. A dead machine never
+    /// overflows, so the first alone is not enough.
+    survived: bool,
     /// The counters of requests and answers, when it began.
     before: [u64; 2],
     /// What machines have spent their time with, in each of their lives: a crash loses their own
@@ -118,6 +138,12 @@ impl Attempt {
         self.spent_percent(id, now).iter().sum::<f64>().min(100.0)
     }
 
+    /// Requests sent and answered since it began.
+    fn requests(&self, world: &World<Node>) -> [u64; 2] {
+        let counters = ["requests_sent", "requests_ok"].map(|name| world.counter(name));
+        [0, 1].map(|place| counters[place] - self.before[place])
+    }
+
     fn lasted(&self, now: Time) -> Span {
         self.ended.unwrap_or(now).since(self.began)
     }
@@ -136,7 +162,7 @@ impl DataCenter {
     /// How many machines a balancer has behind it.
     fn behind(&self, name: &str) -> usize {
         let machine = self.machines.iter().find(|one| *one.name == *name);
-        machine.map_or(0, |machine| machine.behind)
+        machine.map_or(0, |machine| machine.behind.len())
     }
 
     fn cost(&self) -> u64 {
@@ -145,10 +171,7 @@ impl DataCenter {
 
     /// The most traffic that was survived, requests a second.
     fn rate_survived(&self) -> f64 {
-        let survived = self
-            .attempts
-            .iter()
-            .filter(|one| one.ended.is_some() && one.overflow.is_none());
+        let survived = self.attempts.iter().filter(|one| one.survived);
         survived.map(|one| one.rate).fold(0.0, f64::max)
     }
 }
@@ -158,9 +181,7 @@ fn latest(run: &Scene<DataCenter>) -> (Span, [u64; 2]) {
     let Some(attempt) = run.system.attempts.last() else {
         return Default::default();
     };
-    let counters = ["requests_sent", "requests_ok"].map(|name| run.counter(name));
-    let [sent, ok] = [0, 1].map(|place| counters[place] - attempt.before[place]);
-    (attempt.lasted(run.now()), [sent, ok])
+    (attempt.lasted(run.now()), attempt.requests(run))
 }
 
 /// How many requests wait in the workers' lines.
@@ -332,10 +353,14 @@ impl System for DataCenter {
 
     fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
         let is_own = [
-            "database", "worker", "balancer", "route", "simulate", "lookup",
+            "database", "worker", "balancer", "attach", "route", "simulate", "lookup",
         ]
         .contains(&words.verb());
         is_own.then(|| Ok(build_command(format!("{} {}", words.verb(), words.rest()))))
+    }
+
+    fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
+        failover::on_fault(run, fault);
     }
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
@@ -354,6 +379,7 @@ impl System for DataCenter {
                 began: now,
                 ended: None,
                 overflow: None,
+                survived: false,
                 spent: LiteMap::new(),
                 before: ["requests_sent", "requests_ok"].map(|name| world.counter(name)),
             }),
@@ -361,7 +387,11 @@ impl System for DataCenter {
                 let saved = self.saved.get(&user).copied().unwrap_or(0);
                 self.saved.insert(user, saved + 1);
             }
-            (Line::Complete(_), Some(attempt)) => attempt.ended = Some(now),
+            (Line::Complete(_), Some(attempt)) => {
+                attempt.ended = Some(now);
+                let [sent, ok] = attempt.requests(world);
+                attempt.survived = attempt.overflow.is_none() && ok * 100 >= sent * ANSWERED_MIN;
+            }
             (Line::Overflowed(user), Some(attempt)) if attempt.ended.is_none() => {
                 attempt.ended = Some(now);
                 attempt.overflow = Some(Overflow {
@@ -495,6 +525,7 @@ fn build_command(text: String) -> OwnCommand<DataCenter> {
             "database" => add(run, Kind::Database, Vec::new()),
             "worker" => add(run, Kind::Worker, nodes(run, words.rest())?),
             "balancer" => add(run, Kind::Balancer, nodes(run, words.rest())?),
+            "attach" => attach(run, &words),
             "route" => route(run, &words),
             "lookup" => look_up(run, words.rest()),
             _ => simulate(run, &words),
@@ -513,27 +544,53 @@ fn add(run: &mut Scene<DataCenter>, kind: Kind, to: Vec<NodeId>) -> Result<(), C
     machines.push(Machine {
         kind,
         name: format!("{}{number}", kind.sign()).into(),
-        behind: to.len(),
+        behind: to,
+        routes: Vec::new(),
     });
     let node = run.world.spawn();
-    run.ask(
-        node,
-        Order::Become(match kind {
-            Kind::Database => Role::Database,
-            Kind::Worker => Role::Worker(to),
-            Kind::Balancer => Role::Balancer(to),
-        }),
-    )
+    failover::configure(run, node);
+    Ok(())
+}
+
+fn balancer(run: &Scene<DataCenter>, name: &str) -> Result<NodeId, CommandError> {
+    let node = Names(&run.names).node(name)?;
+    match run.node(node) {
+        Node::Balancer(_) => Ok(node),
+        _ => Err(CommandError(format!("{name} is not a balancer"))),
+    }
+}
+
+/// `attach LB1 W65`: adds workers that did not fit into the `balancer` command.
+fn attach(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError> {
+    let [name, workers] = words.arguments("attach <balancer> <workers>")?;
+    let (balancer, workers) = (balancer(run, name)?, nodes(run, workers)?);
+    run.ask(balancer, Order::Attach(workers.clone()))?;
+    run.system.machines[balancer.index() - 1]
+        .behind
+        .extend(workers);
+    Ok(())
 }
 
 /// `route LB1 40 1,2,1`: the 41st user goes to the balancer's first machine, the next to its second.
 fn route(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError> {
     let [name, from, places] = words.arguments("route <balancer> <from> <places>")?;
-    let balancer = Names(&run.names).node(name)?;
+    let balancer = balancer(run, name)?;
     let bad = |_| CommandError("a place is a whole number".into());
     let from: u16 = from.parse().map_err(bad)?;
     let places: Result<Vec<u32>, _> = places.split(',').map(str::parse).collect();
-    let routes = (from..).map(User).zip(places.map_err(bad)?).collect();
+    let routes: Vec<_> = (from..=u16::MAX)
+        .map(User)
+        .zip(places.map_err(bad)?)
+        .collect();
+    let machine = &mut run.system.machines[balancer.index() - 1];
+    let workers = machine.behind.len() as u32;
+    if routes
+        .iter()
+        .any(|(_, place)| !(1..=workers).contains(place))
+    {
+        return Err(CommandError(format!("{name} has workers 1 to {workers}")));
+    }
+    machine.routes.extend(&routes);
     run.ask(balancer, Order::Route(routes))
 }
 

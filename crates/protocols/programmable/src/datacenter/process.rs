@@ -24,6 +24,10 @@ pub const CONNECTIONS: u32 = 2;
 /// database.
 const CHECK_EVERY: Span = Span::from_millis(200);
 const SAVE_MAX: Span = Span::from_millis(400);
+/// How often a worker retransmits an unacknowledged save.
+const RESEND_EVERY: Span = Span::from_millis(50);
+/// How many saves a database remembers in order to recognise retransmissions.
+const RECENT_MAX: usize = 256;
 /// The traffic at which the limit is looked for.
 pub const RATE_MAX: f64 = 10_000.0;
 
@@ -75,6 +79,8 @@ pub enum Message {
     Request { request: Request },
     /// "Save this."
     Save { request: Request },
+    /// A retransmission of `Save`.
+    Resend { request: Request },
     /// "It is saved", and how long it had to wait for that.
     Saved { number: u32, waited: Span },
     /// "It is done."
@@ -105,6 +111,8 @@ pub enum Timer {
     Handled { number: u32 },
     /// A database should have saved this by now.
     SaveDue { number: u32 },
+    /// Time to retransmit this save, unless it was acknowledged.
+    Resend { number: u32 },
     /// A database has saved something.
     Saved,
     /// The balancer asks its machines whether they run.
@@ -118,6 +126,10 @@ pub enum Order {
     Become(Role),
     /// Of a balancer: to send each user to one of its machines, by their place among them.
     Route(Vec<(User, u32)>),
+    /// Of a balancer: to use these workers too.
+    Attach(Vec<NodeId>),
+    /// To start the timers that [`Disk::expects_faults`] calls for.
+    Watch,
     /// To forget what it was doing.
     Reset,
     /// Of the users: to make requests of this machine, so many a second.
@@ -131,6 +143,8 @@ impl faultline_sim::Payload for Order {
             Self::Become(Role::Worker(_)) => "Worker",
             Self::Become(Role::Database) => "Database",
             Self::Route(_) => "Route",
+            Self::Attach(_) => "Attach",
+            Self::Watch => "Watch",
             Self::Reset => "Reset",
             Self::Begin { .. } => "Begin",
         }
@@ -177,6 +191,8 @@ impl Display for Line {
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     pub role: Option<Role>,
+    /// Whether the user has injected a fault; see [`super::failover`].
+    pub expects_faults: bool,
     pub profiles: LiteMap<User, Profile>,
 }
 
@@ -191,6 +207,11 @@ pub enum Node {
 }
 
 type Out<'a> = Outbox<'a, Node>;
+
+/// Whether timeouts and health checks are needed.
+fn detects_failures(out: &Out) -> bool {
+    out.config().fails_every > Span::ZERO || out.disk().expects_faults
+}
 
 /// All users together.
 #[derive(Clone, Debug, Default)]
@@ -313,6 +334,7 @@ pub struct Balancer {
     silent: Vec<NodeId>,
     /// Those that have not answered yet.
     asked: Vec<NodeId>,
+    is_checking: bool,
 }
 
 impl Balancer {
@@ -334,6 +356,14 @@ impl Balancer {
         };
         if let Some(to) = to {
             out.send(*to, Message::Request { request });
+        }
+    }
+
+    /// Starts the health checks, if they are needed and not running yet.
+    fn watch(&mut self, out: &mut Out) {
+        if detects_failures(out) && !self.is_checking {
+            self.is_checking = true;
+            self.check(out);
         }
     }
 
@@ -446,9 +476,35 @@ impl Worker {
             let request = current.request;
             out.send(*database, Message::Save { request });
         }
-        if out.config().fails_every > Span::ZERO {
+        self.watch(out);
+    }
+
+    /// The request that is waiting for the databases.
+    fn saving(&self) -> Option<Request> {
+        let current = self.current.filter(|_| !self.is_halted)?;
+        current.unsaved.map(|_| current.request)
+    }
+
+    /// Starts the timeout and the retransmissions of the save in progress.
+    fn watch(&mut self, out: &mut Out) {
+        let Some(Request { number, .. }) = self.saving() else {
+            return;
+        };
+        if detects_failures(out) {
             self.silent.clone_from(&self.saves_in);
             out.set_timer(Timer::SaveDue { number }, SAVE_MAX);
+        }
+        if out.disk().expects_faults {
+            out.set_timer(Timer::Resend { number }, RESEND_EVERY);
+        }
+    }
+
+    fn resend(&self, number: u32, out: &mut Out) {
+        if let Some(request) = self.saving().filter(|request| request.number == number) {
+            for database in &self.silent {
+                out.send(*database, Message::Resend { request });
+            }
+            out.set_timer(Timer::Resend { number }, RESEND_EVERY);
         }
     }
 
@@ -519,6 +575,8 @@ pub struct Database {
     pub station: Station<(NodeId, Request)>,
     /// How long its connections were taken, all together.
     pub busy: Span,
+    /// The numbers of the latest requests, and whether each has been saved yet.
+    recent: VecDeque<(u32, bool)>,
     is_halted: bool,
 }
 
@@ -533,6 +591,7 @@ impl Database {
         Self {
             station: Station::new(plan),
             busy: Span::ZERO,
+            recent: VecDeque::new(),
             is_halted: false,
         }
     }
@@ -541,9 +600,21 @@ impl Database {
         if self.is_halted {
             return;
         }
+        self.recent.truncate(RECENT_MAX - 1);
+        self.recent.push_front((request.number, false));
         // It takes as many as come.
         let _ = self.station.arrive(out.now(), SAVE, (worker, request));
         self.on_time(out);
+    }
+
+    /// Either the save or its acknowledgement may have been lost; an update must apply only once.
+    fn on_resend(&mut self, worker: NodeId, request: Request, out: &mut Out) {
+        let (number, waited) = (request.number, Span::ZERO);
+        if self.recent.contains(&(number, true)) {
+            out.send(worker, Message::Saved { number, waited });
+        } else if !self.recent.contains(&(number, false)) {
+            self.on_save(worker, request, out);
+        }
     }
 
     fn on_time(&mut self, out: &mut Out) {
@@ -565,6 +636,10 @@ impl Database {
             out.log(Line::Updated(request.user));
             let waited = out.now().since(done.job.arrived + SAVE);
             let number = request.number;
+            if let Some((_, is_saved)) = self.recent.iter_mut().find(|(known, _)| *known == number)
+            {
+                *is_saved = true;
+            }
             out.send(worker, Message::Saved { number, waited });
         }
         if let Some(next) = self.station.next() {
@@ -581,6 +656,7 @@ impl Node {
                 routes: LiteMap::new(),
                 silent: Vec::new(),
                 asked: Vec::new(),
+                is_checking: false,
             }),
             Role::Worker(saves_in) => Self::Worker(Worker::new(saves_in.clone())),
             Role::Database => Self::Database(Database::new()),
@@ -615,6 +691,7 @@ impl Process for Node {
         let held = match self {
             Self::Worker(worker) => worker.waiting.len() * size_of::<Request>(),
             Self::Users(users) => users.open.len() * size_of::<(u32, User, Time)>(),
+            Self::Database(database) => database.recent.len() * size_of::<(u32, bool)>(),
             _ => 0,
         };
         size_of::<Self>() + held
@@ -645,6 +722,9 @@ impl Process for Node {
             (Self::Database(database), Message::Save { request }) => {
                 database.on_save(from, request, out);
             }
+            (Self::Database(database), Message::Resend { request }) => {
+                database.on_resend(from, request, out);
+            }
             (Self::Database(database), Message::Halt) => database.is_halted = true,
             // Nobody sends the rest.
             _ => {}
@@ -657,6 +737,7 @@ impl Process for Node {
             (Self::Users(users), Timer::Unanswered { number }) => users.end(number, false, out),
             (Self::Worker(worker), Timer::Handled { number }) => worker.on_handled(number, out),
             (Self::Worker(worker), Timer::SaveDue { number }) => worker.on_save_due(number, out),
+            (Self::Worker(worker), Timer::Resend { number }) => worker.resend(number, out),
             (Self::Balancer(balancer), Timer::Check) => balancer.check(out),
             (Self::Database(database), Timer::Saved) => database.on_time(out),
             // Each has timers of its own.
@@ -668,10 +749,8 @@ impl Process for Node {
         match (self, order) {
             (node, Order::Become(role)) => {
                 *node = Self::of(&role);
-                if let Self::Balancer(balancer) = node
-                    && out.config().fails_every > Span::ZERO
-                {
-                    balancer.check(out);
+                if let Self::Balancer(balancer) = node {
+                    balancer.watch(out);
                 }
                 out.write_disk(|disk| disk.role = Some(role));
             }
@@ -681,6 +760,9 @@ impl Process for Node {
                     balancer.routes.insert(user, place);
                 }
             }
+            (Self::Balancer(balancer), Order::Attach(workers)) => balancer.to.extend(workers),
+            (Self::Balancer(balancer), Order::Watch) => balancer.watch(out),
+            (Self::Worker(worker), Order::Watch) => worker.watch(out),
             (Self::Worker(worker), Order::Reset) => *worker = Worker::new(worker.saves_in.clone()),
             (Self::Database(database), Order::Reset) => *database = Database::new(),
             // The others remember nothing.

@@ -1,8 +1,8 @@
 //! What a program finds that builds a data centre: machines, and a simulation that tries them out.
 
-use faultline_runtime::Lab;
 use faultline_runtime::code::{Builtin, Caller, Datum, Given, Object, ObjectRef, Refusal, look};
 use faultline_runtime::text::listed;
+use faultline_runtime::{COMMAND_CHARS_MAX, Lab};
 use faultline_sim::Span;
 
 use super::process::{RATE_MAX, USERS};
@@ -59,11 +59,7 @@ pub const BUILTINS: &[Builtin] = &[
                 )
                 .into());
             }
-            buy(
-                program,
-                Kind::Balancer,
-                &format!("balancer {}", names.join(",")),
-            )
+            buy_balancer(program, &names)
         },
     },
     Builtin {
@@ -215,7 +211,7 @@ impl Object for Simulation {
 }
 
 impl Simulation {
-    /// Whether no line overflows with so many requests a second.
+    /// Whether the machines keep up with so many requests a second.
     fn survives(&self, program: &mut dyn Caller, rate: f64) -> Result<bool, Refusal> {
         let before = look(program, |lab| attempts(lab).len())?;
         if before > 0 {
@@ -226,7 +222,7 @@ impl Simulation {
         let over = |lab: &Lab| {
             let attempt = attempts(lab).get(before)?;
             attempt.ended?;
-            Some(Datum::Bool(attempt.overflow.is_none()))
+            Some(Datum::Bool(attempt.survived))
         };
         match program.wait(LONGEST, &mut |lab| over(lab))? {
             Some(survived) => Ok(survived == Datum::Bool(true)),
@@ -256,6 +252,21 @@ fn buy(program: &mut dyn Caller, kind: Kind, command: &str) -> Given {
     program.command(command)?;
     let name = format!("{}{}", kind.sign(), bought + 1);
     Ok(object(Machine { kind, name }))
+}
+
+/// Buys a balancer. Workers that do not fit into one command are attached afterwards.
+fn buy_balancer(program: &mut dyn Caller, workers: &[String]) -> Given {
+    let mut command = format!("balancer {}", workers[0]);
+    let mut rest = workers[1..].iter().peekable();
+    while let Some(worker) = rest.next_if(|next| command.len() + next.len() < COMMAND_CHARS_MAX) {
+        command = format!("{command},{worker}");
+    }
+    let balancer = buy(program, Kind::Balancer, &command)?;
+    let name = machine(&balancer, &[Kind::Balancer], "LoadBalancer()")?;
+    for worker in rest {
+        program.command(&format!("attach {name} {worker}"))?;
+    }
+    Ok(balancer)
 }
 
 /// The name of a machine that is of one of these kinds.

@@ -53,3 +53,27 @@ fn a_profile_in_pieces_is_shown_as_such() {
     let lab = play::<DataCenter>("", &commands, "92s", 1);
     assert!(!says(&lab.view(), "a piece of siddiqui"));
 }
+
+#[test]
+fn a_worker_recovers_from_lost_messages_and_saves_each_update_once() {
+    for (fault, repair) in [
+        ("loss 100", "loss 0"),
+        ("cut W1>DB1", "heal"),
+        ("cut DB1>W1", "heal"),
+    ] {
+        for seed in 1..=4 {
+            let commands = format!("1s {fault}; 1100ms {repair}");
+            let lab = play::<DataCenter>("", &commands, "60s", seed);
+            let answered = number(&lab, "requests_ok");
+            assert!(answered >= 800.0, "{commands}, seed {seed}: {answered}");
+            let run = lab.scene::<DataCenter>();
+            let profiles = run.ids().flat_map(|id| run.disk(id).profiles.values());
+            let applied: u32 = profiles.map(|profile| profile.updates).sum();
+            assert_eq!(
+                applied,
+                run.system.saved.values().sum::<u32>(),
+                "{commands}"
+            );
+        }
+    }
+}

@@ -43,7 +43,7 @@ pub struct Settings {
     /// How long an entry lives from the last heartbeat that arrived.
     #[param("Time to live", default = "5s", range = "100ms"..="300s")]
     pub ttl: Span,
-    /// From one look for entries past their time to the next.
+    /// From one look for entries past their time to the next. A lookup also removes them.
     #[param("Prune every", default = "1s", range = "100ms"..="60s")]
     pub prune_every: Span,
     /// What a node hears that is not listed: 404, so that it registers again; or 200, as if all
@@ -246,8 +246,7 @@ impl Process for Node {
             (Self::Registry(table), Message::Register) => table.on_register(from, out),
             (Self::Registry(table), Message::Heartbeat) => table.on_heartbeat(from, out),
             (Self::Registry(table), Message::Lookup { request }) => {
-                let nodes = Listed(table.last_seen.keys().copied().collect());
-                out.send(from, Message::Entries { nodes, request });
+                table.on_lookup(from, request, out);
             }
             (Self::Service(service), Message::Registered) => service.on_registered(out),
             (Self::Service(service), Message::HeartbeatReply { says }) => {

@@ -3,7 +3,7 @@
 use faultline_sim::{NodeId, Outbox, Time};
 use litemap::LiteMap;
 
-use super::process::{HttpStatus, Line, Message, Node, Timer};
+use super::process::{HttpStatus, Line, Listed, Message, Node, Timer};
 
 /// When the registry last heard of each node that it lists. All of it is in memory.
 #[derive(Clone, Debug, Default)]
@@ -19,6 +19,17 @@ impl Table {
     /// Takes out every entry that has outlived its time.
     pub fn prune(&mut self, out: &mut Outbox<'_, Node>) {
         Self::start(out);
+        self.expire(out);
+    }
+
+    /// Expires entries first: the next prune may be long after their TTL.
+    pub fn on_lookup(&mut self, client: NodeId, request: u32, out: &mut Outbox<'_, Node>) {
+        self.expire(out);
+        let nodes = Listed(self.last_seen.keys().copied().collect());
+        out.send(client, Message::Entries { nodes, request });
+    }
+
+    fn expire(&mut self, out: &mut Outbox<'_, Node>) {
         let (now, ttl) = (out.clock(), out.config().ttl);
         self.last_seen.retain(|&node, last_seen| {
             let is_fresh = now.since(*last_seen) <= ttl;

@@ -181,3 +181,20 @@ fn text_and_table_are_the_workshops() {
     }
     assert!(!text.contains("node1 | 6001"), "{text}");
 }
+
+#[test]
+fn an_entry_is_never_handed_out_after_its_ttl() {
+    let set = [("prune_every", "60s"), ("call_every", "100ms"), CALM];
+    for seed in 1..=10 {
+        let expected = [("registered", 1.0), ("expired", 1.0)];
+        let mut lab = check(&set, &[("10s", "kill node1")], "15200ms", seed, &expected);
+        let within_ttl = number(&lab, "calls_to_dead");
+        seek(&mut lab, "50s");
+        assert_eq!(
+            number(&lab, "calls_to_dead"),
+            within_ttl,
+            "{}",
+            replay(&lab)
+        );
+    }
+}

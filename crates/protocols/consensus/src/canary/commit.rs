@@ -26,9 +26,19 @@ impl Node {
         let reached = self.routing.percent.max(self.tried_percent);
         let next = STEPS[..all].iter().find(|step| **step > reached);
         if let Some(percent) = next.filter(|_| out.config().steps && why == Why::Step) {
+            if self.routing.percent > 0 && !self.is_tested() {
+                out.set_timer(Timer::Step, out.config().pause);
+                return out.log("Waiting for a request to reach the canary...");
+            }
             self.tried_percent = *percent;
             self.propose(*percent, Why::Step, out);
         }
+    }
+
+    /// Whether the new model has served a request at its current share. Until then, good health
+    /// says nothing about it.
+    fn is_tested(&self) -> bool {
+        self.tested_version >= self.routing.version
     }
 
     /// First phase: A asks everybody, unless it waits for votes already.
@@ -78,7 +88,12 @@ impl Node {
             self.agreed.push(from);
         }
         if self.agreed.len() == out.others().count() {
-            let vote = self.vote(state, out);
+            let mut vote = self.vote(state, out);
+            if vote.yes && state.why == Why::Step && state.percent > STEPS[0] && !self.is_tested() {
+                // The earlier steps were aborted, so start over instead of skipping them.
+                vote = Vote::no("the canary has served no request");
+                self.tried_percent = 0;
+            }
             self.decide(state, COORDINATOR, vote, out);
         }
     }
@@ -248,6 +263,7 @@ impl Node {
         out.write_disk(|disk| disk.add(state, status));
         if commit && state.version > self.routing.version {
             (self.routing, self.served) = (state, [0; 2]);
+            self.measure(out.config());
         }
         self.asked = 0;
         true

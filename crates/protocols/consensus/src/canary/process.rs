@@ -17,6 +17,8 @@ const DRIFT: Health = health(5.0, 1.0);
 const BEST: Health = health(60.0, 1.0);
 /// How many times as bad as allowed a machine becomes when a user wants it so.
 const DEGRADED: f64 = 2.0;
+/// The P95 latency is that of the slowest requests beyond this share, percent.
+const TAIL_PERCENT: u32 = 5;
 
 /// What can be set.
 #[derive(Clone, Debug, Params)]
@@ -34,7 +36,8 @@ pub struct Settings {
     /// A machine with more errors votes no.
     #[param("Errors allowed", unit = "%", default = 5.0, range = 0.0..=100.0)]
     pub error_rate_max_percent: f64,
-    /// Whether A proposes 5, 20 and 50 % by itself.
+    /// Whether A proposes 5, 20 and 50 % by itself. It extends the rollout only after the new
+    /// model has served a request at the current share.
     #[param("Roll out by itself", default = true)]
     pub steps: bool,
     /// Whether it goes on to 100 %.
@@ -59,6 +62,14 @@ pub struct Settings {
     /// How long a message takes on average; each takes half as much to half as much again.
     #[param("Message latency", default = "50ms", range = "1ms"..="10s")]
     pub latency: Span,
+    /// How many more of 100 predictions fail on the new model. A node's error rate rises with the
+    /// share of traffic that it sends there.
+    #[param("New model's extra errors", unit = "%", default = 0.0, range = 0.0..=100.0)]
+    pub canary_extra_errors_percent: f64,
+    /// How much slower the new model is. It shows in the P95 once the model gets more than 5% of
+    /// the traffic.
+    #[param("New model's extra latency", unit = "ms", default = 0.0, range = 0.0..=5_000.0)]
+    pub canary_extra_latency_ms: f64,
     #[param(from = Rules::default())]
     pub rules: Rules,
 }
@@ -109,31 +120,22 @@ impl Display for Health {
 
 /// What the machines say to each other.
 #[derive(Clone, Debug, Payload)]
+#[payload(skip(tested_version))]
 pub enum Message {
     /// "Can you commit this?"
-    Prepare {
-        state: Routing,
-    },
+    Prepare { state: Routing },
     /// The answer, and why.
-    Vote {
-        transaction: u32,
-        vote: Vote,
-    },
+    Vote { transaction: u32, vote: Vote },
     /// "This is committed" or, if not, aborted.
-    Decision {
-        state: Routing,
-        commit: bool,
-    },
+    Decision { state: Routing, commit: bool },
     /// "I have said yes to this and know no decision: do you?"
-    Ask {
-        state: Routing,
-    },
+    Ask { state: Routing },
     /// "I run, and this is the last that I have committed."
-    Heartbeat {
-        committed: Routing,
-    },
+    Heartbeat { committed: Routing },
     HealthSnapshot {
         health: Health,
+        /// The sender's [`Node::tested_version`].
+        tested_version: u32,
     },
 }
 
@@ -196,7 +198,12 @@ pub struct Node {
     pub served: [u32; 2],
     /// Whether the last prediction came from the new model.
     pub last_was_new: bool,
+    /// Its health on the old model alone.
+    baseline: Health,
+    /// Its health with the traffic that it sends to the new model.
     pub health: Health,
+    /// The latest version under which the new model is known to have served a request.
+    pub tested_version: u32,
     /// The highest version that anybody has committed, as far as it has heard.
     pub highest_heard: u32,
     /// Who has said yes to what A proposes.
@@ -248,10 +255,25 @@ impl Node {
             let change = (out.random().unit() * 2.0 - 1.0) * by;
             (value + change).max(best)
         };
-        self.health = Health {
-            p95: drifted(self.health.p95, DRIFT.p95, BEST.p95),
-            error_rate: drifted(self.health.error_rate, DRIFT.error_rate, BEST.error_rate),
+        self.baseline = Health {
+            p95: drifted(self.baseline.p95, DRIFT.p95, BEST.p95),
+            error_rate: drifted(self.baseline.error_rate, DRIFT.error_rate, BEST.error_rate),
         };
+        self.measure(out.config());
+    }
+
+    /// Updates its health. The new model's defects show only once it has served a request here.
+    pub fn measure(&mut self, settings: &Settings) {
+        self.health = self.baseline;
+        if self.served[1] == 0 {
+            return;
+        }
+        let percent = self.routing.percent;
+        let extra = settings.canary_extra_errors_percent * f64::from(percent) / 100.0;
+        self.health.error_rate = (self.health.error_rate + extra).min(100.0);
+        if percent > TAIL_PERCENT {
+            self.health.p95 += settings.canary_extra_latency_ms;
+        }
     }
 
     /// A visitor wants a prediction: chance says from which model, by the weights.
@@ -259,6 +281,10 @@ impl Node {
         let is_new = out.random().percent(f64::from(self.routing.percent));
         self.last_was_new = is_new;
         self.served[usize::from(is_new)] += 1;
+        if is_new {
+            self.tested_version = self.tested_version.max(self.routing.version);
+            self.measure(out.config());
+        }
         out.count(["predictions_v1", "predictions_v2"][usize::from(is_new)], 1);
         Self::await_visitor(out);
     }
@@ -267,7 +293,13 @@ impl Node {
         for to in out.others() {
             let (committed, health) = (self.routing, self.health);
             out.send(to, Message::Heartbeat { committed });
-            out.send(to, Message::HealthSnapshot { health });
+            out.send(
+                to,
+                Message::HealthSnapshot {
+                    health,
+                    tested_version: self.tested_version,
+                },
+            );
         }
         out.report("Heartbeat sent to peers");
         out.report("Health snapshots sent to peers");
@@ -295,6 +327,8 @@ impl Process for Node {
             served: [0; 2],
             last_was_new: false,
             health: health(settings.p95_ms, settings.error_rate_percent),
+            baseline: health(settings.p95_ms, settings.error_rate_percent),
+            tested_version: 0,
             highest_heard: 0,
             agreed: Vec::new(),
             asked: 0,
@@ -334,7 +368,13 @@ impl Process for Node {
                 ));
                 self.on_heartbeat(committed, out);
             }
-            Message::HealthSnapshot { health } => self.watch(health, out),
+            Message::HealthSnapshot {
+                health,
+                tested_version,
+            } => {
+                self.tested_version = self.tested_version.max(tested_version);
+                self.watch(health, out);
+            }
         }
     }
 
@@ -354,11 +394,13 @@ impl Process for Node {
             Order::RollOut { percent } => self.propose(percent, Why::Asked, out),
             Order::Degrade => {
                 let (p95, error_rate) = (settings.p95_max_ms, settings.error_rate_max_percent);
-                self.health = health(p95 * DEGRADED, error_rate * DEGRADED);
+                self.baseline = health(p95 * DEGRADED, error_rate * DEGRADED);
+                self.measure(settings);
                 out.log(format!("Does badly: {}", self.health));
             }
             Order::Recover => {
-                self.health = health(settings.p95_ms, settings.error_rate_percent);
+                self.baseline = health(settings.p95_ms, settings.error_rate_percent);
+                self.measure(settings);
                 out.log(format!("Does well again: {}", self.health));
             }
             Order::GoAlone => self.go_alone(out),

@@ -174,6 +174,64 @@ fn bad_health_rolls_back() {
     expect(&off, [50; 3], 0.0);
 }
 
+#[test]
+fn a_rollout_is_extended_only_after_the_canary_has_served_requests() {
+    // Sparse traffic, and an outage that aborts the early steps.
+    for (traffic, commands) in [("10s", ""), ("100ms", "1s crash C; 13s restart C")] {
+        for seed in seeds(10, 200) {
+            let set =
+                format!("{WELL} error_rate_max_percent=20 to_all=true predict_every={traffic}");
+            let mut lab = play::<Canary>(&set, commands, "0s", seed);
+            let (mut share, mut served) = (0, 0);
+            while share < 100 {
+                assert!(
+                    lab.step() && lab.now() < Time::from_secs(3_000),
+                    "{}",
+                    replay(&lab)
+                );
+                let [next, ..] = percents(&lab);
+                if next != share {
+                    let total = lab.scene::<Canary>().counter("predictions_v2");
+                    assert!(next == 5 || total > served, "{}", replay(&lab));
+                    (share, served) = (next, total);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn health_follows_the_share_of_a_bad_model() {
+    let set = format!(
+        "{CALM} roll_back=false canary_extra_errors_percent=40 canary_extra_latency_ms=300"
+    );
+    for (commands, expected) in [
+        ("", [1.0, 120.0]),
+        ("1s rollout 5", [3.0, 120.0]),
+        ("1s rollout 50", [21.0, 420.0]),
+        ("1s rollout 50; 9s rollout 0", [1.0, 120.0]),
+    ] {
+        let lab = play::<Canary>(&set, commands, "20s", 1);
+        let health = numbers(&lab, ["node.A.error_rate_percent", "node.A.p95_ms"]);
+        assert_eq!(health, expected, "{commands}");
+    }
+}
+
+#[test]
+fn a_bad_model_is_rolled_back() {
+    for seed in seeds(10, 200) {
+        let set = format!("{WELL} to_all=true canary_extra_errors_percent=100");
+        let lab = play::<Canary>(&set, "", "30s", seed);
+        expect(&lab, [0; 3], 0.0);
+        assert_eq!(
+            numbers(&lab, ["commits", "rollbacks"]),
+            [1.0, 1.0],
+            "{}",
+            replay(&lab)
+        );
+    }
+}
+
 /// A state that was aborted never comes back from the log.
 #[test]
 fn a_restart_finds_the_last_committed_state() {

@@ -593,10 +593,10 @@ fn bought(kind: Kind, machines: &[NodeId]) -> Block {
 fn tries(attempts: &[Attempt]) -> Block {
     let shown = &attempts[attempts.len().saturating_sub(SHOWN)..];
     let marks = shown.iter().map(|one| {
-        let (sign, tone) = match (&one.overflow, one.ended) {
-            (Some(_), _) => (Sign::Cross, Tone::Bad),
-            (None, Some(_)) => (Sign::Check, Tone::Ok),
-            (None, None) => (Sign::Dot, Tone::Muted),
+        let (sign, tone) = match (one.survived, one.ended) {
+            (false, Some(_)) => (Sign::Cross, Tone::Bad),
+            (true, _) => (Sign::Check, Tone::Ok),
+            (false, None) => (Sign::Dot, Tone::Muted),
         };
         let rate = text(grouped(one.rate as u64)).strong().tone(tone);
         column([picture::sign(sign, tone).centred(), rate.centred()]).gap(0.1)

@@ -117,11 +117,13 @@ impl Terminal {
             "" if !self.console.is_within_line() => return Ok(true),
             _ => {}
         }
-        let begun = self.session.now();
+        let mut begun = self.session.now();
         self.console.enter(line);
         let mut shown = String::new();
         loop {
             self.console.turn(&mut self.session, &self.course);
+            // An experiment replaces the run, and may put the cursor earlier.
+            begun = begun.min(self.session.now());
             let went = self.session.now().since(begun);
             if !self.console.is_busy() && went >= TYPING {
                 break;
@@ -156,8 +158,13 @@ impl Terminal {
 
     fn advance(&mut self, by: Span) -> Result<(), Failure> {
         let next = self.session.now() + by;
+        if next > self.session.end() {
+            self.session.extend();
+        }
         self.session.seek(next, u64::MAX);
-        go_on(&mut self.session, next, UNNAMED)
+        // The console reads nothing until a learner's program is recorded to the timeline's end.
+        let end = self.session.end();
+        go_on(&mut self.session, end, UNNAMED)
     }
 
     /// Prints the last answer in the place of what was shown of it.

@@ -4,20 +4,22 @@
 //! What is typed becomes commands on the timeline, as a click does, so it can be moved, undone and
 //! shared. The console reads the answers off the run while time goes on.
 
+mod network;
+mod panes;
 mod reader;
+mod shell;
 
 use std::collections::VecDeque;
 
 use faultline_sim::{Span, Time};
 use faultline_systems::text::excerpt;
-use faultline_systems::typed::{CommandLine, Prints};
-use faultline_systems::{COMMON_COMMANDS, CommandSpec, Lab, LogEntry, NodeReport};
-
-use faultline_view::NodeStatus;
+use faultline_systems::typed::{CommandLine, Prints, WAITING};
+use faultline_systems::{COMMON_COMMANDS, CommandError, CommandSpec, LogEntry};
 
 use crate::lesson::{Course, Lesson};
 use crate::nearest::did_you_mean;
 use crate::session::{RunError, Session};
+use panes::{lab, shown};
 use reader::{Reader, Segment};
 
 /// The most that is kept of what was typed.
@@ -26,15 +28,10 @@ const ENTRIES_MAX: usize = 200;
 const PATIENCE: Span = Span::from_secs(20);
 /// A program that goes on for ever is left after this time, if more lines wait.
 const LIVE: Span = Span::from_secs(3);
-/// Programs that prepare a machine for the others. Here, none is needed.
-const SET_UP: &str = "apt apt-get bash brew cat cd chmod cp docker docker-compose echo export git \
-    grep ifconfig ipconfig ls mkdir netstat ping pip pip3 python python3 pwd scp \
-    source ssh sudo ufw unzip zip";
-const NOTHING_NEEDED: &str = "Nothing is needed here: the machines run already.";
-/// So many machines `status` lists.
-const LISTED_MAX: usize = 20;
 /// What the console knows by itself.
-const OWN: &[&str] = &["help", "status", "open", "clear", "sleep", "exit"];
+const OWN: &[&str] = &[
+    "help", "status", "ping", "netstat", "open", "clear", "sleep", "exit",
+];
 
 /// Something that was typed, and what came of it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -179,7 +176,7 @@ impl Console {
     fn take(&mut self, line: &str) {
         let is_rest = self.reader.is_within_line();
         let is_empty = line.trim().is_empty() && !is_rest;
-        if is_empty || line.trim_start().starts_with("^C") {
+        if is_empty {
             return;
         }
         if self.entries.len() == ENTRIES_MAX {
@@ -203,12 +200,23 @@ impl Console {
     fn begin(&mut self, segment: &Segment, session: &mut Session, course: &Course) {
         let line = match segment {
             Segment::Line(line) => line,
-            Segment::File => return self.say(NOTHING_NEEDED),
+            Segment::File => return self.say(shell::NO_FILE_WRITTEN),
+            Segment::Pipe(rest) => {
+                return self.say(&format!(
+                    "Ignored {}: pipes are not simulated.",
+                    excerpt(rest)
+                ));
+            }
         };
         match &*line.program {
             "help" => return self.say(&help(session)),
-            "clear" => return self.entries.clear(),
-            "exit" => return self.say("Nothing is left running. Close this, or go on typing."),
+            "clear" => {
+                // What follows in `clear && status` needs an entry to answer in.
+                let current = self.entries.pop().filter(|_| !self.segments.is_empty());
+                self.entries = current.into_iter().collect();
+                return;
+            }
+            "exit" => return self.say("The run stays as it is. Close this panel, or keep typing."),
             "sleep" => {
                 let span = line
                     .arguments
@@ -226,44 +234,74 @@ impl Console {
             }
             _ => {}
         }
-        if let Some(typed) = lab(session).typed(line) {
-            match typed {
-                Err(why) => self.say(&why.to_string()),
-                Ok(typed) => {
-                    let set = |(name, value): &(String, String)| session.set(name, value);
-                    if let Some(Err(why)) = typed.set.iter().map(set).find(Result::is_err) {
-                        return self.say(&why.to_string());
-                    }
-                    self.place(session, &typed.commands, typed.prints);
-                }
-            }
-            return;
+        if let Err(why) = self.dispatch(line, session, course) {
+            self.say(&why.to_string());
         }
-        let knows = |spec: &CommandSpec| verb(spec) == line.program;
-        let own = session.system().commands;
-        let is_command = own.iter().chain(COMMON_COMMANDS).any(knows)
-            || ["kill", "fail", "start", "curl"].contains(&&*line.program);
-        let elsewhere = || lesson_of(course, line, session.lesson());
-        match &*line.program {
-            "status" | "ps" if !is_command => return self.say(&status(session)),
-            "open" => return self.open(line, session, course),
-            _ => {}
+    }
+
+    /// Hands a line to whoever knows it: the system's guide, its commands, the shell or another
+    /// lesson.
+    fn dispatch(
+        &mut self,
+        line: &CommandLine,
+        session: &mut Session,
+        course: &Course,
+    ) -> Result<(), CommandError> {
+        if self.run_script(line, session)? {
+            return Ok(());
         }
-        match elsewhere() {
-            Some(lesson) if !is_command || line.program == "curl" && !is_here(session, line) => {
-                self.go_to(lesson);
-            }
-            _ if is_command => self.place(session, std::slice::from_ref(&line.text), Prints::Notes),
-            _ if SET_UP.split(' ').any(|known| known == line.program) => self.say(NOTHING_NEEDED),
-            _ => {
-                let known = own.iter().chain(COMMON_COMMANDS).map(verb);
-                let hint = did_you_mean(&line.program, known.chain(OWN.iter().copied()));
-                let program = excerpt(&line.program);
-                self.say(&format!(
-                    "{program}: not a command here{hint}; help lists them"
-                ));
-            }
+        let verbs = session
+            .system()
+            .commands
+            .iter()
+            .chain(COMMON_COMMANDS)
+            .map(verb);
+        let mut commands = verbs.clone().chain(["kill", "fail", "start"]);
+        if commands.any(|verb| verb == line.program) || lab(session).can_read(&line.text) {
+            self.place(session, std::slice::from_ref(&line.text), Prints::Notes);
+        } else if line.program == "open" {
+            self.open(line, session, course);
+        } else if let Some(lesson) = lesson_of(course, line, session.lesson())
+            && !network::is_unresponsive(lab(session), line)
+        {
+            self.go_to(lesson);
+        } else if let Some(answer) = panes::each(session, |lab| shell::answer(lab, line)) {
+            self.say(&answer);
+        } else {
+            let hint = did_you_mean(&line.program, verbs.chain(OWN.iter().copied()));
+            let program = excerpt(&line.program);
+            self.say(&format!(
+                "{program}: not a command here{hint}; help lists them"
+            ));
         }
+        Ok(())
+    }
+
+    /// Runs one of the guide's scripts; false if the line is none of them.
+    fn run_script(
+        &mut self,
+        line: &CommandLine,
+        session: &mut Session,
+    ) -> Result<bool, CommandError> {
+        let script = lab(session).script_for(line);
+        if let Some(script) = script {
+            self.say(&shell::ignored(&script.ignored(line)?));
+            self.say(&network::check_request(lab(session), line)?);
+        }
+        let Some(typed) = lab(session).typed(line).transpose()? else {
+            return Ok(false);
+        };
+        let refused = |why: RunError| CommandError(why.to_string());
+        for (name, value) in &typed.set {
+            session.set(name, value).map_err(refused)?;
+        }
+        let note = match typed.prints {
+            Prints::Experiment(param, values) => panes::stage(session, param, values),
+            _ => panes::focus(session, script.map_or(&[], |script| script.overrides)),
+        };
+        self.say(&note.map_err(refused)?);
+        self.place(session, &typed.commands, typed.prints);
+        Ok(true)
     }
 
     /// `open 18`
@@ -289,9 +327,18 @@ impl Console {
     /// Places commands at the present moment.
     fn place(&mut self, session: &mut Session, commands: &[String], prints: Prints) {
         let now = session.now();
-        let ids = commands.iter().map(|command| session.insert(now, command));
-        match ids.collect() {
-            Ok(ids) => self.run(session, ids, Does::Prints(prints)),
+        let mut ids = Vec::new();
+        let placed = commands
+            .iter()
+            .try_for_each(|command| session.insert(now, command).map(|id| ids.push(id)));
+        if placed.is_err() {
+            // A line that fails must not leave half of its commands behind.
+            for _ in &ids {
+                session.undo();
+            }
+        }
+        match placed {
+            Ok(()) => self.run(session, ids, Does::Prints(prints)),
             Err(RunError::Command { why, .. }) => self.say(&why.to_string()),
             Err(why) => self.say(&why.to_string()),
         }
@@ -311,6 +358,9 @@ impl Console {
     }
 
     fn say(&mut self, text: &str) {
+        if text.is_empty() {
+            return;
+        }
         let entry = self.entries.last_mut().expect("what is answered was typed");
         if !entry.text.is_empty() {
             entry.text.push('\n');
@@ -341,7 +391,16 @@ impl Running {
         let is_answered = has_applied && !lab.is_awaited() || went > PATIENCE;
         match prints {
             Prints::Text(text) => (text.trim_end().to_owned(), has_applied),
-            Prints::Live(read, _) => (read(lab).trim_end().to_owned(), leaves && went > LIVE),
+            Prints::Live(read, _) => {
+                let text = read(lab).trim_end().to_owned();
+                let stays = if text.ends_with(WAITING) {
+                    PATIENCE
+                } else {
+                    LIVE
+                };
+                (text, leaves && went > stays)
+            }
+            Prints::Experiment(..) => (panes::texts(session), true),
             Prints::Answer(read) if has_applied => (read(lab), is_answered),
             Prints::Answer(_) => (String::new(), false),
             Prints::Notes => (self.notes(session, went), is_answered),
@@ -405,22 +464,8 @@ impl Completion {
     }
 }
 
-/// The pane that the console reads: of several, the last one, where things are as they should be.
-fn shown(session: &Session) -> usize {
-    session.pane_count() - 1
-}
-
-fn lab(session: &Session) -> &Lab {
-    session.lab(shown(session))
-}
-
 fn verb(spec: &CommandSpec) -> &'static str {
     spec.usage.split(' ').next().unwrap_or_default()
-}
-
-/// Whether one of this system's machines listens where `curl` asks.
-fn is_here(session: &Session, line: &CommandLine) -> bool {
-    lab(session).can_read(&line.text)
 }
 
 /// The lesson that a line of a hand-out belongs to, if it is another one.
@@ -431,6 +476,7 @@ fn lesson_of<'a>(
 ) -> Option<&'a Lesson> {
     let address = line
         .request()
+        .filter(|_| line.program == "curl")
         .map(|request| format!("localhost:{}", request.port));
     let knows = |known: &String| match &address {
         Some(address) => address.starts_with(known),
@@ -448,30 +494,6 @@ fn lesson_of<'a>(
     (here.map(|here| &here.slug) != Some(&found.slug)).then_some(found)
 }
 
-/// Which machines run.
-fn status(session: &Session) -> String {
-    let lab = lab(session);
-    let names = lab.node_names();
-    let reports = names
-        .iter()
-        .take(LISTED_MAX)
-        .filter_map(|name| lab.inspect(name));
-    let line = |report: NodeReport| format!("{:<10} {}", report.name, running(report.status));
-    let mut lines: Vec<String> = reports.map(line).collect();
-    if let Some(more @ 1..) = names.len().checked_sub(LISTED_MAX) {
-        lines.push(format!("and {more} more"));
-    }
-    lines.join("\n")
-}
-
-fn running(status: NodeStatus) -> &'static str {
-    match status {
-        NodeStatus::Up => "runs",
-        NodeStatus::Down => "is down",
-        NodeStatus::Paused => "is paused",
-    }
-}
-
 /// What can be typed.
 fn help(session: &Session) -> String {
     let line = |spec: &CommandSpec| format!("{:<34} {}", spec.usage, spec.help);
@@ -481,22 +503,23 @@ fn help(session: &Session) -> String {
     lines.extend(common.map(line));
     for (usage, does) in [
         ("status", "Lists the machines, and which of them run."),
+        (
+            "ping <node>",
+            "Shows whether a node is up, and who can reach it.",
+        ),
+        ("netstat", "Lists the ports that nodes listen on."),
         ("sleep <seconds>", "Lets so much time pass."),
         ("open <number>", "Opens another lesson."),
     ] {
         lines.push(format!("{usage:<34} {does}"));
     }
-    let hand_outs = session.lesson().map_or(&[][..], |lesson| &lesson.hand_outs);
-    let programs: Vec<_> = hand_outs
-        .iter()
-        .filter(|one| one.ends_with(".py"))
-        .cloned()
-        .collect();
-    if !programs.is_empty() {
-        lines.push(format!(
-            "\nLines of the hand-outs work, too: {}.",
-            programs.join(", ")
-        ));
+    let scripts = session.system().guide.scripts.iter();
+    let mut scripts = scripts
+        .filter(|script| script.program.ends_with(".py"))
+        .peekable();
+    if scripts.peek().is_some() {
+        lines.push("\nScripts from the guide:".into());
+        lines.extend(scripts.map(|script| [&[script.program], script.options].concat().join(" ")));
     }
     lines.join("\n")
 }

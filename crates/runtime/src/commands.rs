@@ -8,7 +8,6 @@ use faultline_view::Label;
 use faultline_view::push_message_id;
 
 use crate::text::{excerpt, listed};
-use crate::typed::HttpRequest;
 use crate::{CommandError, CommandSpec};
 
 /// The longest command that is read, characters.
@@ -178,38 +177,6 @@ impl<'a> Words<'a> {
             CommandError(format!(
                 "'{}' is not complete; use {usage}",
                 excerpt(given.trim())
-            ))
-        })
-    }
-}
-
-/// `curl`: the workshop's way to ask a node.
-impl Words<'_> {
-    /// What `curl` is to ask; none if its arguments have no address.
-    pub fn request(&self) -> Option<HttpRequest> {
-        HttpRequest::read(&shlex::split(self.rest)?)
-    }
-
-    /// The node that is sent something for a path, where node 1 has the port after this one.
-    ///
-    /// # Errors
-    /// Another path, or a port of no node.
-    pub fn post_to_node(
-        &self,
-        path: &str,
-        ports_after: u32,
-        names: Names,
-    ) -> Result<NodeId, CommandError> {
-        let last = ports_after + names.0.len() as u32;
-        let request = self.request().filter(|one| one.is_post && one.path == path);
-        let port = request.map(|request| request.port);
-        let port = port.filter(|port| (ports_after + 1..=last).contains(port));
-        port.map(|port| NodeId(port - ports_after - 1)).ok_or_else(|| {
-            CommandError(format!(
-                "'curl {}' reaches no node; use curl -X POST http://localhost:<port>/{path} with \
-                 a port from {} to {last}",
-                excerpt(self.rest),
-                ports_after + 1,
             ))
         })
     }

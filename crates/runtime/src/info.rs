@@ -6,9 +6,10 @@ use faultline_view::Label;
 use serde::Serialize;
 
 use crate::code::CodeSpec;
+use crate::typed::Guide;
 use crate::{Lab, ParamSpec, System, Values};
 
-/// What a system is: the registry's entry. All of it is plain data but `start`.
+/// What a system is: the registry's entry. All of it is plain data but `start` and `guide`.
 pub struct SystemInfo {
     /// The public, stable name used by the command line and links, e.g. "sharding".
     pub name: &'static str,
@@ -38,6 +39,8 @@ pub struct SystemInfo {
     /// What the keys are that its clients read and write, if they record that: so their answers
     /// can be judged. See [`Lab::judge`].
     pub store: Option<Model>,
+    /// The scripts and ports of the guide that it follows, for the terminal.
+    pub guide: Guide,
     /// Builds a run at time 0.
     pub start: fn(values: &Values, seed: u64) -> Lab,
 }
@@ -59,6 +62,7 @@ impl SystemInfo {
             duration: Span::from_secs(30),
             code: None,
             store: None,
+            guide: Guide::NONE,
             start: Lab::start::<S>,
         }
     }

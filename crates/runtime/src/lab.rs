@@ -6,7 +6,7 @@ use std::sync::Arc;
 use faultline_isolation::Transaction;
 use faultline_linearizability::Operation;
 use faultline_sim::{
-    CommandId, Entry, EntryId, FaultKind, Model as _, NodeId, Placed, Time, Timeline, World,
+    CommandId, Entry, EntryId, FaultKind, Kernel, Model as _, NodeId, Placed, Time, Timeline, World,
 };
 use faultline_view::{Label, View};
 use serde::Serialize;
@@ -391,7 +391,15 @@ impl Lab {
 
     /// What a line of a hand-out does to this run; none if it is nothing of the kind.
     pub fn typed(&self, line: &CommandLine) -> ReadTyped {
-        self.running().typed(line)
+        match self.script_for(line) {
+            Some(script) => Some((script.action)(self, line)),
+            None => self.running().typed(line),
+        }
+    }
+
+    /// The nodes' statuses and the network at the cursor.
+    pub fn kernel(&self) -> &Kernel {
+        self.running().kernel()
     }
 
     /// Whether somebody who has typed a command still waits for its answer.

@@ -1,6 +1,10 @@
 //! Command lines as hand-outs have them: a program with its options, or a request by `curl`. What
-//! each does to a run is up to the [system](crate::System::typed).
+//! each does to a run is up to the system's [`Guide`].
 
+mod guide;
+mod http;
+
+use std::fmt::Display;
 use std::rc::Rc;
 
 use faultline_sim::NodeId;
@@ -8,6 +12,13 @@ use faultline_sim::NodeId;
 use crate::commands::Names;
 use crate::text::{excerpt, listed};
 use crate::{CommandError, Lab, Scene, System, Values};
+
+pub use guide::{Endpoint, Guide, Script};
+pub use http::{HttpRequest, is_local, json_string};
+
+/// The last line of a [live](Prints::Live) screen that has no results yet. The terminal does not
+/// move on to the next command while it shows.
+pub const WAITING: &str = "Waiting for the first response...";
 
 /// A program's screen has so many lines.
 const SCREEN_LINES: usize = 24;
@@ -47,6 +58,9 @@ pub enum Prints {
     Answer(Read),
     /// This, read again and again until the program is stopped, which places a command.
     Live(Read, Option<String>),
+    /// The text of a new run that replaces the one on the stage. It has a pane for each of these
+    /// values of this parameter.
+    Experiment(&'static str, &'static [&'static str]),
 }
 
 /// What a system makes of a command line; none if it does not know it.
@@ -59,6 +73,14 @@ impl Typed {
             set: Vec::new(),
             commands: Vec::new(),
             prints: Prints::Text(text.into()),
+        }
+    }
+
+    /// Puts an [experiment](Prints::Experiment) on the stage and prints its results.
+    pub fn experiment(param: &'static str, values: &'static [&'static str]) -> Self {
+        Self {
+            prints: Prints::Experiment(param, values),
+            ..Self::text("")
         }
     }
 
@@ -104,8 +126,8 @@ impl Typed {
         }
     }
 
-    /// What a run of its own prints that begins with these parameters: for programs that simulate
-    /// by themselves.
+    /// What a run of its own prints that begins with these parameters. The stage does not show
+    /// that run, so prefer [`Typed::experiment`].
     pub fn of_new_run<S: System>(set: &[(&str, &str)]) -> String {
         let info = S::info();
         let values = Values::parse(info.params, set).expect("a system knows its parameters");
@@ -116,10 +138,27 @@ impl Typed {
 }
 
 impl CommandLine {
-    /// What follows an option: `5001` of `--port 5001`.
+    /// What follows an option: `5001` of `--port 5001` or `--port=5001`. The last one wins.
     pub fn option(&self, name: &str) -> Option<&str> {
-        let at = self.arguments.iter().position(|one| one == name)?;
-        self.arguments.get(at + 1).map(String::as_str)
+        let mut arguments = self.arguments.iter().enumerate().rev();
+        arguments.find_map(|(at, one)| match one.strip_prefix(name)? {
+            "" => self.arguments.get(at + 1).map(String::as_str),
+            rest => rest.strip_prefix('='),
+        })
+    }
+
+    /// For an option whose value the simulation fixes: a line that reports any other value as
+    /// ignored, or else nothing.
+    pub fn fixed(&self, name: &str, actual: &dyn Display) -> String {
+        match self.option(name) {
+            Some(given) if given != actual.to_string() => {
+                format!(
+                    "Ignored {name} {}: this run uses {actual}.\n",
+                    excerpt(given)
+                )
+            }
+            _ => String::new(),
+        }
     }
 
     /// A whole number that follows an option; none if the option is missing.
@@ -157,55 +196,5 @@ impl CommandLine {
     /// What `curl` is to ask; none if the line has no address.
     pub fn request(&self) -> Option<HttpRequest> {
         HttpRequest::read(&self.arguments)
-    }
-}
-
-/// A request by `curl`.
-#[derive(Clone, Debug, PartialEq)]
-pub struct HttpRequest {
-    /// By `-X POST`, or because it has a body.
-    pub is_post: bool,
-    /// The port; whichever host stands before it.
-    pub port: u32,
-    /// What follows the port, without the first slash.
-    pub path: String,
-    /// What follows `-d`.
-    pub body: String,
-}
-
-impl HttpRequest {
-    /// Reads the arguments of `curl`.
-    pub fn read(arguments: &[String]) -> Option<Self> {
-        let after = |option: &str| {
-            let at = arguments.iter().position(|one| one == option)?;
-            arguments.get(at + 1)
-        };
-        let addresses = arguments.iter();
-        let address = addresses
-            .filter_map(|one| one.strip_prefix("http://"))
-            .next()?;
-        let (place, path) = address.split_once('/').unwrap_or((address, ""));
-        let (_, port) = place.rsplit_once(':')?;
-        let body = after("-d").or_else(|| after("--data"));
-        Some(Self {
-            is_post: body.is_some() || after("-X").is_some_and(|method| method == "POST"),
-            port: port.parse().ok()?,
-            path: path.to_owned(),
-            body: body.cloned().unwrap_or_default(),
-        })
-    }
-
-    /// The text of a field in a body that is a JSON object of plain texts.
-    pub fn field(&self, name: &str) -> Option<&str> {
-        let (_, after) = self.body.split_once(&format!("\"{name}\""))?;
-        let value = after.trim_start().strip_prefix(':')?.trim_start();
-        let (text, _) = value.strip_prefix('"')?.split_once('"')?;
-        (!text.is_empty()).then_some(text)
-    }
-
-    /// What `curl` prints if nobody listens there.
-    pub fn refused(&self) -> String {
-        let port = self.port;
-        format!("curl: (7) Failed to connect to localhost port {port}: Connection refused")
     }
 }

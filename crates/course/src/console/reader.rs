@@ -12,6 +12,8 @@ pub enum Segment {
     Line(CommandLine),
     /// A file is written: by `>`, or by `<< EOF`.
     File,
+    /// The rest of a pipeline, which is not run.
+    Pipe(String),
 }
 
 /// Reads line after line.
@@ -46,7 +48,9 @@ impl Reader {
         let whole = std::mem::take(&mut self.held) + &line;
         // Some hand-outs put a prompt before their commands.
         let whole = whole.trim().trim_start_matches("$ ");
-        if let Some((_, end)) = whole.split_once("<<") {
+        if let Some((before, end)) = whole.split_once("<<")
+            && shlex::split(before).is_some()
+        {
             self.file_ends = Some(end.trim().trim_matches(['\'', '"']).to_owned());
             return Vec::new();
         }
@@ -54,14 +58,17 @@ impl Reader {
         let words = shlex::split(whole)
             .unwrap_or_else(|| whole.split_whitespace().map(str::to_owned).collect());
         let is_end = |word: &String| word == "&&" || word == ";";
-        words.split(is_end).filter_map(segment).collect()
+        let pipeline = |words: &[String]| {
+            let pipe = words.iter().position(|word| word == "|");
+            let (first, rest) = words.split_at(pipe.unwrap_or(words.len()));
+            [segment(first), pipe.map(|_| Segment::Pipe(rest.join(" ")))]
+        };
+        words.split(is_end).flat_map(pipeline).flatten().collect()
     }
 }
 
 /// One program with its arguments; none if there is nothing but a comment.
 fn segment(words: &[String]) -> Option<Segment> {
-    // What goes through a pipe is shown as it is.
-    let words = words.split(|word| word == "|").next()?;
     let words = match words {
         [python, script, ..] if python.starts_with("python") && !script.starts_with('-') => {
             &words[1..]
@@ -70,8 +77,8 @@ fn segment(words: &[String]) -> Option<Segment> {
     };
     let (program, arguments) = words.split_first()?;
     let program = program.rsplit('/').next().unwrap_or(program);
-    let quoted = |word: &String| match word.contains([' ', '"']) {
-        true => format!("'{word}'"),
+    let quoted = |word: &String| match word.contains([' ', '"', '\'', '\\']) {
+        true => format!("'{}'", word.replace('\'', r"'\''")),
         false => word.clone(),
     };
     let text = match program {

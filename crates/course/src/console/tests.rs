@@ -1,6 +1,8 @@
 use super::reader::{Reader, Segment};
 use super::*;
 use crate::Run;
+use faultline_sim::{Purpose, Stream};
+use faultline_testing::seeds;
 
 /// What a shell would start for these lines.
 fn programs(lines: &[&str]) -> Vec<String> {
@@ -9,6 +11,7 @@ fn programs(lines: &[&str]) -> Vec<String> {
     read.map(|segment| match segment {
         Segment::Line(line) => format!("{}({})", line.program, line.arguments.join(",")),
         Segment::File => "file".into(),
+        Segment::Pipe(rest) => rest,
     })
     .collect()
 }
@@ -23,7 +26,7 @@ fn lines_are_read_as_a_shell_reads_them() {
     );
     assert_eq!(
         programs(&["source x && b.py | grep c"]),
-        ["source(x)", "b.py()"]
+        ["source(x)", "b.py()", "| grep c"]
     );
     assert_eq!(
         programs(&["cat > a << 'EOF'", "b && c", "EOF", "d"]),
@@ -94,4 +97,111 @@ fn a_word_is_completed_by_commands_then_by_names() {
         completion.words("crash "),
         (6, ["1", "2", "3"].map(str::to_owned).to_vec())
     );
+}
+
+#[test]
+fn an_experiment_goes_on_the_stage_and_can_be_undone() {
+    for (system, script, panes) in [
+        ("sharding", "visualize_rebalancing.py", 2),
+        ("stampede", "cache_stampede.py", 2),
+        ("quorum", "visualize_availability.py", 1),
+    ] {
+        let mut session = session(system);
+        session.insert(Time::ZERO, "loss 100").unwrap();
+        let said = answers(&mut session, &mut Console::default(), script);
+        assert_eq!(
+            (session.pane_count(), session.has_commands()),
+            (panes, false)
+        );
+        for pane in 0..panes {
+            assert!(
+                said[0].contains(session.lab(pane).text().trim_end()),
+                "{said:?}"
+            );
+        }
+        assert!(session.undo());
+        assert_eq!((session.pane_count(), session.has_commands()), (1, true));
+    }
+}
+
+#[test]
+fn a_line_that_fails_places_nothing() {
+    let mut session = session("gossip");
+    let said = answers(
+        &mut session,
+        &mut Console::default(),
+        "gossip_node.py --id 1 --neighbors 7001",
+    );
+    assert_eq!(said, ["node 1 is named twice"]);
+    assert!(!session.has_commands());
+}
+
+#[test]
+fn every_script_reports_an_unknown_option() {
+    for info in faultline_systems::registry() {
+        for script in info
+            .guide
+            .scripts
+            .iter()
+            .filter(|script| script.options != ["..."])
+        {
+            let mut console = Console::default();
+            console.enter(&format!("{} --verbose", script.program));
+            console.turn(&mut session(info.name), &Course::default());
+            let said = &console.entries()[0].text;
+            assert!(
+                said.starts_with("Ignored --verbose"),
+                "{}: {said}",
+                script.program
+            );
+        }
+    }
+}
+
+#[test]
+fn any_json_string_survives_the_terminal_and_the_timeline() {
+    let pieces = [
+        "\"", "'", "\\", "/", " ", "\n", "é", "<<", "|", "#", "}", "\"key\":",
+    ];
+    for seed in seeds(40, 2_000) {
+        let mut random = Stream::derive(seed, Purpose::Chaos, 0);
+        let value: String = (0..5).map(|_| pieces[random.index(pieces.len())]).collect();
+        let body =
+            serde_json::json!({"a": {"key": "decoy"}, "key": "k", "value": value}).to_string();
+        let body = shlex::try_quote(&body).unwrap();
+        let lines = format!("curl localhost:5001/data -d {body}\ncurl localhost:5001/data/k");
+        let mut session = session("service");
+        let said = answers(&mut session, &mut Console::default(), &lines);
+        let read: serde_json::Value = serde_json::from_str(said.last().unwrap()).expect(&lines);
+        assert_eq!(read["value"], value, "{lines}");
+        let reopened = Session::open(&Course::default(), session.run()).unwrap();
+        assert_eq!(reopened.fingerprint(), session.fingerprint(), "{lines}");
+    }
+}
+
+#[test]
+fn arbitrary_arguments_get_an_answer() {
+    let programs = [
+        "curl",
+        "ping",
+        "netstat",
+        "sudo",
+        "gossip_node.py",
+        "clear && ps",
+    ];
+    let words: Vec<_> = "-X -d -H -é -c --id --id=1 --port --neighbors 1 7002 , = ' | : \
+                         localhost:7001/update http://:99999999999"
+        .split(' ')
+        .collect();
+    for seed in seeds(300, 20_000) {
+        let mut random = Stream::derive(seed, Purpose::Chaos, 0);
+        let mut line = vec![programs[random.index(programs.len())]];
+        line.extend((0..random.index(6)).map(|_| words[random.index(words.len())]));
+        let said = answers(
+            &mut session("gossip"),
+            &mut Console::default(),
+            &line.join(" "),
+        );
+        assert_ne!(said[0], "", "{line:?}");
+    }
 }

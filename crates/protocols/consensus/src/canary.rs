@@ -2,15 +2,14 @@
 
 mod commands;
 mod commit;
+mod console;
 mod log;
 mod picture;
 mod process;
-mod typed;
 
 use std::collections::BTreeMap;
 
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::typed::{CommandLine, ReadTyped};
 use faultline_runtime::{
     NodeState, ReadCommand, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
 };
@@ -33,6 +32,7 @@ pub static INFO: SystemInfo = SystemInfo {
         "blocked",
         "messages_sent",
     ],
+    guide: console::GUIDE,
     ..SystemInfo::of::<Canary>()
 };
 
@@ -210,10 +210,6 @@ impl System for Canary {
         commands::read(words, names)
     }
 
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        typed::read(run, line)
-    }
-
     fn observe(&mut self, world: &World<Node>) {
         let now = world.now();
         self.phases
@@ -263,7 +259,7 @@ impl System for Canary {
 
     /// What the machines said, and what each answers at the end.
     fn text(run: &Scene<Self>) -> String {
-        run.log_text(|id| host_name(id).into()) + "\n" + &typed::query(run)
+        run.log_text(|id| host_name(id).into()) + "\n" + &console::query(run)
     }
 }
 

@@ -3,6 +3,7 @@
 mod chat;
 pub(crate) mod client;
 mod commands;
+mod console;
 mod log;
 mod members;
 pub(crate) mod picture;
@@ -14,7 +15,6 @@ use std::fmt::Write;
 
 use faultline_linearizability::Model;
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::typed::{CommandLine, Prints, ReadTyped, Typed};
 use faultline_runtime::{
     Curve, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo, Values, metrics,
 };
@@ -34,6 +34,7 @@ pub static INFO: SystemInfo = SystemInfo {
     commands: commands::SPECS,
     charts: &["committed", "leader", "term", "elections", "messages_sent"],
     store: Some(Model::Kv),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Raft>()
 };
 
@@ -210,43 +211,6 @@ impl System for Raft {
             |run| !run.system.liveness.is_broken,
         );
         monitor.eventually("a_leader", "A node leads", |run| leader(run).is_some());
-    }
-
-    /// The chat's demonstration runs nodes 1 and 2 on one machine, the others on a second.
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        if commands::CHAT.contains(&&*line.program) {
-            let since = run.line_count();
-            return Some(Ok(Typed::answer([line.text.clone()], move |lab| {
-                let run = lab.scene::<Self>();
-                let by_client = run.log_after(since).filter(|(_, by, _)| *by == CLIENT);
-                let lines: Vec<&str> = by_client.map(|(.., line)| &**line).collect();
-                lines.join("\n")
-            })));
-        }
-        if line.program == "fail" {
-            // Refused at once, it does not happen after all when that is allowed later.
-            let node = line
-                .arguments
-                .first()
-                .and_then(|name| Names(&run.names).node(name).ok())?;
-            return commands::check_may_fail(run, node).err().map(Err);
-        }
-        if line.program != "distributed_demo.py" {
-            return None;
-        }
-        let has = |option: &str| line.arguments.iter().any(|one| one == option);
-        let keeps = if has("--skip-clear") { "" } else { " --empty" };
-        Some(line.number("--machine-id", 2).map(|machine| {
-            let is_first = machine != Some(2);
-            let own = nodes(run).filter(|node| (node.0 <= 2) == is_first && run.is_down(*node));
-            let starts = own.map(|node| format!("restart {node}{keeps}"));
-            let allows = has("--fail-leader").then(|| ("fail_leader".into(), "on".into()));
-            Typed {
-                set: allows.into_iter().collect(),
-                commands: starts.chain(["status".into()]).collect(),
-                prints: Prints::Notes,
-            }
-        }))
     }
 
     fn is_awaited(run: &Scene<Self>) -> bool {

@@ -5,6 +5,7 @@
 
 mod circuit_breaker;
 mod client;
+mod console;
 mod picture;
 mod process;
 mod server;
@@ -13,8 +14,6 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::text::excerpt;
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     Buckets, CommandError, CommandSpec, NodeState, OwnCommand, ReadCommand, Scene, States, System,
     SystemInfo, Values, metrics,
@@ -46,11 +45,10 @@ pub static INFO: SystemInfo = SystemInfo {
         },
     ],
     charts: &["spared", "ok_percent", "attempts", "queue", "clients_open"],
+    guide: console::GUIDE,
     ..SystemInfo::of::<Breaker>()
 };
 
-/// The server's port, as in the workshop.
-const PORT: u32 = 9_001;
 /// The server and the first clients, whose past is shown.
 const RECORDED_MAX: usize = 7;
 /// The most clients that the text names.
@@ -234,47 +232,14 @@ impl System for Breaker {
         }
     }
 
-    /// Also the workshop's way: `curl -X POST http://localhost:9001/fail`.
     fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
         let asked = match words.verb() {
             // With a node it is the common command, which crashes that node.
             "fail" if words.rest().is_empty() => Ok(Ask::Fail),
             "recover" => words.arguments::<0>("recover").map(|_| Ask::Recover),
-            "curl" => match words
-                .request()
-                .filter(|one| one.is_post && one.port == PORT)
-            {
-                Some(request) if request.path == "fail" => Ok(Ask::Fail),
-                Some(request) if request.path == "recover" => Ok(Ask::Recover),
-                _ => Err(CommandError(format!(
-                    "'curl {}' does nothing here; use curl -X POST http://localhost:{PORT}/fail \
-                     or http://localhost:{PORT}/recover",
-                    excerpt(words.rest())
-                ))),
-            },
-            _ => return None,
+            _ => console::read_command(words)?,
         };
         Some(asked.map(ask))
-    }
-
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(Ok(match &*line.program {
-            "flaky_server.py" => {
-                Typed::starts(run, SERVER, format!("The server runs on port {PORT}."))
-            }
-            "visualize_breaker.py" => Typed::screen(),
-            "curl" => {
-                let request = line.request().filter(|request| request.port == PORT)?;
-                if run.is_down(SERVER) {
-                    return Some(Ok(Typed::text(request.refused())));
-                }
-                Typed::answer([line.text.clone()], |lab| {
-                    let mode = server(&lab.scene::<Self>().world).mode();
-                    format!(r#"{{"status":"{mode}"}}"#)
-                })
-            }
-            _ => return None,
-        }))
     }
 
     fn observe(&mut self, world: &World<Node>) {
@@ -344,10 +309,11 @@ impl System for Breaker {
     /// The clients' logs, and the rows of the workshop's visualiser at the end.
     fn text(run: &Scene<Self>) -> String {
         let mut out = run.log_text(|node| run.name(node));
-        let _ = writeln!(out, "\nserver | {PORT} | {}", server(run).mode());
+        let _ = writeln!(out, "\n{}", console::server_row(run));
         for id in run.ids().skip(1).take(ROWS_MAX) {
             let breaker = breaker(run, id);
             let row = match breaker.map(CircuitBreaker::state) {
+                _ if !run.is_up(id) => "[OFFLINE]",
                 Some(State::Closed) => "🟢 CLOSED (Healthy)",
                 Some(State::Open) => "🔴 OPEN (Failing - Fast Fail)",
                 Some(State::HalfOpen) => "🟡 HALF-OPEN (Testing Recovery)",

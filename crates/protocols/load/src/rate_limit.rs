@@ -2,6 +2,7 @@
 //! 429 to what goes beyond it.
 
 mod client;
+mod console;
 mod history;
 mod limiter;
 mod picture;
@@ -16,7 +17,6 @@ use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::{grouped, listed};
 use faultline_runtime::traffic::{Latencies, Percentiles};
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     CommandError, CommandSpec, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
     System, SystemInfo, Values, metrics,
@@ -58,6 +58,7 @@ pub static INFO: SystemInfo = SystemInfo {
         rank_by: None,
         start: Lab::start_with::<RateLimit>,
     }),
+    guide: console::GUIDE,
     ..SystemInfo::of::<RateLimit>()
 };
 
@@ -239,14 +240,6 @@ impl System for RateLimit {
                 }
             }
         })
-    }
-
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(Ok(match &*line.program {
-            "node.py" => Typed::starts(run, SERVER, "The server runs, with its rate limit."),
-            "visualize_rate_limit.py" => Typed::screen(),
-            _ => return None,
-        }))
     }
 
     fn on_line(&mut self, world: &World<Node>, _: NodeId, line: &Line) {

@@ -2,6 +2,7 @@
 //! is struck out.
 
 mod client;
+mod console;
 mod picture;
 mod process;
 mod service;
@@ -12,7 +13,6 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::text::grouped;
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     Curve, Integral, Latest, NodeState, OwnCommand, Scene, States, System, SystemInfo, Values,
     metrics,
@@ -22,7 +22,8 @@ use faultline_view::{Label, View};
 use litemap::LiteMap;
 
 use client::Call;
-use process::{HttpStatus, Line, Node, REGISTRY, Scenario, Settings, name, port};
+use console::port;
+use process::{HttpStatus, Line, Node, REGISTRY, Scenario, Settings, name};
 
 /// The catalogue's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -38,6 +39,7 @@ pub static INFO: SystemInfo = SystemInfo {
         "calls_failed",
     ],
     duration: Span::from_secs(45),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Registry>()
 };
 
@@ -244,22 +246,6 @@ impl System for Registry {
             _ if node == self.client => "client".into(),
             _ => name(node).into(),
         }
-    }
-
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(match &*line.program {
-            "registry.py" => Ok(Typed::starts(
-                run,
-                REGISTRY,
-                "The registry runs on port 5000.",
-            )),
-            "heartbeat_node.py" => line.node("--id", run).map(|node| {
-                let (name, port) = (run.name(node), port(node));
-                Typed::starts(run, node, format!("Node {name} runs on port {port}."))
-            }),
-            "visualize_membership.py" => Ok(Typed::screen()),
-            _ => return None,
-        })
     }
 
     fn observe(&mut self, world: &World<Node>) {

@@ -7,13 +7,13 @@
 mod balancer;
 mod client;
 mod commands;
+mod console;
 mod picture;
 mod policy;
 mod process;
 mod server;
 mod settings;
 mod theory;
-mod typed;
 
 use std::cmp::Reverse;
 use std::convert::Infallible;
@@ -24,7 +24,6 @@ use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::{Latencies, Percentiles, Shares};
-use faultline_runtime::typed::{CommandLine, ReadTyped};
 use faultline_runtime::{
     Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo, Values, metrics,
 };
@@ -35,8 +34,9 @@ use litemap::LiteMap;
 use balancer::Balancer;
 use client::Client;
 use commands::{COMMANDS, SERVERS_MAX};
+use console::url;
 use policy::{PICK, Policy};
-use process::{BALANCER, Body, CLIENT, Ended, Node, Reply, url};
+use process::{BALANCER, Body, CLIENT, Ended, Node, Reply};
 use server::Server;
 use settings::{Pace, Phase, Settings};
 
@@ -67,6 +67,7 @@ pub static INFO: SystemInfo = SystemInfo {
         rank_by: Some("latency_ms_p95"),
         start: Lab::start_with::<Service>,
     }),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Service>()
 };
 
@@ -389,10 +390,6 @@ impl System for Service {
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         commands::read(&self.settings, words, names).transpose()
-    }
-
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        typed::read(run, line)
     }
 
     fn is_awaited(run: &Scene<Self>) -> bool {

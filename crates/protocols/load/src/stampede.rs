@@ -8,6 +8,7 @@
 mod app;
 mod cache;
 mod clients;
+mod console;
 mod database;
 mod picture;
 mod process;
@@ -18,7 +19,6 @@ use std::fmt::Write;
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::Percentiles;
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     CommandError, CommandSpec, Curve, NodeState, OwnCommand, ReadCommand, Sampled, Scene, System,
     SystemInfo, Values, metrics,
@@ -57,6 +57,7 @@ pub static INFO: SystemInfo = SystemInfo {
     ],
     charts: &["db_queries", "db_queue", "latency_ms_p99", "stale_served"],
     duration: Span::from_secs(10),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Stampede>()
 };
 
@@ -223,15 +224,6 @@ impl System for Stampede {
         let verb = words.verb();
         let read = words.arguments::<0>(verb);
         Some(read.map(|_| OwnCommand::new(verb, ask)))
-    }
-
-    /// The workshop's program lets the herd come twice: without protection, and with single flight.
-    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        (line.program == "cache_stampede.py").then(|| {
-            let ways = ["none", "single-flight"];
-            let runs = ways.map(|way| Typed::of_new_run::<Self>(&[("protection", way)]));
-            Ok(Typed::text(runs.join("\n")))
-        })
     }
 
     fn observe(&mut self, world: &World<Node>) {

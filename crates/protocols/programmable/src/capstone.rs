@@ -1,6 +1,7 @@
 //! Survive chaos: a program keeps values on three machines, and a monkey crashes one after the
 //! other.
 
+mod console;
 mod judge;
 mod picture;
 mod process;
@@ -11,7 +12,6 @@ use std::convert::Infallible;
 use faultline_linearizability::{Action, Model};
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::typed::{CommandLine, Prints, ReadTyped, Typed};
 use faultline_runtime::{
     CommandError, CommandSpec, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene, States,
     System, SystemInfo, Values, metrics,
@@ -50,6 +50,7 @@ pub static INFO: SystemInfo = SystemInfo {
         start: |values, seed, _| Lab::start::<Capstone>(values, seed),
     }),
     store: Some(Model::Register),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Capstone>()
 };
 
@@ -82,12 +83,6 @@ struct Monkey {
 impl Monkey {
     fn kills(&self) -> usize {
         self.killed.iter().flatten().count()
-    }
-
-    /// What its program prints.
-    fn screen(&self) -> String {
-        let lines = self.lines.iter().map(|(_, line)| format!("\n{line}"));
-        "😈 Chaos Script Started... (Press Ctrl+C to stop)".to_owned() + &lines.collect::<String>()
     }
 }
 
@@ -229,21 +224,6 @@ impl System for Capstone {
             "write" | "written" | "unwritten" | "read" | "found" => Ok(call(words)),
             _ => return None,
         })
-    }
-
-    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(Ok(match &*line.program {
-            "kill_script.py" => Typed {
-                commands: vec!["monkey on".into()],
-                prints: Prints::Live(
-                    std::rc::Rc::new(|lab| lab.scene::<Self>().system.monkey.screen()),
-                    Some("monkey off".into()),
-                ),
-                ..Typed::text("")
-            },
-            "capstone_client.py" => Typed::screen(),
-            _ => return None,
-        }))
     }
 
     fn observe(&mut self, world: &World<Node>) {

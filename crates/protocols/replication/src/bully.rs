@@ -1,11 +1,11 @@
 //! Leader election by the bully algorithm: the highest node that runs leads.
 
+mod console;
 mod picture;
 mod process;
 
 use std::fmt::Write;
 
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     Curve, NodeState, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
 };
@@ -21,6 +21,7 @@ pub static INFO: SystemInfo = SystemInfo {
     summary: "The highest node that runs leads; when it falls silent, the others elect anew.",
     params: Settings::PARAMS,
     charts: &["leader", "leaders", "elections", "messages_sent"],
+    guide: console::GUIDE,
     ..SystemInfo::of::<Bully>()
 };
 
@@ -134,21 +135,6 @@ impl System for Bully {
         [title.into(), format!("{nodes} machines{trouble}")]
     }
 
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(match &*line.program {
-            "bully_node.py" => line.node("--id", run).map(|node| {
-                let number = id(node);
-                Typed::starts(
-                    run,
-                    node,
-                    format!("Node {number} runs on port 800{number}."),
-                )
-            }),
-            "visualize_election.py" => Ok(Typed::screen()),
-            _ => return None,
-        })
-    }
-
     fn observe(&mut self, world: &World<Node>) {
         let (now, leaders) = (world.now(), leaders(world).count());
         self.roles
@@ -211,7 +197,8 @@ impl System for Bully {
             };
             let election = run.is_up(node) && state.in_election();
             let election = if election { " (✍️ Election!)" } else { "" };
-            let _ = writeln!(out, "Node {0} | 800{0} | {role}{election}", id(node));
+            let port = console::port(node);
+            let _ = writeln!(out, "Node {} | {port} | {role}{election}", id(node));
         }
         out
     }

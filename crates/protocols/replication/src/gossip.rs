@@ -1,5 +1,6 @@
 //! Gossip: every node tells a random other what it knows, once a period, and news reaches all.
 
+mod console;
 mod picture;
 mod process;
 mod theory;
@@ -10,15 +11,14 @@ use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::grouped;
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
-    CommandSpec, Curve, Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo,
-    Values, metrics,
+    CommandError, CommandSpec, Curve, Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System,
+    SystemInfo, Values, metrics,
 };
 use faultline_sim::{FaultKind, Monitor, Network, NodeId, Status, Time, World};
 use faultline_view::{Label, View};
 
-use process::{Mode, Node, Settings, Update};
+use process::{Command, Mode, Node, Settings};
 use theory::Epidemic;
 use versions::Version;
 
@@ -28,24 +28,30 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Gossip",
     summary: "Every node tells a random other what it knows, and news reaches them all.",
     params: Settings::PARAMS,
-    commands: &[CommandSpec {
-        usage: "update <node>",
-        label: "Update",
-        help: "Counts up a node's own version, which is news for all others; \
+    commands: &[
+        CommandSpec {
+            usage: "update <node>",
+            label: "Update",
+            help: "Counts up a node's own version, which is news for all others; \
                curl -X POST http://localhost:7001/update does the same.",
-    }],
+        },
+        CommandSpec {
+            usage: "neighbors <node> [node]",
+            label: "Choose peers",
+            help: "Until it restarts, the first node gossips only with the nodes listed after it; with \
+               none listed, it gossips with all.",
+        },
+    ],
     charts: &["informed", "messages_sent", "spread_ms"],
+    guide: console::GUIDE,
     ..SystemInfo::of::<Gossip>()
 };
 
-/// The port of the node before the first, as the workshop numbers them.
-const PORTS_AFTER: u32 = 7_000;
 /// In a large cluster a crash is noticed only after so many events for each node; to look at
 /// every node after every event would cost more than the run itself.
 const NODES_PER_EVENT: u64 = 16;
-/// The most rows of the text, and of what the visualiser shows.
+/// The most rows of the text.
 const ROWS_MAX: u32 = 50;
-const SCREEN_ROWS: u32 = 16;
 
 /// What the run shows of its past.
 #[derive(Clone)]
@@ -193,7 +199,7 @@ impl System for Gossip {
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let at = Time::ZERO + values.span("first_update");
         let update = OwnCommand::new("update 1", |run: &mut Scene<Self>| match run.system.news {
-            None => run.ask(NodeId(0), Update),
+            None => run.ask(NodeId(0), Command::Update),
             Some(_) => Ok(()),
         });
         let script = (at > Time::ZERO).then_some((at, update));
@@ -201,35 +207,10 @@ impl System for Gossip {
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        OwnCommand::to_node((words, names), "update", PORTS_AFTER, Update)
-    }
-
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(match &*line.program {
-            "gossip_node.py" => line.node("--id", run).map(|node| {
-                let port = PORTS_AFTER + node.0 + 1;
-                Typed::starts(
-                    run,
-                    node,
-                    format!("Node {} runs on port {port}.", node.0 + 1),
-                )
-            }),
-            "visualize_gossip.py" => {
-                Ok(Typed::live(|lab| report(lab.scene::<Self>(), SCREEN_ROWS)))
-            }
-            "curl" => {
-                let request = line.request()?;
-                let node = NodeId(request.port.checked_sub(PORTS_AFTER + 1)?);
-                if node.0 < run.node_count() && run.is_down(node) {
-                    return Some(Ok(Typed::text(request.refused())));
-                }
-                Ok(Typed::answer([line.text.clone()], move |lab| {
-                    let version = lab.scene::<Self>().node(node).versions.of(node.0).number;
-                    format!(r#"{{"status":"updated","new_version":{version}}}"#)
-                }))
-            }
-            _ => return None,
-        })
+        match words.verb() {
+            "neighbors" => Some(neighbours(words, names)),
+            _ => console::read_update(words, names),
+        }
     }
 
     fn observe(&mut self, world: &World<Node>) {
@@ -300,6 +281,29 @@ impl System for Gossip {
     }
 }
 
+/// Reads `neighbors 1 2 3`.
+fn neighbours(words: &Words, names: Names) -> Result<OwnCommand<Gossip>, CommandError> {
+    let mut given = words.rest().split_whitespace();
+    let node = names.node(given.next().unwrap_or_default())?;
+    let (mut text, mut peers) = (format!("neighbors {}", names.of(node)), Vec::new());
+    for name in given {
+        let peer = names.node(name)?;
+        if peer == node || peers.contains(&peer) {
+            return Err(CommandError(format!("node {name} is named twice")));
+        }
+        let _ = write!(text, " {}", names.of(peer));
+        peers.push(peer);
+    }
+    Ok(OwnCommand::new(text, move |run| {
+        run.ask(
+            node,
+            Command::Neighbours {
+                peers: peers.clone(),
+            },
+        )
+    }))
+}
+
 /// The rows of the workshop's visualiser, up to so many, and how the last update spread.
 fn report(run: &Scene<Gossip>, rows_max: u32) -> String {
     let mut out = String::new();
@@ -332,7 +336,7 @@ fn row(run: &Scene<Gossip>, id: NodeId) -> [Label; 3] {
         Some(Status::Down) | None => "[OFFLINE]".into(),
         _ => run.node(id).versions.to_string(),
     };
-    let port = (PORTS_AFTER + number).to_string();
+    let port = console::port(id).to_string();
     [format!("Node {number}").into(), port.into(), state.into()]
 }
 

@@ -2,6 +2,7 @@
 //! for W.
 
 mod client;
+mod console;
 mod driver;
 mod picture;
 mod process;
@@ -12,7 +13,6 @@ use faultline_linearizability::Model;
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::{excerpt, grouped};
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     CommandError, CommandSpec, Curve, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene,
     System, SystemInfo, Values, metrics,
@@ -60,6 +60,7 @@ pub static INFO: SystemInfo = SystemInfo {
         start: |values, seed, _| Lab::start::<Quorum>(values, seed),
     }),
     store: Some(Model::Register),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Quorum>()
 };
 
@@ -301,15 +302,6 @@ impl System for Quorum {
             })),
             _ => None,
         }
-    }
-
-    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        let is_guides = line.program == "visualize_availability.py";
-        is_guides.then(|| {
-            Ok(Typed::text(Typed::of_new_run::<Self>(&[(
-                "scenario", "guide",
-            )])))
-        })
     }
 
     fn is_awaited(run: &Scene<Self>) -> bool {

@@ -2,6 +2,7 @@
 //! whose owner changed move over the network.
 
 mod client;
+mod console;
 mod hash_quality;
 mod hasher;
 pub mod hashing;
@@ -20,7 +21,6 @@ use std::rc::Rc;
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::{excerpt, grouped, listed};
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     CommandError, CommandSpec, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
     System, SystemInfo, Values, metrics,
@@ -88,13 +88,12 @@ pub static INFO: SystemInfo = SystemInfo {
         rank_by: None,
         start: Lab::start_with::<Sharding>,
     }),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Sharding>()
 };
 
 /// When the planned change happens.
 const CHANGE_AT: Time = Time::from_secs(1);
-/// What the guide's router looks up.
-const GUIDE_KEY: &str = "user_123";
 /// The longest key that can be looked up, characters.
 const KEY_CHARS_MAX: usize = 64;
 /// Cells of the guide's bar for all keys; it rounds both parts down.
@@ -321,24 +320,6 @@ impl System for Sharding {
             }),
             _ => return None,
         })
-    }
-
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(Ok(match &*line.program {
-            "visualize_rebalancing.py" => {
-                let ways = ["modulo", "ring"];
-                let runs = ways.map(|way| Typed::of_new_run::<Self>(&[("strategy", way)]));
-                Typed::text(runs.join("\n"))
-            }
-            // The guide's router knows three nodes, and has the strategy that one gave it.
-            "router.py" => {
-                let keys = run.config();
-                let key = keys.key(GUIDE_KEY);
-                let owner = keys.initial().owner(&key, keys.hash(&key));
-                Typed::text(format!("Key '{GUIDE_KEY}' maps to {}", owner.long_name()))
-            }
-            _ => return None,
-        }))
     }
 
     fn observe(&mut self, world: &World<Node>) {

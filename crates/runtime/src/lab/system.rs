@@ -101,8 +101,8 @@ pub trait System: Clone + 'static {
         Ok(())
     }
 
-    /// What a line of a hand-out does: a program with its options, or a request by `curl`. None if
-    /// it is nothing of the kind; then it may still be a command.
+    /// Handles a terminal line that [`SystemInfo::guide`] does not list. None if it is unknown;
+    /// then it may still be a command.
     fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
         let _ = (run, line);
         None
@@ -222,25 +222,19 @@ impl<S: System> OwnCommand<S> {
         })
     }
 
-    /// Reads `<verb> <node>`, which asks the node for this; and the workshop's way to say so,
-    /// `curl -X POST http://localhost:<port>/<verb>`, where node 1 has the port after `ports`.
-    pub fn to_node(
-        (words, names): (&Words, Names),
-        verb: &'static str,
-        ports: u32,
+    /// Reads `<verb> <node>`, which asks the node for this.
+    ///
+    /// # Errors
+    /// The words name no node.
+    pub fn for_node(
+        words: &Words,
+        names: Names,
         ask: <S::Process as Process>::Command,
-    ) -> ReadCommand<S> {
-        let node = match words.verb() {
-            "curl" => words.post_to_node(verb, ports, names),
-            given if given == verb => {
-                let node = words.arguments(&format!("{verb} <node>"));
-                node.and_then(|[node]| names.node(node))
-            }
-            _ => return None,
-        };
-        Some(node.map(|node| {
-            let text = format!("{verb} {}", names.of(node));
-            Self::new(text, move |run| run.ask(node, ask.clone()))
-        }))
+    ) -> Result<Self, CommandError> {
+        let verb = words.verb();
+        let [node] = words.arguments(&format!("{verb} <node>"))?;
+        let node = names.node(node)?;
+        let text = format!("{verb} {}", names.of(node));
+        Ok(Self::new(text, move |run| run.ask(node, ask.clone())))
     }
 }

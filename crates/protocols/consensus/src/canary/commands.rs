@@ -35,9 +35,9 @@ type Own = OwnCommand<Canary>;
 pub fn read(words: &Words, names: Names) -> ReadCommand<Canary> {
     match words.verb() {
         "rollout" => Some(roll_out(words)),
-        "degrade" => Own::to_node((words, names), "degrade", 0, Order::Degrade),
-        "recover" => Own::to_node((words, names), "recover", 0, Order::Recover),
-        "go-alone" => Own::to_node((words, names), "go-alone", 0, Order::GoAlone),
+        "degrade" => Some(Own::for_node(words, names, Order::Degrade)),
+        "recover" => Some(Own::for_node(words, names, Order::Recover)),
+        "go-alone" => Some(Own::for_node(words, names, Order::GoAlone)),
         _ => None,
     }
 }

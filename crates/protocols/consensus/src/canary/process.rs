@@ -6,6 +6,7 @@ use faultline_derive::{Params, Payload};
 use faultline_sim::{NodeId, Outbox, Process, Span};
 use faultline_view::Label;
 
+use super::console;
 use super::log::{Disk, Routing, Why};
 
 /// Node A, which proposes and decides; the others take part.
@@ -217,23 +218,11 @@ pub struct Node {
 impl Node {
     fn start(&mut self, out: &mut Outbox<'_, Self>) {
         self.routing = out.disk().last_committed();
-        let (is_first, number) = (out.me() == COORDINATOR, out.me().0);
-        let role = if is_first {
-            "Coordinator"
-        } else {
-            "Participant"
-        };
-        let port = 60_001 + number;
-        out.log(format!("{role} started, listening on 0.0.0.0:{port}"));
-        out.log(format!("Data plane on 0.0.0.0:{}", 50_051 + number));
-        let peer = |id: u32| {
-            let (name, host, port) = (host_name(NodeId(id)), 100 + id, 60_001 + id);
-            format!("'{name}': ('192.168.1.{host}', {port})")
-        };
-        let peers: Vec<String> = (0..NODES).map(peer).collect();
-        out.log(format!("Peers: {{{}}}", peers.join(", ")));
+        for line in console::banner(out.me()) {
+            out.log(line);
+        }
         let (pause, heartbeat) = (out.config().pause, out.config().heartbeat_every);
-        if is_first {
+        if out.me() == COORDINATOR {
             out.set_timer(Timer::Step, pause);
         }
         // The machines do not beat in step.

@@ -8,7 +8,8 @@ use faultline_sim::{Flight, NodeId, Span, Time};
 use faultline_view::picture::*;
 use faultline_view::{Label, Panel, Tone, Topology, TopologyCell, TopologyNode, View};
 
-use super::process::{HttpStatus, Message, Node, REGISTRY, name, port};
+use super::console::port;
+use super::process::{HttpStatus, Message, Node, REGISTRY, name};
 use super::{NOBODY, Registry, age, entries};
 
 /// Up to so many nodes each has a caption and a row of its own.

@@ -13,22 +13,16 @@ use faultline_derive::{Choice, Params, Payload};
 use faultline_sim::{Fingerprint, NodeId, Outbox, Process, Span, Time};
 
 use super::client::Client;
+use super::console::port;
 use super::service::Service;
 use super::table::Table;
 
 /// The registry's number in the kernel; node1 is number 1, and so on, and the client the last.
 pub const REGISTRY: NodeId = NodeId(0);
-/// The port of the node before the first.
-const PORTS_AFTER: u32 = 6_000;
 
 /// A node's name, as the workshop has it.
 pub fn name(node: NodeId) -> String {
     format!("node{}", node.0)
-}
-
-/// The port that a node listens on, as the workshop numbers them.
-pub fn port(node: NodeId) -> u32 {
-    PORTS_AFTER + node.0
 }
 
 /// What can be set.

@@ -1,4 +1,4 @@
-//! What a user can ask of the service, also in the workshop's way: by `curl`.
+//! What a user can ask of the service.
 
 use std::ops::RangeInclusive;
 
@@ -8,16 +8,14 @@ use faultline_runtime::{CommandError, CommandSpec, OwnCommand, Scene};
 use faultline_sim::{Fault, NodeId, Status};
 use faultline_view::Label;
 
-use super::Service;
-use super::process::{BALANCER, CLIENT, Command, Rpc, port, url};
+use super::process::{BALANCER, CLIENT, Command, Rpc};
 use super::settings::Settings;
+use super::{Service, console};
 
 /// The most servers there can be, those that are added included.
 pub const SERVERS_MAX: u32 = 1_000;
 /// The longest key and the longest value, characters.
-const TEXT_CHARS_MAX: usize = 40;
-/// Outside its container, the workshop reaches node 1 at port 8001 instead of 5001.
-pub const HOST_PORTS: u32 = 3_000;
+pub const TEXT_CHARS_MAX: usize = 40;
 
 pub const COMMANDS: &[CommandSpec] = &[
     CommandSpec {
@@ -84,7 +82,7 @@ pub fn read(
             let (key, value) = (key?, value?);
             (None, Rpc::Put { key, value })
         }
-        "curl" => read_curl(settings, words, names)?,
+        "curl" => console::read_curl(settings, words, names)?,
         "requests" => return repeat(settings, words, names).map(Some),
         "launch" => return launch(settings, words, names).map(Some),
         "add" => {
@@ -94,6 +92,8 @@ pub fn read(
         _ => return Ok(None),
     };
     let text = text(settings, to, &rpc);
+    // Escaping can make the normal form too long to read back.
+    Words::new(&text)?;
     Ok(Some(OwnCommand::new(text, move |run| {
         if let Some(node) = to.filter(|node| node.0 >= run.node_count()) {
             let name = run.name(node);
@@ -177,58 +177,18 @@ fn launch(
 /// The normal form of a request by hand.
 fn text(settings: &Settings, to: Option<NodeId>, rpc: &Rpc) -> String {
     let number = settings.number(to.unwrap_or(BALANCER));
-    let url = url(number);
     match rpc {
         Rpc::Health => format!("health {number}"),
         Rpc::Stats => format!("stats {number}"),
         Rpc::Get { key } if to.is_none() => format!("get {key}"),
         Rpc::Put { key, value } if to.is_none() => format!("put {key} {value}"),
-        Rpc::Get { key } => format!("curl {url}/data/{key}"),
-        Rpc::Put { key, value } => {
-            format!(r#"curl -X POST {url}/data -d '{{"key": "{key}", "value": "{value}"}}'"#)
-        }
+        Rpc::Get { key } => console::get_command(number, key),
+        Rpc::Put { key, value } => console::put_command(number, key, value),
     }
 }
 
-/// Reads the workshop's ways to ask a node: `curl http://localhost:5001/health`, and `/stats`,
-/// `/data/user_123`, and a POST to `/data` with a key and a value as JSON.
-fn read_curl(
-    settings: &Settings,
-    words: &Words,
-    names: Names,
-) -> Result<(Option<NodeId>, Rpc), CommandError> {
-    let first = settings.first_server();
-    let refused = || {
-        CommandError(format!(
-            "'curl {}' is not known; use curl {url}/health, {url}/stats, {url}/data/user_123 or \
-             -X POST {url}/data -d '{{\"key\": \"user_123\", \"value\": \"Alice\"}}'",
-            excerpt(words.rest()),
-            url = url(settings.number(first)),
-        ))
-    };
-    let request = words.request().ok_or_else(refused)?;
-    let is_at = |node: &NodeId| {
-        let port = port(settings.number(*node));
-        [port, port + HOST_PORTS].contains(&request.port)
-    };
-    let mut servers = (first.0..names.0.len() as u32).map(NodeId);
-    let node = servers.find(is_at).ok_or_else(refused)?;
-    let rpc = match (request.is_post, request.path.split_once('/')) {
-        (false, None) if request.path == "health" => Rpc::Health,
-        (false, None) if request.path == "stats" => Rpc::Stats,
-        (false, Some(("data", key))) if !key.is_empty() => Rpc::Get { key: short(key)? },
-        (true, None) if request.path == "data" => {
-            let field = |name| short(request.field(name).ok_or_else(refused)?);
-            let (key, value) = (field("key")?, field("value")?);
-            Rpc::Put { key, value }
-        }
-        _ => return Err(refused()),
-    };
-    Ok((Some(node), rpc))
-}
-
 /// A key or a value.
-fn short(text: &str) -> Result<Label, CommandError> {
+pub fn short(text: &str) -> Result<Label, CommandError> {
     let odd = |c: char| matches!(c, '"' | '\'' | '\\' | '/');
     if text.chars().count() > TEXT_CHARS_MAX || text.chars().any(odd) {
         return Err(CommandError(format!(

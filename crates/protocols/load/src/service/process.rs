@@ -210,62 +210,11 @@ pub struct Ended {
     pub server: Option<u32>,
 }
 
-/// The port of a server: 5001 for node 1, and so on.
-pub fn port(server: u32) -> u32 {
-    5_000 + server
-}
-
-/// Where a server is reached.
-pub fn url(server: u32) -> String {
-    format!("http://localhost:{}", port(server))
-}
-
 impl Ended {
     /// In short: "200" or "timed out".
     pub fn status(&self) -> String {
         let status = self.reply.as_ref().map(|reply| reply.status().to_string());
         status.unwrap_or_else(|| "timed out".into())
-    }
-
-    /// As the guide's client prints it.
-    pub fn line(&self) -> String {
-        let place = self.server.map_or("the balancer".into(), url);
-        let Some(reply) = &self.reply else {
-            let latency = self.latency;
-            return format!("❌ Failed to reach {place}: timed out after {latency}");
-        };
-        let (status, active) = (reply.status(), reply.active);
-        let mark = if status == 200 { "✅" } else { "❌" };
-        let latency = self.latency.as_millis_f64();
-        format!("{mark} [{place}] {status} | Latency: {latency:.2}ms | Active: {active}")
-    }
-
-    /// What a user who asks by hand is answered.
-    pub fn answer(&self) -> String {
-        let Some(Reply { active, body, .. }) = &self.reply else {
-            return self.line();
-        };
-        let Some(node) = self.server else {
-            return r#"503 {"detail":"No node takes requests"}"#.into();
-        };
-        match body {
-            Body::Health => {
-                format!(r#"{{"status":"ok","node_id":{node},"active_requests":{active}}}"#)
-            }
-            Body::Stats { load_factor } => format!(
-                r#"{{"node_id":{node},"active_requests":{active},"load_factor":{load_factor}}}"#
-            ),
-            Body::Stored { key, value } => {
-                format!(r#"{{"status":"stored","node_id":{node},"key":"{key}","value":"{value}"}}"#)
-            }
-            Body::Data { key, value } => {
-                format!(r#"{{"node_id":{node},"key":"{key}","value":"{value}"}}"#)
-            }
-            Body::Missing { key } => {
-                format!(r#"404 {{"detail":"Key '{key}' not found on Node {node}"}}"#)
-            }
-            Body::Refused => format!(r#"503 {{"detail":"Node {node} is full"}}"#),
-        }
     }
 }
 

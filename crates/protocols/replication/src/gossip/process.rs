@@ -11,6 +11,7 @@
 use faultline_derive::{Choice, Params, Payload};
 use faultline_sim::{Fingerprint, NodeId, Outbox, Process, Span, Time, TimerId};
 
+use super::console;
 use super::versions::Versions;
 
 /// What can be set.
@@ -142,7 +143,11 @@ impl Timer {
 
 /// What a user asks of a node.
 #[derive(Clone, Debug, Payload)]
-pub struct Update;
+#[payload(skip(peers))]
+pub enum Command {
+    Update,
+    Neighbours { peers: Vec<NodeId> },
+}
 
 /// A node.
 #[derive(Clone, Debug)]
@@ -156,6 +161,8 @@ pub struct Node {
     pub exchanges: u32,
     /// Exchanges without an answer so far.
     pub waiting: Vec<(u32, TimerId)>,
+    /// The nodes that it gossips with; empty for all.
+    peers: Vec<NodeId>,
 }
 
 impl Node {
@@ -182,14 +189,14 @@ impl Node {
             }
             self.hot -= 1;
         }
-        for other in others(fanout, out) {
+        for other in others(fanout, &self.peers, out) {
             self.begin(mode, other, out);
         }
     }
 
     fn anti_entropy(&mut self, out: &mut Outbox<'_, Self>) {
         out.set_timer(Timer::AntiEntropy, out.config().anti_entropy);
-        for other in others(1, out) {
+        for other in others(1, &self.peers, out) {
             self.begin(Mode::PushPull, other, out);
         }
     }
@@ -251,7 +258,7 @@ impl Process for Node {
     type Timer = Timer;
     /// What the node knew when it last learned something.
     type Disk = Option<Versions>;
-    type Command = Update;
+    type Command = Command;
     type Line = String;
 
     fn boot(settings: &Settings, _id: NodeId) -> Self {
@@ -261,6 +268,7 @@ impl Process for Node {
             hot: settings.hot_rounds,
             exchanges: 0,
             waiting: Vec::new(),
+            peers: Vec::new(),
         }
     }
 
@@ -318,12 +326,16 @@ impl Process for Node {
         }
     }
 
-    fn on_command(&mut self, _update: Update, out: &mut Outbox<'_, Self>) {
+    fn on_command(&mut self, command: Command, out: &mut Outbox<'_, Self>) {
+        if let Command::Neighbours { peers } = command {
+            self.peers = peers;
+            return;
+        }
         let me = out.me().0;
         self.versions.raise(me, out.life());
         let version = self.versions.of(me).number;
         self.updated_at = Some(out.now());
-        out.note(|| format!(r#"{{"status":"updated","new_version":{version}}}"#));
+        out.note(|| console::updated(version));
         out.count("updates", 1);
         self.changed(out);
     }
@@ -331,6 +343,7 @@ impl Process for Node {
     fn size_bytes(&self) -> usize {
         size_of::<Self>()
             + self.versions.size_bytes()
+            + size_of_val(&*self.peers)
             + self.waiting.capacity() * size_of::<(u32, TimerId)>()
     }
 
@@ -341,9 +354,12 @@ impl Process for Node {
 
 /// `count` different others at random, or all there are (Floyd's sampling: Bentley and Floyd,
 /// "A sample of brilliance", 1987).
-fn others(count: u32, out: &mut Outbox<'_, Node>) -> Vec<NodeId> {
+fn others(count: u32, peers: &[NodeId], out: &mut Outbox<'_, Node>) -> Vec<NodeId> {
     let me = out.me().0;
-    let all = u64::from(out.node_count() - 1);
+    let all = match peers.len() {
+        0 => u64::from(out.node_count() - 1),
+        some => some as u64,
+    };
     let mut chosen: Vec<u64> = Vec::with_capacity(count as usize);
     for last in all.saturating_sub(u64::from(count))..all {
         let drawn = out.random().range(0, last);
@@ -352,5 +368,11 @@ fn others(count: u32, out: &mut Outbox<'_, Node>) -> Vec<NodeId> {
     }
     // The others are numbered as if this node were not there.
     let skip_me = |number: u64| NodeId(number as u32 + u32::from(number >= u64::from(me)));
-    chosen.into_iter().map(skip_me).collect()
+    let node = |number: u64| {
+        peers
+            .get(number as usize)
+            .copied()
+            .unwrap_or(skip_me(number))
+    };
+    chosen.into_iter().map(node).collect()
 }

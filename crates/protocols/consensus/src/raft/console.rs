@@ -1,0 +1,78 @@
+//! The chat guide's demo script and its interactive commands.
+
+use faultline_runtime::commands::Names;
+use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Prints, Script, Typed};
+use faultline_runtime::{CommandError, Lab};
+
+use super::commands::{CHAT, check_may_fail};
+use super::process::CLIENT;
+use super::{Raft, nodes};
+
+pub const GUIDE: Guide = Guide::new(&SCRIPTS, endpoints);
+
+const SCRIPTS: [Script; 2 + CHAT.len()] = {
+    let mut scripts = [const { Script::new("", &["..."], chat) }; 2 + CHAT.len()];
+    scripts[0] = Script::new(
+        "distributed_demo.py",
+        &["--machine-id ID", "--fail-leader", "--skip-clear"],
+        demo,
+    );
+    scripts[1] = Script::new("fail", &["..."], fail);
+    let mut verb = 0;
+    while verb < CHAT.len() {
+        scripts[2 + verb].program = CHAT[verb];
+        verb += 1;
+    }
+    scripts
+};
+
+fn endpoints(lab: &Lab) -> Vec<Endpoint> {
+    let nodes = nodes(lab.scene::<Raft>());
+    nodes
+        .map(|node| Endpoint::local(node, 50_050 + node.0))
+        .collect()
+}
+
+/// Starts the nodes of one of the guide's two computers, unless they are running.
+fn demo(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    let run = lab.scene::<Raft>();
+    let is_first = match line.option("--machine-id") {
+        None | Some("1") => true,
+        Some("2") => false,
+        Some(_) => return Err(CommandError("--machine-id must be 1 or 2".into())),
+    };
+    let has = |option: &str| line.arguments.iter().any(|one| one == option);
+    let keeps = if has("--skip-clear") { "" } else { " --empty" };
+    let own = nodes(run).filter(|node| (node.0 <= 2) == is_first && run.is_down(*node));
+    let starts = own.map(|node| format!("restart {node}{keeps}"));
+    let allows = has("--fail-leader").then(|| ("fail_leader".into(), "on".into()));
+    Ok(Typed {
+        set: allows.into_iter().collect(),
+        commands: starts.chain(["status".into()]).collect(),
+        prints: Prints::Notes,
+    })
+}
+
+fn fail(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    let run = lab.scene::<Raft>();
+    // Kept off the timeline, where a later `--fail-leader` would make it happen after all.
+    if let Some(name) = line.positional() {
+        check_may_fail(run, Names(&run.names).node(name)?)?;
+    }
+    Ok(Typed {
+        set: Vec::new(),
+        commands: vec![line.text.clone()],
+        prints: Prints::Notes,
+    })
+}
+
+/// Prints what the client logs in response to a chat command.
+fn chat(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    let since = lab.scene::<Raft>().line_count();
+    Ok(Typed::answer([line.text.clone()], move |lab| {
+        let run = lab.scene::<Raft>();
+        let by_client = run.log_after(since).filter(|(_, by, _)| *by == CLIENT);
+        let lines: Vec<&str> = by_client.map(|(.., line)| &**line).collect();
+        lines.join("\n")
+    }))
+}

@@ -1,0 +1,58 @@
+//! The workshop guide's circuit breaker scripts and HTTP API.
+
+use faultline_runtime::commands::Words;
+use faultline_runtime::text::excerpt;
+use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Script, Typed};
+use faultline_runtime::{CommandError, Lab, Scene};
+
+use super::process::{Ask, SERVER};
+use super::{Breaker, server};
+
+pub const GUIDE: Guide = Guide::new(SCRIPTS, |_| vec![Endpoint::local(SERVER, PORT)]);
+
+const SCRIPTS: &[Script] = &[
+    Script::new("flaky_server.py", &[], |lab, _| {
+        let text = format!("The server runs on port {PORT}.");
+        Ok(Typed::starts(lab.scene::<Breaker>(), SERVER, text))
+    }),
+    Script::new("visualize_breaker.py", &[], |_, _| Ok(Typed::screen())),
+    Script::new("curl", &["..."], curl),
+];
+
+const PORT: u32 = 9_001;
+
+fn curl(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    line.connect(lab)?;
+    Ok(Typed::answer([line.text.clone()], |lab| {
+        let mode = server(lab.scene::<Breaker>()).mode();
+        format!(r#"{{"status":"{mode}"}}"#)
+    }))
+}
+
+/// Reads a `curl` command on the timeline.
+pub fn read_command(words: &Words) -> Option<Result<Ask, CommandError>> {
+    (words.verb() == "curl").then(|| {
+        match words
+            .request()
+            .filter(|one| one.is_post && one.port == PORT)
+        {
+            Some(request) if request.path == "fail" => Ok(Ask::Fail),
+            Some(request) if request.path == "recover" => Ok(Ask::Recover),
+            _ => Err(CommandError(format!(
+                "'curl {}' does nothing here; use curl -X POST http://localhost:{PORT}/fail \
+                 or http://localhost:{PORT}/recover",
+                excerpt(words.rest())
+            ))),
+        }
+    })
+}
+
+/// The server's row in the visualiser.
+pub fn server_row(run: &Scene<Breaker>) -> String {
+    let state = if run.is_up(SERVER) {
+        server(run).mode()
+    } else {
+        "[OFFLINE]"
+    };
+    format!("server | {PORT} | {state}")
+}

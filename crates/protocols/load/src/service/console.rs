@@ -1,0 +1,204 @@
+//! The workshop's programs: a node with its options, a client, and the bars of the load balancing view.
+
+mod http;
+
+use std::fmt::Write;
+
+use faultline_runtime::text::excerpt;
+use faultline_runtime::typed::{
+    CommandLine, Endpoint, Guide, HttpRequest, Prints, Script, Typed, WAITING, is_local,
+};
+use faultline_runtime::{CommandError, Lab, System};
+use faultline_sim::{NodeId, Time};
+
+use super::client::To;
+use super::commands::SERVERS_MAX;
+use super::process::{CLIENT, Ended};
+use super::settings::Pace;
+use super::{Service, client, members, policy_name, rows};
+use http::{HOST_PORTS, port};
+pub use http::{get_command, put_command, read_curl, url};
+
+pub const GUIDE: Guide = Guide::new(SCRIPTS, endpoints);
+
+const SCRIPTS: &[Script] = &[
+    Script {
+        overrides: &["workers", "load_factor"],
+        ..Script::new(
+            "node.py",
+            &["--port PORT", "--id ID", "--load-factor N", "--workers N"],
+            node,
+        )
+    },
+    Script {
+        overrides: &["concurrency", "rate"],
+        ..Script::new("client.py", &["--concurrent N", "--target URL"], requests)
+    },
+    Script::new("visualize_load_balance.py", &[], load_balance),
+    Script::new("curl", &["..."], call),
+    Script::new("health", &["..."], call),
+    Script::new("stats", &["..."], call),
+    Script::new("get", &["..."], call),
+    Script::new("put", &["..."], call),
+];
+
+/// The client's screen has so many answers.
+const ANSWERS_MAX: usize = 16;
+/// The load balancing view makes so many requests at a time where nobody else does.
+const VIEWERS: u32 = 5;
+
+fn endpoints(lab: &Lab) -> Vec<Endpoint> {
+    let run = lab.scene::<Service>();
+    let servers = run.ids().filter(|id| *id >= run.config().first_server());
+    let ports = |node| {
+        let port = port(run.config().number(node));
+        [port, port + HOST_PORTS].map(|port| Endpoint::local(node, port))
+    };
+    servers.flat_map(ports).collect()
+}
+
+fn load_balance(lab: &Lab, _: &CommandLine) -> Result<Typed, CommandError> {
+    let run = lab.scene::<Service>();
+    let is_quiet = match client(run).told() {
+        Some((threads, _)) => threads == 0,
+        None => run.config().arrivals == Pace::None,
+    };
+    let mut typed = Typed::live(|lab| {
+        let (run, mut out) = (lab.scene::<Service>(), String::new());
+        rows(run.config(), members(run), &mut out);
+        out
+    });
+    typed
+        .commands
+        .extend(is_quiet.then(|| format!("requests {VIEWERS}")));
+    Ok(typed)
+}
+
+/// One request, which the run's client sends over the simulated network.
+fn call(_: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    Ok(Typed::answer([line.text.clone()], |lab| {
+        let run = lab.scene::<Service>();
+        // A paused client has not sent it; the last response is that of an earlier request.
+        if !run.is_up(CLIENT) {
+            return "The client is not responding.".into();
+        }
+        let ended = run
+            .system
+            .by_hand
+            .as_ref()
+            .filter(|_| !Service::is_awaited(run));
+        ended.map_or_else(String::new, Ended::answer)
+    }))
+}
+
+/// `node.py --port 5001 --id 1 --load-factor 35 --workers 10`
+fn node(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    let run = lab.scene::<Service>();
+    let settings = run.config();
+    let by_port = line
+        .number("--port", 65_535)?
+        .map(|given| given.saturating_sub(port(0)));
+    let number = line.number("--id", SERVERS_MAX)?.or(by_port).unwrap_or(1);
+    let load_factor = line.number("--load-factor", 40)?;
+    let workers = line.number("--workers", 64)?;
+    let place = settings.first_server().0..settings.first_server().0 + SERVERS_MAX;
+    let node = place
+        .map(NodeId)
+        .find(|node| settings.number(*node) == number);
+    let node = node.ok_or_else(|| {
+        CommandError(format!(
+            "there is no node {number}; use --id with 1 to {SERVERS_MAX}"
+        ))
+    })?;
+    // Nodes that there are not yet join first.
+    let mut commands: Vec<_> = (run.node_count()..=node.0)
+        .map(|_| "add".to_owned())
+        .collect();
+    let mut text = line.fixed("--port", &port(number));
+    // The run's own traffic would swamp a node that is being set up for a measurement.
+    let has_traffic = settings.arrivals != Pace::None && client(run).told().is_none();
+    if has_traffic && load_factor.or(workers).is_some() && run.is_up(CLIENT) {
+        commands.push("requests 0".into());
+        text += "Stopped the background traffic; client.py sends new requests.\n";
+    }
+    // The script's own defaults, whatever the run's parameters are.
+    let (load_factor, workers) = (load_factor.unwrap_or(0), workers.unwrap_or(1));
+    commands.push(format!("launch {number} {load_factor} {workers}"));
+    let _ = write!(
+        text,
+        "Node {number} runs on port {}.\nWorkers: {workers}, load factor: {load_factor}",
+        port(number)
+    );
+    Ok(Typed {
+        commands,
+        ..Typed::text(text)
+    })
+}
+
+/// `client.py --concurrent 5 --target http://localhost:5002`
+fn requests(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    let run = lab.scene::<Service>();
+    let settings = run.config();
+    let at_once = line.number("--concurrent", 1_000)?;
+    let whom = match line.option("--target") {
+        Some(target) => {
+            let request = HttpRequest::read(&[target.to_owned()])
+                .filter(|request| is_local(&request.host) && request.path.is_empty());
+            let server = request.and_then(|request| lab.endpoint(request.port));
+            let server = server.ok_or_else(|| {
+                let (target, first) = (
+                    excerpt(target),
+                    url(settings.number(settings.first_server())),
+                );
+                CommandError(format!(
+                    "nobody listens at '{target}'; use --target {first}"
+                ))
+            })?;
+            format!(" {}", run.name(server.node))
+        }
+        // Without any options it asks the first node, over and over.
+        None if at_once.is_none() => format!(" {}", run.name(settings.first_server())),
+        None => String::new(),
+    };
+    let since = run.now();
+    Ok(Typed {
+        set: Vec::new(),
+        commands: vec![format!("requests {}{whom}", at_once.unwrap_or(1))],
+        prints: Prints::Live(
+            std::rc::Rc::new(move |lab| screen(lab, since)),
+            Some("requests 0".into()),
+        ),
+    })
+}
+
+/// What the guide's client prints.
+fn screen(lab: &Lab, since: Time) -> String {
+    let run = lab.scene::<Service>();
+    let (settings, Some((threads, to))) = (run.config(), client(run).told()) else {
+        return String::new();
+    };
+    let mut out = format!("🚀 Starting Client with {threads} threads.\n");
+    let servers = run.node_count() - settings.first_server().0;
+    let _ = match to {
+        To::Server(server) => writeln!(out, "🎯 Targeting: {}", url(settings.number(server))),
+        To::First => writeln!(
+            out,
+            "🔄 {} across {servers} nodes.",
+            policy_name(settings.policy)
+        ),
+        To::Each => writeln!(out, "🔄 Round-Robin across {servers} nodes."),
+    };
+    // What was asked before belongs to another program.
+    let is_own = |ended: &Ended, at: Time| !ended.by_hand && ended.latency <= at.since(since);
+    let answers = run
+        .log()
+        .filter(|(at, _, ended)| *at >= since && is_own(ended, *at));
+    let answers: Vec<_> = answers.collect();
+    if answers.is_empty() && threads > 0 {
+        out += WAITING;
+    }
+    for (.., ended) in &answers[answers.len().saturating_sub(ANSWERS_MAX)..] {
+        let _ = writeln!(out, "{}", ended.line());
+    }
+    out
+}

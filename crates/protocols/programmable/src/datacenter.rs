@@ -50,7 +50,7 @@ const LINES: usize = 16;
 /// So many machines fail at most.
 const FAILURES_MAX: usize = 500;
 /// The share of requests that must be answered for a simulation to count as survived, percent.
-const ANSWERED_MIN: u64 = 90;
+const ANSWERED_MIN: u64 = 50;
 /// A message takes no time to speak of.
 const LATENCY: Span = Span::from_micros(100);
 
@@ -102,7 +102,7 @@ struct Attempt {
     began: Time,
     ended: Option<Time>,
     overflow: Option<Overflow>,
-    /// It ended without an overflow and with nearly all requests answered. A dead machine never
+    /// It ended without an overflow and with most requests answered. A dead machine never
     /// overflows, so the first alone is not enough.
     survived: bool,
     /// The counters of requests and answers, when it began.

@@ -4,6 +4,7 @@ mod check;
 mod command_line;
 mod common;
 mod compat;
+mod failover;
 mod hand_outs;
 mod history;
 mod learner_code;

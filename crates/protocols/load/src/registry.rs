@@ -2,6 +2,7 @@
 //! is struck out.
 
 mod client;
+mod console;
 mod picture;
 mod process;
 mod service;
@@ -12,7 +13,6 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::text::grouped;
-use faultline_runtime::typed::{CommandLine, ReadTyped, Typed};
 use faultline_runtime::{
     Curve, Integral, Latest, NodeState, OwnCommand, Scene, States, System, SystemInfo, Values,
     metrics,
@@ -23,7 +23,8 @@ use faultline_view::{Label, View};
 use litemap::LiteMap;
 
 use client::Call;
-use process::{HttpStatus, Line, Node, REGISTRY, Scenario, Settings, name, port};
+use console::port;
+use process::{HttpStatus, Line, Node, REGISTRY, Scenario, Settings, name};
 
 /// The catalogue's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -39,6 +40,7 @@ pub static INFO: SystemInfo = SystemInfo {
         "calls_failed",
     ],
     duration: Span::from_secs(45),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Registry>()
 };
 
@@ -231,10 +233,10 @@ impl System for Registry {
         }
         let node = NodeId(self.client.0 - 1);
         vec![
-            (FREEZE.0, OwnCommand::fault("pause", Fault::Pause { node })),
+            (FREEZE.0, OwnCommand::outage("pause", Fault::Pause { node })),
             (
                 FREEZE.1,
-                OwnCommand::fault("resume", Fault::Resume { node }),
+                OwnCommand::outage("resume", Fault::Resume { node }),
             ),
         ]
     }
@@ -245,22 +247,6 @@ impl System for Registry {
             _ if node == self.client => "client".into(),
             _ => name(node).into(),
         }
-    }
-
-    fn typed(run: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(match &*line.program {
-            "registry.py" => Ok(Typed::starts(
-                run,
-                REGISTRY,
-                "The registry runs on port 5000.",
-            )),
-            "heartbeat_node.py" => line.node("--id", run).map(|node| {
-                let (name, port) = (run.name(node), port(node));
-                Typed::starts(run, node, format!("Node {name} runs on port {port}."))
-            }),
-            "visualize_membership.py" => Ok(Typed::screen()),
-            _ => return None,
-        })
     }
 
     fn observe(&mut self, world: &World<Node>) {

@@ -1,6 +1,7 @@
 //! Survive chaos: a program keeps values on three machines, and a monkey crashes one after the
 //! other.
 
+mod console;
 mod judge;
 mod picture;
 mod process;
@@ -11,7 +12,6 @@ use std::convert::Infallible;
 use faultline_linearizability::{Action, Model};
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::typed::{CommandLine, Prints, ReadTyped, Typed};
 use faultline_runtime::{
     CommandError, CommandSpec, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene, States,
     System, SystemInfo, Values, metrics,
@@ -50,6 +50,7 @@ pub static INFO: SystemInfo = SystemInfo {
         start: |values, seed, _| Lab::start::<Capstone>(values, seed),
     }),
     store: Some(Model::Register),
+    guide: console::GUIDE,
     ..SystemInfo::of::<Capstone>()
 };
 
@@ -83,20 +84,11 @@ impl Monkey {
     fn kills(&self) -> usize {
         self.killed.iter().flatten().count()
     }
-
-    /// What its program prints.
-    fn screen(&self) -> String {
-        let lines = self.lines.iter().map(|(_, line)| format!("\n{line}"));
-        "😈 Chaos Script Started... (Press Ctrl+C to stop)".to_owned() + &lines.collect::<String>()
-    }
 }
 
 /// The monkey crashes one of the machines that run, by chance; none once more before all others.
 fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
-    let mut alive: Vec<_> = MACHINES
-        .into_iter()
-        .filter(|id| !run.is_down(*id))
-        .collect();
+    let mut alive: Vec<_> = MACHINES.into_iter().filter(|id| run.is_up(*id)).collect();
     let killed = run.system.monkey.killed.iter().flatten();
     let deaths = MACHINES.map(|id| killed.clone().filter(|one| **one == id).count());
     let fewest = alive.iter().map(|id| deaths[id.index() - 1]).min();
@@ -119,7 +111,7 @@ fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
     };
     monkey.lines.record(now, line);
     match victim {
-        Some(node) => fault(run, &Fault::Crash { node }),
+        Some(node) => run.apply_outage(&Fault::Crash { node }),
         None => Ok(()),
     }
 }
@@ -130,15 +122,10 @@ fn bring_back(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError>
     match run.system.monkey.killed.get(visit as usize) {
         Some(Some(node)) if run.is_down(*node) => {
             let node = *node;
-            fault(run, &Fault::Restart { node, empty_disk })
+            run.apply_outage(&Fault::Restart { node, empty_disk })
         }
         _ => Ok(()),
     }
-}
-
-fn fault(run: &mut Scene<Capstone>, fault: &Fault) -> Result<(), CommandError> {
-    let refused = |error: faultline_sim::FaultError| CommandError(error.to_string());
-    run.world.apply(fault).map_err(refused)
 }
 
 impl System for Capstone {
@@ -237,21 +224,6 @@ impl System for Capstone {
             "write" | "written" | "unwritten" | "read" | "found" => Ok(call(words)),
             _ => return None,
         })
-    }
-
-    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
-        Some(Ok(match &*line.program {
-            "kill_script.py" => Typed {
-                commands: vec!["monkey on".into()],
-                prints: Prints::Live(
-                    std::rc::Rc::new(|lab| lab.scene::<Self>().system.monkey.screen()),
-                    Some("monkey off".into()),
-                ),
-                ..Typed::text("")
-            },
-            "capstone_client.py" => Typed::screen(),
-            _ => return None,
-        }))
     }
 
     fn observe(&mut self, world: &World<Node>) {

@@ -13,22 +13,16 @@ use faultline_derive::{Choice, Params, Payload};
 use faultline_sim::{Fingerprint, NodeId, Outbox, Process, Span, Time};
 
 use super::client::Client;
+use super::console::port;
 use super::service::Service;
 use super::table::Table;
 
 /// The registry's number in the kernel; node1 is number 1, and so on, and the client the last.
 pub const REGISTRY: NodeId = NodeId(0);
-/// The port of the node before the first.
-const PORTS_AFTER: u32 = 6_000;
 
 /// A node's name, as the workshop has it.
 pub fn name(node: NodeId) -> String {
     format!("node{}", node.0)
-}
-
-/// The port that a node listens on, as the workshop numbers them.
-pub fn port(node: NodeId) -> u32 {
-    PORTS_AFTER + node.0
 }
 
 /// What can be set.
@@ -43,7 +37,7 @@ pub struct Settings {
     /// How long an entry lives from the last heartbeat that arrived.
     #[param("Time to live", default = "5s", range = "100ms"..="300s")]
     pub ttl: Span,
-    /// From one look for entries past their time to the next.
+    /// From one look for entries past their time to the next. A lookup also removes them.
     #[param("Prune every", default = "1s", range = "100ms"..="60s")]
     pub prune_every: Span,
     /// What a node hears that is not listed: 404, so that it registers again; or 200, as if all
@@ -246,8 +240,7 @@ impl Process for Node {
             (Self::Registry(table), Message::Register) => table.on_register(from, out),
             (Self::Registry(table), Message::Heartbeat) => table.on_heartbeat(from, out),
             (Self::Registry(table), Message::Lookup { request }) => {
-                let nodes = Listed(table.last_seen.keys().copied().collect());
-                out.send(from, Message::Entries { nodes, request });
+                table.on_lookup(from, request, out);
             }
             (Self::Service(service), Message::Registered) => service.on_registered(out),
             (Self::Service(service), Message::HeartbeatReply { says }) => {

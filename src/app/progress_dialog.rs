@@ -1,5 +1,6 @@
 //! The dialog that saves and restores a backup, and resets progress.
 
+use faultline_course::format::text::decode;
 use faultline_storage::backup::{Backup, MAX_BYTES};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
@@ -164,9 +165,10 @@ async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> 
             MAX_BYTES >> 20
         ));
     }
-    let text = JsFuture::from(file.text()).await;
-    let text = text.ok().and_then(|text| text.as_string());
-    let text = text.ok_or("The browser could not read the file.")?;
+    let bytes = JsFuture::from(file.array_buffer()).await;
+    let bytes = bytes.map_err(|_| "The browser could not read the file.")?;
+    let text = decode(&js_sys::Uint8Array::new(&bytes).to_vec());
+    let text = text.map_err(|why| format!("{}: {why}", file.name()))?;
     let backup = Backup::from_text(&text).map_err(|why| why.to_string())?;
     let restored = backup.restore(&Local, course());
     let mut progress = (*site.progress).clone();

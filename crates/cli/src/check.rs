@@ -159,8 +159,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 }
 
 fn broken(session: &Session, found: Counterexample) -> Result<Broken, Failure> {
-    let address =
-        Address::of_run(&session.disturbed(0, &found), false).map_err(Failure::refused)?;
+    let replayed = execute(
+        &Course::default(),
+        session.disturbed(0, &found),
+        program::UNNAMED,
+    )?;
+    let address = Address::of_saved(&replayed.saved(), false).map_err(Failure::refused)?;
     let step = |(at, command): (u64, String)| Step {
         at: Time::from_nanos(at).to_string(),
         command,

@@ -1,6 +1,6 @@
 //! `faultline repl`: a terminal for a run, as on the page.
 
-use std::io::{BufRead, IsTerminal, Write, stdin};
+use std::io::{IsTerminal, Write, stdin};
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -60,7 +60,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         handler.map_err(|error| Failure::Failed(error.to_string()))?;
         terminal.talk(out)?;
     } else {
-        for line in stdin().lock().lines() {
+        for line in crate::input::lines() {
             writeln!(out, "$ {}", line.as_ref().map_or("", String::as_str))?;
             if !terminal.enter(&line?, out)? {
                 break;

@@ -1,7 +1,7 @@
 //! Adds a value from a backup, or a recovered one, to what the store holds.
 
 use faultline_course::Course;
-use faultline_course::designs::Designs;
+use faultline_course::designs::{Design, Designs};
 use faultline_course::puzzle::Puzzles;
 use faultline_course::story::Story;
 
@@ -59,7 +59,12 @@ pub fn merge(store: &dyn Store, course: &Course, key: &str, text: &str) -> Resul
             let mut all = Designs::default();
             for design in other.0.into_iter().chain(here.0) {
                 adopt(&design.code)?;
-                if !all.0.contains(&design) {
+                // Reading JSON may change the last bit of a figure.
+                let is_same = |known: &Design| {
+                    let mut figures = known.figures.iter().zip(&design.figures);
+                    known.code == design.code && figures.all(|(a, b)| (a - b).abs() < 1e-9)
+                };
+                if !all.0.iter().any(is_same) {
                     all.add(design);
                 }
             }

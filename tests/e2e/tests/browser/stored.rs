@@ -91,3 +91,35 @@ async fn the_first_releases_progress_and_programs_are_there() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn pinned_links_open_with_the_command_lines_fingerprint() -> Result<()> {
+    visit("stored-links", Visit::default(), async |page| {
+        let links = fs::read_to_string(pinned("1386b63/links.tsv"))?;
+        for (link, _) in links.lines().filter_map(|line| line.split_once('\t')) {
+            let native = super::link::replay(link)?;
+            lesson::open_with_figures(page, link).await?;
+            let shown = "document.querySelector('[data-fingerprint=run]')?.textContent.trim()";
+            page.until(&format!("{shown} === {}", native["fingerprint"]))
+                .await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_run_that_replays_differently_opens_and_says_so() -> Result<()> {
+    visit("stored-differs", Visit::default(), async |page| {
+        let mut run: Value = serde_json::from_str(&fs::read_to_string(pinned("v3/run.json"))?)?;
+        run["fingerprint"] = "0123456789abcdef".into();
+        let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("differs.json");
+        fs::write(&file, run.to_string())?;
+        lesson::open(page, lesson::SHARDING).await?;
+        super::support::keyboard::press(page, ['s']).await?;
+        choose(page, "#open-run", &file).await?;
+        page.wait_for_text(".notice", "replays differently").await?;
+        lesson::shown(page).await
+    })
+    .await
+}

@@ -22,7 +22,7 @@ pub enum Suite {
     Development,
     /// Those for the published site, on every lesson.
     Published,
-    /// Every lesson opens and plays, within the size of a first visit.
+    /// Every lesson opens and plays.
     Smoke,
 }
 
@@ -46,7 +46,7 @@ pub fn run(context: &Context, site: &Path, browser: Browser, suite: Suite) -> Re
             "--skip any_browser:: --skip conformance:: --skip published::opening",
             "published::opening",
         ],
-        Suite::Smoke => &["any_browser:: published::size"],
+        Suite::Smoke => &["any_browser::"],
     };
     for filters in passes {
         let (_driver, mut tests) = tests(context, site, "browser", browser)?;

@@ -9,8 +9,6 @@ mod end_to_end;
 #[cfg(feature = "publish")]
 mod offline;
 mod package;
-#[cfg(any(feature = "publish", test))]
-mod packs;
 mod process;
 #[cfg(feature = "publish")]
 mod publish;

@@ -47,7 +47,8 @@ const NO_VERSION: &str = "name=\"version\" content=\"\"";
 /// Builds the site.
 pub fn run(context: &Context) -> Result<()> {
     let toolchain = Toolchain::new(context)?;
-    let packages = npm::Packages::required(context)?;
+    let packages = npm::Packages::new(context)?
+        .context("publishing needs Node.js with npm, which make scripts and modules small")?;
     let _lock = context.lock(&context.target(), "dist")?;
     let site = Site::with(context, "published", PROFILE);
     let _ = fs::remove_dir_all(&site.folder);
@@ -65,11 +66,9 @@ pub fn run(context: &Context) -> Result<()> {
     ]);
     // The relocations tell which code and data belong together.
     process::run(cargo.args(["--features", "split", "--", "-Clink-arg=--emit-relocs"]))?;
-    let parts = split::program(context, &site.compiled("app"), &site.folder)?;
+    split::program(context, &packages, &site.compiled("app"), &site.folder)?;
     site.build_learner_code(&toolchain)?;
-    let modules = [files(&site.folder, "wasm")?, files(&parts.folder, "wasm")?];
-    optimise(context, &packages, &modules.concat())?;
-    parts.pack(&site.folder)?;
+    optimise(context, &packages, &site.folder)?;
     bundle(context, &packages, &site.folder)?;
     let dist = context.dist();
     let _ = fs::remove_dir_all(&dist);
@@ -157,7 +156,8 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>> {
 }
 
 /// Runs binaryen over the page's WebAssembly, unless it did so before, on all processors.
-fn optimise(context: &Context, packages: &npm::Packages, modules: &[PathBuf]) -> Result<()> {
+fn optimise(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()> {
+    let modules = files(site, "wasm")?;
     let kept = context.target().join("binaryen");
     fs::create_dir_all(&kept)?;
     let with = Sha256::new()

@@ -1,54 +1,45 @@
 //! The published program in parts: what a first visit needs, and what loads on demand.
 //!
-//! `wasm_split_cli_support` cuts the program where the page's `lazy!` says so. Code that several
-//! parts share becomes one chunk per set of parts, hundreds in all and most of them tiny. A large
-//! chunk is a file of its own. The small chunks of each part are concatenated into one pack, even
-//! though that repeats them in other packs. So a part takes few requests and downloads only code
-//! that it uses, however many other systems there are.
+//! `wasm_split_cli_support` cuts the program where the page's `lazy!` says so. What several parts
+//! need becomes a file of its own for each such set of parts, more than a hundred in all. So what
+//! at least [`SHARED_MIN`] parts need is merged into the part that every visit starts with: some
+//! bytes more, a tenth of the requests. A large file is worth its request, unless most parts need it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::fmt::Write as _;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow};
 
 use crate::context::Context;
-use crate::packs::{Lists, packs};
+use crate::process;
+use crate::setup::npm;
 use crate::site::bind;
 
-/// From this size on, a shared chunk is worth a request of its own.
-const LARGE_BYTES: usize = 12_000;
+/// What so many parts need comes with the first.
+const SHARED_MIN: usize = 3;
+/// From so many bytes on, before it is optimised, a file is large.
+const LARGE_BYTES: u64 = 7_000;
 
 /// The script from which the program imports the functions that load its parts, which are named
 /// as `wasm_split_helpers` names them.
 const LOADER: &str = "parts.js";
-/// What it begins with. Chunks import the memory and table of the main module. Each is instantiated
-/// only once, because that initialises its data.
+/// What it begins with. The parts import memory and table of the first part.
 const LOADER_HEAD: &str = "\
 import { initSync } from \"./app.js\";
 const first = () => initSync(undefined, undefined);
-const begun = new Map();
-function once(key, begin) {
-  if (!begun.has(key)) {
-    begun.set(key, begin());
+const files = new Map();
+function load(file) {
+  if (!files.has(file)) {
+    const answer = fetch(new URL(`${file}.wasm`, import.meta.url));
+    const loaded = WebAssembly.instantiateStreaming(answer, { __wasm_split: first() });
     // Another try may have more luck.
-    begun.get(key).catch(() => begun.delete(key));
+    loaded.catch(() => files.delete(file));
+    files.set(file, loaded);
   }
-  return begun.get(key);
+  return files.get(file);
 }
-const load = (file) => once(file, async () => {
-  const answer = await fetch(new URL(`${file}.wasm`, import.meta.url));
-  if (!answer.ok) throw new Error(`${answer.url}: ${answer.status}`);
-  const pack = new DataView(await answer.arrayBuffer());
-  const chunks = [];
-  for (let at = 0; at < pack.byteLength; ) {
-    const bytes = new Uint8Array(pack.buffer, at + 8, pack.getUint32(at + 4));
-    chunks.push(once(pack.getUint32(at), () => WebAssembly.instantiate(bytes, { __wasm_split: first() })));
-    at += 8 + bytes.length;
-  }
-  await Promise.all(chunks);
-});
 const part = (...names) => async (callback, data) => {
   let loaded = true;
   await Promise.all(names.map(load)).catch((error) => {
@@ -59,65 +50,86 @@ const part = (...names) => async (callback, data) => {
 };
 ";
 
-/// A program that has been split.
-pub struct Parts {
-    /// Where its chunks are, as `.wasm` files.
-    pub folder: PathBuf,
-    /// The chunks that each part needs.
-    needs: Lists,
-}
-
-/// Splits a compiled program and puts its main module into a site as `app.js` and `app_bg.wasm`.
-pub fn program(context: &Context, module: &Path, site: &Path) -> Result<Parts> {
-    let folder = context.target().join("parts");
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder)?;
+/// Splits a compiled program and puts it into a site as `app.js`, `app_bg.wasm` and its parts.
+pub fn program(
+    context: &Context,
+    packages: &npm::Packages,
+    module: &Path,
+    site: &Path,
+) -> Result<()> {
+    let parts = context.target().join("parts");
+    let _ = fs::remove_dir_all(&parts);
+    fs::create_dir_all(&parts)?;
     let program = fs::read(module).with_context(|| format!("reading {module:?}"))?;
-    let first = folder.join("app.wasm");
+    let first = parts.join("app.wasm");
     let link = format!("./{LOADER}");
     let mut options = wasm_split_cli_support::Options::new(&program);
-    options.output_dir = &folder;
+    options.output_dir = &parts;
     options.main_out_path = &first;
     options.link_name = &link;
     let split = wasm_split_cli_support::transform(options)
         .map_err(|error| anyhow!("splitting {}: {error:?}", module.display()))?;
     bind(&first, "app", site, true)?;
-    fs::remove_file(first)?;
-    let needs = split.prefetch_map.into_iter().collect();
-    Ok(Parts { folder, needs })
+
+    let is_large = |file: &str| {
+        fs::metadata(parts.join(format!("{file}.wasm"))).is_ok_and(|one| one.len() >= LARGE_BYTES)
+    };
+    let shared = shared(&split.prefetch_map, is_large);
+    let mut merge = process::command("node", &parts);
+    // A name for each module, by which others import from it.
+    merge.arg(packages.binaryen_tool("wasm-merge"));
+    merge.arg(site.join("app_bg.wasm")).arg("__wasm_split");
+    for file in &shared {
+        merge.arg(format!("{file}.wasm")).arg(file);
+    }
+    merge.args(["--all-features", "--rename-export-conflicts", "--output"]);
+    // It warns of names that it does not know, for each file.
+    process::run_quietly(merge.arg(site.join("app_bg.wasm")))?;
+
+    let mut loader = LOADER_HEAD.to_owned();
+    for (part, files) in split.prefetch_map.iter().collect::<BTreeMap<_, _>>() {
+        let files: Vec<_> = files.iter().filter(|file| !shared.contains(file)).collect();
+        for file in &files {
+            let file = format!("{file}.wasm");
+            fs::copy(parts.join(&file), site.join(&file))
+                .with_context(|| format!("copying {file}"))?;
+        }
+        let names = serde_json::to_string(&files)?;
+        writeln!(
+            loader,
+            "export const __wasm_split_load_{part} = part(...{names});"
+        )?;
+    }
+    fs::write(site.join(LOADER), loader)?;
+    Ok(())
 }
 
-impl Parts {
-    /// Writes the packs and their loader into a site. A pack is a series of chunks, each after its
-    /// number and its length as big-endian 32-bit integers. It is named `.wasm` because web servers
-    /// choose what to compress by extension.
-    pub fn pack(&self, site: &Path) -> Result<()> {
-        let mut chunks = BTreeMap::new();
-        for name in self.needs.values().flatten() {
-            if !chunks.contains_key(name.as_str()) {
-                let file = self.folder.join(format!("{name}.wasm"));
-                let code = fs::read(&file).with_context(|| format!("reading {file:?}"))?;
-                let head = [u32::try_from(chunks.len())?, u32::try_from(code.len())?];
-                let head = head.map(u32::to_be_bytes).concat();
-                chunks.insert(name.as_str(), [head, code].concat());
-            }
-        }
-        let mut loader = LOADER_HEAD.to_owned();
-        for part in self.needs.keys() {
-            let packs = packs(&self.needs, part, |name| chunks[name].len() >= LARGE_BYTES);
-            for (pack, names) in &packs {
-                let bytes: Vec<_> = names
-                    .iter()
-                    .map(|name| &chunks[name.as_str()][..])
-                    .collect();
-                fs::write(site.join(format!("{pack}.wasm")), bytes.concat())?;
-            }
-            let names = serde_json::to_string(&packs.keys().collect::<Vec<_>>())?;
-            writeln!(
-                loader,
-                "export const __wasm_split_load_{part} = part(...{names});"
-            )?;
-        }
-        Ok(fs::write(site.join(LOADER), loader)?)
+/// The files that come with the first part, of the files that each part needs.
+fn shared(needs: &HashMap<String, Vec<String>>, is_large: impl Fn(&str) -> bool) -> Vec<&String> {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for file in needs.values().flatten() {
+        *counts.entry(file).or_default() += 1;
+    }
+    let shared = counts.into_iter().filter(|(file, count)| {
+        *count >= SHARED_MIN && (!is_large(file) || *count * 2 > needs.len())
+    });
+    shared.map(|(file, _)| file).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_many_parts_need_comes_first() {
+        let needs = [
+            ("a", ["all", "a"]),
+            ("b", ["all", "two"]),
+            ("c", ["all", "two"]),
+        ];
+        let owned =
+            |(part, files): (&str, [&str; 2])| (part.to_owned(), files.map(str::to_owned).to_vec());
+        let needs = needs.into_iter().map(owned).collect();
+        assert_eq!(shared(&needs, |_| true), ["all"]);
     }
 }

@@ -84,6 +84,11 @@ impl Packages {
 /// What only publishing needs.
 #[cfg(feature = "publish")]
 impl Packages {
+    /// A tool of binaryen's, a script for node.
+    pub fn binaryen_tool(&self, name: &str) -> PathBuf {
+        self.folder.join("binaryen/bin").join(name)
+    }
+
     /// Binaryen, the optimiser, a module for node.
     pub fn binaryen(&self) -> PathBuf {
         self.folder.join("binaryen/index.js")

@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use faultline_course::Address;
 use faultline_course::console::{Completion, Console, Entry};
+use faultline_course::{Address, MAX_END, Session};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -191,14 +191,14 @@ impl Content {
             player.change(|session| self.console.turn(session, course()));
             is_new = true;
             if self.console.is_busy() {
-                let end = player.change(|session| {
-                    if session.now() >= session.end() {
-                        session.extend();
-                    }
-                    session.end()
-                });
-                player.play_until(end);
+                player.play_until(player.read(Session::end));
             }
+        }
+        // The answer may come only after the end of the timeline.
+        let is_at_end = player.read(|session| (session.end()..MAX_END).contains(&session.now()));
+        if is_at_end && self.console.is_busy() {
+            player.change(Session::extend);
+            player.play_until(player.read(Session::end));
         }
         let last = self.console.entries().last();
         if let Some(slug) = last.and_then(|entry| entry.lesson.clone()) {

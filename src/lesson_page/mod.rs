@@ -225,7 +225,7 @@ impl Component for LessonPage {
         };
         let listeners = [
             listen("fullscreenchange", || Msg::Screen),
-            listen("beforeprint", || Msg::Printing(true)),
+            listen("printing", || Msg::Printing(true)),
             listen("afterprint", || Msg::Printing(false)),
             keys::listen(keys.clone(), link.callback(Msg::Press)),
             speaker::listen(link.callback(|(window, press)| Msg::Speaker(window, press))),
@@ -325,6 +325,11 @@ impl Component for LessonPage {
                 // The speaker's window asks often enough for what merely plays.
                 let merely_plays = matches!(msg, Msg::Changed) && player.playing();
                 let shows = self.handle(ctx, &player, msg);
+                // The next key may come before `rendered`.
+                self.keys.set(keys::Mode {
+                    voting: self.is_voting(&player),
+                    ..self.keys.get()
+                });
                 if !merely_plays {
                     self.tell_speaker(&player);
                     self.check_replay(ctx, &player);

@@ -13,6 +13,7 @@ use super::support::lesson::{self, SHARDING};
 
 /// The text of each page that the browser prints, without spaces.
 pub async fn printed(page: &Page, size: PrintSize) -> Result<Vec<String>> {
+    lesson::frames(page).await?;
     let pdf = page
         .client
         .print(

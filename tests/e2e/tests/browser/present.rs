@@ -108,7 +108,9 @@ async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
         lesson::open(page, AGREEMENT).await?;
         press(page, "fm".chars()).await?;
         page.wait_for_text("#drawer .panels", "Who leads").await?;
-        press(page, "ma122234".chars()).await?;
+        press(page, "ma".chars()).await?;
+        page.wait_for(".ballot").await?;
+        press(page, "122234".chars()).await?;
         page.wait_for_text(".ballot:nth-child(2)", "3 hands")
             .await?;
         page.wait_for(".room:not(:has(.right, .verdict, #drawer))")

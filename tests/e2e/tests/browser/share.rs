@@ -257,7 +257,7 @@ async fn progress_goes_along_as_a_file_and_can_be_forgotten() -> Result<()> {
             .await?;
         let field = page.wait_for("#open-progress").await?;
         field.send_keys(&path.to_string_lossy()).await?;
-        page.wait_for_text("#kept", "1 steps done").await?;
+        page.wait_for_text("#kept", "1 step done").await?;
         page.open("").await?;
         page.wait_for_text("[data-lesson='05-sharding']", "steps done")
             .await?;

@@ -206,8 +206,9 @@ pub async fn seek(page: &Page, millis: u32) -> Result<()> {
 }
 
 /// Waits until the page has drawn what was done so far.
-async fn frames(page: &Page) -> Result<()> {
-    let script = "requestAnimationFrame(() => requestAnimationFrame(arguments[0]));";
+pub async fn frames(page: &Page) -> Result<()> {
+    let script =
+        "requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(arguments[0])));";
     page.client.execute_async(script, Vec::new()).await?;
     Ok(())
 }

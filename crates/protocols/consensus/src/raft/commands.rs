@@ -3,14 +3,14 @@
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::excerpt;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
-use faultline_sim::{Fault, NodeId, Status, World};
+use faultline_sim::NodeId;
 use faultline_view::Label;
 
 use super::chat::{Request, hash};
+use super::console::{fail_node, show_status};
 use super::process::{Answer, Ask, CLIENT, Node, Order, Rule};
 use super::server::Role;
-use super::server::elections::FIRST_LEADER;
-use super::{Raft, leader, nodes};
+use super::{Raft, leader};
 
 /// The longest text that can be said, characters.
 const TEXT_CHARS_MAX: usize = 40;
@@ -22,8 +22,6 @@ pub const ADD: &str = "add-member";
 pub const CHAT: &[&str] = &[
     "test", "status", "account", "login", "list", "send", "messages", "delete", "write",
 ];
-/// The client port of the node before node 1.
-const PORTS_AFTER: u32 = 50_050;
 
 pub const SPECS: &[CommandSpec] = &[
     CommandSpec {
@@ -164,7 +162,7 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
             .arguments::<0>("status")
             .map(|_| Own::new("status".to_owned(), show_status)),
         "fail" => node("fail <node>")
-            .map(|(node, text)| Own::new(text, move |run: &mut Scene<Raft>| fail(run, node))),
+            .map(|(node, text)| Own::new(text, move |run: &mut Scene<Raft>| fail_node(run, node))),
         _ => return chat_request(words),
     })
 }
@@ -281,48 +279,6 @@ fn leave(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
 fn members(run: &Scene<Raft>) -> Vec<NodeId> {
     let leader = leader(run).map(|(leader, _)| run.disk(leader).log.members());
     leader.map_or(Vec::new(), |members| members.nodes().collect())
-}
-
-pub fn check_may_fail(run: &Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
-    match node == FIRST_LEADER && !run.config().fail_leader {
-        false => Ok(()),
-        true => Err(CommandError(format!(
-            "Warning: Initial leader failure (node {node}) is disabled. Use '--fail-leader' if \
-             intended."
-        ))),
-    }
-}
-
-/// What the chat's demonstration does: it protects the first leader unless told otherwise.
-fn fail(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
-    check_may_fail(run, node)?;
-    let done = run.world.apply(&Fault::Crash { node });
-    done.map_err(|error| CommandError(error.to_string()))
-}
-
-/// A line for each node: whether it runs, on which of the two computers, and where it listens.
-fn show_status(run: &mut Scene<Raft>) -> Result<(), CommandError> {
-    let lines: Vec<Label> = nodes(run)
-        .map(|node| status(&run.world, node).into())
-        .collect();
-    for line in lines {
-        run.ask(CLIENT, Order::Show { line })?;
-    }
-    Ok(())
-}
-
-fn status(world: &World<Node>, node: NodeId) -> String {
-    let status = match (world.status(node), world.node(node)) {
-        (Some(Status::Up), Node::Server(server)) if server.leader.is_none() => "◌ Starting...",
-        (Some(Status::Up), _) => "● Online",
-        (Some(Status::Paused), _) => "✗ Failed",
-        _ => "○ Offline",
-    };
-    let place = if node.0 <= 2 { "Local" } else { "Remote" };
-    format!(
-        "Node {node}  {status}  {place:<6}  port {}",
-        PORTS_AFTER + node.0
-    )
 }
 
 /// Reads what is asked of the chat; none if it is nothing of the kind.

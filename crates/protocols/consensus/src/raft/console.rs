@@ -2,11 +2,17 @@
 
 use faultline_runtime::commands::Names;
 use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Prints, Script, Typed};
-use faultline_runtime::{CommandError, Lab};
+use faultline_runtime::{CommandError, Lab, Scene};
+use faultline_sim::{Fault, NodeId, Status, World};
+use faultline_view::Label;
 
-use super::commands::{CHAT, check_may_fail};
-use super::process::CLIENT;
+use super::commands::CHAT;
+use super::process::{CLIENT, Node, Order};
+use super::server::elections::FIRST_LEADER;
 use super::{Raft, nodes};
+
+/// The client port of the node before node 1.
+const PORTS_AFTER: u32 = 50_050;
 
 pub const GUIDE: Guide = Guide::new(&SCRIPTS, endpoints);
 
@@ -29,7 +35,7 @@ const SCRIPTS: [Script; 2 + CHAT.len()] = {
 fn endpoints(lab: &Lab) -> Vec<Endpoint> {
     let nodes = nodes(lab.scene::<Raft>());
     nodes
-        .map(|node| Endpoint::local(node, 50_050 + node.0))
+        .map(|node| Endpoint::local(node, PORTS_AFTER + node.0))
         .collect()
 }
 
@@ -75,4 +81,46 @@ fn chat(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
         let lines: Vec<&str> = by_client.map(|(.., line)| &**line).collect();
         lines.join("\n")
     }))
+}
+
+fn check_may_fail(run: &Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
+    match node == FIRST_LEADER && !run.config().fail_leader {
+        false => Ok(()),
+        true => Err(CommandError(format!(
+            "Warning: Initial leader failure (node {node}) is disabled. Use '--fail-leader' if \
+             intended."
+        ))),
+    }
+}
+
+/// What the chat's demonstration does: it protects the first leader unless told otherwise.
+pub fn fail_node(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
+    check_may_fail(run, node)?;
+    let done = run.world.apply(&Fault::Crash { node });
+    done.map_err(|error| CommandError(error.to_string()))
+}
+
+/// A line for each node: whether it runs, on which of the two computers, and where it listens.
+pub fn show_status(run: &mut Scene<Raft>) -> Result<(), CommandError> {
+    let lines: Vec<Label> = nodes(run)
+        .map(|node| status(&run.world, node).into())
+        .collect();
+    for line in lines {
+        run.ask(CLIENT, Order::Show { line })?;
+    }
+    Ok(())
+}
+
+fn status(world: &World<Node>, node: NodeId) -> String {
+    let status = match (world.status(node), world.node(node)) {
+        (Some(Status::Up), Node::Server(server)) if server.leader.is_none() => "◌ Starting...",
+        (Some(Status::Up), _) => "● Online",
+        (Some(Status::Paused), _) => "✗ Failed",
+        _ => "○ Offline",
+    };
+    let place = if node.0 <= 2 { "Local" } else { "Remote" };
+    format!(
+        "Node {node}  {status}  {place:<6}  port {}",
+        PORTS_AFTER + node.0
+    )
 }

@@ -41,6 +41,16 @@ impl Node {
         self.tested_version >= self.routing.version
     }
 
+    /// Whether a proposal relies on a model that has not been tried. A user may skip steps, but may
+    /// not replace the old model before the new one has served any request.
+    fn is_premature(&self, state: Routing) -> bool {
+        match state.why {
+            Why::Step => state.percent > STEPS[0] && !self.is_tested(),
+            Why::Asked => state.percent == 100 && self.tested_version == 0,
+            Why::RollBack => false,
+        }
+    }
+
     /// First phase: A asks everybody, unless it waits for votes already.
     pub fn propose(&mut self, percent: u32, why: Why, out: &mut Out) {
         let disk = out.disk();
@@ -89,9 +99,9 @@ impl Node {
         }
         if self.agreed.len() == out.others().count() {
             let mut vote = self.vote(state, out);
-            if vote.yes && state.why == Why::Step && state.percent > STEPS[0] && !self.is_tested() {
-                // The earlier steps were aborted, so start over instead of skipping them.
+            if vote.yes && self.is_premature(state) {
                 vote = Vote::no("the canary has served no request");
+                // The earlier steps were aborted, so start over instead of skipping them.
                 self.tried_percent = 0;
             }
             self.decide(state, COORDINATOR, vote, out);

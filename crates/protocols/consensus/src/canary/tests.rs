@@ -201,6 +201,15 @@ fn a_rollout_is_extended_only_after_the_canary_has_served_requests() {
 }
 
 #[test]
+fn a_user_cannot_send_all_traffic_to_an_untried_model() {
+    let untried = play::<Canary>(CALM, "1s rollout 100", "9s", 1);
+    expect(&untried, [0; 3], 0.0);
+    assert_eq!(number(&untried, "aborts"), 1.0);
+    let tried = play::<Canary>(CALM, "1s rollout 20; 6s rollout 100", "9s", 1);
+    expect(&tried, [100; 3], 0.0);
+}
+
+#[test]
 fn health_follows_the_share_of_a_bad_model() {
     let set = format!(
         "{CALM} roll_back=false canary_extra_errors_percent=40 canary_extra_latency_ms=300"

@@ -116,6 +116,8 @@ pub struct LessonPage {
     stage: NodeRef,
     watch: Option<StageWatch>,
     address: Option<Timeout>,
+    /// The fragment that this page opened with, or wrote last.
+    fragment: String,
     /// The reader has gone to a step, and done nothing since.
     went_back: bool,
     _listeners: [EventListener; 5],
@@ -261,6 +263,7 @@ impl Component for LessonPage {
             stage: NodeRef::default(),
             watch: None,
             address: None,
+            fragment: dom::fragment(),
             went_back: false,
             _listeners: listeners,
         };

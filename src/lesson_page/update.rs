@@ -81,9 +81,12 @@ impl LessonPage {
             Msg::Printing(false) => self.paper = None,
             Msg::Address => {
                 self.address = None;
+                // The reader may have followed a link whose `hashchange` has yet to arrive.
+                let has_left = dom::fragment() != self.fragment;
                 // A run too large for a link keeps the address it had; Share says why.
-                if let Ok(address) = player.read(address) {
+                if !has_left && let Ok(address) = player.read(address) {
                     dom::replace_fragment(&address);
+                    self.fragment = dom::fragment();
                 }
                 dom::flag(ADDRESS_IS_STALE, false);
                 return false;

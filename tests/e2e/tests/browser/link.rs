@@ -120,3 +120,20 @@ async fn a_link_works_where_the_site_has_a_folder_of_its_own() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn a_link_that_was_just_followed_is_not_overwritten() -> Result<()> {
+    visit("link-followed", Visit::default(), async |page| {
+        lesson::open(page, lesson::SHARDING).await?;
+        // `pushState` holds the page in the moment between a navigation and its `hashchange`.
+        page.run(
+            "document.getElementById('press-back').click();
+            history.pushState(null, '', '#/09-bully');",
+        )
+        .await?;
+        let address = lesson::address(page).await?;
+        ensure!(address.ends_with("#/09-bully"), "{address}");
+        Ok(())
+    })
+    .await
+}

@@ -2,7 +2,7 @@
 
 use faultline_course::explore::Counterexample;
 use faultline_course::puzzle::{Attempt, Puzzle, Puzzles, Tried};
-use faultline_course::{Action, Address, Run};
+use faultline_course::{Action, Address, Run, Session};
 use faultline_sim::FaultKind;
 use faultline_systems::PropertyReport;
 use yew::Callback;
@@ -113,7 +113,10 @@ pub fn show(
                 .text(words(&attempt, tried))
         });
         let best = tried.best.as_ref().and_then(|best| {
-            let address = Address::of_run(best, false).ok()?.to_string();
+            let system = workspace.player.read(Session::system);
+            let address = Address::of_run(&best.with_all_params(system), false)
+                .ok()?
+                .to_string();
             let link = el("a").set("href", address);
             let link = link.text(faults(best.fault_count()));
             Some(el("span").text("Your best: ").child(link))

@@ -12,7 +12,7 @@ use crate::app::el::{El, el};
 pub fn rule(report: &PropertyReport, on_intent: &Callback<Intent>) -> El {
     let (sign, words, class, at) = match report.state {
         PropertyState::Open => ("…", "so far: ", "open", None),
-        PropertyState::Held { at } => ("✓", "seen: ", "held", Some(at)),
+        PropertyState::Held { at } => ("✓", "held: ", "held", Some(at)),
         PropertyState::Violated { at } => ("✕", "violated: ", "violated", Some(at)),
     };
     let moment = at.map(|at| {

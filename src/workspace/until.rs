@@ -22,7 +22,7 @@ const COMPARISONS: [(Comparison, &str); 6] = [
 /// How a property can stand, by the names that checks have, with how that is said.
 const STATES: [(&str, &str); 3] = [
     ("violated", "is violated"),
-    ("held", "has been seen"),
+    ("held", "has held"),
     ("open", "is open"),
 ];
 

@@ -56,6 +56,8 @@ struct Work {
     state: State,
     /// What is run again and again.
     of: Run,
+    /// The same with all its parameters, as links hold it.
+    linked: Run,
     runs: u64,
     until: Time,
     told_ms: f64,
@@ -237,6 +239,7 @@ impl Work {
             by,
             state: State::Running,
             of: session.edits(),
+            linked: session.edits().with_all_params(session.system()),
             runs,
             until,
             told_ms: 0.0,
@@ -317,7 +320,7 @@ impl Work {
         let run = Run {
             seed,
             at: self.until.as_nanos(),
-            ..self.of.clone()
+            ..self.linked.clone()
         };
         Address::of_run(&run, false)
             .ok()

@@ -82,11 +82,12 @@ async fn start() -> Result<Client> {
         "--hide-scrollbars",
         "--window-size=1280,800",
     ];
+    let mut options = json!({ "args": arguments });
+    if let Ok(program) = std::env::var("FAULTLINE_CHROMIUM") {
+        options["binary"] = program.into();
+    }
     let mut capabilities = Map::new();
-    capabilities.insert(
-        "goog:chromeOptions".to_owned(),
-        json!({ "args": arguments }),
-    );
+    capabilities.insert("goog:chromeOptions".to_owned(), options);
     capabilities.insert(
         "goog:loggingPrefs".to_owned(),
         json!({ "browser": "ALL", "performance": "ALL" }),

@@ -20,7 +20,7 @@
 //! `cargo xtask test e2e` sets the environment: `FAULTLINE_DIST` (the folder of
 //! the finished site), `FAULTLINE_WEBDRIVER_URL` (a running chromedriver),
 //! `FAULTLINE_AXE_JS` (the axe-core script) and
-//! `FAULTLINE_PICTURES` (where pictures go).
+//! `FAULTLINE_PICTURES` (where pictures go). `FAULTLINE_CHROMIUM` may name the browser to start.
 
 mod browsers;
 mod driver;

@@ -79,8 +79,8 @@ async fn a_line_of_another_lesson_opens_it_and_what_is_typed_can_be_undone() -> 
             "Node 1 | 7001 |",
         )
         .await?;
-        let address = lesson::address(page).await?;
-        ensure!(address.contains("08-gossip"), "{address} is open");
+        page.until("location.hash.startsWith('#/08-gossip')")
+            .await?;
         page.wait_for("#console-stop").await?;
         page.click("#console-stop").await?;
         page.wait_for_text(ANSWER, "^C").await?;

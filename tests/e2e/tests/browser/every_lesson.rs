@@ -13,7 +13,7 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
     visit(name, Visit::default(), async |page| {
         let all = course::sample().into_iter().enumerate();
         for (_, address) in all.filter(|(index, _)| (index % 2 == 1) == odd) {
-            lesson::open(page, &address).await?;
+            lesson::follow(page, &address).await?;
             let (_, last) = step(page).await?;
             // A program that does more than its step asks for may lead over the next one.
             let (mut events, mut steps) = (Vec::new(), Vec::new());

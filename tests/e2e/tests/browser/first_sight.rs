@@ -90,7 +90,7 @@ async fn every_lesson_begins_with_a_picture_and_few_words() -> Result<()> {
         let mut faults = Vec::new();
         for address in course::sample() {
             screen(page, 1440, 900, false).await?;
-            lesson::open(page, &address).await?;
+            lesson::follow(page, &address).await?;
             let name = address.trim_start_matches("#/").to_owned();
             let counted = page.run(COUNT).await?;
             let number = |at: usize| counted[at].as_u64().context("a number");

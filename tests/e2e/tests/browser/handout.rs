@@ -53,7 +53,7 @@ const TEXTS: &str = r"
 async fn every_lesson_prints_with_all_its_steps_and_its_whole_picture() -> Result<()> {
     visit("handouts", Visit::default(), async |page| {
         for address in course::sample() {
-            lesson::open(page, &address).await?;
+            lesson::follow(page, &address).await?;
             let html = faultline(&["handout", &address[2..], "--format", "html"])?;
             let (_, body) = html.split_once("</style>").context("no style")?;
             let texts = page.client.execute(TEXTS, vec![body.into()]).await?;

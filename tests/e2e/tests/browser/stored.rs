@@ -8,6 +8,7 @@ use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 
 use super::support::course::checkout;
+use super::support::keyboard::press;
 use super::support::lesson::{self, door};
 use super::support::saved;
 
@@ -92,16 +93,60 @@ async fn the_first_releases_progress_and_programs_are_there() -> Result<()> {
     .await
 }
 
+/// Waits until the page shows the fingerprint that the command line gets from a link or file.
+async fn agrees_with_replay(page: &Page, source: &str) -> Result<()> {
+    let native = super::link::replay(source)?;
+    let shown = "document.querySelector('[data-fingerprint=run]')?.textContent.trim()";
+    page.until(&format!("{shown} === {}", native["fingerprint"]))
+        .await
+}
+
 #[tokio::test]
 async fn pinned_links_open_with_the_command_lines_fingerprint() -> Result<()> {
     visit("stored-links", Visit::default(), async |page| {
+        lesson::open_with_figures(page, lesson::SHARDING).await?;
         let links = fs::read_to_string(pinned("1386b63/links.tsv"))?;
         for (link, _) in links.lines().filter_map(|line| line.split_once('\t')) {
-            let native = super::link::replay(link)?;
-            lesson::open_with_figures(page, link).await?;
-            let shown = "document.querySelector('[data-fingerprint=run]')?.textContent.trim()";
-            page.until(&format!("{shown} === {}", native["fingerprint"]))
-                .await?;
+            lesson::follow(page, link).await?;
+            agrees_with_replay(page, link).await?;
+        }
+        let links = fs::read_to_string(pinned("4f50318/links.txt"))?;
+        let lines: Vec<_> = links.lines().collect();
+        // The other two never opened; see tests/compat/README.md.
+        for index in [1, 2, 5, 6, 7] {
+            let (code, run) = lines[index].split_once(' ').unwrap();
+            let run: Value = serde_json::from_str(run)?;
+            let link = format!("#/{}?run={code}", run["of"].as_str().unwrap());
+            lesson::follow(page, &link).await?;
+            agrees_with_replay(page, &link).await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn pinned_files_and_stories_open() -> Result<()> {
+    visit("stored-files", Visit::at_start(), async |page| {
+        page.click("#your-progress").await?;
+        choose(page, "#open-progress", &pinned("1386b63/progress.json")).await?;
+        page.wait_for_text("#kept", "Taken over: 15 steps done.")
+            .await?;
+
+        lesson::open_with_figures(page, "#/09-bully").await?;
+        press(page, ['s']).await?;
+        choose(page, "#story-import", &pinned("1386b63/story.zip")).await?;
+        page.until("document.getElementById('story-title')?.value === 'Who leads when two die?'")
+            .await?;
+        let story = fs::read_to_string(pinned("1386b63/story-link.txt"))?;
+        lesson::follow(page, story.trim()).await?;
+        page.wait_for_text("#say", "Who leads if 2 dies too?")
+            .await?;
+
+        for file in ["4f50318/run.json", "1386b63/run.json"].map(pinned) {
+            press(page, ['s']).await?;
+            lesson::leave(page, choose(page, "#open-run", &file)).await?;
+            agrees_with_replay(page, &file.to_string_lossy()).await?;
         }
         Ok(())
     })
@@ -116,7 +161,7 @@ async fn a_run_that_replays_differently_opens_and_says_so() -> Result<()> {
         let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("differs.json");
         fs::write(&file, run.to_string())?;
         lesson::open(page, lesson::SHARDING).await?;
-        super::support::keyboard::press(page, ['s']).await?;
+        press(page, ['s']).await?;
         choose(page, "#open-run", &file).await?;
         page.wait_for_text(".notice", "replays differently").await?;
         lesson::shown(page).await

@@ -32,7 +32,28 @@ pub async fn open(page: &Page, part: &str) -> Result<()> {
     shown(page).await
 }
 
-/// The same for a reader who has the figures always open.
+/// Follows a link from the open lesson to another run, which is quicker than loading the page.
+pub async fn follow(page: &Page, part: &str) -> Result<()> {
+    if page
+        .run("return Boolean(document.getElementById('stage'));")
+        .await?
+        == false
+    {
+        return open(page, part).await;
+    }
+    leave(page, page.run(&format!("location.hash = {part:?};"))).await
+}
+
+/// Does something that replaces the open lesson, and waits until the new one is there.
+pub async fn leave<T>(page: &Page, action: impl Future<Output = Result<T>>) -> Result<()> {
+    page.run("window.oldStage = document.getElementById('stage');")
+        .await?;
+    action.await?;
+    page.until("!oldStage.isConnected").await?;
+    shown(page).await
+}
+
+/// Opens a lesson for a reader who has the figures always open.
 pub async fn open_with_figures(page: &Page, part: &str) -> Result<()> {
     // A blank page has no storage.
     let keep = "try { localStorage.setItem('faultline.door', 'figures'); } catch {}";
@@ -216,7 +237,16 @@ pub async fn frames(page: &Page) -> Result<()> {
 /// The address, once it has come to hold the run as it is now.
 pub async fn address(page: &Page) -> Result<String> {
     frames(page).await?;
-    page.wait_for("html:not([data-address-stale])").await?;
+    // During playback the address is current for less than a frame, which polling would miss.
+    let written = "const [done] = arguments, root = document.documentElement;
+        const look = (changes) => {
+            const wasCleared = changes.some((change) => change.oldValue === null);
+            if (wasCleared || !root.hasAttribute('data-address-stale')) done();
+        };
+        new MutationObserver(look)
+            .observe(root, { attributeFilter: ['data-address-stale'], attributeOldValue: true });
+        look([]);";
+    page.client.execute_async(written, Vec::new()).await?;
     Ok(page.client.current_url().await?.into())
 }
 

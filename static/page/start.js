@@ -70,9 +70,12 @@ const [, lesson] = /^#\/([\w-]+)/.exec(location.hash) ?? [];
 if (lesson) promise(lesson).catch(() => {}); // It only passes the time.
 
 try {
-  const compiled = fetch(new URL("app_bg.wasm", site));
-  const program = await import(new URL("app.js", site));
-  await program.default({ module_or_path: compiled });
+  const isCompressed = document.querySelector("link[href$='/app.bin']");
+  const compiled = isCompressed
+    ? import(new URL("loader.js", site)).then(({ download }) => download("app"))
+    : fetch(new URL("app_bg.wasm", site));
+  const [program, code] = await Promise.all([import(new URL("app.js", site)), compiled]);
+  await program.default({ module_or_path: code });
 } catch (error) {
   fail(error instanceof Error ? error.message : String(error));
   window.dispatchEvent(new Event("unloaded"));

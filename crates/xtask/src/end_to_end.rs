@@ -11,7 +11,7 @@ use anyhow::{Context as _, Result, bail};
 
 use crate::context::Context;
 use crate::process;
-use crate::setup::browser::Browser;
+use crate::setup::browser::{Browser, headless_shell};
 use crate::setup::{apt, npm};
 use crate::test;
 
@@ -22,7 +22,7 @@ pub enum Suite {
     Development,
     /// Those for the published site, on every lesson.
     Published,
-    /// Every lesson opens and plays.
+    /// Every lesson opens and plays, within the size of a first visit.
     Smoke,
 }
 
@@ -46,11 +46,14 @@ pub fn run(context: &Context, site: &Path, browser: Browser, suite: Suite) -> Re
             "--skip any_browser:: --skip conformance:: --skip published::opening",
             "published::opening",
         ],
-        Suite::Smoke => &["any_browser::"],
+        Suite::Smoke => &["any_browser:: published::size"],
     };
     for filters in passes {
         let (_driver, mut tests) = tests(context, site, "browser", browser)?;
         tests.envs((suite == Suite::Published).then_some(test::SWEEP));
+        if suite == Suite::Development {
+            tests.envs(headless_shell().map(|shell| ("FAULTLINE_CHROMIUM", shell)));
+        }
         process::run(tests.arg("--").args(filters.split(' ')))?;
     }
     Ok(())

@@ -9,6 +9,8 @@ mod end_to_end;
 #[cfg(feature = "publish")]
 mod offline;
 mod package;
+#[cfg(any(feature = "publish", test))]
+mod packs;
 mod process;
 #[cfg(feature = "publish")]
 mod publish;

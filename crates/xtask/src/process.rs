@@ -54,19 +54,6 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs a command that complains of nothing in particular: its errors are shown if it fails.
-#[cfg(feature = "publish")]
-pub fn run_quietly(command: &mut Command) -> Result<()> {
-    let output = command
-        .output()
-        .with_context(|| format!("could not start: {}", shown(command)))?;
-    if !output.status.success() {
-        let errors = String::from_utf8_lossy(&output.stderr);
-        bail!("failed ({}): {}\n{errors}", output.status, shown(command));
-    }
-    Ok(())
-}
-
 /// Runs a command, gives its standard output, and fails if it fails; its errors are shown.
 pub fn captured(command: &mut Command) -> Result<String> {
     let output = command

@@ -39,7 +39,22 @@ const AT_ROOT: [&str; 5] = [
 ];
 
 /// What index.html names of the rest, by the beginning of the address.
-const NAMED: [&str; 4] = ["app.js", "app_bg.wasm", "course/", "page/"];
+const NAMED: [&str; 6] = [
+    "app.bin",
+    "app.js",
+    "course/",
+    "loader.js",
+    "page/",
+    "parts.js",
+];
+
+/// What index.html preloads of the program: in development, and once it is split and compressed.
+const PRELOAD: [&str; 2] = [
+    r#"<link rel="preload" href="app_bg.wasm" as="fetch" type="application/wasm" crossorigin>"#,
+    r#"<link rel="modulepreload" href="loader.js">
+    <link rel="modulepreload" href="parts.js">
+    <link rel="preload" href="app.bin" as="fetch" crossorigin>"#,
+];
 
 /// Where index.html has room for the version.
 const NO_VERSION: &str = "name=\"version\" content=\"\"";
@@ -47,12 +62,11 @@ const NO_VERSION: &str = "name=\"version\" content=\"\"";
 /// Builds the site.
 pub fn run(context: &Context) -> Result<()> {
     let toolchain = Toolchain::new(context)?;
-    let packages = npm::Packages::new(context)?
-        .context("publishing needs Node.js with npm, which make scripts and modules small")?;
+    let packages = npm::Packages::required(context)?;
     let _lock = context.lock(&context.target(), "dist")?;
     let site = Site::with(context, "published", PROFILE);
     let _ = fs::remove_dir_all(&site.folder);
-    println!("  building the page and the engine for learner code (ten minutes the first time)");
+    println!("  building the page and the engine for learner code (half an hour the first time)");
     site.copy_files()?;
     site.build_lessons()?;
     let mut cargo = toolchain.cargo(context, "rustc")?;
@@ -66,9 +80,11 @@ pub fn run(context: &Context) -> Result<()> {
     ]);
     // The relocations tell which code and data belong together.
     process::run(cargo.args(["--features", "split", "--", "-Clink-arg=--emit-relocs"]))?;
-    split::program(context, &packages, &site.compiled("app"), &site.folder)?;
+    let parts = split::program(context, &site.compiled("app"), &site.folder)?;
     site.build_learner_code(&toolchain)?;
-    optimise(context, &packages, &site.folder)?;
+    let modules = [files(&site.folder, "wasm")?, files(&parts.folder, "wasm")?];
+    optimise(context, &packages, &modules.concat())?;
+    parts.pack(&site.folder)?;
     bundle(context, &packages, &site.folder)?;
     let dist = context.dist();
     let _ = fs::remove_dir_all(&dist);
@@ -89,6 +105,8 @@ fn bundle(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()
         fs::remove_file(sheet)?;
     }
     fs::rename(bundled, looks)?;
+    let loader = context.root.join("crates/xtask/src/loader.js");
+    packages.bundle_module(context, &loader, &site.join("loader.js"))?;
     for script in files(site, "js")? {
         if script != site.join(offline::SCRIPT) {
             packages.minify(context, &script)?;
@@ -126,6 +144,7 @@ fn place(site: &Path, dist: &Path) -> Result<()> {
         NO_VERSION,
         &NO_VERSION.replace("\"\"", &format!("\"{version}\"")),
     )?;
+    replace(PRELOAD[0], PRELOAD[1])?;
     for name in NAMED {
         replace(&format!("=\"{name}"), &format!("=\"{version}/{name}"))?;
     }
@@ -156,8 +175,7 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>> {
 }
 
 /// Runs binaryen over the page's WebAssembly, unless it did so before, on all processors.
-fn optimise(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()> {
-    let modules = files(site, "wasm")?;
+fn optimise(context: &Context, packages: &npm::Packages, modules: &[PathBuf]) -> Result<()> {
     let kept = context.target().join("binaryen");
     fs::create_dir_all(&kept)?;
     let with = Sha256::new()

@@ -1,135 +1,111 @@
 //! The published program in parts: what a first visit needs, and what loads on demand.
 //!
-//! `wasm_split_cli_support` cuts the program where the page's `lazy!` says so. What several parts
-//! need becomes a file of its own for each such set of parts, more than a hundred in all. So what
-//! at least [`SHARED_MIN`] parts need is merged into the part that every visit starts with: some
-//! bytes more, a tenth of the requests. A large file is worth its request, unless most parts need it.
+//! `wasm_split_cli_support` cuts the program where the page's `lazy!` says so. Code that several
+//! parts share becomes one chunk per set of parts, hundreds in all and most of them tiny. A large
+//! chunk is a file of its own. The small chunks of each part are concatenated into one pack, even
+//! though that repeats them in other packs. So a part takes few requests and downloads only code
+//! that it uses, however many other systems there are.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
-use std::path::Path;
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, anyhow};
+use lzma_rust2::{CheckType, XzOptions, XzWriter};
 
 use crate::context::Context;
-use crate::process;
-use crate::setup::npm;
+use crate::packs::{Lists, packs};
 use crate::site::bind;
 
-/// What so many parts need comes with the first.
-const SHARED_MIN: usize = 3;
-/// From so many bytes on, before it is optimised, a file is large.
-const LARGE_BYTES: u64 = 7_000;
+/// From this size on, a shared chunk is worth a request of its own.
+const LARGE_BYTES: usize = 12_000;
 
 /// The script from which the program imports the functions that load its parts, which are named
 /// as `wasm_split_helpers` names them.
 const LOADER: &str = "parts.js";
-/// What it begins with. The parts import memory and table of the first part.
 const LOADER_HEAD: &str = "\
 import { initSync } from \"./app.js\";
-const first = () => initSync(undefined, undefined);
-const files = new Map();
-function load(file) {
-  if (!files.has(file)) {
-    const answer = fetch(new URL(`${file}.wasm`, import.meta.url));
-    const loaded = WebAssembly.instantiateStreaming(answer, { __wasm_split: first() });
-    // Another try may have more luck.
-    loaded.catch(() => files.delete(file));
-    files.set(file, loaded);
-  }
-  return files.get(file);
-}
-const part = (...names) => async (callback, data) => {
-  let loaded = true;
-  await Promise.all(names.map(load)).catch((error) => {
-    console.error(error);
-    loaded = false;
-  });
-  first().__indirect_function_table.get(callback)(data, loaded);
-};
+import { part } from \"./loader.js\";
 ";
 
-/// Splits a compiled program and puts it into a site as `app.js`, `app_bg.wasm` and its parts.
-pub fn program(
-    context: &Context,
-    packages: &npm::Packages,
-    module: &Path,
-    site: &Path,
-) -> Result<()> {
-    let parts = context.target().join("parts");
-    let _ = fs::remove_dir_all(&parts);
-    fs::create_dir_all(&parts)?;
+/// A program that has been split.
+pub struct Parts {
+    /// Where its chunks are, as `.wasm` files.
+    pub folder: PathBuf,
+    /// The chunks that each part needs.
+    needs: Lists,
+}
+
+/// Splits a compiled program and puts its main module into a site as `app.js` and `app_bg.wasm`.
+pub fn program(context: &Context, module: &Path, site: &Path) -> Result<Parts> {
+    let folder = context.target().join("parts");
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder)?;
     let program = fs::read(module).with_context(|| format!("reading {module:?}"))?;
-    let first = parts.join("app.wasm");
+    let first = folder.join("app.wasm");
     let link = format!("./{LOADER}");
     let mut options = wasm_split_cli_support::Options::new(&program);
-    options.output_dir = &parts;
+    options.output_dir = &folder;
     options.main_out_path = &first;
     options.link_name = &link;
     let split = wasm_split_cli_support::transform(options)
         .map_err(|error| anyhow!("splitting {}: {error:?}", module.display()))?;
     bind(&first, "app", site, true)?;
+    fs::remove_file(first)?;
+    let needs = split.prefetch_map.into_iter().collect();
+    Ok(Parts { folder, needs })
+}
 
-    let is_large = |file: &str| {
-        fs::metadata(parts.join(format!("{file}.wasm"))).is_ok_and(|one| one.len() >= LARGE_BYTES)
-    };
-    let shared = shared(&split.prefetch_map, is_large);
-    let mut merge = process::command("node", &parts);
-    // A name for each module, by which others import from it.
-    merge.arg(packages.binaryen_tool("wasm-merge"));
-    merge.arg(site.join("app_bg.wasm")).arg("__wasm_split");
-    for file in &shared {
-        merge.arg(format!("{file}.wasm")).arg(file);
-    }
-    merge.args(["--all-features", "--rename-export-conflicts", "--output"]);
-    // It warns of names that it does not know, for each file.
-    process::run_quietly(merge.arg(site.join("app_bg.wasm")))?;
-
-    let mut loader = LOADER_HEAD.to_owned();
-    for (part, files) in split.prefetch_map.iter().collect::<BTreeMap<_, _>>() {
-        let files: Vec<_> = files.iter().filter(|file| !shared.contains(file)).collect();
-        for file in &files {
-            let file = format!("{file}.wasm");
-            fs::copy(parts.join(&file), site.join(&file))
-                .with_context(|| format!("copying {file}"))?;
+impl Parts {
+    /// Compresses a site's main module, and adds the packs and their list. A pack is a series of
+    /// chunks, each after its number and its length as big-endian 32-bit integers.
+    pub fn pack(&self, site: &Path) -> Result<()> {
+        let main = site.join("app_bg.wasm");
+        write_compressed(site, "app", &fs::read(&main)?)?;
+        fs::remove_file(main)?;
+        let mut chunks = BTreeMap::new();
+        for name in self.needs.values().flatten() {
+            if !chunks.contains_key(name.as_str()) {
+                let file = self.folder.join(format!("{name}.wasm"));
+                let code = fs::read(&file).with_context(|| format!("reading {file:?}"))?;
+                let head = [u32::try_from(chunks.len())?, u32::try_from(code.len())?];
+                let head = head.map(u32::to_be_bytes).concat();
+                chunks.insert(name.as_str(), [head, code].concat());
+            }
         }
-        let names = serde_json::to_string(&files)?;
-        writeln!(
-            loader,
-            "export const __wasm_split_load_{part} = part(...{names});"
-        )?;
+        let mut loader = LOADER_HEAD.to_owned();
+        for part in self.needs.keys() {
+            let packs = packs(&self.needs, part, |name| chunks[name].len() >= LARGE_BYTES);
+            for (pack, names) in &packs {
+                let bytes: Vec<_> = names
+                    .iter()
+                    .map(|name| &chunks[name.as_str()][..])
+                    .collect();
+                write_compressed(site, pack, &bytes.concat())?;
+            }
+            let names = serde_json::to_string(&packs.keys().collect::<Vec<_>>())?;
+            writeln!(
+                loader,
+                "export const __wasm_split_load_{part} = part(initSync, {names});"
+            )?;
+        }
+        Ok(fs::write(site.join(LOADER), loader)?)
     }
-    fs::write(site.join(LOADER), loader)?;
-    Ok(())
 }
 
-/// The files that come with the first part, of the files that each part needs.
-fn shared(needs: &HashMap<String, Vec<String>>, is_large: impl Fn(&str) -> bool) -> Vec<&String> {
-    let mut counts = BTreeMap::<_, usize>::new();
-    for file in needs.values().flatten() {
-        *counts.entry(file).or_default() += 1;
-    }
-    let shared = counts.into_iter().filter(|(file, count)| {
-        *count >= SHARED_MIN && (!is_large(file) || *count * 2 > needs.len())
-    });
-    shared.map(|(file, _)| file).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_many_parts_need_comes_first() {
-        let needs = [
-            ("a", ["all", "a"]),
-            ("b", ["all", "two"]),
-            ("c", ["all", "two"]),
-        ];
-        let owned =
-            |(part, files): (&str, [&str; 2])| (part.to_owned(), files.map(str::to_owned).to_vec());
-        let needs = needs.into_iter().map(owned).collect();
-        assert_eq!(shared(&needs, |_| true), ["all"]);
-    }
+/// GitHub Pages offers only gzip, and xz makes WebAssembly a sixth smaller than that does. The file
+/// is named `.bin` because some web servers refuse extensions that they do not know.
+fn write_compressed(site: &Path, name: &str, bytes: &[u8]) -> Result<()> {
+    let mut options = XzOptions::with_preset(9);
+    options.set_check_sum_type(CheckType::Crc32);
+    // The browser allocates the whole dictionary.
+    options.lzma_options.dict_size = 1 << 20;
+    // Instructions are not aligned.
+    options.lzma_options.pb = 0;
+    let mut writer = XzWriter::new(Vec::new(), options)?;
+    writer.write_all(bytes)?;
+    let file = site.join(format!("{name}.bin"));
+    fs::write(&file, writer.finish()?).with_context(|| format!("writing {file:?}"))
 }

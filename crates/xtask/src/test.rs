@@ -1,7 +1,9 @@
 //! `cargo xtask test` and `cargo xtask check`: every check, cheapest first.
 
 use std::env;
+use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
+use std::thread;
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
@@ -37,8 +39,12 @@ pub struct Options {
 enum Step {
     /// Formatting.
     Fmt,
+    /// ESLint and tsc.
+    Scripts,
     /// Lints.
     Clippy,
+    /// Compiles the native tests and the site at the same time, which keeps all cores busy.
+    Compile,
     /// Native tests, documentation examples included.
     Native,
     /// Lesson folders alone; the native tests lint them too.
@@ -118,7 +124,9 @@ impl Step {
     fn name(self) -> &'static str {
         match self {
             Self::Fmt => "fmt",
+            Self::Scripts => "scripts",
             Self::Clippy => "clippy",
+            Self::Compile => "compile",
             Self::Native => "native",
             Self::Lint => "lint",
             Self::Site => "site",
@@ -133,14 +141,16 @@ impl Step {
     fn expectation(self) -> &'static str {
         match self {
             Self::Fmt => "the format of every file (a second)",
-            Self::Clippy => "lints (2 minutes the first time, then seconds)",
+            Self::Scripts => "lints and types of JavaScript (seconds)",
+            Self::Clippy => "lints (4 minutes the first time, then seconds)",
+            Self::Compile => "the native tests and the site (12 minutes the first time)",
             Self::Native => "native tests (5 minutes the first time, then a minute)",
             Self::Lint => "lesson folders (seconds)",
             Self::Site => "the page and its engine (6 minutes the first time, then seconds)",
             Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",
             Self::E2e => "the page in a browser (4 minutes)",
             Self::Doc => "documentation (a minute the first time, then seconds)",
-            Self::Published => "the site as it is published (20 minutes the first time)",
+            Self::Published => "the site as it is published (45 minutes the first time)",
             Self::Smoke => "every lesson of the site in dist/ (3 minutes)",
         }
     }
@@ -169,14 +179,14 @@ impl Step {
     fn needs_tools(self) -> bool {
         matches!(
             self,
-            Self::Site | Self::Wasm | Self::E2e | Self::Published | Self::Smoke
+            Self::Compile | Self::Site | Self::Wasm | Self::E2e | Self::Published | Self::Smoke
         )
     }
 
     /// Sets up what the step needs.
     fn prepare(self, context: &Context, browser: Browser) -> Result<()> {
         match self {
-            Self::Site => {
+            Self::Compile | Self::Site => {
                 wasm::Toolchain::new(context)?;
                 npm::Packages::new(context)?;
             }
@@ -197,6 +207,8 @@ impl Step {
         let in_browser =
             |site: &Path, suite| end_to_end::run(context, site, options.browser, suite);
         match self {
+            Self::Scripts => npm::Packages::required(context)?.check_scripts(context),
+            Self::Compile => compile(context),
             Self::Native => {
                 // Examples are left to clippy.
                 let tests = format!("cargo test {WORKSPACE} --no-fail-fast --tests");
@@ -242,6 +254,16 @@ impl Step {
             Self::Fmt | Self::Clippy | Self::Doc => Ok(()),
         }
     }
+}
+
+fn compile(context: &Context) -> Result<()> {
+    thread::scope(|scope| {
+        let site = scope.spawn(|| Site::new(context).build_all(&wasm::Toolchain::new(context)?));
+        let tests = format!("cargo test {WORKSPACE} --tests --no-run");
+        process::run(&mut process::parsed(&tests, &context.root))?;
+        build_programs(context)?;
+        site.join().unwrap_or_else(|panic| resume_unwind(panic))
+    })
 }
 
 /// Builds the command line and the lesson compiler from what the native tests have compiled.

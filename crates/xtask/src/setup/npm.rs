@@ -75,6 +75,15 @@ impl Packages {
         process::run(&mut esbuild)
     }
 
+    /// Lints and type-checks the JavaScript.
+    pub fn check_scripts(&self, context: &Context) -> Result<()> {
+        ["eslint/bin/eslint.js", "typescript/bin/tsc"]
+            .iter()
+            .try_for_each(|tool| {
+                process::run(process::command("node", &context.root).arg(self.folder.join(tool)))
+            })
+    }
+
     /// The accessibility checker that end-to-end tests load into the page.
     pub fn axe(&self) -> PathBuf {
         self.folder.join("axe-core/axe.min.js")
@@ -84,14 +93,14 @@ impl Packages {
 /// What only publishing needs.
 #[cfg(feature = "publish")]
 impl Packages {
-    /// A tool of binaryen's, a script for node.
-    pub fn binaryen_tool(&self, name: &str) -> PathBuf {
-        self.folder.join("binaryen/bin").join(name)
-    }
-
     /// Binaryen, the optimiser, a module for node.
     pub fn binaryen(&self) -> PathBuf {
         self.folder.join("binaryen/index.js")
+    }
+
+    /// Like [`Self::bundle`], for a module whose exports other scripts import.
+    pub fn bundle_module(&self, context: &Context, input: &Path, output: &Path) -> Result<()> {
+        self.esbuild(context, &["--bundle", "--format=esm"], input, output)
     }
 
     /// Makes a script smaller.

@@ -1,0 +1,62 @@
+// Loads the published program. split.rs writes the files that this reads.
+
+import { XzReadableStream } from "xz-decompress";
+
+/**
+ * Downloads and decompresses a file of the program.
+ * @param {string} name
+ * @returns {Promise<ArrayBuffer>}
+ */
+export async function download(name) {
+  const response = await fetch(new URL(`${name}.bin`, import.meta.url));
+  if (!response.ok || !response.body) throw new Error(`${response.url}: ${response.status}`);
+  return new Response(new XzReadableStream(response.body)).arrayBuffer();
+}
+
+/** @type {Map<string | number, Promise<unknown>>} Packs by name, and chunks by number. */
+const started = new Map();
+
+/**
+ * Does something only once, unless it fails.
+ * @param {string | number} key
+ * @param {() => Promise<unknown>} start
+ */
+function once(key, start) {
+  if (!started.has(key)) {
+    const promise = start();
+    promise.catch(() => started.delete(key));
+    started.set(key, promise);
+  }
+  return started.get(key);
+}
+
+/**
+ * A chunk can be in several packs. Instantiating it twice would reset its data.
+ * @param {string} name
+ * @param {WebAssembly.Exports} main
+ */
+async function loadPack(name, main) {
+  const pack = new DataView(await download(name));
+  const chunks = [];
+  for (let at = 0; at < pack.byteLength; ) {
+    const code = new Uint8Array(pack.buffer, at + 8, pack.getUint32(at + 4));
+    chunks.push(once(pack.getUint32(at), () => WebAssembly.instantiate(code, { __wasm_split: main })));
+    at += 8 + code.length;
+  }
+  await Promise.all(chunks);
+}
+
+/**
+ * Makes the function that `wasm_split_helpers` calls to load a part.
+ * @param {() => WebAssembly.Exports & { __indirect_function_table: WebAssembly.Table }} main
+ * @param {string[]} packs
+ * @returns {(callback: number, data: number) => Promise<void>}
+ */
+export const part = (main, packs) => async (callback, data) => {
+  let loaded = true;
+  await Promise.all(packs.map((name) => once(name, () => loadPack(name, main())))).catch((error) => {
+    console.error(error);
+    loaded = false;
+  });
+  main().__indirect_function_table.get(callback)(data, loaded);
+};

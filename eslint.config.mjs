@@ -1,0 +1,21 @@
+import js from "@eslint/js";
+import globals from "globals";
+
+// Scripts that predate this check. tsconfig.json exempts them too.
+const exempt = [
+  "crates/xtask/src/live.js",
+  "crates/xtask/src/optimise.mjs",
+  "src/workspace/code/editor.js",
+  "static/code/worker.js",
+  "static/page/start.js",
+  "static/sw.js",
+  "tests/e2e/tests/browser/support/focus.js",
+  "tests/e2e/tests/browser/support/layout.js",
+  "tests/e2e/tests/browser/support/pixels.js",
+];
+
+export default [
+  { ignores: ["dist/", "target/", ...exempt] },
+  js.configs.recommended,
+  { languageOptions: { globals: globals.browser } },
+];

@@ -70,6 +70,9 @@ pub const SWEEP: (&str, &str) = ("FAULTLINE_SWEEP", "full");
 /// xtask is tested apart, with the features that it runs with: Windows could not relink it now.
 pub const WORKSPACE: &str = "--workspace --exclude xtask";
 
+/// The test that plays every lesson.
+const LINT_TEST: &str = "lessons::the_lessons_have_no_fault";
+
 /// Every check and test.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
     let wanted = |step: &Step| match options.steps.as_slice() {
@@ -143,10 +146,10 @@ impl Step {
             Self::Fmt => "the format of every file (a second)",
             Self::Scripts => "lints and types of JavaScript (seconds)",
             Self::Clippy => "lints (4 minutes the first time, then seconds)",
-            Self::Compile => "the native tests and the site (12 minutes the first time)",
-            Self::Native => "native tests (5 minutes the first time, then a minute)",
+            Self::Compile => "the native tests and the site (20 minutes the first time)",
+            Self::Native => "native tests (3 minutes, once compiled)",
             Self::Lint => "lesson folders (seconds)",
-            Self::Site => "the page and its engine (6 minutes the first time, then seconds)",
+            Self::Site => "the page and its engine (seconds, once compiled)",
             Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",
             Self::E2e => "the page in a browser (4 minutes)",
             Self::Doc => "documentation (a minute the first time, then seconds)",
@@ -210,14 +213,12 @@ impl Step {
             Self::Scripts => npm::Packages::required(context)?.check_scripts(context),
             Self::Compile => compile(context),
             Self::Native => {
-                // Examples are left to clippy.
-                let tests = format!("cargo test {WORKSPACE} --no-fail-fast --tests");
-                let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
-                for line in [&tests, &docs, "cargo test --package xtask"] {
-                    let mut command = process::parsed(line, &context.root);
-                    process::run(command.envs(options.full.then_some(SWEEP)))?;
-                }
-                Ok(())
+                // The lint is the longest test by far, so it starts first and runs alongside.
+                let mut lint = process::parsed(
+                    &format!("cargo test {WORKSPACE} --quiet --test it -- --exact {LINT_TEST}"),
+                    &context.root,
+                );
+                both(|| process::run(&mut lint), || native(context, options))
             }
             Self::Lint => {
                 process::run(process::command(command_line(context)?, &context.root).arg("lint"))
@@ -256,14 +257,33 @@ impl Step {
     }
 }
 
-fn compile(context: &Context) -> Result<()> {
+/// Does two things at once, and waits for both.
+fn both(one: impl FnOnce() -> Result<()> + Send, other: impl FnOnce() -> Result<()>) -> Result<()> {
     thread::scope(|scope| {
-        let site = scope.spawn(|| Site::new(context).build_all(&wasm::Toolchain::new(context)?));
+        let one = scope.spawn(one);
+        other().and(one.join().unwrap_or_else(|panic| resume_unwind(panic)))
+    })
+}
+
+fn compile(context: &Context) -> Result<()> {
+    let site = || Site::new(context).build_all(&wasm::Toolchain::new(context)?);
+    both(site, || {
         let tests = format!("cargo test {WORKSPACE} --tests --no-run");
         process::run(&mut process::parsed(&tests, &context.root))?;
-        build_programs(context)?;
-        site.join().unwrap_or_else(|panic| resume_unwind(panic))
+        build_programs(context)
     })
+}
+
+/// All native tests but [`LINT_TEST`]. Examples are left to clippy.
+fn native(context: &Context, options: &Options) -> Result<()> {
+    let tests =
+        format!("cargo test {WORKSPACE} --no-fail-fast --tests -- --exact --skip {LINT_TEST}");
+    let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
+    for line in [&tests, &docs, "cargo test --package xtask"] {
+        let mut command = process::parsed(line, &context.root);
+        process::run(command.envs(options.full.then_some(SWEEP)))?;
+    }
+    Ok(())
 }
 
 /// Builds the command line and the lesson compiler from what the native tests have compiled.

@@ -13,14 +13,17 @@ use super::{Site, dom};
 use crate::content::course;
 use crate::workspace::download::File;
 
-/// What the dialog holds.
-pub fn content(site: &Site) -> Html {
-    html! { <Keeping site={site.clone()} /> }
+const FILE_NAME: &str = "faultline-progress.json";
+
+/// What the dialog holds. Within a lesson progress cannot be reset: the lesson would save it again.
+pub fn content(site: &Site, can_reset: bool) -> Html {
+    html! { <Keeping site={site.clone()} {can_reset} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     site: Site,
+    can_reset: bool,
 }
 
 /// What is asked or said.
@@ -61,9 +64,8 @@ fn Keeping(props: &Props) -> Html {
             let mut file = File::new();
             file.text()
                 .push_str(&Backup::of(&Local, &progress).to_text());
-            let name = "faultline-progress.json";
-            said.set(match file.save(name, "application/json") {
-                true => Said::Done(format!("Saved as {name}.")),
+            said.set(match file.save(FILE_NAME, "application/json") {
+                true => Said::Done(format!("Saved as {FILE_NAME}.")),
                 false => Said::Failed("This browser does not let the page save a file.".into()),
             });
         })
@@ -148,16 +150,17 @@ fn Keeping(props: &Props) -> Html {
             el("p").class("muted").child(label),
             el("p").child(field),
         ]))
-        .child(part([
-            el("p").child(button("forget", "btn", "Begin afresh\u{2026}").on_click(ask)),
-            el("div").child_some(sure),
-        ]))
         .child(words)
+        .child_some(props.can_reset.then(|| {
+            part([
+                el("p").child(button("forget", "btn", "Begin afresh\u{2026}").on_click(ask)),
+                el("div").child_some(sure),
+            ])
+        }))
         .into()
 }
 
-/// Merges a backup or a progress file into what is here, and says how that went.
-async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> {
+async fn read(file: &web_sys::File) -> Result<Backup, String> {
     if file.size() > MAX_BYTES as f64 {
         return Err(format!(
             "{} is too large: a backup has at most {} MB.",
@@ -168,8 +171,15 @@ async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> 
     let bytes = JsFuture::from(file.array_buffer()).await;
     let bytes = bytes.map_err(|_| "The browser could not read the file.")?;
     let text = decode(&js_sys::Uint8Array::new(&bytes).to_vec());
-    let text = text.map_err(|why| format!("{}: {why}", file.name()))?;
-    let backup = Backup::from_text(&text).map_err(|why| why.to_string())?;
+    let text = text.map_err(|_| "This is not a Faultline backup: it is not Unicode text.")?;
+    Backup::from_text(&text).map_err(|why| why.to_string())
+}
+
+/// Merges a backup or a progress file into what is here, and says how that went.
+async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> {
+    let backup = read(file).await.map_err(|why| {
+        format!("{why} Your work is unchanged. Backups are saved as {FILE_NAME}.")
+    })?;
     let restored = backup.restore(&Local, course());
     let mut progress = (*site.progress).clone();
     progress.merge(super::stored_progress());

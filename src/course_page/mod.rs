@@ -126,7 +126,7 @@ fn Foot(props: &FootProps) -> Html {
     let (show, hide) = (open.clone(), open.clone());
     let dialog = open.then(|| {
         let site = props.site.clone();
-        let content = Callback::from(move |tools: &'static Tools| (tools.progress)(&site));
+        let content = Callback::from(move |tools: &'static Tools| (tools.progress)(&site, true));
         let content = html! { <Part<Tools> {content} /> };
         let on_close = Callback::from(move |()| hide.set(false));
         html! { <Dialog id="progress-dialog" title="Your progress" {content} {on_close} /> }

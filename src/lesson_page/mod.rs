@@ -130,6 +130,8 @@ pub enum Over {
     Text,
     /// How to share the run.
     Share,
+    /// Saving and restoring a backup.
+    Backup,
     /// What the keys do.
     Help,
 }
@@ -631,11 +633,14 @@ impl LessonPage {
         let (id, title) = match over {
             Over::Text => ("text-dialog", "The whole lesson"),
             Over::Share => ("share-dialog", "Share this run"),
+            Over::Backup => ("progress-dialog", "Back up or restore"),
             Over::Help => ("help-dialog", "Help"),
         };
         let (workspace, lesson) = (self.workspace(ctx, player), self.lesson);
-        let content =
-            Callback::from(move |tools: &'static Tools| (tools.over)(&workspace, lesson, over));
+        let site = ctx.props().site.clone();
+        let content = Callback::from(move |tools: &'static Tools| {
+            (tools.over)(&site, &workspace, lesson, over)
+        });
         let on_close = ctx.link().callback(|()| Msg::Over(None));
         let content = html! { <Part<Tools> {content} /> };
         html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }

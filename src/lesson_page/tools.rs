@@ -40,9 +40,9 @@ pub struct Tools {
     /// What is behind a door.
     pub door: fn(&DoorProps) -> Html,
     /// What stands over the page.
-    pub over: fn(&Workspace, LessonRef, Over) -> Html,
-    /// What the dialog on the reader's progress holds.
-    pub progress: fn(&Site) -> Html,
+    pub over: fn(&Site, &Workspace, LessonRef, Over) -> Html,
+    /// What the dialog on the reader's progress holds, with a way to reset it or without.
+    pub progress: fn(&Site, bool) -> Html,
     /// The speaker's window, with letter keys or without.
     pub speaker: fn(bool) -> Html,
     /// Opens a run file, or says why not.
@@ -112,10 +112,11 @@ fn door(props: &DoorProps) -> Html {
     }
 }
 
-fn over(workspace: &Workspace, lesson: LessonRef, over: Over) -> Html {
+fn over(site: &Site, workspace: &Workspace, lesson: LessonRef, over: Over) -> Html {
     match over {
         Over::Text => text::whole(lesson),
         Over::Share => share::content(workspace, lesson),
+        Over::Backup => progress_dialog::content(site, false),
         Over::Help => text::help(),
     }
 }

@@ -102,6 +102,11 @@ impl LessonPage {
                     .id("letter-keys")
                     .on_click(site.on_letter_keys.reform(|_| ())),
             ),
+            always(
+                button_of("", "Back up or restore your work")
+                    .id("backup")
+                    .on_click(link.callback(|_| Msg::Over(Some(Over::Backup)))),
+            ),
             always(item("again", "Begin this lesson again", Press::Again)),
             always(el("a").set("href", "#/").text("All lessons")),
         ];

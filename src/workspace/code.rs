@@ -239,6 +239,8 @@ enum Msg {
     Load(usize),
     /// A program that the reader wrote before.
     Design(String),
+    /// A version from the history.
+    Restore(String),
     /// The version history opens or closes.
     History(bool),
     Reset,
@@ -344,7 +346,7 @@ impl Component for Code {
         } = ctx.props();
         let is_replaced = matches!(
             msg,
-            Msg::Load(_) | Msg::Design(_) | Msg::Reset | Msg::Solution
+            Msg::Load(_) | Msg::Design(_) | Msg::Restore(_) | Msg::Reset | Msg::Solution
         );
         if is_replaced || matches!(msg, Msg::Run) {
             self.rest = None;
@@ -416,6 +418,11 @@ impl Component for Code {
                 }
             }
             Msg::Design(code) => self.show(code),
+            Msg::Restore(code) => {
+                storage::report(self.draft.restore(&Local, &code));
+                self.show(code);
+                self.last = kept::Last::said("Version restored. Press Run to try it.");
+            }
             Msg::History(shows) => self.shows_history = shows,
             Msg::Reset => {
                 let text = kept::starter(*lesson, &template(workspace));
@@ -509,7 +516,7 @@ impl Component for Code {
             .child_some(self.shows_history.then(|| {
                 let link = ctx.link();
                 let on_close = link.callback(|()| Msg::History(false));
-                history::dialog(ctx.props().lesson, link.callback(Msg::Design), on_close)
+                history::dialog(ctx.props().lesson, link.callback(Msg::Restore), on_close)
             }))
             .into()
     }

@@ -9,6 +9,7 @@ use faultline_course::Course;
 use faultline_course::export::{LessonSteps, progress_file, read_progress_file};
 use faultline_runtime::text::shortened;
 use serde::Deserialize;
+use serde_json::error::Category;
 use serde_json::{Value, json};
 
 use crate::merge::{Merged, merge};
@@ -96,7 +97,17 @@ impl Backup {
         if text.len() > MAX_BYTES {
             return Err(bad(&format!("it is larger than {} MB", MAX_BYTES >> 20)));
         }
-        let head: Head = serde_json::from_str(text).map_err(|why| bad(&why.to_string()))?;
+        if text.trim().is_empty() {
+            return Err(bad("the file is empty"));
+        }
+        let head: Head = serde_json::from_str(text).map_err(|why| {
+            let cause = match why.classify() {
+                Category::Eof => "the file is incomplete",
+                Category::Data => "it is another kind of JSON file",
+                Category::Syntax | Category::Io => "it is not valid JSON",
+            };
+            bad(&format!("{cause} ({why})"))
+        })?;
         if head.product != "Faultline progress" {
             return Err(bad(&format!(
                 "its product is {:?}. Run files open under Share in a lesson",

@@ -54,6 +54,15 @@ impl Draft {
         };
     }
 
+    /// The learner goes back to an older version, which becomes their latest program.
+    ///
+    /// # Errors
+    /// It could not be saved.
+    pub fn restore(&mut self, store: &dyn Store, text: &str) -> Result<(), Full> {
+        self.replace(text);
+        self.make_latest(store)
+    }
+
     /// The learner has changed the text.
     ///
     /// # Errors

@@ -83,8 +83,10 @@ impl Component for History {
             }
             code.clone()
         });
-        let note = "Your program is saved in this browser as you type. \
-                    Restoring a version keeps all the others.";
+        let note = format!(
+            "{} saved in this browser. Restoring one keeps all the others.",
+            counted(self.versions.len() as u64, "version")
+        );
         el("div")
             .child(el("p").class("muted").text(note))
             .child(el("div").class("history").children([list, preview]))

@@ -109,7 +109,10 @@ fn a_wrong_file_is_refused_with_the_cause() {
         ),
         (good.replace("\"dark\"", "7"), "expected a string"),
         (pinned("1386b63/run.json"), "under Share"),
-        (good[..40].to_owned(), "EOF"),
+        (good[..40].to_owned(), "incomplete (EOF"),
+        (String::new(), "empty"),
+        ("{}".to_owned(), "another kind of JSON"),
+        ("hello".to_owned(), "not valid JSON"),
     ] {
         let why = Backup::from_text(&wrong).unwrap_err().to_string();
         assert!(why.contains(cause), "{why}");

@@ -38,6 +38,16 @@ fn a_stray_key_in_the_lessons_program_does_not_replace_the_learners() {
 }
 
 #[test]
+fn a_restored_version_is_the_latest_and_the_abandoned_one_stays() {
+    let store = Memory::default();
+    let mut draft = typed(&store);
+    draft.edit(&store, 2, "abandoned").unwrap();
+    draft.restore(&store, OWN).unwrap();
+    assert_eq!(latest(&store, "l"), OWN);
+    assert_eq!(store.programs("l"), ["abandoned", OWN]);
+}
+
+#[test]
 fn deleting_at_once_or_key_by_key_keeps_the_text() {
     let held: Vec<_> = (0..OWN.len()).rev().map(|end| &OWN[..end]).collect();
     for edits in [&["x"][..], &["", "x"], &held] {

@@ -6,12 +6,13 @@ use faultline_e2e::{Visit, visit};
 use super::code::{HASH, until_written, write};
 use super::support::keyboard::press;
 use super::support::layout::assert_sound;
-use super::support::lesson;
+use super::support::{lesson, saved};
 
 #[tokio::test]
 async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
     visit("history", Visit::default(), async |page| {
         let (mine, other) = ("def hash(key): return 31", "# from another tab");
+        saved::catch(page).await?;
         lesson::open(page, HASH).await?;
         write(page, mine).await?;
         lesson::go_on(page).await?;
@@ -36,7 +37,15 @@ async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
         page.click(".versions label:nth-child(3)").await?;
         page.click("#history-restore").await?;
         until_written(page, mine).await?;
-        page.until("!document.querySelector('dialog')").await
+        page.until("!document.querySelector('dialog, #code-own')")
+            .await?;
+
+        page.click("#more summary").await?;
+        page.click("#backup").await?;
+        let (_, backup) = saved::by(page, "#save-progress").await?;
+        let backup: serde_json::Value = serde_json::from_str(&backup)?;
+        assert_eq!(backup["storage"]["faultline.code.13-hash"], mine);
+        Ok(())
     })
     .await
 }

@@ -262,8 +262,18 @@ fn a_shard_outlives_one_of_its_machines() {
         );
         // One machine of three is not enough.
         let alone = play::<Transactions>("", "3s crash A1; 3s crash A2; 3s get Ann", "30s", seed);
-        let commits = number(&alone, "commits");
-        assert!(commits < 8.0, "{commits}: {}", replay(&alone));
+        // Other shards go on committing, but nothing does that needs A's accounts, Ann and Dan.
+        let mut doomed = Vec::new();
+        for (at, _, line) in alone.scene::<Transactions>().log_after(0) {
+            let (id, what) = line.split_once(": ").unwrap_or_default();
+            if *at >= Time::from_secs(3) && (what.contains("Ann") || what.contains("Dan")) {
+                doomed.push(id);
+            }
+            let commits = what.contains("commit") && doomed.contains(&id);
+            assert!(!commits, "{line}: {}", replay(&alone));
+        }
+        let aborts = number(&alone, "aborts");
+        assert!(doomed.len() > 5 && aborts > 5.0, "{}", replay(&alone));
     }
 }
 

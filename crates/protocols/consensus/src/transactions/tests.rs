@@ -265,11 +265,12 @@ fn a_shard_outlives_one_of_its_machines() {
         // Other shards go on committing, but nothing does that needs A's accounts, Ann and Dan.
         let mut doomed = Vec::new();
         for (at, _, line) in alone.scene::<Transactions>().log_after(0) {
+            let line = line.to_string();
             let (id, what) = line.split_once(": ").unwrap_or_default();
             if *at >= Time::from_secs(3) && (what.contains("Ann") || what.contains("Dan")) {
-                doomed.push(id);
+                doomed.push(id.to_owned());
             }
-            let commits = what.contains("commit") && doomed.contains(&id);
+            let commits = what.contains("commit") && doomed.iter().any(|one| one == id);
             assert!(!commits, "{line}: {}", replay(&alone));
         }
         let aborts = number(&alone, "aborts");

@@ -18,6 +18,8 @@ struct Slot {
     due: Key,
     /// The good entry in the queue, `Order::NONE` when there is none. Never after `due`.
     queued: Key,
+    /// When it was last set.
+    since: Time,
     /// The entry of the latest setting.
     cause: Cause,
     node: NodeId,
@@ -107,6 +109,7 @@ impl Timers {
         self.slots.push(Slot {
             due: NO_KEY,
             queued: NO_KEY,
+            since: Time::ZERO,
             cause: Cause::NONE,
             node,
             generation: 0,
@@ -131,6 +134,19 @@ impl Timers {
             self.sweep(queue);
         }
         true
+    }
+
+    /// Records when a timer was set, so that a picture can show how much of it is left.
+    #[inline(always)]
+    pub(crate) fn set_since(&mut self, id: TimerId, now: Time) {
+        if let Some(slot) = self.slots.get_mut(id.slot() as usize) {
+            slot.since = now;
+        }
+    }
+
+    /// When a timer of [`Timers::iter`] was last set.
+    pub(crate) fn since(&self, id: TimerId) -> Time {
+        self.slots[id.slot() as usize].since
     }
 
     /// Says which trace entry set a timer.

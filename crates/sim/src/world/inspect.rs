@@ -10,7 +10,7 @@ use litemap::LiteMap;
 
 use crate::clock::Clock;
 use crate::counts::{Counts, Summary};
-use crate::world::{Flight, Kernel, Loss, Status, World};
+use crate::world::{Flight, Kernel, Loss, PendingTimer, Status, World};
 use crate::{Entry, EntryId, Network, NodeId, Process, Purpose, Recording, Stream, Time, TimerId};
 
 impl Kernel {
@@ -254,6 +254,19 @@ impl<P: Process> World<P> {
         timers
             .filter(move |&(_, owner, _)| owner == node)
             .filter_map(|(id, _, due)| Some((id, self.core.timers.get(id.slot())?, due)))
+    }
+
+    /// The timers of all nodes.
+    pub fn pending_timers(&self) -> impl Iterator<Item = PendingTimer<'_, P::Timer>> {
+        let timers = &self.core.kernel.timers;
+        timers.iter().filter_map(|(id, node, due)| {
+            Some(PendingTimer {
+                node,
+                since: timers.since(id),
+                due,
+                timer: self.core.timers.get(id.slot())?,
+            })
+        })
     }
 
     /// Does not keep entries before this one, because the caller has them from an earlier pass.

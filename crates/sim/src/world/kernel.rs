@@ -19,7 +19,7 @@ use crate::world::losses::{Loss, Losses};
 use crate::{EntryId, MessageId, Network, NodeId, Payload, Purpose, Span, Stream, Time};
 
 /// Where on its way a message is shown to be lost by the network.
-const LOST_AT: f32 = 0.5;
+pub(super) const LOST_AT: f32 = 0.5;
 
 /// What the world keeps of a node besides its own state and its disk.
 #[derive(Clone)]

@@ -21,6 +21,13 @@ pub struct Loss {
     pub way: f32,
 }
 
+impl Loss {
+    /// Whether the network lost it as it was sent, so that it was never in flight.
+    pub fn is_at_send(&self) -> bool {
+        self.way == super::kernel::LOST_AT
+    }
+}
+
 /// The latest losses, the oldest first. They are part of no trace and no fingerprint.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Losses(VecDeque<Loss>);

@@ -71,6 +71,27 @@ pub struct Flight<'a, M> {
     pub duplicate: bool,
 }
 
+/// A timer that has not fired yet.
+#[derive(Clone, Copy, Debug)]
+pub struct PendingTimer<'a, T> {
+    /// Whose it is.
+    pub node: NodeId,
+    /// When it was last set.
+    pub since: Time,
+    /// When it fires; in the past if it waits for a paused node.
+    pub due: Time,
+    /// What it carries.
+    pub timer: &'a T,
+}
+
+impl<T> PendingTimer<'_, T> {
+    /// The share of its time that is left, from 1 to 0.
+    pub fn left(&self, now: Time) -> f32 {
+        let whole = self.due.since(self.since).as_nanos().max(1);
+        (self.due.since(now).as_nanos() as f64 / whole as f64) as f32
+    }
+}
+
 /// A running system.
 ///
 /// A clone is a checkpoint: it goes on exactly as the original does.

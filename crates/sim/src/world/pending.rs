@@ -106,7 +106,9 @@ impl Kernel {
     pub(crate) fn set_timer(&mut self, node: NodeId, after: Span) -> TimerId {
         let at = (self.due(node, after), self.next_sequence());
         let set = self.timers.set(&mut self.queue, at, node);
-        set.unwrap_or(Self::NO_TIMER)
+        let id = set.unwrap_or(Self::NO_TIMER);
+        self.timers.set_since(id, self.now);
+        id
     }
 
     /// Records that a timer was set; true if the caller is to keep what it carries for the entry
@@ -132,6 +134,7 @@ impl Kernel {
         if !self.timers.reset(&mut self.queue, (due, sequence), id) {
             return false;
         }
+        self.timers.set_since(id, self.now);
         if self.trace.is_on() {
             let recorded = self.record(Some(node), Kind::TimerSet { id, due }, None);
             self.timers.set_cause(id, recorded.cause);

@@ -5,6 +5,7 @@
 //! Shapes that come in numbers (dots, line segments, arcs, arrow heads) are one [`Shape`] with
 //! many points, so that an adapter sets its style once and fills one path.
 
+mod geometry;
 mod shape;
 mod target;
 
@@ -26,6 +27,8 @@ pub struct DisplayList {
     text: String,
     targets: Vec<Target>,
     #[serde(skip)]
+    omitted: Vec<String>,
+    #[serde(skip)]
     pub(crate) scratch: Scratch,
 }
 
@@ -35,7 +38,6 @@ pub(crate) struct Scratch {
     pub order: Vec<(u32, u32, u32, u32)>,
     pub taken: Vec<Rect>,
     pub places: Vec<Point>,
-    pub spots: Vec<(Point, Point)>,
 }
 
 /// What is in the buffers is of no concern to anybody else.
@@ -58,6 +60,20 @@ impl DisplayList {
         self.points.clear();
         self.text.clear();
         self.targets.clear();
+        self.omitted.clear();
+    }
+
+    /// Records text that was left out or cut for lack of room, so that a test can fail on it.
+    pub fn omit(&mut self, words: &str) {
+        if !words.is_empty() {
+            self.omitted.push(words.to_owned());
+        }
+    }
+
+    /// The texts that did not fit.
+    #[must_use]
+    pub fn omitted(&self) -> &[String] {
+        &self.omitted
     }
 
     /// The shapes, in painting order.
@@ -150,7 +166,7 @@ impl DisplayList {
         })
     }
 
-    /// The rectangle that a text takes, estimated as [`crate::measure`] does.
+    /// The rectangle that a text takes.
     #[must_use]
     pub fn text_bounds(&self, text: &Text) -> Rect {
         let content = self.str(text.content);
@@ -222,6 +238,7 @@ impl DisplayList {
                 Geometry::Text(text) => {
                     text.size *= scale;
                     if text.size < least {
+                        self.omit(other.str(text.content));
                         continue;
                     }
                     text.at = place(&text.at);

@@ -1,18 +1,23 @@
-//! How wide a text will be, near enough to lay out by.
+//! How wide a text is in the stage's font, a subset of Arimo in `static/page/fonts`.
 //!
-//! The page's typeface is the system's, so its metrics are unknown here; these widths are
-//! those of a wide system face (Noto Sans), so that a text is seldom wider than expected.
+//! The subset has no kerning or ligatures, so a text is exactly as wide as its characters. Other
+//! characters come from the reader's fonts: their widths are estimates, which the canvas enforces.
 
 use crate::display::{Family, Weight};
+
+/// Code point, regular advance and bold advance of every character of the font, ascending. The
+/// test `the_table_of_advances_is_that_of_the_font` keeps it current.
+const ADVANCES: &[(u16, u16, u16)] = &include!("measure/advances.in");
+const UNITS_PER_EM: f32 = 2048.0;
 
 /// Width of a text in pixels at a size in pixels.
 #[must_use]
 pub fn width(text: &str, size: f32, weight: Weight, family: Family) -> f32 {
-    let mut em: f32 = text.chars().map(|c| advance(c, family)).sum();
+    let mut em: f32 = text.chars().map(|c| advance(c, weight, family)).sum();
     if family == Family::Figure {
         em -= 0.05 * text.chars().count() as f32;
     }
-    em * size * stretch(weight, family)
+    em * size
 }
 
 /// The part of a text's start that fits a width, and whether anything was left out; room for
@@ -22,11 +27,10 @@ pub fn fit(text: &str, limit: f32, size: f32, weight: Weight, family: Family) ->
     if width(text, size, weight, family) <= limit {
         return (text, false);
     }
-    let unit = size * stretch(weight, family);
-    let room = limit - advance('…', family) * unit;
+    let room = limit - advance('…', weight, family) * size;
     let mut used = 0.0;
     for (index, c) in text.char_indices() {
-        used += advance(c, family) * unit;
+        used += advance(c, weight, family) * size;
         if used > room {
             return (text[..index].trim_end(), true);
         }
@@ -34,17 +38,21 @@ pub fn fit(text: &str, limit: f32, size: f32, weight: Weight, family: Family) ->
     (text, false)
 }
 
-fn stretch(weight: Weight, family: Family) -> f32 {
-    match (weight, family) {
-        (Weight::Strong, Family::Sans) => 1.06,
-        (Weight::Strong, Family::Serif) => 1.04,
-        (Weight::Regular, Family::Serif) => 0.92,
-        _ => 1.0,
-    }
-}
-
 /// Advance of a character in units of the type's size.
-fn advance(c: char, family: Family) -> f32 {
+fn advance(c: char, weight: Weight, family: Family) -> f32 {
+    // The table begins with printable ASCII, which needs no search.
+    let index = match c {
+        ' '..='~' => Ok(c as usize - ' ' as usize),
+        _ => ADVANCES.binary_search_by_key(&u32::from(c), |entry| u32::from(entry.0)),
+    };
+    if let (Ok(index), false) = (index, family == Family::Mono) {
+        let (_, regular, bold) = ADVANCES[index];
+        let units = match weight {
+            Weight::Regular => regular,
+            Weight::Strong => bold,
+        };
+        return f32::from(units) / UNITS_PER_EM;
+    }
     match c {
         // Controls, combining marks and joiners take no room.
         '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' => 0.0,
@@ -55,15 +63,9 @@ fn advance(c: char, family: Family) -> f32 {
         '\u{f900}'..='\u{faff}' | '\u{ff00}'..='\u{ff60}' => 1.0,
         '\u{1f000}'.. => 1.3,
         _ if family == Family::Mono => 0.61,
-        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' | ' ' | '·' => 0.29,
-        'f' | 't' | 'r' | '(' | ')' | '[' | ']' | '/' | '"' | '-' => 0.40,
-        'm' | 'M' | 'W' | '@' | '%' | '…' | '→' => 0.93,
-        'w' | 'N' | 'O' | 'Q' | 'G' | 'H' | 'U' | 'D' | '&' => 0.77,
-        'A'..='Z' => 0.63,
-        's' | 'c' | 'z' | 'k' | 'v' | 'x' | 'y' => 0.53,
-        '0'..='9' | 'a' | 'e' | '_' | '?' => 0.57,
-        'b'..='u' => 0.62,
-        _ => 0.65,
+        // Arrows, shapes and dingbats.
+        '\u{2190}'..='\u{2bff}' => 1.0,
+        _ => 0.7,
     }
 }
 
@@ -81,7 +83,7 @@ mod tests {
         );
         let (cut, shortened) = fit(text, whole / 2.0, 12.0, Weight::Regular, Family::Sans);
         assert!(shortened && !cut.is_empty() && text.starts_with(cut));
-        let shown = width(cut, 12.0, Weight::Regular, Family::Sans) + 0.93 * 12.0;
+        let shown = width(cut, 12.0, Weight::Regular, Family::Sans) + 12.0;
         assert!(shown <= whole / 2.0);
         assert_eq!(
             fit(text, 0.0, 12.0, Weight::Regular, Family::Sans),

@@ -9,13 +9,13 @@
 mod bars;
 mod context;
 mod spacetime;
-mod topology;
 
 pub use context::node_name;
-pub(crate) use context::push_node_name;
+pub(crate) use context::{cross, push_node_name};
 pub use spacetime::{SpaceTimeFrame, lanes_that_fit, space_time};
 
 use crate::display::{DisplayList, Rect, Size};
+use crate::mechanism::paint_cluster;
 use crate::panel::{Panel, Topology};
 use context::{PaintContext, TypeSizes};
 
@@ -50,14 +50,7 @@ pub fn paint_untitled(panel: &Panel, size: Size, list: &mut DisplayList) {
 pub fn cluster(panel: &Topology, size: Size, list: &mut DisplayList) {
     list.clear();
     let whole = Rect::new(0.0, 0.0, size.width, size.height);
-    topology_into(panel, whole, size.scale, list);
-}
-
-/// Adds nodes, links and messages within a rectangle of a list.
-pub(crate) fn topology_into(panel: &Topology, within: Rect, scale: f32, list: &mut DisplayList) {
-    if within.width >= 1.0 && within.height >= 1.0 {
-        topology::paint(panel, &mut PaintContext::new(within, scale, list));
-    }
+    paint_cluster(panel, whole, size.scale, list);
 }
 
 /// The height in pixels at which a panel of this width reads best beside a stage: as many
@@ -95,7 +88,7 @@ fn any(panel: &Panel, context: &mut PaintContext) {
             crate::picture::paint(panel, context.area, context.scale, context.list);
         }
         Panel::Bars(panel) => bars::paint(panel, context),
-        Panel::Topology(panel) => topology::paint(panel, context),
+        Panel::Topology(panel) => paint_cluster(panel, context.area, context.scale, context.list),
         // The page sets tables as tables, and has charts drawn by plotters.
         Panel::Table(_) | Panel::Series(_) => {}
     }

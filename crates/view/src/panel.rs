@@ -1,10 +1,12 @@
 //! Panels: plain data that says what there is to see, not where on the screen it goes.
 
+use std::borrow::Cow;
 use std::fmt::Write as _;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::mechanism::Mechanism;
 use crate::picture::{Block, Picture};
 
 /// Text on a panel. Shared, so that a view made sixty times a second copies no strings.
@@ -22,10 +24,13 @@ pub struct View {
     pub headline: Block,
     /// What signs and fills mean; nothing where the picture says it itself.
     pub legend: Block,
-    /// The large picture.
+    /// The picture of the result.
     pub stage: Picture,
     /// Nodes, links and messages in flight.
     pub cluster: Topology,
+    /// What the system draws around its cluster.
+    #[serde(skip)]
+    pub mechanism: Mechanism,
     /// Other pictures, for who looks closer.
     pub panels: Vec<Panel>,
 }
@@ -117,18 +122,37 @@ pub struct Topology {
     /// While the network is split: on which side of the split each node is, in the order of
     /// `nodes`. Empty while it is whole.
     pub sides: Vec<u32>,
+    /// What the nodes' timers are, for the legend, e.g. "election timeout".
+    #[serde(default)]
+    pub timer_name: Label,
+}
+
+/// The shape of a node.
+#[derive(Clone, Copy, Debug, Default, Eq, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum NodeKind {
+    /// A circle.
+    #[default]
+    Server,
+    /// A laptop.
+    Client,
+    /// A cylinder.
+    Storage,
+    /// A box, for a load balancer, a cache or a registry.
+    Box,
 }
 
 /// A node of a [`Topology`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct TopologyNode {
     /// The name commands use, e.g. "D" or "3".
     pub name: Label,
-    /// Within the node's circle, e.g. "3".
+    /// Within the node where it fits, else beside it, e.g. "3".
     pub label: Label,
-    /// Beneath the label, within the circle, e.g. "term 3"; may be empty.
+    /// Beside the node, in its tone, e.g. "term 3"; may be empty.
     pub state: Label,
-    /// Beneath the node, e.g. "246 keys"; may be empty.
+    /// Beside the node, in grey, e.g. "246 keys"; may be empty.
     pub caption: Label,
     /// What the node holds, in a row beneath its caption; may be empty.
     pub cells: Vec<TopologyCell>,
@@ -138,10 +162,20 @@ pub struct TopologyNode {
     pub tone: Tone,
     /// Place in the picture, each from 0 to 1; none: the painter sets nodes on a circle.
     pub place: Option<(f32, f32)>,
-    /// Drawn with a second outline and a star: leader, coordinator, current target.
+    /// Solid, with a star: leader, coordinator, current target.
     pub lead: bool,
-    /// Filled with its tone: it has what the picture is about, e.g. the news.
+    /// Tinted: it holds the value that is being followed.
     pub filled: bool,
+    /// Its shape.
+    pub kind: NodeKind,
+    /// Beside the node, in bold, e.g. "Follower". "Crashed" and "Paused" take its place.
+    pub role: Label,
+    /// Dashed: it stands for election.
+    pub candidate: bool,
+    /// The share of its timer that is left, from 1 to 0.
+    pub timer: Option<f32>,
+    /// How many requests wait in its queue, if it has one.
+    pub queue: Option<u32>,
 }
 
 /// A thing that a node holds: an entry of its log, a number of its version vector.
@@ -168,6 +202,7 @@ pub struct TopologyLink {
 
 /// A message in flight in a [`Topology`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct TopologyMessage {
     /// The message's number among those of its sender; see [`push_message_id`].
     pub number: u32,
@@ -183,6 +218,12 @@ pub struct TopologyMessage {
     pub label: Label,
     /// Its tone, e.g. its sender's.
     pub tone: Tone,
+    /// Its name in the protocol, written beside it, e.g. "RequestVote".
+    pub name: Cow<'static, str>,
+    /// A second line, shown while there are few messages, e.g. "term 3".
+    pub detail: Label,
+    /// Hollow: it answers another message.
+    pub reply: bool,
 }
 
 /// Adds the id of a message to a text, as commands name it: "2.17", or "2.c3" for a copy.
@@ -207,6 +248,9 @@ pub struct TopologyLoss {
     pub age: f32,
     /// The tone it had in flight.
     pub tone: Tone,
+    /// It was lost as it was sent, so it is first shown travelling to where it is dropped.
+    #[serde(default)]
+    pub at_send: bool,
 }
 
 /// One bar per thing.

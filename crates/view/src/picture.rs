@@ -93,6 +93,7 @@ pub use drawing::{Drawing, word};
 pub use frame::{Fill, Frame, FrameShape, Line};
 pub use over::*;
 pub(crate) use paint::paint;
+pub(crate) use sizes::Sizes;
 pub use stage::{Stage, says};
 
 use serde::{Deserialize, Serialize};

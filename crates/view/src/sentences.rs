@@ -38,6 +38,14 @@ pub fn view(view: &View) -> Vec<String> {
     out
 }
 
+/// The mechanism: the cluster, then what the system draws around it.
+#[must_use]
+pub fn mechanism(view: &View) -> Vec<String> {
+    let mut out = vec![panels::cluster(&view.cluster)];
+    out.extend(view.mechanism.describe());
+    out
+}
+
 /// The headline in words, e.g. "74.6 % 746 of 1,000 keys moved."; none where there is none.
 #[must_use]
 pub fn headline(view: &View) -> Option<String> {

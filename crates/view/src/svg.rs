@@ -6,15 +6,15 @@
 mod shape;
 
 use crate::display::{DisplayList, Size};
+use crate::mechanism::Focus;
 use crate::number::push_short;
 use crate::panel::View;
 use crate::picture::Stage;
 use crate::sentences;
 use crate::theme::Theme;
 
-/// Typefaces of the picture; the reader's system gives them.
-const SANS: &str =
-    "-apple-system,'Segoe UI','Nimbus Sans','Helvetica Neue',Arial,'Noto Sans',sans-serif";
+/// The stage's font, then fonts with the same metrics, so that an exported file needs none embedded.
+const SANS: &str = "Arimo,'Liberation Sans',Arial,Helvetica,sans-serif";
 
 /// What a picture is called, for those who do not see it.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -37,6 +37,18 @@ pub fn view(view: &View, size: Size, theme: &Theme) -> String {
     write(&list, size, theme, words)
 }
 
+/// Writes the mechanism of a view as a stand-alone SVG, with its text alternative.
+#[must_use]
+pub fn mechanism(view: &View, size: Size, focus: &Focus, theme: &Theme) -> String {
+    let mut list = DisplayList::new();
+    crate::mechanism::paint(view, size, focus, &mut list);
+    let words = Description {
+        title: &view.title,
+        description: &sentences::mechanism(view).join(" "),
+    };
+    write(&list, size, theme, words)
+}
+
 /// Writes a list as a stand-alone SVG of a size on the theme's paper.
 #[must_use]
 pub fn write(list: &DisplayList, size: Size, theme: &Theme, words: Description) -> String {
@@ -52,7 +64,7 @@ pub fn write(list: &DisplayList, size: Size, theme: &Theme, words: Description) 
     push_short(&mut out, f64::from(size.height));
     out.push_str("\" font-family=\"");
     out.push_str(SANS);
-    out.push_str("\" style=\"font-variant-numeric:tabular-nums\" stroke-linejoin=\"round\">\n");
+    out.push_str("\" style=\"font-kerning:none\" stroke-linejoin=\"round\">\n");
     for (tag, text) in [("title", words.title), ("desc", words.description)] {
         if !text.is_empty() {
             out.push('<');

@@ -280,7 +280,7 @@ pub enum Family {
     Sans,
     /// Every character of one width.
     Mono,
-    /// The teacher's own words.
+    /// A headline. It is set in the stage's font too, whose widths are known.
     Serif,
     /// Large figures: the interface's typeface, set tight.
     Figure,

@@ -32,6 +32,12 @@ pub enum TargetKind {
     Event,
     /// The cursor in time, which can be dragged.
     Cursor,
+    /// A button on the stage; its id is the command that it gives.
+    Action,
+    /// A partition or a cut link; its id is the command that heals it. It is for pointers only.
+    Cut,
+    /// A stop of a slider; its id is `parameter=value`.
+    Setting,
 }
 
 /// Where a target is.

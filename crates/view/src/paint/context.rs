@@ -11,8 +11,6 @@ pub struct TypeSizes {
     pub small: f32,
     /// Ordinary labels.
     pub body: f32,
-    /// What is read first.
-    pub large: f32,
     /// Free space at the edge.
     pub margin: f32,
 }
@@ -27,7 +25,6 @@ impl TypeSizes {
         Self {
             small: body * 0.92,
             body,
-            large: body * 1.3,
             margin: (side * 0.025).clamp(4.0, 60.0),
         }
     }
@@ -188,10 +185,6 @@ impl<'a> PaintContext<'a> {
         free
     }
 }
-
-/// The radius of the smallest dot that has an arrow in it, pixels. A smaller one would look hollow:
-/// there the arrow head stands alone.
-pub const DOT_RADIUS_MIN: f32 = 3.0;
 
 /// Where the base line lies for a text whose middle is at `y`.
 pub fn baseline(y: f32, size: f32) -> f32 {

@@ -157,6 +157,9 @@ impl<'s> Letters<'s> {
             height <= rect.height + 1.0
         };
         let shown = lines.iter().take_while(fits).count();
+        for piece in lines[shown..].iter().flat_map(|line| &line.pieces) {
+            list.omit(piece.words);
+        }
         let height: f32 = lines[..shown].iter().map(|line| line.size * LEADING).sum();
         let mut y = rect.y + (rect.height - height) * part(down);
         for line in &lines[..shown] {
@@ -187,6 +190,9 @@ impl<'s> Letters<'s> {
             let room = rect.right() - left - piece.x;
             let (words, cut) =
                 measure::fit(piece.words, room + 0.1, size, weight(run), family(run));
+            if cut {
+                list.omit(piece.words);
+            }
             if words.is_empty() || cut && words.chars().count() < 2 {
                 continue;
             }

@@ -252,7 +252,7 @@ impl<'a> Painter<'a, '_> {
             }
             Content::Drawing(drawing) => drawing.paint(self.list, inner, &sizes),
             Content::Cluster(topology) => {
-                crate::paint::topology_into(topology, inner, self.scale, self.list);
+                crate::mechanism::paint_cluster(topology, inner, self.scale, self.list);
             }
             Content::Nothing
             | Content::Grid(_)
@@ -460,6 +460,7 @@ impl<'a> Painter<'a, '_> {
         let size = self.sizes().of(TextSize::Small, self.sizes().unit);
         let width = measure::width(&link.label, size, Weight::Strong, Family::Sans);
         if length < width * 1.3 {
+            self.list.omit(&link.label);
             return;
         }
         let radius = self.sizes().unit * 0.6;

@@ -144,7 +144,7 @@ fn name(nodes: &[TopologyNode], index: u32) -> &str {
 fn topology_details(topology: &Topology, out: &mut Vec<String>) {
     if topology.nodes.len() <= NAMED {
         for node in &topology.nodes {
-            let mut parts: Vec<&str> = [&node.state, &node.caption]
+            let mut parts: Vec<&str> = [&node.role, &node.state, &node.caption]
                 .into_iter()
                 .map(|part| &**part)
                 .filter(|part| !part.is_empty())

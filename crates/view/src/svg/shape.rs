@@ -9,7 +9,6 @@ use crate::measure;
 use crate::number::push_short;
 use crate::theme::Theme;
 
-const SERIF: &str = "'Iowan Old Style','Palatino Linotype',Palatino,P052,Georgia,serif";
 const MONO: &str = "ui-monospace,'JetBrains Mono','Noto Sans Mono',monospace";
 /// Texts of this size or more, in pixels, are as wide as they were laid out, whatever the reader's
 /// typeface: what stands beside them counts on it.
@@ -116,9 +115,8 @@ fn write_text(out: &mut String, content: &str, text: &Text, shape: &Shape, theme
         attribute(out, " font-weight", text.weight.number() as f32);
     }
     let family = match text.family {
-        Family::Sans | Family::Figure => "",
+        Family::Sans | Family::Figure | Family::Serif => "",
         Family::Mono => MONO,
-        Family::Serif => SERIF,
     };
     if !family.is_empty() {
         out.push_str(" font-family=\"");

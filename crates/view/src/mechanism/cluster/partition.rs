@@ -1,8 +1,6 @@
-//! A split network: a broken line between the sides.
+//! Finds straight lines that separate the sides of a partition.
 
-use crate::display::{Anchor, Dash, Point, Rect, Stroke};
-use crate::paint::context::{PaintContext, Style};
-use crate::panel::Tone;
+use crate::display::{Point, Rect};
 
 /// A line between two sides is looked for in so many directions: at least, at most, and for
 /// each node. Two neighbours on a circle leave room for lines of a whole turn over the number
@@ -10,8 +8,6 @@ use crate::panel::Tone;
 const DIRECTIONS: (usize, usize, usize) = (48, 256, 4);
 /// Sides beyond so many get no line of their own.
 const LINES_MAX: usize = 4;
-/// What stands at the line.
-const NAME: &str = "partition";
 
 /// A straight line that has one side of a split on its left and all others on its right.
 pub(super) struct Split {
@@ -70,19 +66,19 @@ fn along(across: Point, place: Point) -> f32 {
     across.x * place.x + across.y * place.y
 }
 
-/// How much of the way from `a` to `b` lies before the first line, else half.
-pub(super) fn crossing(splits: &[Split], a: Point, b: Point) -> f32 {
+/// How much of the way from `a` to `b` lies before the first line that it crosses.
+pub(super) fn crossing(splits: &[Split], a: Point, b: Point) -> Option<f32> {
     let cross = |split: &Split| {
         let before = along(split.across, a) - split.offset;
         let after = along(split.across, b) - split.offset;
         (before * after < 0.0).then(|| before / (before - after))
     };
-    splits.iter().find_map(cross).unwrap_or(0.5)
+    splits.iter().find_map(cross)
 }
 
 impl Split {
     /// The part of the line within a rectangle, its upper end first.
-    fn within(&self, area: Rect) -> Option<(Point, Point)> {
+    pub(super) fn within(&self, area: Rect) -> Option<(Point, Point)> {
         let origin = Point::new(self.across.x * self.offset, self.across.y * self.offset);
         let way = Point::new(-self.across.y, self.across.x);
         let (mut from, mut to) = (f32::MIN, f32::MAX);
@@ -111,40 +107,6 @@ impl Split {
     }
 }
 
-/// The lines, beneath the nodes.
-pub(super) fn lines(splits: &[Split], context: &mut PaintContext) {
-    let lines = splits.iter().filter_map(|split| split.within(context.area));
-    let width = (context.sizes.body * 0.14).max(1.5);
-    let stroke = Stroke::new(Tone::Bad, width).dashed(Dash::Dashed);
-    context.list.segments(lines, stroke);
-}
-
-/// What they are, where there is room.
-pub(super) fn names(splits: &[Split], context: &mut PaintContext) {
-    let style = Style::new(context.sizes.small, Tone::Bad)
-        .strong()
-        .halo()
-        .anchor(Anchor::Middle);
-    let (width, height) = (style.width(NAME), style.size * 1.1);
-    for split in splits {
-        let Some((upper, lower)) = split.within(context.area) else {
-            continue;
-        };
-        for fraction in [0.0, 1.0, 0.12, 0.88, 0.25, 0.75] {
-            let point = upper.toward(lower, fraction);
-            let (left, right) = (context.area.x, context.area.right() - width);
-            let x = (point.x - width / 2.0).min(right).max(left);
-            let (top, bottom) = (context.area.y, context.area.bottom() - height);
-            let y = (point.y - height / 2.0).min(bottom).max(top);
-            if context.claim(Rect::new(x, y, width, height)) {
-                let at = Point::new(x + width / 2.0, y + style.size * 0.85);
-                context.label(NAME, at, style, width + 1.0);
-                break;
-            }
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -169,6 +131,7 @@ mod tests {
                     assert_eq!(beyond, *side == 1, "{cut} of {count}");
                 }
                 let way = crossing(&splits, places[0], places[count - 1]);
+                let way = way.expect("the link crosses the line");
                 let met = places[0].toward(places[count - 1], way);
                 let off = along(splits[0].across, met) - splits[0].offset;
                 assert!(

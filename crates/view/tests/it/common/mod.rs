@@ -131,6 +131,8 @@ pub fn topology(nodes: u32, messages: u32) -> Topology {
                 progress: random.next() as f32,
                 label: format!("Transfer key_{index}").into(),
                 tone: Tone::Series(from as u8),
+                name: "Transfer".into(),
+                ..TopologyMessage::default()
             }
         })
         .collect();
@@ -167,6 +169,7 @@ pub fn split_topology(nodes: u32) -> Topology {
             way: if to % 2 == 0 { 1.0 } else { 0.5 },
             age: to as f32 / nodes as f32,
             tone: Tone::Bad,
+            at_send: to % 2 == 1,
         })
         .collect();
     split
@@ -264,6 +267,7 @@ pub fn view() -> View {
         legend: text("● stayed"),
         stage: sketches::gossip(),
         cluster: cluster.clone(),
+        mechanism: mechanism::Mechanism::default(),
         panels: vec![
             Panel::Topology(cluster),
             Panel::Bars(bars(4)),

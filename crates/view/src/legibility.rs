@@ -1,0 +1,83 @@
+//! Finds text in a painted picture that a reader could not read.
+
+use crate::display::{DisplayList, Geometry, Paint, Point, Rect, Shape, Size, Text};
+
+/// The least size of text on a stage, in pixels at scale 1.
+pub const SMALLEST_TEXT: f32 = 13.0;
+/// Lines fainter than this, such as hatching, do not spoil the text over them.
+const FAINT: f32 = 0.29;
+
+/// One sentence for each text that is omitted, cut, too small, off the canvas, overlapped or
+/// struck through.
+#[must_use]
+pub fn faults(list: &DisplayList, size: Size) -> Vec<String> {
+    let omitted = list.omitted().iter();
+    let mut faults: Vec<_> = omitted
+        .map(|words| format!("{words:?} does not fit"))
+        .collect();
+    let canvas = Rect::new(0.0, 0.0, size.width, size.height).inset(-0.5, -0.5);
+    let mut earlier: Vec<(&str, Rect)> = Vec::new();
+    for (index, shape) in list.shapes().iter().enumerate() {
+        let Geometry::Text(text) = &shape.geometry else {
+            continue;
+        };
+        let (words, bounds) = (list.str(text.content), list.text_bounds(text));
+        if text.size < SMALLEST_TEXT * size.scale - 0.01 {
+            faults.push(format!("{words:?} is only {:.1} px high", text.size));
+        }
+        if !canvas.contains(&bounds) {
+            faults.push(format!("{words:?} leaves the canvas"));
+        }
+        // The bounds include side bearings and leading, where nothing is inked.
+        let ink = bounds.inset(0.75, text.size * 0.14);
+        for (other, _) in earlier.iter().filter(|(_, other)| other.overlaps(&ink)) {
+            faults.push(format!("{words:?} overlaps {other:?}"));
+        }
+        if is_struck_through(list, index, text, ink) {
+            faults.push(format!("a line strikes through {words:?}"));
+        }
+        earlier.push((words, ink));
+    }
+    faults
+}
+
+/// Whether a visible line crosses a text: one painted over it, or one beneath it that neither a
+/// halo nor an opaque shape hides.
+fn is_struck_through(list: &DisplayList, index: usize, text: &Text, ink: Rect) -> bool {
+    let (beneath, over) = list.shapes().split_at(index);
+    let crosses = |shape: &Shape| {
+        let is_visible = shape.stroke.is_some_and(|line| line.paint.opacity > FAINT);
+        is_visible && any_segment(list, shape, &|segment| ink.is_crossed_by(segment))
+    };
+    let mut showing = beneath
+        .iter()
+        .rev()
+        .take_while(|one| !hides(list, one, ink));
+    over.iter().any(crosses) || !text.halo && showing.any(crosses)
+}
+
+fn any_segment(list: &DisplayList, shape: &Shape, test: &dyn Fn((Point, Point)) -> bool) -> bool {
+    let holds = |pair: &[Point]| test((pair[0], pair[1]));
+    match shape.geometry {
+        Geometry::Segments { points } => list.points(points).chunks_exact(2).any(holds),
+        Geometry::Polyline { points, .. } => list.points(points).windows(2).any(holds),
+        _ => false,
+    }
+}
+
+fn hides(list: &DisplayList, shape: &Shape, ink: Rect) -> bool {
+    let is_opaque = shape
+        .fill
+        .is_some_and(|Paint { opacity, .. }| opacity >= 1.0);
+    is_opaque
+        && match shape.geometry {
+            Geometry::Rect { rect, .. } => rect.contains(&ink),
+            Geometry::Circles { centers, radius } => {
+                let around = |center: &Point| Rect::around(*center, radius, radius);
+                list.points(centers)
+                    .iter()
+                    .any(|one| around(one).contains(&ink))
+            }
+            _ => false,
+        }
+}

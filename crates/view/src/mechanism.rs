@@ -1,0 +1,107 @@
+//! The mechanism view: a live cluster, and whatever a system draws around it.
+//!
+//! Every system gets the cluster from its [`Topology`]. A system that has more to show, such as a
+//! hash ring or a state machine, implements [`Diagram`] and draws with a [`Pen`]. That code is
+//! reached only through the system, so it adds nothing to the download of other lessons.
+
+mod callout;
+mod cluster;
+mod controls;
+mod glyphs;
+mod pen;
+
+pub use callout::{Callout, Side};
+pub use cluster::{ClusterLayout, Spot};
+pub use glyphs::Badge;
+pub use pen::{Pen, TextStyle};
+
+use std::fmt;
+use std::rc::Rc;
+
+use crate::display::{DisplayList, Rect, Size};
+use crate::panel::{Topology, View};
+
+/// A system's own drawing of its mechanism at one moment.
+pub trait Diagram {
+    /// Draws into [`Pen::area`], usually with [`Pen::cluster`] for the nodes and messages.
+    fn paint(&self, cluster: &Topology, pen: &mut Pen);
+
+    /// The text alternative of everything that it adds to the cluster, as whole sentences.
+    fn describe(&self) -> Vec<String>;
+
+    /// The parts that a lesson can reveal step by step; see [`Pen::shows`].
+    fn parts(&self) -> &'static [&'static str] {
+        &[]
+    }
+}
+
+/// How a view draws its mechanism: the plain cluster by default, or a [`Diagram`].
+#[derive(Clone, Default)]
+pub struct Mechanism(Option<Rc<dyn Diagram>>);
+
+impl Mechanism {
+    /// A mechanism that a system draws itself.
+    pub fn new(diagram: impl Diagram + 'static) -> Self {
+        Self(Some(Rc::new(diagram)))
+    }
+
+    /// See [`Diagram::describe`].
+    #[must_use]
+    pub fn describe(&self) -> Vec<String> {
+        self.0.as_ref().map_or_else(Vec::new, |own| own.describe())
+    }
+
+    /// See [`Diagram::parts`].
+    #[must_use]
+    pub fn parts(&self) -> &'static [&'static str] {
+        self.0.as_ref().map_or(&[], |own| own.parts())
+    }
+}
+
+impl fmt::Debug for Mechanism {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.describe()).finish()
+    }
+}
+
+/// Diagrams are opaque, so they are compared by their text alternatives.
+impl PartialEq for Mechanism {
+    fn eq(&self, other: &Self) -> bool {
+        self.describe() == other.describe()
+    }
+}
+
+/// What a lesson's step asks of the mechanism view.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Focus {
+    /// Words that the narration names; they are highlighted.
+    pub marks: Vec<String>,
+    /// Parts that a later step reveals.
+    pub hidden: Vec<String>,
+}
+
+/// Empties the list and paints a view's mechanism over a whole canvas.
+pub fn paint(view: &View, size: Size, focus: &Focus, list: &mut DisplayList) {
+    list.clear();
+    let whole = Rect::new(0.0, 0.0, size.width, size.height);
+    let Some(mut pen) = Pen::new(list, whole, size.scale, focus) else {
+        return;
+    };
+    match &view.mechanism.0 {
+        Some(diagram) => diagram.paint(&view.cluster, &mut pen),
+        None => {
+            pen.legend(&view.cluster);
+            pen.cluster(&view.cluster, pen.area);
+        }
+    }
+    pen.finish();
+}
+
+/// Adds a plain cluster within a rectangle of a list.
+pub(crate) fn paint_cluster(cluster: &Topology, within: Rect, scale: f32, list: &mut DisplayList) {
+    let focus = Focus::default();
+    if let Some(mut pen) = Pen::new(list, within, scale, &focus) {
+        pen.cluster(cluster, pen.area);
+        pen.finish();
+    }
+}

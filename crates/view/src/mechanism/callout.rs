@@ -1,0 +1,215 @@
+//! Free labels, which find a place beside what they name once everything else is drawn.
+
+use super::pen::{Pen, TextStyle};
+use crate::display::{Anchor, Paint, Point, Rect};
+use crate::panel::{Label, Tone};
+
+/// A direction from the thing that a label names.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Side {
+    /// Over it.
+    Above,
+    /// To its right.
+    Right,
+    /// Under it.
+    Below,
+    /// To its left.
+    Left,
+}
+
+impl Side {
+    const fn direction(self) -> (f32, f32) {
+        match self {
+            Self::Above => (0.0, -1.0),
+            Self::Right => (1.0, 0.0),
+            Self::Below => (0.0, 1.0),
+            Self::Left => (-1.0, 0.0),
+        }
+    }
+}
+
+const DIRECTIONS: [(f32, f32); 8] = [
+    (0.0, 1.0),
+    (1.0, 0.0),
+    (-1.0, 0.0),
+    (0.0, -1.0),
+    (1.0, 1.0),
+    (-1.0, 1.0),
+    (1.0, -1.0),
+    (-1.0, -1.0),
+];
+/// Distances from the named thing that are tried, in units, each with its cost.
+const GAPS: [(f32, f32); 2] = [(0.25, 0.0), (1.1, 2.5)];
+/// The cost of covering a line. The side opposite the preferred one costs 2.
+const COVERS_A_LINE: f32 = 3.0;
+
+/// Lines of text beside something. It never overlaps other text or a reserved rectangle.
+#[derive(Clone, Debug)]
+pub struct Callout {
+    around: Rect,
+    side: Side,
+    lines: Vec<(Label, TextStyle)>,
+    optional: bool,
+    /// The command that a click on it gives, which makes it a button.
+    action: Option<&'static str>,
+}
+
+impl Callout {
+    /// A label without text yet, preferably on one side of a rectangle.
+    #[must_use]
+    pub const fn new(around: Rect, side: Side) -> Self {
+        Self {
+            around,
+            side,
+            lines: Vec::new(),
+            optional: false,
+            action: None,
+        }
+    }
+
+    /// Adds a line, unless it is empty.
+    #[must_use]
+    pub fn line(mut self, words: impl Into<Label>, style: TextStyle) -> Self {
+        let words = words.into();
+        if !words.is_empty() {
+            self.lines.push((words, style));
+        }
+        self
+    }
+
+    /// Makes it yield to other labels, and disappear without a report where there is no room.
+    #[must_use]
+    pub const fn optional(mut self, optional: bool) -> Self {
+        self.optional = optional;
+        self
+    }
+
+    pub(super) const fn action(mut self, command: &'static str) -> Self {
+        self.action = Some(command);
+        self
+    }
+
+    fn size(&self, unit: f32) -> (f32, f32) {
+        let widths = self.lines.iter().map(|(words, style)| style.width(words));
+        let width = widths.fold(0.0, f32::max);
+        let height: f32 = self.lines.iter().map(|line| line.1.line_height()).sum();
+        match self.action {
+            Some(_) => (width + 1.2 * unit, height + 0.6 * unit),
+            None => (width + 4.0, height),
+        }
+    }
+}
+
+/// A place that a label could take.
+struct Candidate {
+    rect: Rect,
+    anchor: Anchor,
+    covers_a_line: bool,
+    cost: f32,
+}
+
+impl Pen<'_> {
+    /// Adds a free label.
+    pub fn callout(&mut self, callout: Callout) {
+        if !callout.lines.is_empty() {
+            self.callouts.push(callout);
+        }
+    }
+
+    /// Places the free labels, the required ones first.
+    pub(super) fn finish(mut self) {
+        let mut callouts = std::mem::take(&mut self.callouts);
+        for optional in [false, true] {
+            for callout in callouts.iter_mut().filter(|one| one.optional == optional) {
+                self.place(callout);
+            }
+        }
+    }
+
+    /// Where the whole label does not fit, its last lines go first.
+    fn place(&mut self, callout: &mut Callout) {
+        while !callout.lines.is_empty() {
+            if let Some(best) = self.best_place(callout) {
+                return self.set(callout, &best);
+            }
+            if let Some((words, _)) = callout.lines.pop().filter(|_| !callout.optional) {
+                self.list.omit(&words);
+            }
+        }
+    }
+
+    fn best_place(&self, callout: &Callout) -> Option<Candidate> {
+        let (width, height) = callout.size(self.unit);
+        let (bounds, around) = (self.bounds, callout.around);
+        if width > bounds.width || height > bounds.height {
+            return None;
+        }
+        let preferred = callout.side.direction();
+        let mut best: Option<Candidate> = None;
+        for (gap, distance_cost) in GAPS {
+            for (dx, dy) in DIRECTIONS {
+                let slant = if dx * dy == 0.0 { 1.0 } else { 0.7 };
+                let mut cost = distance_cost + 1.0 - (dx * preferred.0 + dy * preferred.1) * slant;
+                if best.as_ref().is_some_and(|best| best.cost <= cost) {
+                    continue;
+                }
+                let gap = gap * self.unit * slant;
+                let middle = around.center().moved(
+                    dx * ((around.width + width) / 2.0 + gap),
+                    dy * ((around.height + height) / 2.0 * slant + gap),
+                );
+                let rect = Rect::around(middle, width / 2.0, height / 2.0).kept_within(bounds);
+                let yields = callout.optional && callout.action.is_none();
+                let moving = self.moving.iter().filter(|_| yields);
+                if self
+                    .taken
+                    .iter()
+                    .chain(moving)
+                    .any(|taken| taken.overlaps(&rect))
+                {
+                    continue;
+                }
+                let covers_a_line = self.lines.iter().any(|line| rect.is_crossed_by(*line));
+                cost += f32::from(u8::from(covers_a_line)) * COVERS_A_LINE;
+                if best.as_ref().is_none_or(|best| cost < best.cost) {
+                    let anchor = match dx {
+                        0.0 => Anchor::Middle,
+                        1.0 => Anchor::Start,
+                        _ => Anchor::End,
+                    };
+                    best = Some(Candidate {
+                        rect,
+                        anchor,
+                        covers_a_line,
+                        cost,
+                    });
+                }
+            }
+        }
+        best
+    }
+
+    fn set(&mut self, callout: &Callout, place: &Candidate) {
+        let rect = place.rect;
+        if let (Some(command), Some((words, style))) = (callout.action, callout.lines.first()) {
+            return self.button(rect, words, style.tone, command);
+        }
+        if place.covers_a_line {
+            self.list
+                .rect(rect, 4.0, Some(Paint::from(Tone::Paper)), None);
+        }
+        let x = match place.anchor {
+            Anchor::Start => rect.x + 2.0,
+            Anchor::Middle => rect.center().x,
+            Anchor::End => rect.right() - 2.0,
+        };
+        let mut y = rect.y;
+        for (words, style) in &callout.lines {
+            let anchor = place.anchor;
+            let middle = Point::new(x, y + style.line_height() / 2.0);
+            self.text(words, middle, TextStyle { anchor, ..*style });
+            y += style.line_height();
+        }
+        self.reserve(rect);
+    }
+}

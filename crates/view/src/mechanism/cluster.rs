@@ -1,0 +1,104 @@
+//! The cluster: nodes, the links between them, and the messages on those links.
+
+mod layout;
+mod messages;
+mod nodes;
+mod partition;
+
+pub use layout::{ClusterLayout, Spot};
+
+use super::callout::{Callout, Side};
+use super::pen::Pen;
+use crate::display::{Bounds, Dash, Point, Rect, Stroke, TargetKind};
+use crate::panel::{Tone, Topology};
+use partition::Split;
+
+/// The command behind every cut that is drawn.
+const HEAL: &str = "heal";
+/// With more links than this, labels no longer try to avoid them.
+const AVOIDED_LINKS: usize = 70;
+
+impl Pen<'_> {
+    /// Lays a cluster out in a rectangle and draws it. To draw beneath it, or to place the nodes
+    /// yourself, use [`ClusterLayout`].
+    pub fn cluster(&mut self, cluster: &Topology, area: Rect) -> ClusterLayout {
+        let layout = ClusterLayout::new(cluster, self, area);
+        layout.paint(cluster, self);
+        layout
+    }
+}
+
+impl ClusterLayout {
+    /// Draws links, partitions, nodes and messages.
+    pub fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        let places: Vec<Point> = self.spots.iter().map(|spot| spot.center).collect();
+        let splits = partition::find(&cluster.sides, &places, !self.is_crowd(pen));
+        self.links(cluster, &splits, pen);
+        let cuts = self.cuts(cluster, &splits, pen);
+        // The keyboard reaches nodes first, but messages pass beneath them and their names.
+        nodes::targets(self, cluster, pen);
+        messages::paint(self, cluster, pen);
+        nodes::paint(self, cluster, pen);
+        if let Some(at) = cuts {
+            let side = match at.x < self.area.center().x {
+                true => Side::Left,
+                false => Side::Right,
+            };
+            let around = Rect::around(at, pen.unit * 0.4, pen.unit * 0.4);
+            let words = match (cluster.sides.is_empty(), pen.is_narrow()) {
+                (false, false) => "Heal the partition",
+                _ => "Heal",
+            };
+            let heal = Callout::new(around, side).line(words, pen.small(Tone::Bad).bold());
+            pen.callout(heal.action(HEAL).optional(true));
+        }
+        messages::losses(self, cluster, &splits, pen);
+    }
+
+    fn links(&self, cluster: &Topology, splits: &[Split], pen: &mut Pen) {
+        for cut in [false, true] {
+            let links = cluster.links.iter().filter(|link| link.cut == cut);
+            let routes: Vec<_> = links
+                .filter_map(|link| self.route(link.a, link.b))
+                .collect();
+            let stroke = Stroke::new(Tone::Muted, (pen.unit * 0.09).max(1.0));
+            let stroke = match cut {
+                false => stroke.faded(0.3),
+                true if splits.is_empty() => stroke.dashed(Dash::Dotted),
+                true => stroke.dashed(Dash::Dotted).faded(0.5),
+            };
+            pen.list.segments(routes.iter().copied(), stroke);
+            if cluster.links.len() <= AVOIDED_LINKS {
+                pen.lines.extend(routes);
+            }
+        }
+    }
+
+    /// Draws a zigzag between the sides of a partition, and a short one across every cut link
+    /// that this leaves out. Returns where the offer to heal them belongs.
+    fn cuts(&self, cluster: &Topology, splits: &[Split], pen: &mut Pen) -> Option<Point> {
+        let inner = self.area.inset(pen.unit * 0.5, pen.unit * 0.5);
+        let mut zigzags: Vec<_> = splits.iter().filter_map(|one| one.within(inner)).collect();
+        for link in cluster.links.iter().filter(|link| link.cut) {
+            if let Some((a, b)) = self.route(link.a, link.b)
+                && partition::crossing(splits, a, b).is_none()
+            {
+                let (middle, across) = (a.toward(b, 0.5), a.direction_to(b).perpendicular());
+                let reach = pen.unit.min(self.radius);
+                zigzags.push((middle.along(across, -reach), middle.along(across, reach)));
+            }
+        }
+        for &(from, to) in &zigzags {
+            pen.zigzag(from, to);
+            let bounds = Bounds::Line { from, to };
+            pen.list.add_target(TargetKind::Cut, bounds, HEAL, |out| {
+                out.push_str("Click to heal the network");
+            });
+        }
+        let corner = Point::new(inner.right(), inner.y + pen.unit);
+        let unseen = (!cluster.sides.is_empty()).then_some(corner);
+        let near_the_top =
+            |&(from, to): &(Point, Point)| from.along(from.direction_to(to), pen.unit);
+        zigzags.first().map(near_the_top).or(unseen)
+    }
+}

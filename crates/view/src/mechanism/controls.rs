@@ -1,0 +1,84 @@
+//! Controls that are drawn on the stage. The page turns a click on one into its action.
+
+use super::pen::Pen;
+use crate::display::{Bounds, Point, Rect, Stroke, TargetKind};
+use crate::panel::Tone;
+
+impl Pen<'_> {
+    /// A button that places a command on the timeline, such as `recover`.
+    pub fn button(&mut self, rect: Rect, words: &str, tone: Tone, command: &str) {
+        let edge = Stroke::new(Tone::Muted, 1.2);
+        self.list
+            .rect(rect, self.unit * 0.4, Some(Tone::Paper.into()), Some(edge));
+        let style = self.small(tone).bold().centered();
+        self.text_within(&[words], rect.center(), style, rect.width);
+        self.reserve(rect);
+        let bounds = Bounds::Rect(rect);
+        self.list
+            .add_target(TargetKind::Action, bounds, command, |out| {
+                out.push_str(words);
+            });
+    }
+
+    /// A slider that sets a whole-number parameter to one of its stops, which are evenly spaced.
+    /// It needs a height of 3.8 units.
+    pub fn slider(&mut self, rect: Rect, (title, param): (&str, &str), stops: &[u32], value: u32) {
+        let unit = self.unit;
+        let heading = self.small(Tone::Ink).bold();
+        let top = rect.y + unit * 0.6;
+        let figure = self.body(Tone::Ink).bold().right();
+        let figure = self.text(&value.to_string(), Point::new(rect.right(), top), figure);
+        let room = figure.x - rect.x - 4.0;
+        self.text_within(&[title], Point::new(rect.x, top), heading, room);
+
+        let track = rect.inset(unit, 0.0);
+        let pitch = track.width / (stops.len().max(2) - 1) as f32;
+        let at = |index: f32| Point::new(track.x + index * pitch, rect.y + unit * 1.9);
+        let thumb = at(position(stops, value));
+        let end = Point::new(track.right(), thumb.y);
+        self.list
+            .segments([(thumb, end)], Stroke::new(Tone::Hair, 3.0));
+        self.list
+            .segments([(at(0.0), thumb)], Stroke::new(Tone::Ink, 3.0));
+        let (paper, edge) = (Some(Tone::Paper.into()), Some(self.outline(Tone::Ink)));
+        self.list.circles([thumb], unit * 0.55, paper, edge);
+        let tick = self.small(Tone::Muted).centered();
+        for (index, stop) in stops.iter().enumerate() {
+            let (point, number) = (at(index as f32), stop.to_string());
+            self.text_within(&[&number], point.moved(0.0, unit * 1.25), tick, pitch);
+            let reach = Rect::around(point.moved(0.0, unit * 0.5), pitch / 2.0, unit * 1.3);
+            let (bounds, id) = (Bounds::Rect(reach), format!("{param}={stop}"));
+            self.list
+                .add_target(TargetKind::Setting, bounds, &id, |out| {
+                    out.extend([title, ": set to ", &number]);
+                });
+        }
+        self.reserve(rect);
+    }
+}
+
+/// Where a value lies among ascending stops, as a fractional index.
+fn position(stops: &[u32], value: u32) -> f32 {
+    match stops.iter().position(|stop| *stop >= value) {
+        Some(0) => 0.0,
+        Some(next) => {
+            let (low, high) = (stops[next - 1], stops[next]);
+            next as f32 - (high - value) as f32 / (high - low) as f32
+        }
+        None => stops.len().saturating_sub(1) as f32,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::position;
+
+    #[test]
+    fn the_thumb_lies_between_its_stops_and_on_the_track() {
+        let at = |value| position(&[1, 10, 110], value);
+        assert_eq!(
+            [0, 1, 10, 60, 110, 999].map(at),
+            [0.0, 0.0, 1.0, 1.5, 2.0, 2.0]
+        );
+    }
+}

@@ -1,0 +1,224 @@
+//! Draws text and lines, and remembers where they are so that free labels can avoid them.
+
+use super::Focus;
+use super::callout::Callout;
+use crate::display::{Anchor, DisplayList, Family, Point, Rect, Size, Stroke, Text, Weight};
+use crate::measure;
+use crate::panel::Tone;
+use crate::picture::Sizes;
+
+/// How a line of text is set.
+#[derive(Clone, Copy, Debug)]
+pub struct TextStyle {
+    /// The font size in pixels.
+    pub size: f32,
+    /// The colour.
+    pub tone: Tone,
+    /// Regular or bold.
+    pub weight: Weight,
+    /// Which end stands at the given point.
+    pub anchor: Anchor,
+    /// The solid colour behind it, which makes it black or white.
+    pub on: Option<Tone>,
+}
+
+impl TextStyle {
+    /// The same in bold.
+    #[must_use]
+    pub const fn bold(mut self) -> Self {
+        self.weight = Weight::Strong;
+        self
+    }
+
+    /// The same, centred on its point.
+    #[must_use]
+    pub const fn centered(mut self) -> Self {
+        self.anchor = Anchor::Middle;
+        self
+    }
+
+    /// The same, ending at its point.
+    #[must_use]
+    pub const fn right(mut self) -> Self {
+        self.anchor = Anchor::End;
+        self
+    }
+
+    /// The same on a solid colour.
+    #[must_use]
+    pub const fn on(mut self, ground: Tone) -> Self {
+        self.on = Some(ground);
+        self
+    }
+
+    /// The width of a text in this style.
+    #[must_use]
+    pub fn width(&self, words: &str) -> f32 {
+        measure::width(words, self.size, self.weight, Family::Sans)
+    }
+
+    /// The distance from one line to the next.
+    #[must_use]
+    pub fn line_height(&self) -> f32 {
+        self.size * 1.22
+    }
+}
+
+/// What a [`Diagram`](super::Diagram) draws with. Lengths are pixels; derive them from
+/// [`unit`](Pen::unit) so that they grow with the screen.
+pub struct Pen<'a> {
+    /// For shapes that the pen has no method for. Labels avoid them only after [`Pen::reserve`].
+    pub list: &'a mut DisplayList,
+    /// The room there is.
+    pub area: Rect,
+    /// The size of ordinary text.
+    pub unit: f32,
+    /// The least legible size of text.
+    smallest: f32,
+    focus: &'a Focus,
+    /// Labels stay within this.
+    pub(super) bounds: Rect,
+    pub(super) taken: Vec<Rect>,
+    /// Messages. Only optional labels avoid them, so that the others stand still.
+    pub(super) moving: Vec<Rect>,
+    pub(super) lines: Vec<(Point, Point)>,
+    pub(super) callouts: Vec<Callout>,
+}
+
+impl<'a> Pen<'a> {
+    /// None where not even a letter would fit.
+    pub(super) fn new(
+        list: &'a mut DisplayList,
+        within: Rect,
+        scale: f32,
+        focus: &'a Focus,
+    ) -> Option<Self> {
+        let Rect { width, height, .. } = within;
+        let sizes = Sizes::at(Size {
+            width,
+            height,
+            scale,
+        });
+        let area = within.inset(2.0, 2.0);
+        (width.min(height) >= 2.0 * sizes.unit).then(|| Self {
+            list,
+            area,
+            unit: sizes.unit,
+            smallest: sizes.smallest,
+            focus,
+            bounds: area,
+            taken: Vec::new(),
+            moving: Vec::new(),
+            lines: Vec::new(),
+            callouts: Vec::new(),
+        })
+    }
+
+    /// Whether the lesson has revealed one of the diagram's [parts](super::Diagram::parts).
+    #[must_use]
+    pub fn shows(&self, part: &str) -> bool {
+        !self.focus.hidden.iter().any(|hidden| hidden == part)
+    }
+
+    /// Whether the narration names exactly these words. [`Pen::text`] highlights them by itself.
+    #[must_use]
+    pub fn is_marked(&self, words: &str) -> bool {
+        let mut marks = self.focus.marks.iter();
+        marks.any(|mark| mark.eq_ignore_ascii_case(words))
+    }
+
+    /// Whether the canvas is as narrow as a phone's.
+    #[must_use]
+    pub fn is_narrow(&self) -> bool {
+        self.bounds.width < 36.0 * self.unit
+    }
+
+    /// Ordinary text.
+    #[must_use]
+    pub const fn body(&self, tone: Tone) -> TextStyle {
+        TextStyle {
+            size: self.unit,
+            tone,
+            weight: Weight::Regular,
+            anchor: Anchor::Start,
+            on: None,
+        }
+    }
+
+    /// The smallest text, for captions.
+    #[must_use]
+    pub fn small(&self, tone: Tone) -> TextStyle {
+        self.scaled(0.88, tone)
+    }
+
+    /// Text of a multiple of the ordinary size, but never below the legible one.
+    #[must_use]
+    pub fn scaled(&self, factor: f32, tone: Tone) -> TextStyle {
+        TextStyle {
+            size: (self.unit * factor).max(self.smallest),
+            ..self.body(tone)
+        }
+    }
+
+    /// Sets one line whose vertical middle is at a point, and returns the room that it takes.
+    pub fn text(&mut self, words: &str, at: Point, style: TextStyle) -> Rect {
+        if words.is_empty() {
+            return Rect::new(at.x, at.y, 0.0, 0.0);
+        }
+        let mut text = Text {
+            content: self.list.add_str(words),
+            at: at.moved(0.0, style.size * 0.35),
+            anchor: style.anchor,
+            size: style.size,
+            weight: style.weight,
+            family: Family::Sans,
+            halo: false,
+            on: style.on,
+        };
+        let bounds = self.list.text_bounds(&text);
+        if self.is_marked(words) {
+            let highlight = bounds.inset(-2.0, -1.0);
+            self.list
+                .rect(highlight, 3.0, Some(Tone::Mark.into()), None);
+            text.on = Some(Tone::Mark);
+        }
+        self.list.text_span(text, style.tone.into());
+        self.reserve(bounds);
+        bounds
+    }
+
+    /// Sets the first wording that fits a width. If none does, the first is reported as omitted;
+    /// end with `""` to make the text optional.
+    pub fn text_within(&mut self, wordings: &[&str], at: Point, style: TextStyle, width: f32) {
+        match wordings.iter().find(|words| style.width(words) <= width) {
+            Some(words) => _ = self.text(words, at, style),
+            None => self.list.omit(wordings.first().unwrap_or(&"")),
+        }
+    }
+
+    /// Keeps free labels out of a rectangle.
+    pub fn reserve(&mut self, rect: Rect) {
+        self.taken.push(rect);
+    }
+
+    /// A straight line that free labels avoid where they can.
+    pub fn line(&mut self, from: Point, to: Point, stroke: Stroke) {
+        self.list.segments([(from, to)], stroke);
+        self.lines.push((from, to));
+    }
+
+    /// A line through corners, with an arrowhead at the last.
+    pub fn arrow(&mut self, corners: &[Point], stroke: Stroke) {
+        let [.., before, tip] = *corners else {
+            return;
+        };
+        let heading = before.direction_to(tip);
+        let head = self.unit * 0.45 + stroke.width * 1.5;
+        let base = tip.along(heading, -head * 0.8);
+        let shaft = corners[..corners.len() - 1].iter().copied().chain([base]);
+        self.list.polyline(shaft, false, None, Some(stroke));
+        self.list.arrows([(tip, heading)], head, stroke.paint);
+        self.lines
+            .extend(corners.windows(2).map(|pair| (pair[0], pair[1])));
+    }
+}

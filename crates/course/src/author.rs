@@ -14,6 +14,7 @@ pub mod migrate;
 mod play;
 mod prose;
 mod rules;
+pub mod screens;
 mod still;
 mod story;
 
@@ -25,6 +26,7 @@ pub use still::still;
 
 use crate::lesson::{Course, Lesson};
 use crate::recording::Engine;
+use crate::session::Session;
 use diagnostic::{Diagnostics, Source};
 use manifest::Manifest;
 
@@ -68,12 +70,21 @@ pub fn compile(files: &Files) -> Result<Course, Vec<Diagnostic>> {
 /// Lessons with code are played by an engine, if there is one: the starter must fail where the
 /// learner is to write something, and the solution must do it.
 pub fn lint(files: &Files, engine: Option<&dyn Engine>) -> Vec<Diagnostic> {
+    lint_watching(files, engine, &mut |_| {})
+}
+
+/// [`lint`], calling back with the session at the moment of every step that it plays.
+pub fn lint_watching(
+    files: &Files,
+    engine: Option<&dyn Engine>,
+    watch: &mut dyn FnMut(&Session),
+) -> Vec<Diagnostic> {
     let mut diagnostics = Diagnostics::default();
     let (course, drafts) = read(files, &mut diagnostics);
     for draft in &drafts {
         // One that cannot be opened is faulted already.
         if !diagnostics.any_in(&draft.lesson.slug) {
-            play::play(&course, draft, engine, &mut diagnostics);
+            play::play(&course, draft, engine, watch, &mut diagnostics);
         }
     }
     diagnostics.sorted()

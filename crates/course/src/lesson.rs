@@ -9,6 +9,7 @@ use crate::puzzle::Puzzle;
 pub use crate::run::Action;
 use crate::run::{Panes, Run};
 use crate::session::{RunError, listed};
+use crate::staging::Staging;
 
 /// Characters of a lesson's title.
 pub const MAX_TITLE: usize = 50;
@@ -70,6 +71,9 @@ pub struct Lesson {
     pub duration: String,
     /// Virtual seconds per real second when playing, e.g. 0.5.
     pub speed: f64,
+    /// How much of the opening plays as the page opens; text, a `Span`. Empty: three seconds' worth.
+    #[serde(default)]
+    pub lead_in: String,
     /// Programs to begin with; none for a lesson without code.
     pub code: Option<Code>,
     /// What it is about, before the first step: for who reads the whole lesson as text.
@@ -134,6 +138,9 @@ pub struct Step {
     pub by_code: bool,
     /// What holds at the cursor when the step is done, and did not before.
     pub checks: Vec<Check>,
+    /// What it puts on the stage.
+    #[serde(default)]
+    pub staging: Staging,
 }
 
 /// A condition over a pane at the cursor.

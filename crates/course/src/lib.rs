@@ -8,10 +8,12 @@
 //! - [`export`] writes a run into files: figures, trace, metrics, the run itself.
 //! - [`handout`] is a lesson on paper, made of prose and stages as [`html`].
 //! - [`story`] is somebody's own steps, shown instead of a lesson's.
+//! - [`playground`] is a system without a lesson.
 //! - [`ranking`] runs a learner's program beside what is built in.
 //! - [`recording`] is a run with a learner's program on its way to the engine and back.
 //! - [`samples`] are a run's numbers over time, [`sweep`] and [`statistics`] those of many runs.
 //! - [`session`] is a lesson being run: what the page and the command line both hold.
+//! - [`staging`] is what a step puts on the stage.
 //! - [`author`] (feature `author`) reads lesson folders, says what is wrong with them, and plays
 //!   them through.
 
@@ -25,10 +27,12 @@ pub mod handout;
 pub mod html;
 pub mod lesson;
 pub mod nearest;
+pub mod playground;
 pub mod puzzle;
 pub mod ranking;
 pub mod samples;
 pub mod session;
+pub mod staging;
 pub mod statistics;
 pub mod story;
 pub mod sweep;

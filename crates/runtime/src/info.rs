@@ -41,6 +41,8 @@ pub struct SystemInfo {
     pub store: Option<Model>,
     /// The scripts and ports of the guide that it follows, for the terminal.
     pub guide: Guide,
+    /// Its scenarios and toolbar in the playground.
+    pub playground: crate::Playground,
     /// Builds a run at time 0.
     pub start: fn(values: &Values, seed: u64) -> Lab,
 }
@@ -63,6 +65,7 @@ impl SystemInfo {
             code: None,
             store: None,
             guide: Guide::NONE,
+            playground: crate::Playground::PLAIN,
             start: Lab::start::<S>,
         }
     }

@@ -18,19 +18,23 @@ use crate::typed::{CommandLine, ReadTyped};
 use crate::{SystemInfo, Values};
 
 mod answer;
+mod cluster;
 mod inspect;
 pub mod judge;
 mod log;
 mod model;
 mod outages;
+mod pace;
 mod scene;
 mod spacetime;
 mod system;
 mod topology;
 
+pub use cluster::{ClusterView, MessageStyle};
 pub use inspect::{
     Field, MessageEnd, MessageReport, NetworkReport, NodeReport, NodeState, TimerReport,
 };
+pub use pace::{Interest, Pace};
 pub use scene::Scene;
 pub use spacetime::{MessageEdit, SpaceTimeModel, Window, message_command, space_time};
 pub use system::{OwnCommand, Programmable, ReadCommand, System};
@@ -376,6 +380,11 @@ impl Lab {
     /// What there is to see at the cursor.
     pub fn view(&self) -> View {
         self.running().view()
+    }
+
+    /// The message in flight that is most worth slowing down for, if there is one.
+    pub fn pace(&self) -> Option<Pace> {
+        self.running().pace()
     }
 
     /// The metrics at the cursor.

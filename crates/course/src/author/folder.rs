@@ -15,6 +15,7 @@ use crate::format::text::normalize;
 use crate::lesson::{Action, Check, Code, Example, Lesson, Step, Track, text_problem};
 use crate::puzzle::Puzzle;
 use crate::run::{Pane, Panes, Run, TimedCommand};
+use crate::staging::Staging;
 
 /// The file that names the tracks.
 pub(super) const COURSE_FILE: &str = "course.toml";
@@ -187,6 +188,7 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
         lesson: folder.slug.to_owned(),
         ..Run::default()
     };
+    let texts = |texts: &[manifest::Text]| texts.iter().map(|one| one.get_ref().clone()).collect();
     let mut said = prose.steps;
     let step = |entry: &StepEntry| {
         let id = entry.id.get_ref();
@@ -201,6 +203,12 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
             action: action(&entry.action, text(&entry.button), folder, &of),
             by_code: entry.by_code,
             checks: entry.checks.iter().map(check).collect(),
+            staging: Staging {
+                view: entry.view,
+                mechanism_first: entry.mechanism_first,
+                reveal: texts(&entry.reveal),
+                follow: text(&entry.follow),
+            },
             ..Step::default()
         };
         // An answer that is not among them is a fault, and the lesson is not used.
@@ -226,7 +234,6 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
         par: run(&entry.par, &of),
     };
     let [remember, reading, notes] = prose.sections;
-    let texts = |texts: &[manifest::Text]| texts.iter().map(|one| one.get_ref().clone()).collect();
     Lesson {
         slug: folder.slug.to_owned(),
         number: folder.number,
@@ -243,6 +250,7 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
         controls: texts(&manifest.controls),
         stacked: manifest.stacked,
         duration: text(&manifest.duration),
+        lead_in: text(&manifest.lead_in),
         speed: manifest
             .speed
             .as_ref()

@@ -5,6 +5,7 @@ use std::fmt;
 use std::ops::Range;
 
 use faultline_sim::FaultKind;
+use faultline_view::arrangement::Shown;
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use toml::Spanned;
 
@@ -29,6 +30,7 @@ pub(super) struct Manifest {
     pub minutes: Spanned<u32>,
     pub system: Text,
     pub duration: Option<Text>,
+    pub lead_in: Option<Text>,
     pub speed: Option<Spanned<f64>>,
     #[serde(default)]
     pub controls: Vec<Text>,
@@ -130,6 +132,14 @@ pub(super) struct StepEntry {
     pub action: ActionEntry,
     #[serde(default)]
     pub checks: Vec<CheckEntry>,
+    #[serde(default)]
+    pub view: Shown,
+    #[serde(default)]
+    pub mechanism_first: bool,
+    #[serde(default)]
+    pub reveal: Vec<Text>,
+    /// The id of a pane.
+    pub follow: Option<Text>,
 }
 
 /// What a button does.

@@ -5,15 +5,15 @@ use faultline_sim::Span;
 use faultline_view::picture::says;
 use toml::Spanned;
 
-use super::Draft;
 use super::diagnostic::Diagnostics;
 use super::manifest::{StepEntry, Text};
+use super::{Draft, screens};
 use crate::format::text::normalize;
 use crate::lesson::{Course, Lesson};
 use crate::puzzle::{Attempt, Puzzle};
 use crate::recording::Engine;
 use crate::run::{Panes, Run};
-use crate::session::{RunError, Session};
+use crate::session::{RunError, Session, listed};
 
 /// Events one button may take; a browser takes seconds for that many.
 const MAX_EVENTS: u64 = 20_000_000;
@@ -27,6 +27,7 @@ pub(super) fn play(
     course: &Course,
     draft: &Draft,
     engine: Option<&dyn Engine>,
+    watch: &mut dyn FnMut(&Session),
     diagnostics: &mut Diagnostics,
 ) {
     let Lesson {
@@ -51,6 +52,8 @@ pub(super) fn play(
     };
     for (index, step) in draft.manifest.steps.get_ref().iter().enumerate() {
         player.names_what_is_there(&session, index);
+        player.stages_what_is_there(&session, step);
+        watch(&session);
         if !player.step(&mut session, step) {
             // What follows would be faulted for this step's sake.
             return;
@@ -104,7 +107,13 @@ impl Player<'_, '_, '_> {
         let views: Vec<_> = (0..session.pane_count())
             .map(|pane| session.view(pane))
             .collect();
-        let is_said = |words: &str| views.iter().any(|view| says(view, words));
+        let mechanism = screens::mechanism_texts(session);
+        let is_said = |words: &str| {
+            views.iter().any(|view| says(view, words))
+                || mechanism
+                    .iter()
+                    .any(|text| text.eq_ignore_ascii_case(words))
+        };
         let step = &self.draft.lesson.steps[index];
         for words in step.marks() {
             // A program stands on the stage's side, and is marked there.
@@ -114,6 +123,28 @@ impl Player<'_, '_, '_> {
                     step.id
                 );
                 self.diagnostics.add_file(self.draft.md.path, message);
+            }
+        }
+    }
+
+    /// Faults stage directions that name a pane or a part of the mechanism that does not exist.
+    fn stages_what_is_there(&mut self, session: &Session, step: &StepEntry) {
+        let panes = || (0..session.pane_count()).map(|pane| session.pane_id(pane));
+        if let Some(follow) = &step.follow
+            && !panes().any(|id| id == follow.get_ref())
+        {
+            let allowed = listed(panes());
+            self.at(follow, format!("there is no such pane; allowed: {allowed}"));
+        }
+        for part in &step.reveal {
+            let parts = session.view(session.followed_pane()).mechanism.parts();
+            if !parts.contains(&part.get_ref().as_str()) {
+                let allowed = match parts {
+                    [] => "none".to_owned(),
+                    _ => listed(parts.iter().copied()),
+                };
+                let message = format!("the mechanism has no such part; allowed: {allowed}");
+                self.at(part, message);
             }
         }
     }

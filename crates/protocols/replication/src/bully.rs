@@ -1,19 +1,21 @@
 //! Leader election by the bully algorithm: the highest node that runs leads.
 
 mod console;
+mod mechanism;
 mod picture;
 mod process;
 
 use std::fmt::Write;
 
 use faultline_runtime::{
-    Curve, NodeState, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
+    Curve, Interest, NodeState, Playground, Scenario, Scene, States, Stopwatch, System, SystemInfo,
+    Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{FaultKind, Latency, Link, Monitor, Network, NodeId, Status, World};
+use faultline_sim::{FaultKind, Flight, Latency, Link, Monitor, Network, NodeId, Status, World};
 use faultline_view::View;
 
-use process::{Election, Node, PollsAsk, Settings, Trouble, id};
+use process::{Election, Message, Node, PollsAsk, Settings, Trouble, id};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -23,7 +25,29 @@ pub static INFO: SystemInfo = SystemInfo {
     params: Settings::PARAMS,
     charts: &["leader", "leaders", "elections", "messages_sent"],
     guide: console::GUIDE,
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Bully>()
+};
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[("nodes", "5")],
+            ..Scenario::titled("A healthy cluster")
+        },
+        Scenario {
+            params: &[("nodes", "5")],
+            commands: &[(3_000, "crash 5"), (12_000, "restart 5")],
+            ..Scenario::titled("The leader crashes and returns")
+        },
+        Scenario {
+            params: &[("nodes", "5")],
+            commands: &[(3_000, "partition 1,2,3|4,5"), (14_000, "heal")],
+            ..Scenario::titled("Split brain")
+        },
+    ],
+    params: &["nodes"],
+    ..Playground::PLAIN
 };
 
 /// How long it takes on a slow link, in time-outs: there and back is always too long.
@@ -176,6 +200,10 @@ impl System for Bully {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(_: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(flight.message)
     }
 
     fn inspect(run: &Scene<Self>, node: NodeId, into: &mut NodeState) {

@@ -14,7 +14,9 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 
 use super::outages::Outages;
-use super::{CommandError, NodeState, OwnCommand, PropertyReport, PropertyState, System};
+use super::{
+    ClusterView, CommandError, NodeState, OwnCommand, Pace, PropertyReport, PropertyState, System,
+};
 use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
 use crate::{Metrics, SystemInfo, Values};
@@ -164,6 +166,7 @@ pub(super) trait DynScene {
     fn buys_machines(&self) -> bool;
 
     fn view(&self) -> View;
+    fn pace(&self) -> Option<Pace>;
     fn metrics(&self) -> Metrics;
     fn properties(&self) -> Vec<PropertyReport>;
     fn text(&self) -> String;
@@ -283,7 +286,11 @@ impl<S: System> DynScene for Watched<S> {
         if !cfg!(feature = "view") {
             return View::default();
         }
-        let view = S::view(&self.scene);
+        let mut view = S::view(&self.scene);
+        if view.cluster.nodes.is_empty() {
+            let cluster = ClusterView::of(&self.scene).timers("next timer", |_| true);
+            view.cluster = cluster.build();
+        }
         let [title, term] = match view.title.is_empty() {
             true => self.scene.titles.clone(),
             false => [view.title, view.term],
@@ -293,6 +300,10 @@ impl<S: System> DynScene for Watched<S> {
             term,
             ..view
         }
+    }
+
+    fn pace(&self) -> Option<Pace> {
+        cfg!(feature = "view").then(|| super::pace::of(&self.scene))?
     }
 
     fn metrics(&self) -> Metrics {

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use faultline_isolation::Transaction;
-use faultline_sim::{Fault, FaultError, Monitor, NodeId, Process, Time, World};
+use faultline_sim::{Fault, FaultError, Flight, Monitor, NodeId, Process, Time, World};
 use faultline_view::{Label, View};
 
-use super::{CommandError, NodeState, Scene};
+use super::{CommandError, Interest, NodeState, Scene};
 use crate::code::Program;
 use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
@@ -147,10 +147,19 @@ pub trait System: Clone + 'static {
     }
 
     /// What there is to see. Its title is that of the [run](System::titles) unless it has another.
-    /// Called up to sixty times a second.
+    /// Without a cluster it gets the plain one. Called up to sixty times a second.
     fn view(run: &Scene<Self>) -> View {
         let _ = run;
         View::default()
+    }
+
+    /// How much playback slows down for a message that would be too quick to see.
+    fn interest(
+        run: &Scene<Self>,
+        flight: &Flight<'_, <Self::Process as Process>::Message>,
+    ) -> Interest {
+        let _ = (run, flight);
+        Interest::Routine
     }
 
     /// What a node knows and what its disk holds, for who looks at it closely. Its memory is

@@ -8,10 +8,13 @@ use faultline_view::{
     Label, NodeStatus, Tone, Topology, TopologyLink, TopologyLoss, TopologyMessage, TopologyNode,
 };
 
+use super::MessageStyle;
 use crate::commands::Names;
 
 /// Up to this many nodes every link is drawn.
 const MESH_NODES_MAX: usize = 12;
+/// Up to this many nodes, a system is asked about every pair.
+const ASKED_NODES_MAX: usize = 128;
 /// Up to this many nodes links with messages on them are drawn; beyond, they would be all there
 /// is to see.
 const LINKED_NODES_MAX: usize = 64;
@@ -49,30 +52,24 @@ pub fn topology<P: Process>(
     node: impl Fn(NodeId) -> Option<TopologyNode>,
     tone: impl Fn(&Flight<'_, P::Message>) -> Tone,
 ) -> Topology {
-    // What depends on the process is only this: all else is compiled once.
-    let flights = world.counts().in_flight as usize;
-    let mut picture = Picture::new(world.now(), names, flights);
-    for id in world.ids() {
-        if let Some(shown) = node(id) {
-            picture.add_node(id, shown, world.status(id));
-        }
-    }
-    for flight in world.in_flight() {
-        let sent = (flight.sent, flight.arrives);
-        picture.add_message(flight.id, flight.to, sent, flight.message, tone(&flight));
-    }
-    for loss in world.losses() {
-        picture.add_loss(loss, world.network());
-    }
-    picture.finish(title, world.network())
+    let style = |flight: &Flight<'_, P::Message>| {
+        MessageStyle::request(flight.message.label()).tone(tone(flight))
+    };
+    let cluster = Picture::of(world, names, &node, &style).finish(world.network(), None);
+    Topology { title, ..cluster }
 }
 
-struct Picture<'a> {
+/// Whether a link is drawn between two nodes.
+type Linked<'a> = &'a dyn Fn(NodeId, NodeId) -> bool;
+
+pub(super) struct Picture<'a> {
     now: Time,
     names: &'a [Label],
     /// The nodes shown, in the order of ids.
     ids: Vec<NodeId>,
     nodes: Vec<TopologyNode>,
+    /// For each node, when the timer that it shows is due.
+    due: Vec<Time>,
     messages: Vec<TopologyMessage>,
     losses: Vec<TopologyLoss>,
     /// Whether messages say all that they carry.
@@ -81,9 +78,35 @@ struct Picture<'a> {
     buffer: String,
     /// The kinds of messages, each named once.
     kinds: Vec<Label>,
+    /// Shared by all messages without a detail.
+    empty: Label,
 }
 
 impl<'a> Picture<'a> {
+    /// Only this depends on the process: all else is compiled once.
+    pub(super) fn of<P: Process>(
+        world: &World<P>,
+        names: &'a [Label],
+        node: &dyn Fn(NodeId) -> Option<TopologyNode>,
+        style: &dyn Fn(&Flight<'_, P::Message>) -> MessageStyle,
+    ) -> Self {
+        let flights = world.counts().in_flight as usize;
+        let mut picture = Self::new(world.now(), names, flights);
+        for id in world.ids() {
+            if let Some(shown) = node(id) {
+                picture.add_node(id, shown, world.status(id));
+            }
+        }
+        for flight in world.in_flight() {
+            let sent = (flight.sent, flight.arrives);
+            picture.add_message(flight.id, flight.to, sent, flight.message, style(&flight));
+        }
+        for loss in world.losses() {
+            picture.add_loss(loss, world.network());
+        }
+        picture
+    }
+
     fn new(now: Time, names: &'a [Label], flights: usize) -> Self {
         Self {
             now,
@@ -95,6 +118,8 @@ impl<'a> Picture<'a> {
             described: flights <= DESCRIBED_MESSAGES_MAX,
             buffer: String::new(),
             kinds: Vec::new(),
+            due: Vec::new(),
+            empty: Label::default(),
         }
     }
 
@@ -103,6 +128,17 @@ impl<'a> Picture<'a> {
         shown.status = shown_status(status);
         self.ids.push(id);
         self.nodes.push(shown);
+    }
+
+    /// Shows a timer on its node, unless another one there fires sooner.
+    pub(super) fn add_timer(&mut self, node: NodeId, due: Time, left: f32) {
+        self.due.resize(self.nodes.len(), Time::MAX);
+        if let Some(place) = self.place(node).map(|place| place as usize)
+            && due < self.due[place]
+        {
+            self.due[place] = due;
+            self.nodes[place].timer = Some(left);
+        }
     }
 
     /// The place of a node in the picture.
@@ -120,7 +156,7 @@ impl<'a> Picture<'a> {
         to: NodeId,
         (sent, arrives): (Time, Time),
         message: &dyn Payload,
-        tone: Tone,
+        style: MessageStyle,
     ) {
         if let (Some(from), Some(to)) = (self.place(id.from), self.place(to)) {
             let label = self.label(message);
@@ -131,7 +167,10 @@ impl<'a> Picture<'a> {
                 to,
                 progress: progress(self.now, sent, arrives),
                 label,
-                tone,
+                tone: style.tone,
+                name: style.name,
+                detail: style.detail.unwrap_or_else(|| self.empty.clone()),
+                reply: style.reply,
             });
         }
     }
@@ -164,12 +203,13 @@ impl<'a> Picture<'a> {
                 way: loss.way,
                 age: (gone.as_nanos() as f64 / shown.as_nanos() as f64) as f32,
                 tone: Tone::Bad,
+                at_send: loss.is_at_send(),
             });
         }
     }
 
-    fn finish(self, title: Label, network: &Network) -> Topology {
-        let links = self.links(network);
+    pub(super) fn finish(self, network: &Network, linked: Option<Linked>) -> Topology {
+        let links = self.links(network, linked);
         let sides = if network.is_partitioned() {
             let side = |id: &NodeId| network.group(*id).map_or(0, |group| group + 1);
             self.ids.iter().map(side).collect()
@@ -177,22 +217,27 @@ impl<'a> Picture<'a> {
             Vec::new()
         };
         Topology {
-            title,
             nodes: self.nodes,
             links,
             messages: self.messages,
             losses: self.losses,
             sides,
+            ..Topology::default()
         }
     }
 
     /// All links of a small cluster; of a larger one those with messages; of a large one none.
-    fn links(&self, network: &Network) -> Vec<TopologyLink> {
+    fn links(&self, network: &Network, linked: Option<Linked>) -> Vec<TopologyLink> {
         let mut pairs: Vec<(u32, u32)> = Vec::new();
-        if self.ids.len() <= MESH_NODES_MAX {
+        let most = linked.map_or(MESH_NODES_MAX, |_| ASKED_NODES_MAX);
+        if self.ids.len() <= most {
             let count = self.ids.len() as u32;
             for a in 0..count {
                 pairs.extend((a + 1..count).map(|b| (a, b)));
+            }
+            if let Some(linked) = linked {
+                let id = |place: u32| self.ids[place as usize];
+                pairs.retain(|&(a, b)| linked(id(a), id(b)) || linked(id(b), id(a)));
             }
         } else if self.ids.len() <= LINKED_NODES_MAX {
             let ends = |one: &TopologyMessage| (one.from.min(one.to), one.from.max(one.to));
@@ -212,7 +257,7 @@ impl<'a> Picture<'a> {
 }
 
 /// How long messages take on most links, on average.
-fn usual_latency(network: &Network) -> Span {
+pub(super) fn usual_latency(network: &Network) -> Span {
     match network.default_link().latency {
         Latency::Constant(mean) | Latency::Normal { mean, .. } => mean,
         Latency::Uniform { min, max } => (min + max).scaled(0.5),

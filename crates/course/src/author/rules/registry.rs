@@ -77,6 +77,11 @@ impl Rules<'_, '_> {
 
     /// The lesson's own duration, if it has a good one.
     fn duration(&mut self) -> Option<Span> {
+        if let Some(text) = &self.manifest.lead_in
+            && let Err(error) = text.get_ref().parse::<Span>()
+        {
+            self.at(text, error.to_string());
+        }
         let text = self.manifest.duration.as_ref()?;
         match text.get_ref().parse::<Span>() {
             Ok(span) if span > Span::ZERO && span.as_nanos() <= MAX_TIME_NS => return Some(span),

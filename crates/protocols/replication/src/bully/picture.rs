@@ -1,14 +1,14 @@
 //! What there is to see: who led when and who heard nothing, the nodes, and the log.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{expected, seconds, series, steps, table};
 use faultline_runtime::text::listed;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Panel, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Panel, Tone, View};
 
-use super::process::{Election, Message, id};
-use super::{Bully, Role, leaders};
+use super::process::id;
+use super::{Bully, Role, leaders, mechanism};
 
 /// Nodes' colours, without the palette's grey.
 const COLOURS: u32 = 7;
@@ -34,7 +34,7 @@ pub(super) fn view(run: &Scene<Bully>) -> View {
     View {
         headline: headline(run),
         stage: stage(run),
-        cluster: cluster(run),
+        cluster: mechanism::cluster(run),
         panels: vec![
             who_leads(run),
             Panel::Series(series("Leaders", "leaders", lines)),
@@ -130,7 +130,7 @@ fn how_many(leaders: u32) -> Block {
 }
 
 /// Every node has a colour, and who follows it wears it: two camps show as two colours.
-fn colour(leader: NodeId) -> Tone {
+pub(super) fn colour(leader: NodeId) -> Tone {
     Tone::Series((leader.0 % COLOURS) as u8)
 }
 
@@ -153,36 +153,4 @@ fn shown(node: NodeId, role: Role) -> Block {
             .tone(Tone::Bad)
             .underlined(Tone::Bad, Line::Dotted),
     }
-}
-
-fn cluster(run: &Scene<Bully>) -> Topology {
-    let node = |node: NodeId| {
-        let state = run.node(node);
-        let down = super::role(run, node) == Role::Down;
-        let leads = !down && state.leader == Some(node);
-        let (caption, tone): (Label, Tone) = match (state.election, state.leader) {
-            _ if down => ("down".into(), Tone::Muted),
-            _ if leads => ("leader".into(), colour(node)),
-            (Election::Asking(_), _) => ("asks above".into(), Tone::Accent),
-            (Election::Waiting(_), _) => ("waits for a leader".into(), Tone::Accent),
-            (Election::None, Some(leader)) => {
-                (format!("follows {}", id(leader)).into(), colour(leader))
-            }
-            (Election::None, None) => ("no leader".into(), Tone::Muted),
-        };
-        Some(TopologyNode {
-            label: run.name(node),
-            caption,
-            tone,
-            lead: leads,
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Election => Tone::Accent,
-        Message::Answer => Tone::Ink,
-        Message::Coordinator => colour(flight.from),
-        Message::Poll { .. } | Message::PollReply { .. } => Tone::Muted,
-    };
-    topology(run, &run.names, Label::default(), node, message)
 }

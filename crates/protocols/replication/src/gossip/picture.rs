@@ -159,6 +159,11 @@ fn cluster_of(run: &Scene<Gossip>) -> Topology {
             place: None,
             lead: false,
             filled: informed && live,
+            role: none.clone(),
+            kind: faultline_view::NodeKind::Server,
+            candidate: false,
+            timer: None,
+            queue: None,
         })
     };
     // What brings the news to a node that has not heard it stands out.

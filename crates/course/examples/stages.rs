@@ -1,0 +1,124 @@
+//! Writes contact sheets of a lesson's stages, and prints the text on them that is illegible.
+//!
+//! `cargo run -p faultline-course --example stages -- target/stages 09-bully [dark]` writes, for
+//! each step, `09-bully-<step>.svg` with the stage on a laptop, a phone and a projector, and
+//! `09-bully-<step>-motion.svg` with the mechanism at earlier moments.
+
+use std::error::Error;
+use std::fmt::Write as _;
+use std::path::Path;
+use std::{env, fs};
+
+use faultline_course::Session;
+use faultline_course::author::screens::{self, SCREENS};
+use faultline_course::author::{Files, lint_watching};
+use faultline_script::{Limits, Starlark};
+use faultline_view::arrangement::Shown;
+use faultline_view::display::Size;
+use faultline_view::svg::{self, Description};
+use faultline_view::theme::Theme;
+
+const SHEET_WIDTH: f32 = 1_620.0;
+const GAP: f32 = 12.0;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let arguments: Vec<String> = env::args().skip(1).collect();
+    let (output, slug, theme) = match &arguments[..] {
+        [output, slug] => (Path::new(output), slug, &Theme::LIGHT),
+        [output, slug, theme] if theme == "dark" => (Path::new(output), slug, &Theme::DARK),
+        _ => return Err("usage: stages <output folder> <lesson> [dark]".into()),
+    };
+    let engine = Starlark {
+        systems: faultline_systems::registry(),
+        name: "program",
+        limits: Limits::default(),
+        progress: &|_| {},
+    };
+    let mut sheets = Vec::new();
+    let mut watch = |session: &Session| {
+        let name = format!("{slug}-{}", session.step_index() + 1);
+        for fault in screens::faults(session) {
+            println!("{name}: {fault}");
+        }
+        sheets.push((format!("{name}.svg"), stages(session, theme)));
+        sheets.push((format!("{name}-motion.svg"), motion(session, theme)));
+    };
+    for fault in lint_watching(&lesson_files(slug)?, Some(&engine), &mut watch) {
+        println!("{fault}");
+    }
+    fs::create_dir_all(output)?;
+    for (name, sheet) in sheets {
+        fs::write(output.join(name), sheet)?;
+    }
+    Ok(())
+}
+
+/// One lesson without its wrong programs, which take long to play and draw nothing.
+fn lesson_files(slug: &str) -> Result<Files, Box<dyn Error>> {
+    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    let mut files = Files::new();
+    let course = fs::read_to_string(lessons.join("course.toml"))?;
+    files.insert("course.toml".to_owned(), course);
+    for entry in fs::read_dir(lessons.join(slug))? {
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if !name.starts_with("wrong-") {
+            files.insert(format!("{slug}/{name}"), fs::read_to_string(entry.path())?);
+        }
+    }
+    Ok(files)
+}
+
+fn stages(session: &Session, theme: &Theme) -> String {
+    let views = screens::views(session);
+    let mut tiles = Vec::new();
+    for screen in SCREENS {
+        let choices = screen.choices(session);
+        let wanted = match screen.name {
+            "laptop" => &choices[..1],
+            "phone" | "presenter" => &[Shown::Mechanism, Shown::Result],
+            _ => &[],
+        };
+        for shown in wanted {
+            let mut tile = String::new();
+            for canvas in screen.paint(session, &views, *shown) {
+                let picture = svg::write(&canvas.list, canvas.size, theme, Description::default());
+                let (x, y) = (canvas.rect.x, canvas.rect.y);
+                let scale = canvas.rect.width / canvas.size.width;
+                let place = format!("translate({x} {y}) scale({scale})");
+                let _ = write!(tile, "<g transform='{place}'>{picture}</g>");
+            }
+            tiles.push((screen.stage(session), tile));
+        }
+    }
+    sheet(&tiles)
+}
+
+fn motion(session: &Session, theme: &Theme) -> String {
+    let size = Size::new(740.0, 390.0);
+    let tile = |(_, view)| (size, svg::mechanism(&view, size, &session.focus(), theme));
+    let tiles: Vec<_> = screens::earlier_views(session)
+        .into_iter()
+        .map(tile)
+        .collect();
+    sheet(&tiles)
+}
+
+/// Pictures in rows on a grey ground.
+fn sheet(tiles: &[(Size, String)]) -> String {
+    let (mut x, mut y, mut bottom) = (GAP, GAP, 0.0_f32);
+    let mut body = String::new();
+    for (size, tile) in tiles {
+        if x + size.width > SHEET_WIDTH {
+            (x, y) = (GAP, bottom + GAP);
+        }
+        let _ = write!(body, "<g transform='translate({x} {y})'>{tile}</g>");
+        x += size.width + GAP;
+        bottom = bottom.max(y + size.height);
+    }
+    format!(
+        "<svg xmlns='http://www.w3.org/2000/svg' width='{SHEET_WIDTH}' height='{}'>\
+         <rect width='100%' height='100%' fill='#888'/>{body}</svg>",
+        bottom + GAP
+    )
+}

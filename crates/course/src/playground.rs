@@ -1,0 +1,30 @@
+//! The playground: a system without a lesson.
+
+use faultline_sim::Time;
+use faultline_systems::{Scenario, SystemInfo};
+
+use crate::run::{Run, TimedCommand};
+
+/// The run with which a system's playground opens.
+pub fn opening(system: &SystemInfo) -> Run {
+    let first = system.playground.scenarios.first();
+    run_of(system, first.unwrap_or(&Scenario::titled("")))
+}
+
+/// A scenario as a run at time 0.
+pub fn run_of(system: &SystemInfo, scenario: &Scenario) -> Run {
+    let mut run = Run::of_system(system.name, scenario.seed);
+    let params = scenario.params.iter();
+    run.params = params
+        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+        .collect();
+    for (millis, text) in scenario.commands {
+        run.place(TimedCommand::new(
+            Time::from_millis(*millis).as_nanos(),
+            *text,
+        ));
+    }
+    run.lesson = system.name.to_owned();
+    scenario.code.clone_into(&mut run.code);
+    run
+}

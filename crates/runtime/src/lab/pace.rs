@@ -1,0 +1,57 @@
+//! What is in flight at a moment, for a player that slows down so that it can be seen.
+
+use faultline_sim::{Kernel, Span};
+
+use super::topology::usual_latency;
+use super::{Scene, System};
+
+/// No more messages than this are looked at: nobody follows one among so many.
+const FLIGHTS_MAX: usize = 256;
+
+/// How much a message is worth slowing down for.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Interest {
+    /// It is not drawn.
+    None,
+    /// Steady traffic, such as heartbeats: slow down for it now and then.
+    Routine,
+    /// A step of the protocol, such as a vote: slow down for it every time.
+    Notable,
+}
+
+/// The most interesting message in flight, and the quickest of those.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct Pace {
+    /// Why it matters.
+    pub interest: Interest,
+    /// How long it travels in all.
+    pub flight: Span,
+}
+
+pub(super) fn of<S: System>(run: &Scene<S>) -> Option<Pace> {
+    let mut best = dropped(run);
+    for flight in run.in_flight().take(FLIGHTS_MAX) {
+        if flight.from != flight.to && flight.arrives > run.now() {
+            let pace = Pace {
+                interest: S::interest(run, &flight),
+                flight: flight.arrives.since(flight.sent),
+            };
+            best = best.into_iter().chain([pace]).max_by_key(rank);
+        }
+    }
+    best.filter(|pace| pace.interest != Interest::None)
+}
+
+fn rank(pace: &Pace) -> (Interest, std::cmp::Reverse<Span>) {
+    (pace.interest, std::cmp::Reverse(pace.flight))
+}
+
+/// A message that the network has just dropped is drawn for a moment too.
+fn dropped(kernel: &Kernel) -> Option<Pace> {
+    let flight = usual_latency(kernel.network());
+    let latest = kernel.losses().last()?;
+    (kernel.now().since(latest.at) < flight * 2).then_some(Pace {
+        interest: Interest::Routine,
+        flight,
+    })
+}

@@ -43,7 +43,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         sheets.push((format!("{name}.svg"), stages(session, theme)));
         sheets.push((format!("{name}-motion.svg"), motion(session, theme)));
     };
-    for fault in lint_watching(&lesson_files(slug)?, Some(&engine), &mut watch) {
+    let faults = lint_watching(&lesson_files(slug)?, Some(&engine), &mut watch);
+    for fault in faults.iter().filter(|fault| fault.file.starts_with(slug)) {
         println!("{fault}");
     }
     fs::create_dir_all(output)?;
@@ -53,12 +54,24 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// One lesson without its wrong programs, which take long to play and draw nothing.
+/// One lesson without its wrong programs, which take long to play and draw nothing. The other
+/// lessons are empty, so that links to them resolve but they are not played.
 fn lesson_files(slug: &str) -> Result<Files, Box<dyn Error>> {
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
     let mut files = Files::new();
     let course = fs::read_to_string(lessons.join("course.toml"))?;
     files.insert("course.toml".to_owned(), course);
+    for other in fs::read_dir(&lessons)?
+        .flatten()
+        .filter(|one| one.path().is_dir())
+    {
+        for file in ["lesson.toml", "lesson.md"] {
+            files.insert(
+                format!("{}/{file}", other.file_name().display()),
+                String::new(),
+            );
+        }
+    }
     for entry in fs::read_dir(lessons.join(slug))? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();

@@ -57,6 +57,7 @@ impl Session {
                 .map(|step| step.marks())
                 .unwrap_or_default(),
             hidden: later.flat_map(|step| step.staging.reveal.clone()).collect(),
+            hint: "",
         }
     }
 }

@@ -9,6 +9,7 @@ mod geometry;
 mod shape;
 mod target;
 
+pub(crate) use shape::FIGURE_TRACKING;
 pub use shape::{
     Anchor, Dash, Family, Geometry, Paint, Point, Rect, Shape, Size, Span, Stroke, Text, Weight,
     arrow_corners,

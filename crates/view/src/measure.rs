@@ -3,7 +3,7 @@
 //! The subset has no kerning or ligatures, so a text is exactly as wide as its characters. Other
 //! characters come from the reader's fonts: their widths are estimates, which the canvas enforces.
 
-use crate::display::{Family, Weight};
+use crate::display::{FIGURE_TRACKING, Family, Weight};
 
 /// Code point, regular advance and bold advance of every character of the font, ascending. The
 /// test `the_table_of_advances_is_that_of_the_font` keeps it current.
@@ -15,7 +15,7 @@ const UNITS_PER_EM: f32 = 2048.0;
 pub fn width(text: &str, size: f32, weight: Weight, family: Family) -> f32 {
     let mut em: f32 = text.chars().map(|c| advance(c, weight, family)).sum();
     if family == Family::Figure {
-        em -= 0.05 * text.chars().count() as f32;
+        em += FIGURE_TRACKING * text.chars().count() as f32;
     }
     em * size
 }

@@ -78,6 +78,8 @@ pub struct Focus {
     pub marks: Vec<String>,
     /// Parts that a later step reveals.
     pub hidden: Vec<String>,
+    /// What the reader can do with the picture, for the legend.
+    pub hint: &'static str,
 }
 
 /// Empties the list and paints a view's mechanism over a whole canvas.

@@ -286,6 +286,9 @@ pub enum Family {
     Figure,
 }
 
+/// How much closer the characters of a large figure are set, in parts of their size.
+pub(crate) const FIGURE_TRACKING: f32 = -0.015;
+
 /// A line of text.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Text {
@@ -314,7 +317,7 @@ impl Text {
     #[must_use]
     pub const fn tracking(&self) -> f32 {
         match self.family {
-            Family::Figure => -0.05,
+            Family::Figure => FIGURE_TRACKING,
             Family::Sans | Family::Mono | Family::Serif => 0.0,
         }
     }

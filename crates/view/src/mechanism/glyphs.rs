@@ -1,5 +1,6 @@
 //! The visual grammar that all mechanisms share.
 
+use super::callout::{Callout, Side};
 use super::pen::Pen;
 use crate::display::{Dash, Paint, Point, Rect, Stroke};
 use crate::panel::{Tone, Topology};
@@ -209,5 +210,9 @@ impl Pen<'_> {
             at.x = self.text(timer, at.moved(unit * 1.4, 0.0), style).right();
         }
         self.reserve(Rect::new(row.x, row.y, at.x - row.x, row.height));
+        let hint = Callout::new(Rect::new(row.right(), row.y, 0.0, row.height), Side::Left);
+        if at.x + 2.0 * unit + style.width(self.focus.hint) <= row.right() {
+            self.callout(hint.line(self.focus.hint, style).optional(true));
+        }
     }
 }

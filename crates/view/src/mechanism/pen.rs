@@ -75,7 +75,7 @@ pub struct Pen<'a> {
     pub unit: f32,
     /// The least legible size of text.
     smallest: f32,
-    focus: &'a Focus,
+    pub(super) focus: &'a Focus,
     /// Labels stay within this.
     pub(super) bounds: Rect,
     pub(super) taken: Vec<Rect>,

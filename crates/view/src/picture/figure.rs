@@ -8,8 +8,8 @@ use crate::measure;
 use crate::panel::Tone;
 
 /// The figure's type in parts of the picture's.
-const LARGEST: f32 = 6.75;
-const SMALLEST: f32 = 3.2;
+const LARGEST: f32 = 2.6;
+const SMALLEST: f32 = 2.0;
 /// What the figure takes of the height, in parts of its type's size, and what of that is above
 /// its base line: figures have nothing beneath.
 const HEIGHT: f32 = 0.86;
@@ -17,7 +17,7 @@ const ABOVE: f32 = 0.8;
 /// The words' type in parts of the figure's.
 const WORDS: f32 = 0.22;
 /// Between the figure and the words beside it.
-const GAP: f32 = 0.17;
+const GAP: f32 = 0.28;
 /// Beneath the figure, the words may be so much smaller a gain.
 const WORTH: f32 = 0.72;
 
@@ -41,7 +41,7 @@ pub struct Figure<'a> {
 impl<'a> Figure<'a> {
     /// The words beside a figure grow with it.
     fn letters(&self, size: f32) -> Letters<'a> {
-        let ordinary = (size * WORDS).max(self.sizes.unit * 1.2);
+        let ordinary = (size * WORDS).max(self.sizes.unit);
         Letters {
             sizes: self.sizes,
             ordinary,

@@ -106,7 +106,7 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
     };
     let is_solid = is_up && node.lead && node.kind == NodeKind::Server;
     let is_tinted = node.status == NodeStatus::Paused || is_up && (node.filled || node.candidate);
-    let mut edge = pen.outline(tone);
+    let mut edge = pen.outline(if is_solid { tone.area() } else { tone });
     if is_up && node.candidate {
         edge = edge.dashed(Dash::Dashed);
     }
@@ -115,7 +115,7 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
         hatch(spot, pen);
     }
     let fill = match (is_solid, is_tinted) {
-        (true, _) => Some(Paint::from(tone)),
+        (true, _) => Some(Paint::from(tone.area())),
         (_, true) => Some(Paint::new(tone, TINT)),
         _ => None,
     };
@@ -133,7 +133,11 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
     let Some(style) = fits.filter(|_| node.kind != NodeKind::Client) else {
         return false;
     };
-    let style = if is_solid { style.on(tone) } else { style };
+    let style = if is_solid {
+        style.on(tone.area())
+    } else {
+        style
+    };
     let drop = match node.kind {
         NodeKind::Storage => spot.half.1 * 0.25,
         _ => 0.0,

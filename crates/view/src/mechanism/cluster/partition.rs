@@ -6,6 +6,8 @@ use crate::display::{Point, Rect};
 /// each node. Two neighbours on a circle leave room for lines of a whole turn over the number
 /// of nodes, on an ellipse for less.
 const DIRECTIONS: (usize, usize, usize) = (48, 256, 4);
+/// How much an upright line is preferred to a level one with the same gap.
+const UPRIGHT: f32 = 0.6;
 /// Sides beyond so many get no line of their own.
 const LINES_MAX: usize = 4;
 
@@ -53,10 +55,12 @@ fn between(sides: &[u32], places: &[Point], side: u32) -> Option<Split> {
             }
         }
         let gap = outer - inner;
+        let upright = across.x * across.x;
+        let score = gap * (1.0 + UPRIGHT * upright * upright);
         // Also false for what is no number.
-        if gap > best.as_ref().map_or(0.0, |(gap, _)| *gap) && gap < f32::MAX {
+        if score > best.as_ref().map_or(0.0, |(score, _)| *score) && gap < f32::MAX {
             let offset = inner + gap / 2.0;
-            best = Some((gap, Split { across, offset }));
+            best = Some((score, Split { across, offset }));
         }
     }
     best.map(|(_, split)| split)

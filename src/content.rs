@@ -95,8 +95,6 @@ const BITE_EVENTS: u64 = 64;
 /// Loads the system of a name. Each is a part of the published program.
 macro_rules! load_system {
     ($($system:ident)*) => {
-        const SYSTEM_MODULES: &[&str] = &[$(stringify!($system)),*];
-
         async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
             $(
                 lazy! { $system:
@@ -162,10 +160,19 @@ async fn load(
     address: &Address,
 ) -> Result<(LessonRef, &'static SystemInfo, Option<link::Reader>), OpenError> {
     if !lesson.is_in_course() {
-        // Only the link knows the system.
         let reader = link::load().await?;
-        let run = (reader.first_run)(address)?;
-        let system = load_system(&run.system).await?;
+        let (run, system) = match address {
+            Address::Lesson { slug, .. } if !address.has_codes() => {
+                let system = load_system(slug).await?;
+                ((reader.playground)(system), system)
+            }
+            // Only the link knows the system.
+            _ => {
+                let run = (reader.first_run)(address)?;
+                let system = load_system(&run.system).await?;
+                (run, system)
+            }
+        };
         let lesson = LessonRef::leak((reader.standalone)(&run, system));
         return Ok((lesson, system, Some(reader)));
     }
@@ -207,18 +214,24 @@ pub async fn thumbnails() -> Vec<(String, DisplayList)> {
     fetch("thumbnails.bin").await.unwrap_or_default()
 }
 
-static COURSE: OnceLock<Course> = OnceLock::new();
+/// The lessons without their prose, and the name and title of every system.
+static INDEX: OnceLock<(Course, Vec<(String, String)>)> = OnceLock::new();
 
 /// Loads the lessons without their prose: the page begins with this.
 pub async fn load_course() -> Result<(), Unloaded> {
-    let course = fetch("index.bin").await?;
-    COURSE.get_or_init(|| course);
+    let index = fetch("index.bin").await?;
+    INDEX.get_or_init(|| index);
     Ok(())
 }
 
 /// The whole course.
 pub fn course() -> &'static Course {
-    COURSE.get().expect("the page begins with the course")
+    &INDEX.get().expect("the page begins with the course").0
+}
+
+/// The name and title of every system.
+pub fn systems() -> &'static [(String, String)] {
+    INDEX.get().map_or(&[], |(_, systems)| systems)
 }
 
 /// A lesson of the course.
@@ -232,21 +245,20 @@ impl LessonRef {
         lessons.iter().find(|lesson| lesson.slug == slug).map(Self)
     }
 
-    /// The lesson that an address leads to. A run or story from outside the course gets a
-    /// placeholder, which [`open`] replaces.
+    /// The lesson that an address leads to. A playground, or a run or story from outside the
+    /// course, gets a placeholder, which [`open`] replaces.
     pub fn at(address: &Address) -> Option<Self> {
         static PLACEHOLDER: OnceLock<Lesson> = OnceLock::new();
         let Address::Lesson { slug, .. } = address else {
             return None;
         };
         let placeholder = || Lesson {
-            title: "A shared run".to_owned(),
+            title: "Playground".to_owned(),
             ..Lesson::default()
         };
         Self::find(slug).or_else(|| {
-            address
-                .has_codes()
-                .then(|| Self(PLACEHOLDER.get_or_init(placeholder)))
+            let is_system = systems().iter().any(|(name, _)| name == slug);
+            (is_system || address.has_codes()).then(|| Self(PLACEHOLDER.get_or_init(placeholder)))
         })
     }
 

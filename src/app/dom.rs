@@ -170,3 +170,13 @@ pub fn flag(name: &str, is_set: bool) {
         let _ = root.toggle_attribute_with_force(name, is_set);
     }
 }
+
+/// Moves the focus to the first match of `to`, if the keyboard has it within `from`.
+pub fn focus_from(from: &str, to: &str) {
+    let find = |selector: &str| document().query_selector(selector).ok().flatten();
+    if find(&format!("{from}:focus-within :focus-visible")).is_some()
+        && let Some(target) = find(to).and_then(|one| one.dyn_into::<HtmlElement>().ok())
+    {
+        let _ = target.focus();
+    }
+}

@@ -1,9 +1,9 @@
 //! The link decoders. They load on demand, since most visits begin without a link.
 
-use faultline_course::{Address, Lesson, LinkError, Run, RunError, SavedRun};
-use faultline_systems::{SystemInfo, module_name};
+use faultline_course::{Address, Lesson, LinkError, Run, RunError, SavedRun, playground};
+use faultline_systems::SystemInfo;
 
-use super::{SYSTEM_MODULES, Unloaded, course};
+use super::{Unloaded, systems};
 use crate::lazy::lazy;
 
 /// What an address holds.
@@ -19,12 +19,13 @@ pub struct Held {
 pub struct Reader {
     pub read: fn(&Address, &Lesson) -> Result<Held, LinkError>,
     pub first_run: fn(&Address) -> Result<Run, RunError>,
+    pub playground: fn(&SystemInfo) -> Run,
     pub standalone: fn(&Run, &SystemInfo) -> Lesson,
 }
 
 lazy! { link:
     pub fn load() -> Result<Reader, Unloaded> {
-        Ok(Reader { read, first_run, standalone: Lesson::standalone })
+        Ok(Reader { read, first_run, playground: playground::opening, standalone: Lesson::standalone })
     }
 }
 
@@ -55,21 +56,13 @@ fn first_run(address: &Address) -> Result<Run, RunError> {
         },
         _ => return Err(LinkError::NoRun.into()),
     };
-    if SYSTEM_MODULES
-        .iter()
-        .any(|module| module_name(&run.system) == *module)
-    {
-        return Ok(run);
-    }
     // Asking the registry would pull every system into this part.
-    let mut systems = Vec::new();
-    for lesson in &course().lessons {
-        if !systems.contains(&&*lesson.opening.system) {
-            systems.push(&*lesson.opening.system);
-        }
+    let names: Vec<&str> = systems().iter().map(|(name, _)| name.as_str()).collect();
+    if names.contains(&run.system.as_str()) {
+        return Ok(run);
     }
     Err(RunError::UnknownSystem {
         given: run.system,
-        allowed: systems.join(", "),
+        allowed: names.join(", "),
     })
 }

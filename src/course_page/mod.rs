@@ -13,7 +13,7 @@ use crate::app::dialog::Dialog;
 use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
 use crate::app::part::Part;
-use crate::content::{LessonRef, Unloaded, course};
+use crate::content::{LessonRef, Unloaded, course, systems};
 use crate::lazy::lazy;
 use crate::lesson_page::tools::Tools;
 use find::find;
@@ -25,6 +25,9 @@ pub type Page = fn(&Site) -> Html;
 
 /// The lesson whose picture stands beside the first words: a crowd, and one door.
 const TASTE: &str = "11-stampede";
+
+/// The system whose playground the header leads to.
+const FIRST_PLAYGROUND: &str = "raft";
 
 lazy! { course_page:
     /// Loads the part, unless that has been done.
@@ -45,14 +48,20 @@ fn page(site: &Site) -> Html {
     let next = site.progress.next(steps).and_then(LessonRef::find);
     let next = next.or_else(|| lessons.first().map(LessonRef));
     let tracks = course().tracks.iter().map(|one| track(site, one, next));
+    let playground = el("a")
+        .class("plain")
+        .id("playground")
+        .set("href", Address::lesson(FIRST_PLAYGROUND).to_string())
+        .text("Playground");
     let main = el("main")
         .id("main")
         .class("course")
         .set("tabindex", "-1")
         .child(hero(site, next))
         .child(find())
-        .child(el("div").class("map").children(tracks));
-    html! { <>{ header(site, Vec::new()) }{ main }<Foot site={site.clone()} /></> }
+        .child(el("div").class("map").children(tracks))
+        .child(playgrounds());
+    html! { <>{ header(site, vec![playground.into()]) }{ main }<Foot site={site.clone()} /></> }
 }
 
 fn hero(site: &Site, next: Option<LessonRef>) -> El {
@@ -112,6 +121,21 @@ fn track(site: &Site, track: &'static Track, next: Option<LessonRef>) -> El {
                 .child(el("small").text(about)),
         )
         .child_some((!coming).then(|| el("ul").children(tiles)))
+}
+
+fn playgrounds() -> El {
+    let link = |(name, title): &'static (String, String)| {
+        el("a")
+            .class("btn")
+            .set("href", Address::lesson(name).to_string())
+            .text(title.as_str())
+    };
+    let about =
+        el("small").text("Every system without a script: change it, break it and share the run.");
+    el("section")
+        .class("track playgrounds")
+        .child(el("h2").text("Playgrounds").child(about))
+        .child(el("div").class("row").children(systems().iter().map(link)))
 }
 
 #[derive(PartialEq, Properties)]

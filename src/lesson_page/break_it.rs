@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_course::{Action, Session};
 use faultline_systems::{COMMON_COMMANDS, CommandSpec, LogEntry, PlacedCommand};
-use web_sys::Element;
+use faultline_view::Selection;
 use yew::prelude::*;
 
 use super::commands::form;
@@ -14,90 +14,30 @@ use crate::app::el::{El, button_of, el};
 use crate::app::icon::{Icon, icon};
 use crate::content::LessonRef;
 use crate::workspace::clock;
-use crate::workspace::compare::{only, title};
+use crate::workspace::compare::only;
 use crate::workspace::explore;
 use crate::workspace::inspector::inspector;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::network::network;
-use crate::workspace::stage::{PaneText, StageWatch, canvases};
 
 /// What is behind the door.
 pub fn content(workspace: &Workspace, lesson: LessonRef) -> Html {
-    html! { <BreakIt workspace={workspace.clone()} {lesson} /> }
-}
-
-#[derive(PartialEq, Properties)]
-struct Props {
-    workspace: Workspace,
-    lesson: LessonRef,
-}
-
-/// A map of the machines, on which they and their messages can be chosen, and buttons.
-struct BreakIt {
-    machines: NodeRef,
-    watch: Option<StageWatch>,
-}
-
-impl Component for BreakIt {
-    type Message = ();
-    type Properties = Props;
-
-    fn create(_: &Context<Self>) -> Self {
-        Self {
-            machines: NodeRef::default(),
-            watch: None,
-        }
-    }
-
-    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        let workspace = &ctx.props().workspace;
-        let panes = workspace.player.read(Session::pane_count);
-        let Some(machines) = self.machines.cast::<Element>() else {
-            return;
-        };
-        if !self
-            .watch
-            .as_ref()
-            .is_some_and(|watch| watch.is_of(&machines, panes))
-        {
-            // The old one lets go of the canvases first.
-            self.watch = None;
-            self.watch = Some(StageWatch::new(workspace, machines, panes));
-        }
-        if let Some(watch) = &self.watch {
-            watch.look(workspace);
-        }
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { workspace, lesson } = ctx.props();
-        let panes = workspace.player.read(|session| {
-            let pane = |pane: usize| PaneText {
-                id: session.pane_id(pane).to_owned().into(),
-                label: format!("The machines: {}", title(session, pane)).into(),
-            };
-            (0..session.pane_count()).map(pane).collect::<Vec<_>>()
-        });
-        let map = el("section")
-            .class("machines")
-            .set("aria-labelledby", "machines-title")
-            .child(
-                el("h2")
-                    .id("machines-title")
-                    .text("Press a machine, or a message on its way"),
-            )
-            .child(canvases("machines", &self.machines, &panes, false));
-        el("div")
-            .class("break-it")
-            .child(tries(workspace, *lesson))
-            .child(map)
-            .child(inspector(workspace))
-            .child_some(done(workspace))
-            .child(holds(workspace))
-            .child(explore::content(workspace))
-            .child(more(workspace))
-            .into()
-    }
+    let hint = (workspace.selected.what == Selection::None && !workspace.cutting).then(|| {
+        el("p").class("muted").text(
+            "Click a node or a message on the stage to break it or to inspect it. Drag across the \
+             links to partition the network.",
+        )
+    });
+    el("div")
+        .class("break-it")
+        .child(tries(workspace, lesson))
+        .child_some(hint)
+        .child(inspector(workspace))
+        .child_some(done(workspace))
+        .child(holds(workspace))
+        .child(explore::content(workspace))
+        .child(more(workspace))
+        .into()
 }
 
 /// The lesson's own failures.
@@ -140,7 +80,7 @@ fn more(workspace: &Workspace) -> El {
         .read(|session| (session.system().commands, session.lab(0).node_names()));
     let nodes = Rc::new(nodes);
     let form = |spec: &'static CommandSpec| form(&nodes, &workspace.on_intent, spec);
-    // Messages are chosen on the map, and the network has forms of its own.
+    // Messages are chosen on the stage, and the network has forms of its own.
     let to_nodes = COMMON_COMMANDS
         .iter()
         .filter(|spec| spec.usage.contains(" <node>"));

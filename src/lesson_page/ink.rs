@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use faultline_view::arrangement::Shown;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -18,8 +19,8 @@ const CLICK_PX: i32 = 6;
 pub struct Props {
     /// The stage.
     pub stage: NodeRef,
-    /// The step and what decides the stage's layout: with another, the drawing is gone.
-    pub sheet: (usize, [bool; 3]),
+    /// The step, the number of commands and what decides the stage's layout: with another, the drawing is gone.
+    pub sheet: (usize, usize, Shown, [bool; 3]),
 }
 
 /// What is drawn.
@@ -76,8 +77,13 @@ impl Component for Ink {
             _ if event.buttons() != 1 => self.pen = Pen::Up,
             _ if event.type_() == "pointerdown" => self.pen = Pen::Down(x, y),
             Pen::Down(left, top) if (x - left).abs() + (y - top).abs() > CLICK_PX => {
-                // What lies beneath the pointer gets no click then.
-                if let Some(stage) = ctx.props().stage.cast::<Element>() {
+                // What lies beneath the pointer gets no click then. The mechanism sees to that
+                // itself, and has to follow the stroke, which may be a cut.
+                let under = event
+                    .target()
+                    .and_then(|one| one.dyn_into::<Element>().ok());
+                let is_cut = under.is_some_and(|one| one.matches("#mechanism *") == Ok(true));
+                if let Some(stage) = ctx.props().stage.cast::<Element>().filter(|_| !is_cut) {
                     let _ = stage.set_pointer_capture(event.pointer_id());
                 }
                 let _ = write!(self.path, "M{left} {top}");

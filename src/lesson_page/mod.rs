@@ -9,12 +9,16 @@ mod commands;
 mod control;
 mod figures;
 mod ink;
+mod live;
 mod measured;
 mod paper;
+mod playground;
 mod replay;
 mod scale;
 mod sentence;
 mod speaker;
+mod stage_view;
+mod stages;
 mod steps;
 mod text;
 pub mod tools;
@@ -25,8 +29,9 @@ mod vote;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_course::{Address, Panes, RunError, SavedRun, SearchGoal, Session};
+use faultline_course::{Address, Panes, RunError, SavedRun, Script, SearchGoal, Session};
 use faultline_sim::Time;
+use faultline_view::arrangement::Shown;
 use faultline_view::picture::{Picture, row, space};
 use faultline_view::{Panel, sentences};
 use gloo_events::EventListener;
@@ -35,7 +40,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement, Window};
 use yew::prelude::*;
 
-use crate::app::el::el;
+use crate::app::el::{El, el};
 use crate::app::part::{Lazy as _, Part};
 use crate::app::{Site, dom, error_pages, opening};
 use crate::content::{LessonRef, OpenError, open};
@@ -46,10 +51,14 @@ use crate::workspace::keys::{self, Press};
 use crate::workspace::marks;
 use crate::workspace::picture::Still;
 use crate::workspace::player::Player;
-use crate::workspace::stage::{PaneText, StageWatch, canvases};
+use crate::workspace::popover;
 use crate::workspace::strip;
 use ink::Ink;
+use live::{LeadIn, Popover};
 use paper::Paper;
+use playground::Playground;
+use stage_view::{Choice, StageView};
+use stages::Stages;
 use tools::{CodeTools, Tools};
 use vote::Vote;
 
@@ -113,8 +122,12 @@ pub struct LessonPage {
     said: AttrValue,
     time: NodeRef,
     scrub: NodeRef,
-    stage: NodeRef,
-    watch: Option<StageWatch>,
+    stages: Stages,
+    stage_view: StageView,
+    popover: Option<Popover>,
+    lead_in: LeadIn,
+    /// The runs that the current step describes.
+    script: RefCell<Script>,
     address: Option<Timeout>,
     /// The fragment that this page opened with, or wrote last.
     fragment: String,
@@ -186,6 +199,10 @@ pub enum Msg {
     Changed,
     /// A key or a button.
     Press(Press),
+    /// The stage may have another size.
+    Resized,
+    /// The switch between the views of the stage was pressed.
+    Choose(Choice),
     /// Another speed: index.
     Speed(usize),
     /// An answer to the step's question: the option's index.
@@ -262,8 +279,11 @@ impl Component for LessonPage {
             said: AttrValue::from(""),
             time: NodeRef::default(),
             scrub: NodeRef::default(),
-            stage: NodeRef::default(),
-            watch: None,
+            stages: Stages::default(),
+            stage_view: StageView::default(),
+            popover: None,
+            lead_in: LeadIn::Over,
+            script: RefCell::default(),
             address: None,
             fragment: dom::fragment(),
             went_back: false,
@@ -303,18 +323,11 @@ impl Component for LessonPage {
             player.attach_face(time, scrub);
         }
         let workspace = self.workspace(ctx, player);
-        let panes = player.read(Session::pane_count);
-        if let Some(stage) = self.stage.cast::<Element>() {
-            let known = self.watch.as_ref();
-            if !known.is_some_and(|watch| watch.is_of(&stage, panes)) {
-                // The old one lets go of the canvases first.
-                self.watch = None;
-                self.watch = Some(StageWatch::new(&workspace, stage, 0));
-            }
-        }
-        if let Some(watch) = &self.watch {
-            watch.look(&workspace);
-        }
+        self.stages.attach(&workspace, || {
+            // At once too, so that the first frame is painted in the right view.
+            ctx.link().send_message(Msg::Resized);
+            ctx.link().callback(|()| Msg::Resized)
+        });
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -391,15 +404,22 @@ impl LessonPage {
         };
         if self.is_story() {
             dom::document().set_title(&self.lesson.0.title);
+        } else if self.is_playground() {
+            dom::document().set_title(&format!("{} \u{b7} Faultline", self.title()));
+        }
+        // A link opens on the moment that it was made of.
+        if !ctx.props().address.has_codes() && !dom::reduced_motion() {
+            self.lead_in = LeadIn::Due;
         }
         let kept = Door::kept()
             .filter(|_| !self.room)
             .filter(|door| *door != Door::Code || self.lesson.0.code.is_some());
         (self.door, self.always) = (Door::next().or(kept), kept.is_some());
         if let Ok(player) = self.player.as_ref().cloned() {
-            self.mark(&player);
+            player.focus_on_step();
             self.check_replay(ctx, &player);
             self.record(ctx, &player);
+            self.lead_in(&player);
         }
     }
 
@@ -426,6 +446,7 @@ impl LessonPage {
             moment: self.moment,
             selected: self.selected.clone(),
             cutting: self.cutting,
+            presenting: self.room,
             refused: self.refused.clone(),
             theme: ctx.props().site.theme,
             on_intent: ctx.link().callback(Msg::Intent),
@@ -437,6 +458,13 @@ impl LessonPage {
         self.lesson.0.is_written()
     }
 
+    fn title(&self) -> String {
+        match self.is_playground() {
+            true => format!("Playground: {}", self.lesson.0.title),
+            false => self.lesson.0.title.clone(),
+        }
+    }
+
     /// Whether its steps are somebody's own.
     fn is_story(&self) -> bool {
         self.lesson.0.story.is_some()
@@ -444,8 +472,16 @@ impl LessonPage {
 
     fn page(&self, ctx: &Context<Self>, player: &Player) -> Html {
         let link = ctx.link();
-        let main = el("main").id("main").set("tabindex", "-1");
-        let stage = canvases("stage", &self.stage, &panes(player), self.lesson.0.stacked);
+        let main = el("main")
+            .id("main")
+            .set("tabindex", "-1")
+            .flag("data-lead-in", self.lead_in != LeadIn::Over);
+        let stage = self
+            .stages
+            .view(player, &self.stage_view, self.lesson.0.stacked);
+        let popover = self
+            .popover
+            .and_then(|open| popover::view(&self.workspace(ctx, player), open.anchor));
         if ctx.props().address.embeds() {
             // In somebody else's page only the stage is seen; a screen reader hears what it is of.
             let title = el("h1").class("said").text(self.lesson.0.title.as_str());
@@ -455,10 +491,13 @@ impl LessonPage {
             let main = main
                 .class("embed")
                 .child(title)
-                .child_some(self.is_story().then(|| self.event(ctx, player)))
+                .child(match self.is_story() {
+                    true => self.event(ctx, player),
+                    false => self.view_switch(ctx, player).into(),
+                })
                 .child(stage)
                 .child_some(self.is_story().then(|| self.sentence(ctx, player)));
-            return main.child(strip).into();
+            return main.child(strip).child_some(popover).into();
         }
         let workspace = self.workspace(ctx, player);
         let lesson = self.lesson;
@@ -488,23 +527,43 @@ impl LessonPage {
                 self.door.is_some(),
                 self.vote.is_some(),
             ];
-            let sheet = (player.read(Session::step_index), layout);
-            html! { <Ink stage={self.stage.clone()} {sheet} /> }
+            let sheet = player.read(|session| {
+                let (commands, shown) = (session.command_count(), self.stage_view.shown(session));
+                (session.step_index(), commands, shown, layout)
+            });
+            html! { <Ink stage={self.stages.whole.clone()} {sheet} /> }
         });
+        let (class, above, beneath) = match self.is_playground() {
+            true => (
+                "lesson playground",
+                self.toolbar(ctx, player),
+                self.readout(ctx, player),
+            ),
+            false => (
+                "lesson",
+                self.event(ctx, player),
+                self.sentence(ctx, player),
+            ),
+        };
         let main = main
-            .class_if("lesson", self.room, "room")
+            .class_if(class, self.room, "room")
             .child_some(self.room.then(|| {
                 let title = self.lesson.0.title.as_str();
                 el("h1").class("said").text(title)
             }))
-            .child(self.event(ctx, player))
+            .child(above)
             .child(el("div").class("scene").child_some(program).child(stage))
             .child_some(self.compare_bar(ctx, player))
             .child_some(ink)
-            .child(self.sentence(ctx, player))
+            .child(beneath)
             .child_some(self.ballot(ctx, player))
             .child(strip)
-            .child_some(self.door.map(|door| self.drawer(ctx, player, door)));
+            .child(
+                self.door
+                    .map(|door| self.drawer(ctx, player, door))
+                    .unwrap_or_default(),
+            )
+            .child(popover.map(Html::from).unwrap_or_default());
         let said = el("p")
             .class("said")
             .set("role", "status")
@@ -522,8 +581,14 @@ impl LessonPage {
     fn event(&self, ctx: &Context<Self>, player: &Player) -> Html {
         let step = player.read(Session::step_index);
         let event = self.lesson.0.steps.get(step).map_or("", |step| &step.event);
+        let event = if self.is_off_script(player) {
+            "Your own experiment"
+        } else {
+            event
+        };
+        let shown = player.read(|session| self.stage_view.shown(session));
         let legend = player.view(0).legend.clone();
-        let legend = (legend != Default::default()).then(|| {
+        let legend = (legend != Default::default() && shown != Shown::Mechanism).then(|| {
             let words = sentences::panel(&Panel::from(Picture::new(legend.clone()))).join(" ");
             // Flush right, as far from what has happened as there is room.
             let legend = row([space().wide(1.0), legend]);
@@ -533,8 +598,37 @@ impl LessonPage {
         el("div")
             .class("event")
             .child(el("h2").id("event").text(event))
-            .child_some(legend)
+            .child(legend.unwrap_or_default())
+            .child(self.view_switch(ctx, player))
             .into()
+    }
+
+    fn view_switch(&self, ctx: &Context<Self>, player: &Player) -> El {
+        let on_choice = ctx.link().callback(Msg::Choose);
+        player.read(|session| self.stage_view.switch(session, &on_choice))
+    }
+
+    /// Above the playground's stage.
+    fn toolbar(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let toolbar = playground::Toolbar {
+            workspace: self.workspace(ctx, player),
+            fault: self.fault.clone(),
+            on_set: ctx.link().callback(|(name, text)| Msg::Set(name, text)),
+        };
+        let content = Callback::from(move |parts: &'static Playground| (parts.toolbar)(&toolbar));
+        el("div")
+            .class("event")
+            .child(html! { <Part<Playground> {content} /> })
+            .child(self.view_switch(ctx, player))
+            .into()
+    }
+
+    /// Beneath the playground's stage.
+    fn readout(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let workspace = self.workspace(ctx, player);
+        let content = Callback::from(move |parts: &'static Playground| (parts.readout)(&workspace));
+        let refused = self.refusal().map(Html::from).unwrap_or_default();
+        html! { <>{ refused }<Part<Playground> {content} /></> }
     }
 
     fn player_strip(&self, ctx: &Context<Self>, player: &Player) -> Html {
@@ -546,6 +640,7 @@ impl LessonPage {
             at_end: now >= end,
             end: end.as_nanos(),
             speed: clock::nearest_speed(player.speed()),
+            slow_motion: player.slow_motion(),
             marks: player
                 .read(marks::any)
                 .then(|| marks::content(&self.workspace(ctx, player))),
@@ -645,20 +740,4 @@ impl LessonPage {
         let content = html! { <Part<Tools> {content} /> };
         html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }
     }
-}
-
-/// What is said of the panes besides their pictures.
-fn panes(player: &Player) -> Vec<PaneText> {
-    let pane = |index: usize| {
-        let view = player.view(index);
-        let words = match sentences::headline(&view) {
-            Some(headline) => format!("{} {headline}", view.title),
-            None => sentences::view(&view).join(" "),
-        };
-        player.read(|session| PaneText {
-            id: session.pane_id(index).to_owned().into(),
-            label: words.trim().to_owned().into(),
-        })
-    };
-    (0..player.read(Session::pane_count)).map(pane).collect()
 }

@@ -18,6 +18,9 @@ impl LessonPage {
         let Some(step) = self.lesson.0.steps.get(index) else {
             return Html::default();
         };
+        if self.is_off_script(player) {
+            return self.way_back(ctx, index);
+        }
         // While an answer is played, the verdict on the one before would be taken for its own.
         let verdict = self
             .verdict(player, index)
@@ -46,19 +49,12 @@ impl LessonPage {
         });
         let goal = step.by_code.then(|| player.read(goal)).flatten();
         let goal = goal.map(|words| el("p").class("goal").id("goal").text(words));
-        let refused = self.refused.clone().map(|why| {
-            el("p")
-                .class("fault")
-                .id("refused")
-                .set("role", "alert")
-                .text(why)
-        });
         let told = el("div")
             .class("told")
             .child(words)
             .child_some(why)
             .child_some(goal)
-            .child_some(refused);
+            .child_some(self.refusal());
         el("section")
             .class("sentence")
             .set("aria-label", "The lesson")
@@ -68,6 +64,42 @@ impl LessonPage {
                     .class("go")
                     .child(self.go(ctx, player, index))
                     .child_some(self.for_room(ctx, player))
+                    .child(self.dots(ctx, index)),
+            )
+            .into()
+    }
+
+    /// Why what the reader wanted last was not done.
+    pub(super) fn refusal(&self) -> Option<El> {
+        let why = self.refused.clone()?;
+        Some(
+            el("p")
+                .class("fault")
+                .id("refused")
+                .set("role", "alert")
+                .text(why),
+        )
+    }
+
+    /// In place of a narration that the reader's changes have made untrue.
+    fn way_back(&self, ctx: &Context<Self>, index: usize) -> Html {
+        let words = "You have changed this run, so the lesson\u{2019}s text no longer describes it. \
+                     Keep experimenting, or return to the step you were on.";
+        let told = el("div")
+            .class("told")
+            .child(el("p").class("say").id("say").text(words))
+            .child_some(self.refusal());
+        let back = button_of("black", "Back to the lesson")
+            .id("go")
+            .on_click(ctx.link().callback(|_| Msg::Press(Press::Onward)));
+        el("section")
+            .class("sentence")
+            .set("aria-label", "The lesson")
+            .child(told)
+            .child(
+                el("div")
+                    .class("go")
+                    .child(back)
                     .child(self.dots(ctx, index)),
             )
             .into()

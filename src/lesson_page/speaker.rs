@@ -7,6 +7,8 @@
 pub mod window;
 
 use faultline_course::{Address, Session, Step, html};
+use faultline_sim::Status;
+use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
 use gloo_events::EventListener;
 use js_sys::Uint8Array;
@@ -29,6 +31,9 @@ const PICTURE: Size = Size {
     height: 470.0,
     scale: 1.0,
 };
+/// The most nodes that get a button in the speaker's window.
+const NODES_MAX: usize = 9;
+const OFF_SCRIPT: &str = "The run was changed, so the room does not see this step's text.";
 const BLOCKED: &str = "The browser did not open the speaker's window. Allow pop-up windows for this \
                        page, and try again.";
 
@@ -53,6 +58,8 @@ struct Cue {
     offer: Option<(String, Press)>,
     vote: Option<(Vote, Option<usize>)>,
     door: Option<Door>,
+    /// The first few nodes: the name of each, and whether it is down.
+    nodes: Vec<(String, bool)>,
     is_full_screen: bool,
 }
 
@@ -163,7 +170,9 @@ impl LessonPage {
     fn cue(&self, player: &Player, session: &Session) -> Cue {
         let (lesson, index) = (self.lesson.0, self.said_step(player));
         let (step, next) = (&lesson.steps[index], lesson.steps.get(index + 1));
+        let is_off_script = self.is_off_script(player);
         let onward = match next {
+            _ if is_off_script => Some(("Back to the lesson", Press::Onward)),
             _ if self.playing_to.is_some() => Some(("Skip ahead", Press::Onward)),
             _ if self.shows_bars(player) => Some(("Go on", Press::Onward)),
             None if self.is_story() => Some(("Begin again", Press::Again)),
@@ -176,15 +185,31 @@ impl LessonPage {
         };
         let owned = |(words, press): (&str, Press)| (words.to_owned(), press);
         let goal = || sentence::goal(session).filter(|_| step.by_code);
+        let stage = || match self.stage_view.shown(session) {
+            Shown::Result => html::stage(session, PICTURE),
+            _ => html::mechanism(session, self.stage_view.followed(session), PICTURE),
+        };
+        let lab = session.lab(session.followed_pane());
+        let nodes = lab.kernel().ids().zip(lab.node_names()).take(NODES_MAX);
+        let is_down = |node| lab.kernel().status(node) == Some(Status::Down);
+        let off_script = is_off_script.then(|| OFF_SCRIPT.to_owned());
         Cue {
+            nodes: nodes
+                .map(|(node, name)| (name.to_string(), is_down(node)))
+                .collect(),
             title: lesson.title.clone(),
             minutes: lesson.minutes,
             place: (index, lesson.steps.len()),
             now: Said::of(step),
             next: next.map(Said::of),
             notes: html::blocks(&lesson.notes),
-            stage: (!session.needs_recording()).then(|| html::stage(session, PICTURE)),
-            status: self.refused.as_deref().map(str::to_owned).or_else(goal),
+            stage: (!session.needs_recording()).then(stage),
+            status: self
+                .refused
+                .as_deref()
+                .map(str::to_owned)
+                .or(off_script)
+                .or_else(goal),
             time_ns: session.now().as_nanos(),
             onward: onward.map(owned),
             offer: self.offer(player).map(owned),

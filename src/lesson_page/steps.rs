@@ -1,11 +1,13 @@
 //! How the lesson goes on: from the moment of one step to that of the next, and back.
 
-use faultline_course::{RunError, Session, Step, plain};
+use faultline_course::{RunError, Session, plain};
 use faultline_sim::Span;
 use yew::prelude::*;
 
 use super::LessonPage;
+use super::live::LeadIn;
 use crate::app::progress::LessonProgress;
+use crate::workspace::intent::Selected;
 use crate::workspace::player::Player;
 
 impl LessonPage {
@@ -28,8 +30,11 @@ impl LessonPage {
     /// One forward: what plays is brought to its end; else the step's button is pressed. A room
     /// answers aloud.
     pub(super) fn forward(&mut self, ctx: &Context<Self>, player: &Player) {
-        if self.playing_to.is_some() {
-            return player.finish();
+        if self.is_off_script(player) {
+            return self.go_to_step(player, player.read(Session::step_index));
+        }
+        if let Some(until) = self.playing_to {
+            return player.seek(until);
         }
         if self.shows_bars(player) {
             self.vote = None;
@@ -67,6 +72,7 @@ impl LessonPage {
         take: impl FnOnce(&mut Session) -> Result<Span, RunError>,
     ) {
         player.pause();
+        self.leave_the_stage(player);
         self.went_back = false;
         let speed =
             player.read(|session| session.current_step().and_then(|step| step.action.speed));
@@ -76,6 +82,7 @@ impl LessonPage {
                 self.refused = None;
                 let until = player.read(Session::now) + span;
                 self.playing_to = Some(until);
+                self.stage_view.is_live = true;
                 player.play_until(until);
                 self.arrive(ctx, player);
             }
@@ -86,7 +93,12 @@ impl LessonPage {
     /// Goes on to the next step if what the button did has played, or if the reader has done what
     /// the step asks for in another way.
     pub(super) fn arrive(&mut self, ctx: &Context<Self>, player: &Player) {
-        if player.playing() || player.hunting() || player.read(Session::needs_recording) {
+        if self.is_off_script(player) {
+            self.playing_to = None;
+            return;
+        }
+        let is_busy = player.playing() || player.hunting() || player.read(Session::needs_recording);
+        if is_busy || self.popover.is_some() {
             return;
         }
         let (now, is_written) = player.read(|session| {
@@ -94,7 +106,9 @@ impl LessonPage {
             (session.now(), step.is_some_and(|step| step.by_code))
         });
         let played = self.playing_to.is_some_and(|until| now >= until);
-        let holds = || player.read(Session::step_holds);
+        // Before the lesson's first moment, its checks may hold by chance.
+        let has_begun = now.as_nanos() >= self.lesson.0.opening.at || played || is_written;
+        let holds = || has_begun && player.read(Session::step_holds);
         let done = match (played, is_written) {
             (true, false) => true,
             (true, true) => holds(),
@@ -104,6 +118,7 @@ impl LessonPage {
         };
         if played {
             self.playing_to = None;
+            self.stage_view.is_live = false;
         }
         if !done {
             return;
@@ -111,7 +126,8 @@ impl LessonPage {
         self.playing_to = None;
         self.played = Some(player.read(Session::step_index));
         player.quietly(Session::finish_step);
-        self.mark(player);
+        self.stage_view.begin_step();
+        player.focus_on_step();
         self.keep_progress(ctx, player);
         self.say_step(player);
     }
@@ -119,6 +135,8 @@ impl LessonPage {
     /// Brings back the moment of a step.
     pub(super) fn go_to_step(&mut self, player: &Player, step: usize) {
         player.pause();
+        self.leave_the_stage(player);
+        self.stage_view.begin_step();
         self.playing_to = None;
         self.went_back = true;
         self.played = None;
@@ -126,14 +144,15 @@ impl LessonPage {
         let step = step.min(steps.saturating_sub(1));
         let gone = player.change(|session| session.go_to_step(step));
         self.refused = gone.err().map(|error| error.to_string().into());
-        self.mark(player);
+        player.focus_on_step();
         self.say_step(player);
     }
 
-    /// Marks on the stage what the step's sentence names.
-    pub(super) fn mark(&self, player: &Player) {
-        let marks = player.read(|session| session.current_step().map(Step::marks));
-        player.mark(marks.unwrap_or_default());
+    /// The lesson takes the stage back from its lead-in and from the reader's menu.
+    pub(super) fn leave_the_stage(&mut self, player: &Player) {
+        self.lead_in = LeadIn::Over;
+        self.close_popover(player, false);
+        self.selected = Selected::default();
     }
 
     fn say_step(&mut self, player: &Player) {

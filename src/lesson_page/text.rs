@@ -57,7 +57,9 @@ pub fn in_words(workspace: &Workspace) -> Html {
     let panes = 0..workspace.player.read(Session::pane_count);
     let pane = |pane: usize| {
         let view = workspace.player.view(pane);
-        let lines = sentences::view(&view).into_iter();
+        let lines = sentences::view(&view)
+            .into_iter()
+            .chain(sentences::mechanism(&view));
         el("ul").children(lines.map(|line| el("li").text(line)))
     };
     el("div")
@@ -70,9 +72,11 @@ pub fn in_words(workspace: &Workspace) -> Html {
 /// How the page works, and every key, made from the table that handles them.
 pub fn help() -> Html {
     let words = "Read the sentence beneath the stage and press the black button: it leads on. \
-                 Everything else can be tried at any time, and taken back with Undo. Press a \
-                 machine on the stage to look at it, or to break it.";
-    let room = "In a room, hold the pointer down to draw on the stage. While the room votes, the \
+                 Everything else can be tried at any time, and taken back with Undo. Click a node \
+                 or a message on the stage to break it, and drag across links to partition the \
+                 network.";
+    let room = "In a room, hold the pointer down to draw on the stage; a straight stroke across links \
+                partitions them. While the room votes, the \
                 keys 1 to 4 count a hand, and take one back with Shift.";
     el("div")
         .child(el("p").text(words))

@@ -1,6 +1,6 @@
 //! The line at the top: where one is, and what helps everywhere.
 
-use faultline_course::Panes;
+use faultline_course::{Address, Panes};
 use yew::prelude::*;
 
 use super::paper::Paper;
@@ -33,7 +33,7 @@ impl LessonPage {
                     .class("wide-only")
                     .text(format!("{} ", lesson.number))
             }))
-            .child(el("h1").text(lesson.title.as_str()));
+            .child(el("h1").text(self.title()));
         let press = |id, name, press| {
             button_of("plain wide-only", name)
                 .id(id)
@@ -53,11 +53,25 @@ impl LessonPage {
             .child(title)
             .child(el("span").class("space"))
             .child_some(undo)
+            .child_some(
+                self.playground_link()
+                    .map(|link| link.class("plain wide-only").id("playground")),
+            )
+            .child_some(
+                self.is_playground()
+                    .then(|| press("share-run", "Share", Press::Share)),
+            )
             .child(press("compare", "Compare", Press::Compare))
             .child(words)
             .child(press("help", "Help", Press::Help))
             .child(self.more(ctx))
             .into()
+    }
+
+    /// From a lesson to the playground of its system.
+    fn playground_link(&self) -> Option<El> {
+        let address = Address::lesson(&self.lesson.0.opening.system).to_string();
+        (!self.is_playground()).then(|| el("a").set("href", address).text("Playground"))
     }
 
     /// What one seldom wants.
@@ -114,7 +128,11 @@ impl LessonPage {
             .class("menu")
             .id("more")
             .child(el("summary").class("plain").text("More"))
-            .child(el("ul").children(items))
+            .child(
+                el("ul")
+                    .child_some(self.playground_link().map(narrow))
+                    .children(items),
+            )
     }
 
     /// Above the sentence while two runs are compared: to which of them the reader's doings go.

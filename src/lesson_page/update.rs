@@ -6,6 +6,7 @@ use faultline_view::{Selection, sentences};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+use super::live::LeadIn;
 use super::paper::{self, Paper};
 use super::{LessonPage, Msg, Over, top};
 use crate::app::dom;
@@ -39,22 +40,35 @@ impl LessonPage {
             }
             Msg::Changed => {
                 self.search_ended(player);
-                self.arrive(ctx, player);
-                self.follow(ctx, player);
+                // The lead-in is the same for everyone, so it leaves the address alone.
+                let leads_in = self.lead_in != LeadIn::Over;
+                self.lead_in(player);
+                self.keep_running(player);
+                if !leads_in || self.is_off_script(player) {
+                    self.arrive(ctx, player);
+                    self.follow(ctx, player);
+                }
+            }
+            Msg::Resized => {
+                let has_room = self.stages.has_room();
+                return std::mem::replace(&mut self.stage_view.has_room, has_room) != has_room;
+            }
+            Msg::Choose(choice) => {
+                self.close_popover(player, true);
+                self.stage_view.choose(choice);
             }
             Msg::Press(press) => self.press(ctx, player, press),
             Msg::Speed(index) => self.set_speed(player, index),
             Msg::Answer(option) => self.answer(ctx, player, option),
             Msg::Set(name, text) => {
-                self.went_back = false;
-                let (to, param) = (self.to(player), [(name.to_owned(), text)]);
-                let refused = refusal(player.change(|session| session.set_in(to, &param)));
-                self.fault = refused.map(|why| (name, why));
+                self.fault = self
+                    .set(player, name.to_owned(), text)
+                    .map(|why| (name, why));
             }
             Msg::Seed(seed) => {
                 self.refused = refusal(player.change(|session| session.set_seed(seed)));
             }
-            Msg::Door(door) => self.open(door),
+            Msg::Door(door) => self.open(player, door),
             Msg::Always(always) => {
                 self.always = always;
                 Door::keep(self.door.filter(|_| always));
@@ -95,9 +109,21 @@ impl LessonPage {
         true
     }
 
+    /// Sets a parameter; why not, if it was refused.
+    fn set(&mut self, player: &Player, name: String, value: String) -> Option<AttrValue> {
+        self.went_back = false;
+        let to = self.to(player);
+        refusal(player.change(|session| session.set_in(to, &[(name, value)])))
+    }
+
     /// Opens a door; what is open already closes.
-    fn open(&mut self, door: Door) {
-        self.door = (self.door != Some(door)).then_some(door);
+    fn open(&mut self, player: &Player, door: Door) {
+        let is_inspected = self.popover.is_some() && door == Door::Break;
+        self.close_popover(player, false);
+        self.door = (is_inspected || self.door != Some(door)).then_some(door);
+        if self.door == Some(Door::Break) {
+            self.stage_view.watch();
+        }
         if self.always {
             Door::keep(self.door.filter(|door| door.lasts()));
         }
@@ -114,7 +140,21 @@ impl LessonPage {
         let end = player.read(Session::end);
         let speed = clock::nearest_speed(player.speed());
         match press {
-            Press::Play => play(player),
+            Press::Play => {
+                self.close_popover(player, false);
+                play(player);
+                self.stage_view.is_live |= player.playing();
+            }
+            Press::SlowMotion => player.toggle_slow_motion(),
+            Press::View => {
+                self.close_popover(player, true);
+                player.read(|session| self.stage_view.cycle(session));
+            }
+            Press::Toggle(node) => {
+                if let Some(command) = player.read(|session| toggle(session, node)) {
+                    self.inject(player, &command);
+                }
+            }
             Press::Forward => player.step(true),
             Press::Back => player.step(false),
             Press::Next => {
@@ -143,11 +183,13 @@ impl LessonPage {
             }
             Press::Again => {
                 self.guesses.clear();
+                self.leave_the_stage(player);
+                self.stage_view.begin_step();
                 (self.vote, self.played) = (None, None);
                 self.playing_to = None;
                 player.pause();
                 self.refused = refusal(player.change(Session::begin_again));
-                self.mark(player);
+                player.focus_on_step();
                 self.keep_progress(ctx, player);
             }
             // It might lead to the answer, and lose the hands.
@@ -165,7 +207,7 @@ impl LessonPage {
                 };
                 self.playing_to = None;
                 self.said = words.into();
-                self.mark(player);
+                player.focus_on_step();
             }
             Press::Compare => {
                 player.pause();
@@ -184,8 +226,8 @@ impl LessonPage {
             }
             Press::Door(Door::Code) if self.lesson.0.code.is_none() => {}
             Press::Door(Door::Code) if self.is_written() => self.focus_soon("program"),
-            Press::Door(door) => self.open(door),
-            Press::Words => self.open(Door::Words),
+            Press::Door(door) => self.open(player, door),
+            Press::Words => self.open(player, Door::Words),
             Press::Share => self.over = Some(Over::Share),
             Press::Help => self.over = Some(Over::Help),
             Press::Theme => ctx.props().site.on_theme.emit(()),
@@ -212,8 +254,12 @@ impl LessonPage {
             }
             Press::Close if top::close_menu() => {}
             Press::Close if self.cutting || self.selected.what != Selection::None => {
+                self.close_popover(player, true);
                 self.cutting = false;
                 self.selected = Selected::default();
+            }
+            Press::Close if self.lead_in == LeadIn::Playing => {
+                player.seek(Time::from_nanos(self.lesson.0.opening.at));
             }
             Press::Close if self.door.is_some() => self.door = None,
             Press::Close if self.is_voting(player) => self.vote = None,
@@ -221,6 +267,7 @@ impl LessonPage {
             Press::Close => {}
             Press::Break | Press::Restart | Press::Hold | Press::Copy | Press::Join => {
                 faults::press(&self.workspace(ctx, player), press);
+                self.close_popover(player, true);
             }
         }
         if matches!(
@@ -247,32 +294,33 @@ impl LessonPage {
     fn intend(&mut self, ctx: &Context<Self>, player: &Player, intent: Intent) {
         match intent {
             Intent::Select(selected) => {
+                self.close_popover(player, selected.what == Selection::None);
                 // What is looked at closely stands still.
                 if selected.what != Selection::None {
                     player.pause();
-                    if !matches!(self.door, Some(Door::Break | Door::Inside(_))) {
-                        self.door = Some(Door::Break);
-                    }
+                }
+                let is_inspected = matches!(self.door, Some(Door::Break | Door::Inside(_)));
+                if matches!(selected.what, Selection::Mark(_)) && !is_inspected {
+                    self.door = Some(Door::Break);
                 }
                 self.refused = None;
                 self.selected = selected;
             }
+            Intent::Offer(selected, anchor) => self.open_popover(player, selected, anchor),
+            Intent::Inject(text) => self.inject(player, &text),
+            Intent::Set(name, value) => self.refused = self.set(player, name, value),
+            Intent::Start(run) => self.start(player, &run),
             Intent::Cut(cutting) => {
                 player.pause();
                 self.cutting = cutting;
+                self.stage_view.watch();
                 dom::reveal_soon("#drawer section:has(#divide)");
             }
-            Intent::Seek(at) => player.seek(Time::from_nanos(at)),
-            Intent::Place { at, text } => {
-                self.went_back = false;
-                let to = self.to(player);
-                let placed = player.change(|session| {
-                    let at = at.map_or_else(|| session.now(), Time::from_nanos);
-                    session.insert_in(to, at, &text)
-                });
-                self.refused = refusal(placed);
-                self.say(player);
+            Intent::Seek(at) => {
+                self.close_popover(player, false);
+                player.seek(Time::from_nanos(at));
             }
+            Intent::Place { at, text } => self.place(player, at, &text),
             Intent::Edit { id, at, text } => {
                 let (to, at) = (self.to_command(player, id), Time::from_nanos(at));
                 let edited = player.change(|session| session.edit_in(to, id, at, &text));
@@ -288,6 +336,7 @@ impl LessonPage {
                 match player.change(|session| session.act_in(to, &action)) {
                     Ok(span) => {
                         self.refused = None;
+                        self.stage_view.watch();
                         player.play_until(player.read(Session::now) + span);
                     }
                     Err(error) => self.refused = Some(error.to_string().into()),
@@ -304,6 +353,10 @@ impl LessonPage {
                         self.refused = refusal(set);
                     }
                 }
+            }
+            Intent::Show(Door::Break) if self.popover.is_some() => {
+                self.open(player, Door::Break);
+                dom::reveal_soon("#drawer");
             }
             Intent::Show(door) => {
                 if door != Door::Code || !self.is_written() {
@@ -323,7 +376,7 @@ impl LessonPage {
     }
 
     /// To which panes the reader's doings go.
-    fn to(&self, player: &Player) -> Panes {
+    pub(super) fn to(&self, player: &Player) -> Panes {
         match self.to {
             Panes::Only(pane) if pane < player.read(Session::pane_count) => self.to,
             _ => Panes::All,
@@ -339,7 +392,7 @@ impl LessonPage {
     }
 
     /// When time has come to rest, says what there is to see; while it runs that would be noise.
-    fn say(&mut self, player: &Player) {
+    pub(super) fn say(&mut self, player: &Player) {
         let at = player.read(|session| clock::spoken(session.now().as_nanos()));
         let panes = 0..player.read(Session::pane_count);
         let seen = panes.filter_map(|pane| {
@@ -408,7 +461,15 @@ fn play(player: &Player) {
     player.play_until(end);
 }
 
+/// The command that crashes a node, or restarts it if it is down.
+fn toggle(session: &Session, node: usize) -> Option<String> {
+    let lab = session.lab(session.followed_pane());
+    let node = lab.inspect(lab.node_names().get(node)?)?;
+    let [crash, restart, ..] = faults::to_node(&node);
+    crash.command.or(restart.command).ok()
+}
+
 /// Why something was refused, if it was.
-fn refusal<T>(outcome: Result<T, RunError>) -> Option<AttrValue> {
+pub(super) fn refusal<T>(outcome: Result<T, RunError>) -> Option<AttrValue> {
     outcome.err().map(|error| error.to_string().into())
 }

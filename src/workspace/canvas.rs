@@ -12,10 +12,10 @@ use faultline_view::display::{
 use faultline_view::measure;
 use faultline_view::theme::Theme;
 use wasm_bindgen::prelude::*;
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
 
-const SANS: &str = "system-ui, Inter, \"Segoe UI\", \"Noto Sans\", sans-serif";
-const SERIF: &str = "\"Iowan Old Style\", \"Palatino Linotype\", Palatino, P052, Georgia, serif";
+/// `static/page/start.js` loads Arimo; the others have the same metrics.
+const SANS: &str = "Arimo, \"Liberation Sans\", Arial, Helvetica, sans-serif";
 const MONO: &str = "ui-monospace, \"SF Mono\", \"JetBrains Mono\", \"Noto Sans Mono\", monospace";
 
 /// More device pixels per CSS pixel than this cost time and show nothing.
@@ -67,11 +67,25 @@ pub fn density() -> f64 {
 }
 
 /// The size of the letters around an element, CSS pixels.
-pub fn letters(element: &HtmlCanvasElement) -> f64 {
+pub fn letters(element: &Element) -> f64 {
     let style = web_sys::window().and_then(|window| window.get_computed_style(element).ok()?);
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     size.and_then(|size| number::read(size.trim_end_matches("px")))
         .unwrap_or(LETTERS)
+}
+
+/// CSS pixels of one unit of the pictures in an element.
+fn zoom(element: &Element) -> f64 {
+    (letters(element) / LETTERS).clamp(1.0, 4.0)
+}
+
+/// An element's size in the units of the pictures in it.
+pub fn picture_size(element: &Element) -> Size {
+    let units = |pixels: i32| (f64::from(pixels) / zoom(element)) as f32;
+    Size::new(
+        units(element.client_width()),
+        units(element.client_height()),
+    )
 }
 
 /// A canvas element with its context and the size it was last fitted to.
@@ -162,7 +176,7 @@ impl Canvas {
     /// Fits the canvas to its box on the page.
     pub fn fit(&mut self) {
         let (width, height) = self.room();
-        self.zoom = (letters(&self.element) / LETTERS).clamp(1.0, 4.0);
+        self.zoom = zoom(&self.element);
         // What lies over the picture has the same unit.
         if let Some(parent) = self.element.parent_element()
             && let Some(parent) = parent.dyn_ref::<HtmlElement>()
@@ -441,9 +455,8 @@ impl Canvas {
         let context = &self.context;
         if changes(&self.set.font, (text.family, text.weight, text.size)) {
             let family = match text.family {
-                Family::Sans | Family::Figure => SANS,
+                Family::Sans | Family::Figure | Family::Serif => SANS,
                 Family::Mono => MONO,
-                Family::Serif => SERIF,
             };
             let (weight, size) = (text.weight.number(), text.size);
             context.set_font(&format!("{weight} {size}px {family}"));

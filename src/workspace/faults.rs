@@ -20,7 +20,8 @@ pub struct Fault {
 }
 
 impl Fault {
-    fn new(
+    /// A fault with its command, unless it is not allowed now.
+    pub fn new(
         label: &'static str,
         key: &'static str,
         allowed: Result<(), &str>,
@@ -102,6 +103,12 @@ pub fn to_message(message: &MessageReport) -> [Fault; 2] {
     ]
 }
 
+/// A delay by [`delay_ms`].
+pub fn delay(message: &MessageReport) -> Fault {
+    let text = format!("delay {} {}ms", message.id, delay_ms(message));
+    Fault::new("Delay", "H", flies(message), text)
+}
+
 /// Whether a message can still be changed; why not.
 pub fn flies(message: &MessageReport) -> Result<(), &'static str> {
     match message.end {
@@ -152,14 +159,11 @@ fn command(workspace: &Workspace, press: Press) -> Result<String, String> {
             match press {
                 Press::Break => drop,
                 Press::Copy => copy,
-                Press::Hold => {
-                    let text = format!("delay {} {}ms", message.id, delay_ms(&message));
-                    Fault::new("Delay", "H", flies(&message), text)
-                }
+                Press::Hold => delay(&message),
                 _ => return Err("A machine can be started, a message cannot.".to_owned()),
             }
         }
-        None => return Err("Choose a machine or a message first: under Break it.".to_owned()),
+        None => return Err("Select a node or a message on the stage first.".to_owned()),
     };
     fault
         .command

@@ -2,8 +2,9 @@
 //! wants. The stage, the diagram, the log, the charts and the inspector all speak this language,
 //! so that each is linked with all others.
 
-use faultline_course::{Action, Check};
+use faultline_course::{Action, Check, Run};
 use faultline_view::Selection;
+use faultline_view::display::Rect;
 use faultline_view::theme::Theme;
 use yew::{AttrValue, Callback};
 
@@ -15,6 +16,14 @@ use super::player::Player;
 pub enum Intent {
     /// To look at something, in all parts.
     Select(Selected),
+    /// The menu of faults for something on the stage, which is at this place in the window.
+    Offer(Selected, Rect),
+    /// A command at the cursor, and then time running to show what comes of it.
+    Inject(String),
+    /// Another value for a parameter.
+    Set(String, String),
+    /// Another run, from its beginning.
+    Start(Box<Run>),
     /// The cursor there: nanoseconds.
     Seek(u64),
     /// A command on the timeline: at a time in nanoseconds, or at the cursor.
@@ -79,6 +88,8 @@ pub struct Workspace {
     pub selected: Selected,
     /// The reader is about to divide the network.
     pub cutting: bool,
+    /// The page is in presenter mode.
+    pub presenting: bool,
     /// Why what the reader wanted last was not done.
     pub refused: Option<AttrValue>,
     /// The colours.

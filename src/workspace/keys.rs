@@ -71,6 +71,12 @@ pub enum Press {
     Copy,
     /// Join the network again.
     Join,
+    /// Crash a node or restart it, by its index: for the speaker's window.
+    Toggle(usize),
+    /// The next view of the stage.
+    View,
+    /// Slow motion for quick messages, on or off.
+    SlowMotion,
     /// Share the run.
     Share,
     /// The stage in words.
@@ -141,6 +147,7 @@ pub const HOT_KEYS: &[HotKey] = &[
     key(Time, &["End"], &["End"], Press::End, "To the end"),
     key(Time, &["+", "="], &["+"], Press::Faster, "Faster"),
     key(Time, &["-", "_"], &["−"], Press::Slower, "Slower"),
+    key(Time, &["q"], &["Q"], Press::SlowMotion, "Slow motion for quick messages, on or off"),
     key(Time, &["x"], &["X"], Press::Extend, "A longer timeline"),
     key(Faults, &["z"], &["Z"], Press::Undo, "Take the last change back"),
     key(Faults, &["y"], &["Y"], Press::Redo, "Do it again"),
@@ -150,6 +157,7 @@ pub const HOT_KEYS: &[HotKey] = &[
     key(Faults, &["h"], &["H"], Press::Hold, "Pause or resume the machine, or delay the message"),
     key(Faults, &["c"], &["C"], Press::Copy, "Duplicate the selected message"),
     key(Faults, &["j"], &["J"], Press::Join, "Join the network again"),
+    key(View, &["u"], &["U"], Press::View, "Show the cluster, the results or both"),
     key(View, &["1"], &["1"], Press::Door(Door::Break), "Break it"),
     key(View, &["2"], &["2"], Press::Door(Door::Change), "Change it"),
     key(View, &["3", "g"], &["3", "G"], Press::Door(Door::Inside(Tab::Messages)), "Look inside: messages"),

@@ -20,6 +20,7 @@ pub mod network;
 mod overlay;
 pub mod picture;
 pub mod player;
+pub mod popover;
 mod puzzles;
 pub mod rules;
 pub mod share;

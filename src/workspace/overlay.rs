@@ -35,11 +35,19 @@ impl Line {
 
 /// Marks what is selected.
 pub fn select(list: &mut DisplayList, kind: TargetKind, id: &str) {
-    mark(list, kind, id, Stroke::new(Tone::Accent, 3.0));
+    // Yellow alone is too faint on white paper.
+    mark(list, kind, id, Stroke::new(Tone::Ink, 6.5));
+    mark(list, kind, id, Stroke::new(Tone::Mark, 4.5));
 }
 
 /// Marks what is pointed at.
 pub fn hover(list: &mut DisplayList, kind: TargetKind, id: &str) {
+    // A cut is healed as a whole, so the button that does so is marked for it.
+    let kind = if kind == TargetKind::Cut {
+        TargetKind::Action
+    } else {
+        kind
+    };
     mark(list, kind, id, Stroke::new(Tone::Ink, 1.5));
 }
 

@@ -11,12 +11,14 @@ use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
+use faultline_course::pacing::{Frame, Pacer};
 use faultline_course::{SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
+use faultline_view::View;
 use faultline_view::display::{DisplayList, Size};
+use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
 use faultline_view::theme::Theme;
-use faultline_view::{View, paint};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlCanvasElement, HtmlInputElement};
@@ -98,12 +100,12 @@ struct Slot {
 
 struct Inner {
     session: Viewed,
-    /// The stage of each pane, then the cluster of each.
+    /// The result of each pane, then the mechanism of each.
     surfaces: Vec<Surface>,
     /// What is painted over the surfaces from one on, by its number.
     overlays: Vec<(usize, Overlay)>,
-    /// What the lesson's sentence names.
-    marks: Vec<String>,
+    /// What the lesson's step names and hides.
+    focus: Focus,
     beside: Vec<Weak<Slot>>,
     kept: Option<Box<dyn Any>>,
     theme: &'static Theme,
@@ -134,6 +136,11 @@ struct Motion {
     target: Time,
     /// Less motion was asked for: pictures half a second apart.
     stepped: bool,
+    /// Quick messages are shown in slow motion.
+    slows_down: bool,
+    pacer: Pacer,
+    /// Time has run to the end of the timeline, and nobody has asked yet.
+    played_out: bool,
     last_frame_ms: Option<f64>,
     last_paint_ms: f64,
 }
@@ -166,7 +173,7 @@ impl Player {
             session: Viewed::new(session),
             surfaces: Vec::new(),
             overlays: Vec::new(),
-            marks: Vec::new(),
+            focus: Focus::default(),
             beside: Vec::new(),
             kept: None,
             theme,
@@ -177,6 +184,9 @@ impl Player {
                 until: now,
                 target: now,
                 stepped: false,
+                slows_down: true,
+                pacer: Pacer::default(),
+                played_out: false,
                 last_frame_ms: None,
                 last_paint_ms: 0.0,
             },
@@ -234,6 +244,29 @@ impl Player {
         self.0.borrow().motion.playing
     }
 
+    /// Until when time runs, if it does.
+    pub fn playing_until(&self) -> Option<Time> {
+        let motion = &self.0.borrow().motion;
+        motion.playing.then_some(motion.until)
+    }
+
+    /// Whether time has run to the end of the timeline; once.
+    pub fn has_played_out(&self) -> bool {
+        std::mem::take(&mut self.0.borrow_mut().motion.played_out)
+    }
+
+    /// Whether quick messages are shown in slow motion, and whether one is now.
+    pub fn slow_motion(&self) -> (bool, bool) {
+        let motion = &self.0.borrow().motion;
+        (motion.slows_down, motion.playing && motion.pacer.is_slow())
+    }
+
+    /// Switches slow motion on or off.
+    pub fn toggle_slow_motion(&self) {
+        let motion = &mut self.0.borrow_mut().motion;
+        motion.slows_down = !motion.slows_down;
+    }
+
     /// Virtual seconds per real second.
     pub fn speed(&self) -> f64 {
         self.0.borrow().motion.speed
@@ -254,6 +287,7 @@ impl Player {
             inner.motion.until = until.min(inner.session.end());
             inner.motion.playing = inner.motion.until > now;
             inner.motion.target = now;
+            inner.motion.pacer = Pacer::default();
             inner.motion.stepped = dom::reduced_motion();
             inner.motion.last_frame_ms = None;
         }
@@ -264,12 +298,6 @@ impl Player {
     pub fn pause(&self) {
         self.0.borrow_mut().hold();
         self.touched();
-    }
-
-    /// Holds time where it was to run to, as if it had: nobody has to wait.
-    pub fn finish(&self) {
-        let until = self.0.borrow().motion.until;
-        self.seek(until);
     }
 
     /// Goes forward until something is found or the timeline ends, a part of it in each frame.
@@ -364,11 +392,11 @@ impl Player {
         self.repaint();
     }
 
-    /// Marks on the stage what the lesson's sentence names.
-    pub fn mark(&self, marks: Vec<String>) {
-        let changes = self.0.borrow().marks != marks;
-        if changes {
-            self.0.borrow_mut().marks = marks;
+    /// Marks on the stage what the lesson's step names, and hides what it has yet to reveal.
+    pub fn focus_on_step(&self) {
+        let focus = self.read(Session::focus);
+        if self.0.borrow().focus != focus {
+            self.0.borrow_mut().focus = focus;
             self.repaint();
         }
     }
@@ -634,6 +662,13 @@ impl Inner {
 
     /// Moves the cursor by the time since the last frame, as far as a frame allows.
     fn run(&mut self, now_ms: f64) {
+        let panes = self.session.pane_count();
+        let watched = self
+            .surfaces
+            .iter()
+            .skip(panes)
+            .take(panes)
+            .position(Surface::is_shown);
         let motion = &mut self.motion;
         let longest = if motion.stepped {
             STEP_EVERY_MS + MAX_GAP_MS
@@ -644,14 +679,28 @@ impl Inner {
             .last_frame_ms
             .map_or(0.0, |last| (now_ms - last).clamp(0.0, longest));
         motion.last_frame_ms = Some(now_ms);
-        let span_ns = gap_ms * motion.speed * 1e6;
-        let target = Time::from_nanos(motion.target.as_nanos().saturating_add(span_ns as u64));
-        motion.target = target.min(motion.until);
-        if !self.session.seek(motion.target, EVENTS_PER_FRAME).reached {
-            // A run that cannot keep up runs slower; it does not pile up a debt of time.
+        if let Some(pane) = watched.filter(|_| motion.slows_down && !motion.stepped) {
+            let frame = Frame {
+                pane,
+                seconds: gap_ms / 1e3,
+                speed: motion.speed,
+                until: motion.until,
+                max_events: EVENTS_PER_FRAME,
+            };
+            motion.pacer.advance(&mut self.session, frame);
             motion.target = self.session.now();
+        } else {
+            motion.pacer = Pacer::default();
+            let span_ns = gap_ms * motion.speed * 1e6;
+            let target = Time::from_nanos(motion.target.as_nanos().saturating_add(span_ns as u64));
+            motion.target = target.min(motion.until);
+            if !self.session.seek(motion.target, EVENTS_PER_FRAME).reached {
+                // A run that cannot keep up runs slower; it does not pile up a debt of time.
+                motion.target = self.session.now();
+            }
         }
         motion.playing = self.session.now() < motion.until;
+        motion.played_out = !motion.playing && self.session.now() >= self.session.end();
     }
 
     fn paint(&mut self) {
@@ -669,23 +718,32 @@ impl Inner {
                 canvas.fit();
             }
         }
-        let sizes: Vec<Size> = self
+        let shown = self
             .surfaces
             .iter()
             .take(panes)
-            .map(Surface::size)
+            .filter(|one| one.is_shown());
+        let sizes: Vec<Size> = shown.map(Surface::size).collect();
+        let views: Vec<_> = (0..sizes.len())
+            .map(|pane| self.session.look(pane))
             .collect();
-        let views: Vec<_> = (0..panes).map(|pane| self.session.look(pane)).collect();
-        let stage = Stage::new(views.iter().map(|view| &**view).zip(sizes), &self.marks);
-        let stages = self.surfaces.iter_mut().take(panes);
-        stage.paint(stages.map(|surface| &mut surface.list));
+        let stage = Stage::new(
+            views.iter().map(|view| &**view).zip(sizes),
+            &self.focus.marks,
+        );
+        let results = self.surfaces.iter_mut().take(panes);
+        stage.paint(results.map(|surface| &mut surface.list));
         for (index, surface) in self.surfaces.iter_mut().enumerate() {
+            let is_shown = surface.is_shown();
             let Some(canvas) = &mut surface.canvas else {
                 continue;
             };
             let list = &mut surface.list;
-            if let Some(view) = views.get(index.wrapping_sub(panes)) {
-                paint::cluster(&view.cluster, canvas.size(), list);
+            if !is_shown {
+                list.clear();
+            } else if (panes..2 * panes).contains(&index) {
+                let view = self.session.look(index - panes);
+                mechanism::paint(&view, canvas.size(), &self.focus, list);
             }
             let mut overlays = self.overlays.iter().rev();
             if let Some((_, overlay)) = overlays.find(|(first, _)| *first <= index) {
@@ -707,6 +765,10 @@ impl Inner {
 }
 
 impl Surface {
+    fn is_shown(&self) -> bool {
+        self.size().width > 0.0
+    }
+
     fn size(&self) -> Size {
         let canvas = self.canvas.as_ref();
         canvas.map_or(Size::new(0.0, 0.0), Canvas::size)

@@ -65,6 +65,7 @@ struct Props {
 /// A file that can be saved.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Kind {
+    ClusterSvg,
     Svg,
     Png,
     CsvNow,
@@ -80,7 +81,7 @@ const FILES: [(&str, &str, &[Kind]); 5] = [
     (
         "Picture",
         "This moment, for a slide or a paper.",
-        &[Kind::Svg, Kind::Png],
+        &[Kind::ClusterSvg, Kind::Svg, Kind::Png],
     ),
     (
         "Figures",
@@ -107,8 +108,9 @@ const FILES: [(&str, &str, &[Kind]); 5] = [
 impl Kind {
     fn name(self) -> &'static str {
         match self {
-            Self::Svg => "SVG",
-            Self::Png => "PNG",
+            Self::ClusterSvg => "Cluster, SVG",
+            Self::Svg => "Results, SVG",
+            Self::Png => "Results, PNG",
             Self::CsvNow | Self::CsvOverTime => "CSV",
             Self::Json => "JSON",
             Self::JsonLines => "JSON lines",
@@ -119,6 +121,7 @@ impl Kind {
 
     fn id(self) -> &'static str {
         match self {
+            Self::ClusterSvg => "save-cluster-svg",
             Self::Svg => "save-svg",
             Self::Png => "save-png",
             Self::CsvNow => "save-csv",
@@ -138,13 +141,17 @@ impl Kind {
             Self::JsonLines => "events",
             Self::ShiViz => "shiviz",
             Self::RunFile => "run",
+            Self::ClusterSvg => "cluster",
             Self::Svg | Self::Png => "",
         }
     }
 
     /// Holds one pane, not all.
     fn is_of_pane(self) -> bool {
-        matches!(self, Self::Svg | Self::Png | Self::JsonLines | Self::ShiViz)
+        matches!(
+            self,
+            Self::ClusterSvg | Self::Svg | Self::Png | Self::JsonLines | Self::ShiViz
+        )
     }
 }
 
@@ -586,6 +593,11 @@ impl Share {
             }
             what.push_str(kind.what());
             let format = match kind {
+                Kind::ClusterSvg => {
+                    let name = download::name(session, &what, "svg");
+                    let is_saved = picture::mechanism_svg(session, pane, workspace.theme, &name);
+                    return saved(is_saved, name).map(Some);
+                }
                 Kind::Svg => {
                     let name = download::name(session, &what, "svg");
                     return saved(picture::svg(session, pane, workspace.theme, &name), name)

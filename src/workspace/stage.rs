@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::intent::Workspace;
 use super::player::Player;
 use super::targets::Targets;
-use super::watch::{ScreenWatch, SizeWatch};
+use super::watch::SizeWatch;
 use crate::app::el::{El, el};
 
 /// A pane in words.
@@ -17,6 +17,8 @@ pub struct PaneText {
     pub id: AttrValue,
     /// What it shows, for those who do not see it.
     pub label: AttrValue,
+    /// It is not shown at the moment.
+    pub hidden: bool,
 }
 
 /// Canvases in a row, or one beneath the other.
@@ -26,14 +28,15 @@ pub fn canvases(id: &'static str, node: &NodeRef, panes: &[PaneText], stacked: b
             .set("role", "img")
             .set("aria-label", pane.label.clone());
         // Filled outside the virtual DOM: see `targets`.
-        let targets = el("div").class("targets").set("role", "group").set(
-            "aria-label",
-            format!("Machines and messages: {}", pane.label),
-        );
+        let targets = el("div")
+            .class("targets")
+            .set("role", "group")
+            .set("aria-label", "Nodes and messages");
         let picture = el("div").class("picture").child(canvas).child(targets);
         el("section")
             .class("pane")
             .set("data-pane", pane.id.clone())
+            .flag("hidden", pane.hidden)
             .child(picture)
     };
     el("div")
@@ -52,12 +55,11 @@ pub struct StageWatch {
     attached: Vec<HtmlCanvasElement>,
     targets: Targets,
     _sizes: Option<SizeWatch>,
-    _screen: Option<ScreenWatch>,
 }
 
 impl StageWatch {
     /// Hands the canvases within an element to the player as its surfaces from `first` on, tells it
-    /// of their sizes and whether they are on screen, and makes what is on them reachable.
+    /// of their sizes, and makes what is on them reachable.
     pub fn new(workspace: &Workspace, stage: Element, first: usize) -> Self {
         let player: &Player = &workspace.player;
         let canvases = stage.get_elements_by_tag_name("canvas");
@@ -76,8 +78,6 @@ impl StageWatch {
                 attached.push(canvas);
             }
         }
-        let shown = player.clone();
-        let screen = ScreenWatch::new(&stage, move |visible| shown.set_visible(visible));
         Self {
             player: player.clone(),
             first,
@@ -85,7 +85,6 @@ impl StageWatch {
             stage,
             attached,
             _sizes: sizes,
-            _screen: screen.filter(|_| first == 0),
         }
     }
 

@@ -22,6 +22,8 @@ pub struct Time<'a> {
     pub end: u64,
     /// Index into [`SPEEDS`].
     pub speed: usize,
+    /// Whether quick messages are shown in slow motion, and whether one is now.
+    pub slow_motion: (bool, bool),
     /// The commands on the timeline, over the slider.
     pub marks: Option<Html>,
     /// The time's element.
@@ -106,6 +108,14 @@ pub fn player(props: &Time) -> El {
             .on_click(props.on_press.reform(|_| Press::Extend))
             .text("more time")
     });
+    let slow_motion = el("button")
+        .set("type", "button")
+        .text("Slow-mo")
+        .class_if("btn quiet slow-motion", props.slow_motion.1, "now")
+        .id("slow-motion")
+        .set("title", "Slow down while a quick message is in flight")
+        .state("aria-pressed", props.slow_motion.0)
+        .on_click(props.on_press.reform(|_| Press::SlowMotion));
     el("section")
         .class("player")
         .set("aria-label", "Time")
@@ -125,6 +135,7 @@ pub fn player(props: &Time) -> El {
             props.at_end,
         ))
         .child(speed)
+        .child(slow_motion)
         .child(time)
         .child(
             el("div")

@@ -7,12 +7,12 @@
 //! focus follows its target in every frame, the others now and then.
 
 mod buttons;
+mod drag;
 mod pointer;
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_systems::commands::partition_command;
 use faultline_view::display::{DisplayList, TargetKind};
 use faultline_view::paint::node_name;
 use faultline_view::{Label, Selection};
@@ -22,11 +22,12 @@ use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent, PointerEve
 use yew::Callback;
 
 use super::intent::{Intent, Selected, Workspace};
-use super::overlay::{self, Line};
+use super::overlay;
 use super::player::Player;
 use crate::app::dom;
 use buttons::Buttons;
-use pointer::{place, slop};
+use drag::Drag;
+use pointer::{in_window, place, slop};
 
 /// How many targets Page Up and Page Down pass.
 const PAGE: isize = 10;
@@ -47,10 +48,13 @@ struct Stage {
     panes: Vec<Pane>,
     selected: Selected,
     cutting: bool,
+    presenting: bool,
     /// What the mouse is over, in which pane.
     hover: Option<(usize, Spot)>,
-    /// The line being drawn, in which pane.
-    line: Option<(usize, Line)>,
+    /// What the pointer is dragging, in which pane.
+    drag: Option<(usize, Drag)>,
+    /// The pointer's last press was a drag, so the click that ends it is none.
+    has_dragged: bool,
 }
 
 struct Pane {
@@ -83,7 +87,9 @@ fn touch(workspace: &Workspace, stage: &Element, first: usize) -> Targets {
         selected: Selected::default(),
         cutting: false,
         hover: None,
-        line: None,
+        presenting: false,
+        drag: None,
+        has_dragged: false,
     }));
     let weak = Rc::downgrade(&shared);
     let overlay = move |surface: usize, moving, list: &mut DisplayList| {
@@ -117,10 +123,10 @@ type Handler = fn(&Shared, usize, &Event);
 const HANDLERS: [(&str, Handler); 10] = [
     // A mouse that clicks a node leaves the focus where it is: Space still plays.
     ("mousedown", |_, _, event| event.prevent_default()),
-    ("pointerdown", on_down),
+    ("pointerdown", drag::on_down),
     ("pointermove", on_move),
-    ("pointerup", on_up),
-    ("pointercancel", on_cancel),
+    ("pointerup", drag::on_up),
+    ("pointercancel", drag::on_cancel),
     ("pointerleave", on_leave),
     ("click", on_click),
     ("keydown", on_key),
@@ -137,10 +143,11 @@ impl Targets {
     /// Takes in what the reader looks at now.
     pub fn look(&self, workspace: &Workspace) {
         let mut stage = self.stage.borrow_mut();
+        stage.presenting = workspace.presenting;
         if stage.selected != workspace.selected || stage.cutting != workspace.cutting {
             stage.selected = workspace.selected.clone();
             stage.cutting = workspace.cutting;
-            stage.line = None;
+            stage.drag = None;
             stage.player.repaint();
         }
     }
@@ -174,9 +181,14 @@ impl Stage {
         {
             overlay::hover(list, spot.kind, &spot.id);
         }
-        if let Some((_, line)) = self.line.as_ref().filter(|(drawn, _)| *drawn == pane) {
-            overlay::divide(list, line);
+        if let Some(line) = self.cut_line(pane) {
+            overlay::divide(list, &line);
         }
+    }
+
+    /// Whether its canvases show mechanisms: the player numbers them after the results.
+    fn is_mechanism(&self) -> bool {
+        self.first > 0
     }
 
     /// What is at a pointer.
@@ -207,44 +219,6 @@ impl Stage {
             _ => None,
         }
     }
-
-    /// The command that a line across a pane means.
-    fn partition(&self, pane: usize, line: &Line) -> Intent {
-        let names = self.player.read(|session| session.lab(pane).node_names());
-        let sides = |list: &DisplayList| -> Vec<(String, bool)> {
-            let nodes = list.targets().iter().filter(|one| overlay::is_node(one));
-            let side = nodes.map(|target| {
-                let left = line.is_left(overlay::center(&target.bounds));
-                (list.str(target.id).to_owned(), left)
-            });
-            side.collect()
-        };
-        let drawn = self
-            .player
-            .picture(self.first + pane, sides)
-            .unwrap_or_default();
-        let left = drawn.iter().filter(|(_, left)| *left).count();
-        if left == 0 || left == drawn.len() {
-            return Intent::Refuse("The line leaves all nodes on one side.".to_owned());
-        }
-        // Nodes that are not in the picture go with the larger part.
-        let rest = 2 * left > drawn.len();
-        // Of a thousand nodes most stand in the order of their names.
-        let find = |index: usize, name: &Label| {
-            let is = |(id, _): &&(String, bool)| **name == **id || node_name(name) == *id;
-            let guess = drawn.get(index).filter(|one| is(one));
-            guess.or_else(|| drawn.iter().find(is))
-        };
-        let sides: Vec<bool> = names
-            .iter()
-            .enumerate()
-            .map(|(index, name)| find(index, name).map_or(rest, |(_, left)| *left))
-            .collect();
-        match partition_command(&names, |index| sides[index]) {
-            Ok(text) => Intent::Place { at: None, text },
-            Err(why) => Intent::Refuse(why.to_string()),
-        }
-    }
 }
 
 /// The target of what is selected, in this picture.
@@ -262,90 +236,39 @@ fn spot_of(list: &DisplayList, selection: &Selection) -> Option<Spot> {
     }
 }
 
-/// Says that something is to be looked at.
-fn select(shared: &Shared, pane: usize, spot: &Spot, label: &str, aloud: bool) {
-    let (on_intent, what) = {
-        let stage = shared.borrow();
-        (stage.on_intent.clone(), stage.selection(pane, spot))
+/// Does what a click on a target means; `offers` opens the menu of a node or a message.
+fn activate(shared: &Shared, pane: usize, spot: &Spot, label: &str, offers: bool) {
+    let stage = shared.borrow();
+    let find = |list: &DisplayList| Some(list.find(spot.kind, &spot.id)?.bounds.rect());
+    let anchor = stage.player.picture(stage.first + pane, find).flatten();
+    let anchor = anchor.map(|rect| in_window(&stage.panes[pane].picture, rect));
+    let intent = match (spot.kind, stage.selection(pane, spot)) {
+        (TargetKind::Action | TargetKind::Cut, _) => Intent::Inject(spot.id.clone()),
+        (TargetKind::Setting, _) => {
+            let (name, value) = spot.id.split_once('=').unwrap_or_default();
+            Intent::Set(name.to_owned(), value.to_owned())
+        }
+        (_, Some(what)) => match anchor.filter(|_| offers) {
+            Some(anchor) => Intent::Offer(Selected { pane, what }, anchor),
+            None => Intent::Select(Selected { pane, what }),
+        },
+        (_, None) => Intent::Say(label.to_owned()),
     };
-    let Some(what) = what else {
-        return on_intent.emit(Intent::Say(label.to_owned()));
-    };
-    let doing = match what {
-        Selection::Message(_) => "Delete drops it, H holds it back, C copies it",
-        _ => "Delete crashes it, O starts it, H pauses it",
-    };
-    on_intent.emit(Intent::Select(Selected { pane, what }));
-    if aloud {
-        on_intent.emit(Intent::Say(format!(
-            "{label}: selected. {doing}, I goes to the inspector."
-        )));
-    }
-}
-
-fn on_down(shared: &Shared, pane: usize, event: &Event) {
-    let Some(event) = event.dyn_ref::<PointerEvent>() else {
-        return;
-    };
-    let mut stage = shared.borrow_mut();
-    if !stage.cutting || !event.is_primary() {
-        return;
-    }
-    event.prevent_default();
-    let Some(picture) = stage.panes.get(pane).map(|pane| pane.picture.clone()) else {
-        return;
-    };
-    // The line goes on where the pointer leaves the picture.
-    let _ = picture.set_pointer_capture(event.pointer_id());
-    let from = place(&picture, event);
-    stage.line = Some((pane, Line { from, to: from }));
+    let on_intent = stage.on_intent.clone();
+    drop(stage);
+    on_intent.emit(intent);
 }
 
 fn on_move(shared: &Shared, pane: usize, event: &Event) {
     let Some(event) = event.dyn_ref::<PointerEvent>() else {
         return;
     };
+    if drag::on_move(shared, pane, event) || event.pointer_type() == "touch" {
+        return;
+    }
     let mut stage = shared.borrow_mut();
-    if stage.cutting {
-        let Some(picture) = stage.panes.get(pane).map(|pane| pane.picture.clone()) else {
-            return;
-        };
-        if let Some((_, line)) = &mut stage.line {
-            line.to = place(&picture, event);
-            stage.player.repaint();
-        }
-        return;
-    }
-    if event.pointer_type() == "touch" {
-        return;
-    }
     let found = stage.at(pane, event);
     stage.point_at(pane, found);
-}
-
-fn on_up(shared: &Shared, pane: usize, _: &Event) {
-    let mut stage = shared.borrow_mut();
-    let Some((_, line)) = stage.line.take() else {
-        return;
-    };
-    stage.player.repaint();
-    if line.is_short() {
-        return;
-    }
-    let on_intent = stage.on_intent.clone();
-    let intent = stage.partition(pane, &line);
-    drop(stage);
-    let done = matches!(intent, Intent::Place { .. });
-    on_intent.emit(intent);
-    if done {
-        on_intent.emit(Intent::Cut(false));
-    }
-}
-
-fn on_cancel(shared: &Shared, _: usize, _: &Event) {
-    let mut stage = shared.borrow_mut();
-    stage.line = None;
-    stage.player.repaint();
 }
 
 fn on_leave(shared: &Shared, pane: usize, _: &Event) {
@@ -377,11 +300,11 @@ fn on_click(shared: &Shared, pane: usize, event: &Event) {
         return;
     };
     let stage = shared.borrow();
-    if stage.cutting {
-        return;
-    }
     // The keyboard and screen readers click a button; a pointer clicks what it sees.
     let by_hand = event.detail() > 0;
+    if stage.cutting || by_hand && stage.has_dragged {
+        return;
+    }
     let found = match by_hand {
         true => stage.at(pane, event),
         false => stage
@@ -392,7 +315,7 @@ fn on_click(shared: &Shared, pane: usize, event: &Event) {
     let on_intent = stage.on_intent.clone();
     drop(stage);
     match found {
-        Some((spot, label)) => select(shared, pane, &spot, &label, !by_hand),
+        Some((spot, label)) => activate(shared, pane, &spot, &label, true),
         None if by_hand => on_intent.emit(Intent::Select(Selected::default())),
         None => {}
     }
@@ -415,8 +338,11 @@ fn on_key(shared: &Shared, pane: usize, event: &Event) {
         // What these keys do, they do to what has the focus.
         "Delete" | "o" | "h" | "c" | "O" | "H" | "C" => {
             let found = shared.borrow().panes[pane].buttons.at(event);
-            if let Some((spot, label)) = found {
-                select(shared, pane, &spot, &label, false);
+            let is_selectable = |(spot, _): &(Spot, String)| {
+                !matches!(spot.kind, TargetKind::Action | TargetKind::Setting)
+            };
+            if let Some((spot, label)) = found.filter(is_selectable) {
+                activate(shared, pane, &spot, &label, false);
             }
             return;
         }

@@ -69,12 +69,20 @@ try {
 const [, lesson] = /^#\/([\w-]+)/.exec(location.hash) ?? [];
 if (lesson) promise(lesson).catch(() => {}); // It only passes the time.
 
+// The stage is laid out with this font's widths, and a canvas is not repainted when a font arrives.
+// Its fallbacks have the same widths, so the page starts without it too.
+const fonts = Object.entries({ regular: "400", bold: "600 700" }).map(async ([name, weight]) => {
+  const source = `url("${new URL(`page/fonts/arimo-${name}.ttf`, site)}")`;
+  document.fonts.add(await new FontFace("Arimo", source, { weight }).load());
+});
+const fontsSettled = Promise.allSettled(fonts);
+
 try {
   const isCompressed = document.querySelector("link[href$='/app.bin']");
   const compiled = isCompressed
     ? import(new URL("loader.js", site)).then(({ download }) => download("app"))
     : fetch(new URL("app_bg.wasm", site));
-  const [program, code] = await Promise.all([import(new URL("app.js", site)), compiled]);
+  const [program, code] = await Promise.all([import(new URL("app.js", site)), compiled, fontsSettled]);
   await program.default({ module_or_path: code });
 } catch (error) {
   fail(error instanceof Error ? error.message : String(error));

@@ -126,3 +126,9 @@ pub fn stage(session: &Session, whole: Size) -> String {
     };
     element(start, &pictures.collect::<String>())
 }
+
+/// A pane's mechanism at the cursor in light colours; it shrinks to the width there is.
+pub fn mechanism(session: &Session, pane: usize, size: Size) -> String {
+    let picture = svg::mechanism(&session.view(pane), size, &session.focus(), &Theme::LIGHT);
+    element("figure class=drawing", &picture)
+}

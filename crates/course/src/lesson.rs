@@ -283,12 +283,16 @@ impl Lesson {
                 .map(|spec| spec.name.to_owned())
                 .collect(),
             duration: system.duration.to_string(),
-            speed: 1.0,
+            speed: system.playground.speed,
             code: system.code.as_ref().map(|_| Code::default()),
             steps: vec![Step {
                 id: "run".to_owned(),
                 event: format!("A shared run of the {} system", system.name),
                 say: vec![Inline::Text(say.to_owned())],
+                staging: Staging {
+                    mechanism_first: true,
+                    ..Staging::default()
+                },
                 ..Step::default()
             }],
             ..Lesson::default()

@@ -8,6 +8,7 @@
 //! - [`export`] writes a run into files: figures, trace, metrics, the run itself.
 //! - [`handout`] is a lesson on paper, made of prose and stages as [`html`].
 //! - [`story`] is somebody's own steps, shown instead of a lesson's.
+//! - [`pacing`] slows playback down for quick messages.
 //! - [`playground`] is a system without a lesson.
 //! - [`ranking`] runs a learner's program beside what is built in.
 //! - [`recording`] is a run with a learner's program on its way to the engine and back.
@@ -27,6 +28,7 @@ pub mod handout;
 pub mod html;
 pub mod lesson;
 pub mod nearest;
+pub mod pacing;
 pub mod playground;
 pub mod puzzle;
 pub mod ranking;

@@ -1,14 +1,27 @@
 //! The playground: a system without a lesson.
 
 use faultline_sim::Time;
-use faultline_systems::{Scenario, SystemInfo};
+use faultline_systems::{Scenario, SystemInfo, Values};
 
 use crate::run::{Run, TimedCommand};
+use crate::session::Session;
 
 /// The run with which a system's playground opens.
 pub fn opening(system: &SystemInfo) -> Run {
     let first = system.playground.scenarios.first();
     run_of(system, first.unwrap_or(&Scenario::titled("")))
+}
+
+/// The index of the scenario that a session runs; none for any other run.
+pub fn scenario_of(session: &Session) -> Option<usize> {
+    let (system, now) = (session.system(), session.edits());
+    system.playground.scenarios.iter().position(|scenario| {
+        let run = run_of(system, scenario);
+        let values = Values::parse(system.params, &run.params);
+        values.is_ok_and(|values| values.differences() == now.params)
+            && (run.seed, run.commands.len()) == (now.seed, now.commands.len())
+            && run.code == now.code
+    })
 }
 
 /// A scenario as a run at time 0.

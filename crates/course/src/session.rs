@@ -12,6 +12,7 @@ mod disturbed;
 mod fork;
 mod progress;
 mod saved;
+mod script;
 mod search;
 
 use std::rc::Rc;
@@ -26,6 +27,7 @@ pub use difference::Difference;
 pub(crate) use faultline_run::error::listed;
 pub use faultline_run::{RunError, SETTLE_EVENTS};
 pub use progress::CheckStatus;
+pub use script::Script;
 pub use search::{Search, SearchGoal, SearchResult};
 
 use crate::lesson::{Course, Lesson};
@@ -203,6 +205,11 @@ impl Session {
     /// Whether there are commands on the timelines.
     pub fn has_commands(&self) -> bool {
         !self.placed.is_empty()
+    }
+
+    /// How many commands there are on the timelines.
+    pub fn command_count(&self) -> usize {
+        self.placed.len()
     }
 
     /// The panes that have a command; none when there is none of that id.

@@ -3,7 +3,7 @@
 //!
 //! | file | what is in it |
 //! | --- | --- |
-//! | `index.bin` | the tracks, and the lessons without their prose |
+//! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title |
 //! | `titles.json` | by lesson: title and promise, to be read while the page loads |
 //! | `SLUG.bin` | a lesson |
 //! | `thumbnails.bin` | by lesson: its stage, small, from a run of the lesson |
@@ -57,8 +57,10 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
     let titles: BTreeMap<_, _> = (course.lessons.iter())
         .map(|lesson| (&lesson.slug, [&lesson.title, &lesson.promise]))
         .collect();
+    let systems = faultline_systems::registry().iter();
+    let systems: Vec<_> = systems.map(|system| (system.name, system.title)).collect();
     let mut files = vec![
-        ("index.bin".to_owned(), encoded(&index)),
+        ("index.bin".to_owned(), encoded(&(index, systems))),
         (
             "titles.json".to_owned(),
             serde_json::to_vec(&titles).expect("titles are texts"),

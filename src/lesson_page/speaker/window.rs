@@ -191,6 +191,7 @@ fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
         )))
         .child(el("h3").id("event").text(cue.now.event.clone()))
         .child_some(cue.stage.clone().map(trusted_html))
+        .child(nodes(cue, on_press))
         .child(
             el("div")
                 .class("prose")
@@ -208,6 +209,19 @@ fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
                 .map(|(vote, right)| vote.view(*right, on_press)),
         )
         .child(el("p").class("muted").text(hint))
+}
+
+/// A button for each node, which crashes or restarts it on the projected stage.
+fn nodes(cue: &Cue, on_press: &Callback<Press>) -> El {
+    let button = |(index, (name, is_down)): (usize, &(String, bool))| {
+        let verb = if *is_down { "Restart" } else { "Crash" };
+        button_of("btn", format!("{verb} {name}"))
+            .on_click(on_press.reform(move |_| Press::Toggle(index)))
+    };
+    el("div")
+        .class("row")
+        .id("nodes")
+        .children(cue.nodes.iter().enumerate().map(button))
 }
 
 /// What the speaker alone sees.
@@ -272,6 +286,7 @@ fn buttons(cue: &Cue, on_press: &Callback<Press>) -> El {
         )
         .child(el("span").class("space"))
         .child(button("btn", "Play, pause (K)", Press::Play))
+        .child(button("btn", "Cluster or results (U)", Press::View))
         .children(tabs)
         .child(button("btn", "All keys", Press::Help))
 }

@@ -31,6 +31,13 @@ pub fn svg(session: &Session, pane: usize, theme: &Theme, name: &str) -> bool {
     file.save(name, "image/svg+xml")
 }
 
+/// Saves a pane's mechanism as SVG; false where the browser cannot.
+pub fn mechanism_svg(session: &Session, pane: usize, theme: &Theme, name: &str) -> bool {
+    let mut file = File::new();
+    *file.text() = svg::mechanism(&session.view(pane), SIZE, &session.focus(), theme);
+    file.save(name, "image/svg+xml")
+}
+
 /// Begins to save a pane as PNG, and says when it is done; false where the browser cannot.
 pub fn png(
     session: &Session,

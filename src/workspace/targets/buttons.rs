@@ -307,6 +307,8 @@ fn reachable(list: &DisplayList) -> Vec<&Target> {
                 | TargetKind::Key
                 | TargetKind::Bin
                 | TargetKind::Bar
+                | TargetKind::Action
+                | TargetKind::Setting
         )
     };
     list.targets().iter().filter(reachable).collect()

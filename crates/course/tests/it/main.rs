@@ -9,6 +9,7 @@ mod lessons;
 mod link;
 mod link_fuzz;
 mod lint;
+mod pacing;
 mod prose;
 mod recording;
 mod run_file;

@@ -1,0 +1,145 @@
+//! The run as something alive: playing into the first step, faults from the stage, and time that
+//! keeps running in the playground.
+
+use faultline_course::{Run, Session};
+use faultline_sim::Time;
+use faultline_view::display::Rect;
+
+use super::LessonPage;
+use super::update::refusal;
+use crate::app::dom;
+use crate::workspace::intent::Selected;
+use crate::workspace::player::Player;
+use crate::workspace::popover::FIRST_ITEM;
+
+/// How far the page is with playing by itself as it opens.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum LeadIn {
+    /// It begins once the run's program is recorded.
+    Due,
+    Playing,
+    Over,
+}
+
+/// The menu that is open on the stage.
+#[derive(Clone, Copy, Debug)]
+pub struct Popover {
+    /// Where the selected thing is in the window.
+    pub anchor: Rect,
+    /// Time was running until then when the menu opened.
+    resume_until: Option<Time>,
+}
+
+impl LessonPage {
+    /// Whether this is a system without a lesson or a story.
+    pub(super) fn is_playground(&self) -> bool {
+        !self.lesson.is_in_course() && !self.is_story()
+    }
+
+    /// Whether the narration may no longer be true of the run.
+    pub(super) fn is_off_script(&self, player: &Player) -> bool {
+        let script = &mut self.script.borrow_mut();
+        !self.is_playground() && player.read(|session| session.is_off_script(script))
+    }
+
+    /// Begins or ends the lead-in, when the time for that has come.
+    pub(super) fn lead_in(&mut self, player: &Player) {
+        match self.lead_in {
+            LeadIn::Due if player.read(Session::needs_recording) => {}
+            LeadIn::Due if self.is_playground() => {
+                self.lead_in = LeadIn::Over;
+                self.play_on(player);
+            }
+            LeadIn::Due => {
+                self.lead_in = LeadIn::Over;
+                if let Some((from, to)) = player.read(Session::lead_in) {
+                    (self.lead_in, self.stage_view.is_live) = (LeadIn::Playing, true);
+                    player.change(|session| session.seek(from, u64::MAX));
+                    player.play_until(to);
+                }
+            }
+            LeadIn::Playing if !player.playing() && self.popover.is_none() => {
+                self.lead_in = LeadIn::Over;
+                // A reader who has paused it is still looking at the mechanism.
+                let now = player.read(Session::now);
+                self.stage_view.is_live &= now.as_nanos() != self.lesson.0.opening.at;
+            }
+            LeadIn::Playing | LeadIn::Over => {}
+        }
+    }
+
+    /// Lets time run to the end of the timeline, which grows if the cursor is there.
+    fn play_on(&mut self, player: &Player) {
+        if player.read(|session| session.now() >= session.end()) {
+            player.change(Session::extend);
+        }
+        self.stage_view.watch();
+        player.play_until(player.read(Session::end));
+    }
+
+    /// In the playground, time does not stop at the end of the timeline.
+    pub(super) fn keep_running(&mut self, player: &Player) {
+        if self.is_playground() && player.has_played_out() && player.change(Session::extend) {
+            player.play_until(player.read(Session::end));
+        }
+    }
+
+    /// Starts a run of the playground from its beginning.
+    pub(super) fn start(&mut self, player: &Player, run: &Run) {
+        player.pause();
+        self.close_popover(player, false);
+        self.refused = refusal(player.change(|session| session.go_to(run)));
+        if !dom::reduced_motion() {
+            self.play_on(player);
+        }
+    }
+
+    /// Holds time, and offers what can be done to a node or a message.
+    pub(super) fn open_popover(&mut self, player: &Player, selected: Selected, anchor: Rect) {
+        let was_running = self.popover.and_then(|open| open.resume_until);
+        self.popover = Some(Popover {
+            anchor,
+            resume_until: player.playing_until().or(was_running),
+        });
+        player.pause();
+        (self.selected, self.refused) = (selected, None);
+        self.focus_soon(FIRST_ITEM);
+    }
+
+    /// Closes the menu, if it is open, and perhaps lets time run as it did before.
+    pub(super) fn close_popover(&mut self, player: &Player, resume: bool) {
+        let Some(popover) = self.popover.take() else {
+            return;
+        };
+        // The menu had the focus; the keyboard goes on from what it was about.
+        dom::focus_from(
+            "#popover",
+            "#stages .pane:not([hidden]) .target[aria-pressed=true]",
+        );
+        if let Some(until) = popover.resume_until.filter(|_| resume) {
+            player.play_until(until);
+        }
+    }
+
+    /// Places a command from the stage at the cursor, and plays on to show what comes of it.
+    pub(super) fn inject(&mut self, player: &Player, text: &str) {
+        self.close_popover(player, false);
+        self.selected = Selected::default();
+        self.place(player, None, text);
+        if self.refused.is_none() {
+            self.play_on(player);
+        }
+    }
+
+    /// Places a command at a time in nanoseconds, or at the cursor.
+    pub(super) fn place(&mut self, player: &Player, at: Option<u64>, text: &str) {
+        self.went_back = false;
+        let to = self.to(player);
+        let placed = player.change(|session| {
+            let at = at.map_or_else(|| session.now(), Time::from_nanos);
+            session.insert_in(to, at, text)
+        });
+        self.refused = refusal(placed);
+        self.say(player);
+    }
+}

@@ -1,0 +1,199 @@
+//! The playground's toolbar, invariants and events. It is a part of the published program that
+//! lessons do not load.
+
+use faultline_course::{Address, Session, playground};
+use faultline_systems::LogEntry;
+use faultline_view::paint::node_name;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::control::{Shown, control};
+use crate::app::dom;
+use crate::app::el::{El, button_of, el};
+use crate::app::part::Lazy;
+use crate::content::{Unloaded, systems};
+use crate::lazy::lazy;
+use crate::workspace::clock;
+use crate::workspace::intent::{Intent, Workspace};
+use crate::workspace::rules::rule;
+
+/// How many of the latest events are listed.
+const EVENTS: usize = 4;
+
+/// What the toolbar is given.
+pub struct Toolbar {
+    pub workspace: Workspace,
+    /// The parameter that was given something it does not allow, and why not.
+    pub fault: Option<(&'static str, AttrValue)>,
+    pub on_set: Callback<(&'static str, String)>,
+}
+
+/// The playground's parts.
+pub struct Playground {
+    pub toolbar: fn(&Toolbar) -> Html,
+    pub readout: fn(&Workspace) -> Html,
+}
+
+lazy! { playground:
+    fn load() -> Result<&'static Playground, Unloaded> {
+        Ok(&Playground { toolbar, readout })
+    }
+}
+
+impl Lazy for Playground {
+    async fn load() -> Result<&'static Self, Unloaded> {
+        load().await
+    }
+}
+
+fn toolbar(props: &Toolbar) -> Html {
+    let workspace = &props.workspace;
+    let (system, values) = workspace
+        .player
+        .read(|session| (session.system(), session.values()));
+    let param = |name: &&str| {
+        let spec = system.params.iter().find(|spec| spec.name == *name)?;
+        let value = values.get(spec.name)?;
+        let fault = props.fault.as_ref().filter(|(name, _)| *name == spec.name);
+        let shown = Shown {
+            spec,
+            value,
+            own: value,
+            fault: fault.map(|(_, why)| why.clone()),
+        };
+        Some(control(&shown, &props.on_set))
+    };
+    let action = |&(label, command): &(&'static str, &'static str)| {
+        let inject = workspace
+            .on_intent
+            .reform(move |_| Intent::Inject(command.to_owned()));
+        button_of("btn primary", label).on_click(inject)
+    };
+    el("div")
+        .class("toolbar")
+        .child(system_list(system.name))
+        .child(scenario_list(workspace))
+        .children(system.playground.params.iter().filter_map(param))
+        .children(system.playground.actions.iter().map(action))
+        .into()
+}
+
+fn chosen(event: &Event) -> usize {
+    let list = event.target_unchecked_into::<HtmlSelectElement>();
+    list.selected_index().max(0) as usize
+}
+
+fn list(id: &'static str, label: &'static str) -> El {
+    el("select")
+        .class("select")
+        .id(id)
+        .set("aria-label", label)
+        .set("title", label)
+}
+
+fn system_list(current: &'static str) -> El {
+    let option = |(name, title): &'static (String, String)| {
+        el("option")
+            .flag("selected", name == current)
+            .text(title.as_str())
+    };
+    let go = |event: Event| {
+        if let Some((name, _)) = systems().get(chosen(&event)) {
+            dom::go(&Address::lesson(name).to_string());
+        }
+    };
+    list("system", "System")
+        .on_change(Callback::from(go))
+        .children(systems().iter().map(option))
+}
+
+/// The scenarios, and a button that starts the chosen one again.
+fn scenario_list(workspace: &Workspace) -> Html {
+    html! { <Scenarios workspace={workspace.clone()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct ScenariosProps {
+    workspace: Workspace,
+}
+
+#[component]
+fn Scenarios(props: &ScenariosProps) -> Html {
+    let workspace = &props.workspace;
+    let system = workspace.player.read(Session::system);
+    let scenarios = system.playground.scenarios;
+    // A link opens on a run of its own, which is none of the scenarios.
+    let current = use_state(|| workspace.player.read(playground::scenario_of));
+    let start = {
+        let (current, on_intent) = (current.clone(), workspace.on_intent.clone());
+        Callback::from(move |index: usize| {
+            current.set(Some(index));
+            let scenario = scenarios.get(index);
+            let run = scenario.map(|scenario| playground::run_of(system, scenario));
+            let run = run.unwrap_or_else(|| playground::opening(system));
+            on_intent.emit(Intent::Start(Box::new(run)));
+        })
+    };
+    let options = scenarios.iter().enumerate().map(|(index, scenario)| {
+        el("option")
+            .flag("selected", *current == Some(index))
+            .text(scenario.title)
+    });
+    let shared = current.is_none().then(|| {
+        el("option")
+            .flag("selected", true)
+            .flag("disabled", true)
+            .text("A shared run")
+    });
+    let list = list("scenario", "Scenario")
+        .on_change(start.reform(|event: Event| chosen(&event)))
+        .children(options)
+        .child_some(shared);
+    let again = current.unwrap_or_default();
+    let reset = button_of("btn", "Reset")
+        .id("reset")
+        .on_click(start.reform(move |_| again));
+    html! { <>{ list }{ reset }</> }
+}
+
+fn readout(workspace: &Workspace) -> Html {
+    let (properties, events) = workspace.player.read(|session| {
+        let lab = session.lab(session.pane_count() - 1);
+        (lab.properties(), lab.latest_notable(EVENTS))
+    });
+    let invariants = properties.iter().filter(|one| one.kind != "sometimes");
+    let invariants = invariants.map(|report| rule(report, &workspace.on_intent));
+    let part = |id: &'static str, title: &'static str, list: El| {
+        // Both may scroll, which keys can do only where the focus can be.
+        el("section")
+            .id(id)
+            .set("aria-label", title)
+            .set("tabindex", "0")
+            .child(el("h2").text(title))
+            .child(list)
+    };
+    el("div")
+        .class("readout")
+        .child(part(
+            "invariants",
+            "Invariants",
+            el("ul").class("holds").children(invariants),
+        ))
+        .child(part(
+            "events",
+            "Latest events",
+            el("ol").children(events.iter().map(event)),
+        ))
+        .into()
+}
+
+fn event(entry: &LogEntry) -> El {
+    let words = match (&entry.node, &*entry.label) {
+        (Some(node), "") => format!("{} {}", node_name(node), entry.kind),
+        (Some(node), label) if entry.kind == "noted" => format!("{}: {label}", node_name(node)),
+        (_, label) => label.to_owned(),
+    };
+    el("li")
+        .child(el("time").text(clock::seconds(entry.at.as_nanos())))
+        .child(el("span").text(words))
+}

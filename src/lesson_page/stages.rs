@@ -1,0 +1,99 @@
+//! The stage's canvases: a mechanism and a result for each pane.
+
+use faultline_course::Session;
+use faultline_view::arrangement::{Shown, has_room_for_both};
+use faultline_view::sentences;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::stage_view::{self, StageView};
+use crate::app::el::{El, el};
+use crate::workspace::canvas::picture_size;
+use crate::workspace::intent::Workspace;
+use crate::workspace::player::Player;
+use crate::workspace::stage::{PaneText, StageWatch, canvases};
+use crate::workspace::watch::{ScreenWatch, SizeWatch};
+
+/// The elements of the stage, and what watches them.
+#[derive(Default)]
+pub struct Stages {
+    /// Around mechanisms and results.
+    pub whole: NodeRef,
+    mechanisms: NodeRef,
+    results: NodeRef,
+    /// Of the results, then of the mechanisms, as the player numbers its surfaces.
+    canvases: [Option<StageWatch>; 2],
+    observers: Option<(Option<SizeWatch>, Option<ScreenWatch>)>,
+}
+
+impl Stages {
+    pub fn view(&self, player: &Player, view: &StageView, stacked: bool) -> El {
+        let (shown, followed) =
+            player.read(|session| (view.shown(session), view.followed(session)));
+        let text = |pane: usize, label: String, hidden: bool| PaneText {
+            id: player
+                .read(|session| session.pane_id(pane).to_owned())
+                .into(),
+            label: label.trim().to_owned().into(),
+            hidden,
+        };
+        let panes = || 0..player.read(Session::pane_count);
+        let mechanism = |pane: usize| {
+            let hidden = pane != followed || shown == Shown::Result;
+            let words = (!hidden).then(|| sentences::mechanism(&player.view(pane)).join(" "));
+            text(pane, words.unwrap_or_default(), hidden)
+        };
+        let result = |pane: usize| {
+            let view = player.view(pane);
+            let words = match sentences::headline(&view) {
+                Some(headline) => format!("{} {headline}", view.title),
+                None => sentences::view(&view).join(" "),
+            };
+            text(pane, words, false)
+        };
+        let mechanisms: Vec<_> = panes().map(mechanism).collect();
+        let results: Vec<_> = panes().map(result).collect();
+        el("div")
+            .class("stages")
+            .id("stages")
+            .node(&self.whole)
+            .set("data-shown", stage_view::name(shown))
+            .child(canvases("mechanism", &self.mechanisms, &mechanisms, false))
+            .child(canvases("stage", &self.results, &results, stacked))
+    }
+
+    /// Hands the canvases that are on the page to the player.
+    pub fn attach(&mut self, workspace: &Workspace, on_resize: impl FnOnce() -> Callback<()>) {
+        let player = &workspace.player;
+        let panes = player.read(Session::pane_count);
+        let [Some(results), Some(mechanisms), Some(whole)] =
+            [&self.results, &self.mechanisms, &self.whole].map(NodeRef::cast::<Element>)
+        else {
+            return;
+        };
+        if !self.canvases[0]
+            .as_ref()
+            .is_some_and(|watch| watch.is_of(&results, panes))
+        {
+            // The old ones let go of the canvases first.
+            self.canvases = [None, None];
+            self.canvases = [(results, 0), (mechanisms, panes)]
+                .map(|(stage, first)| Some(StageWatch::new(workspace, stage, first)));
+        }
+        for watch in self.canvases.iter().flatten() {
+            watch.look(workspace);
+        }
+        self.observers.get_or_insert_with(|| {
+            let (on_resize, player) = (on_resize(), player.clone());
+            let size = SizeWatch::new(move || on_resize.emit(())).inspect(|size| size.add(&whole));
+            let screen = ScreenWatch::new(&whole, move |visible| player.set_visible(visible));
+            (size, screen)
+        });
+    }
+
+    /// Whether the stage, as it is laid out now, has room for mechanism and results side by side.
+    pub fn has_room(&self) -> bool {
+        let whole = self.whole.cast::<Element>();
+        whole.is_some_and(|whole| has_room_for_both(picture_size(&whole)))
+    }
+}

@@ -1,0 +1,131 @@
+//! The menu of faults that opens on the stage, beside a node or a message.
+
+use faultline_systems::commands::partition_command;
+use faultline_systems::{MessageReport, NodeReport};
+use faultline_view::NodeStatus;
+use faultline_view::display::Rect;
+use faultline_view::paint::node_name;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::door::Door;
+use super::faults::{self, Fault, Seen};
+use super::intent::{Intent, Workspace};
+use crate::app::dom;
+use crate::app::el::{El, el};
+
+/// The id of its first item, which takes the focus when it opens.
+pub const FIRST_ITEM: &str = "popover-first";
+
+/// The menu for what is selected; `anchor` is where that is in the window.
+pub fn view(workspace: &Workspace, anchor: Rect) -> Option<El> {
+    let (title, faults) = match faults::seen(workspace)? {
+        Seen::Node(node) => (node_name(&node.name), for_node(workspace, &node)),
+        Seen::Message(message) => {
+            let title = format!("Message from {} to {}", message.from, message.to);
+            (title, for_message(&message))
+        }
+    };
+    let possible = faults.into_iter().filter_map(|fault| {
+        let intent = Intent::Inject(fault.command.ok()?);
+        Some((fault.label, fault.key, intent))
+    });
+    let items = possible.chain([("Inspect", "1", Intent::Show(Door::Break))]);
+    let item = |(index, (label, key, intent)): (usize, (&'static str, &'static str, Intent))| {
+        el("button")
+            .set("type", "button")
+            .set("role", "menuitem")
+            .set("data-item", label)
+            .set_some("id", (index == 0).then_some(FIRST_ITEM))
+            .on_click(workspace.on_intent.reform(move |_| intent.clone()))
+            .child(el("b").text(label))
+            .child(el("span").set("aria-hidden", "true").text(key))
+    };
+    let menu = el("div")
+        .class("popover")
+        .id("popover")
+        .set("role", "menu")
+        .set("aria-label", title.clone())
+        .set("style", place(anchor))
+        .on_key_down(Callback::from(move_focus))
+        .child(el("p").set("aria-hidden", "true").text(title))
+        .children(items.enumerate().map(item));
+    Some(menu)
+}
+
+/// The style sheet keeps the menu within the window; this puts it on the side with more room.
+fn place(anchor: Rect) -> String {
+    let width = dom::root().map_or(0, |root| root.client_width()) as f32;
+    let middle = anchor.center();
+    let (side, distance) = match middle.x < width / 2.0 {
+        true => ("left", anchor.right()),
+        false => ("right", width - anchor.x),
+    };
+    format!(
+        "--x:{distance:.0}px;--y:{:.0}px;{side}:var(--beside)",
+        middle.y
+    )
+}
+
+fn move_focus(event: KeyboardEvent) {
+    let Some(item) = event
+        .target()
+        .and_then(|item| item.dyn_into::<HtmlElement>().ok())
+    else {
+        return;
+    };
+    let next = match event.key().as_str() {
+        "ArrowDown" | "ArrowRight" => item.next_element_sibling(),
+        "ArrowUp" | "ArrowLeft" => item.previous_element_sibling(),
+        _ => return,
+    };
+    event.prevent_default();
+    if let Some(next) = next.and_then(|next| next.dyn_into::<HtmlElement>().ok()) {
+        let _ = next.focus();
+    }
+}
+
+fn for_node(workspace: &Workspace, node: &NodeReport) -> Vec<Fault> {
+    let [crash, restart, restart_empty, pause, resume] = faults::to_node(node);
+    match node.status {
+        NodeStatus::Up => vec![crash, pause, isolate(workspace, node)],
+        NodeStatus::Paused => vec![resume, crash],
+        NodeStatus::Down => vec![restart, restart_empty],
+    }
+}
+
+/// Cuts a node off from all others, keeping any partition among them; or heals the network if it
+/// is cut off already.
+fn isolate(workspace: &Workspace, node: &NodeReport) -> Fault {
+    let (names, parts) = workspace.player.read(|session| {
+        let lab = session.lab(workspace.selected.pane);
+        (lab.node_names(), lab.network().parts)
+    });
+    if parts.iter().any(|part| *part == [node.name.clone()]) {
+        return Fault::new("Heal the network", "J", Ok(()), "heal".to_owned());
+    }
+    let command = if parts.is_empty() {
+        partition_command(&names, |index| names[index] == node.name).map_err(|why| why.0)
+    } else {
+        let mut command = format!("partition {}", node.name);
+        for part in &parts {
+            let others = part
+                .iter()
+                .map(|name| &**name)
+                .filter(|name| **name != *node.name);
+            command.extend(["|", &others.collect::<Vec<_>>().join(",")]);
+        }
+        Ok(command)
+    };
+    Fault {
+        label: "Isolate",
+        key: "",
+        command,
+    }
+}
+
+fn for_message(message: &MessageReport) -> Vec<Fault> {
+    let [drop, duplicate] = faults::to_message(message);
+    vec![drop, faults::delay(message), duplicate]
+}

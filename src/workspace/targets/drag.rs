@@ -1,0 +1,203 @@
+//! Dragging on the stage: a stroke across links partitions the network, and one along a slider
+//! moves it.
+
+use faultline_systems::commands::partition_command;
+use faultline_view::Label;
+use faultline_view::display::{DisplayList, Point, TargetKind};
+use faultline_view::paint::node_name;
+use wasm_bindgen::JsCast;
+use web_sys::{Event, PointerEvent};
+
+use super::pointer::place;
+use super::{Shared, Spot, Stage, activate};
+use crate::workspace::intent::Intent;
+use crate::workspace::overlay::{self, Line};
+
+/// A stroke that is this much longer than the distance between its ends is not a straight cut.
+const WINDING: f32 = 1.15;
+/// Among more nodes than this, any stroke with nodes on both sides crosses a link.
+const DENSE_NODES: usize = 64;
+
+/// What the pointer is doing while it is held down.
+pub enum Drag {
+    /// It draws a line, and has travelled so far in all.
+    Cut { line: Line, travelled: f32 },
+    /// It moves a slider, and is over this stop.
+    Slide(Spot),
+}
+
+pub fn on_down(shared: &Shared, pane: usize, event: &Event) {
+    let mut stage = shared.borrow_mut();
+    stage.has_dragged = false;
+    let event = event.dyn_ref::<PointerEvent>();
+    let Some(event) = event.filter(|event| event.is_primary() && event.button() == 0) else {
+        return;
+    };
+    let Some(from) = stage
+        .panes
+        .get(pane)
+        .map(|pane| place(&pane.picture, event))
+    else {
+        return;
+    };
+    let drag = match stage.at(pane, event) {
+        Some((spot, _)) if spot.kind == TargetKind::Setting => Drag::Slide(spot),
+        _ if stage.cutting || stage.is_mechanism() => Drag::Cut {
+            line: Line { from, to: from },
+            travelled: 0.0,
+        },
+        _ => return,
+    };
+    stage.drag = Some((pane, drag));
+}
+
+/// Follows a drag; false if there is none.
+pub fn on_move(shared: &Shared, pane: usize, event: &PointerEvent) -> bool {
+    let mut stage = shared.borrow_mut();
+    if event.buttons() != 1 {
+        stage.drag = None;
+    }
+    let Some(picture) = stage.panes.get(pane).map(|pane| pane.picture.clone()) else {
+        return false;
+    };
+    let under = stage.at(pane, event).map(|(spot, _)| spot);
+    let mut stop = None;
+    let has_moved = match &mut stage.drag {
+        None => return false,
+        Some((_, Drag::Cut { line, travelled })) => {
+            let to = place(&picture, event);
+            *travelled += line.to.distance(to);
+            line.to = to;
+            !line.is_short()
+        }
+        Some((_, Drag::Slide(last))) => {
+            stop = under.filter(|spot| spot.kind == TargetKind::Setting && spot != last);
+            stop.as_ref()
+                .inspect(|spot| last.clone_from(spot))
+                .is_some()
+        }
+    };
+    if has_moved {
+        stage.has_dragged = true;
+        // The drag goes on where the pointer leaves the picture.
+        let _ = picture.set_pointer_capture(event.pointer_id());
+        stage.player.repaint();
+    }
+    drop(stage);
+    if let Some(stop) = stop {
+        activate(shared, pane, &stop, "", false);
+    }
+    true
+}
+
+pub fn on_up(shared: &Shared, pane: usize, _: &Event) {
+    let mut stage = shared.borrow_mut();
+    let line = stage.cut_line(pane);
+    stage.drag = None;
+    let Some(line) = line else {
+        return;
+    };
+    stage.player.repaint();
+    let (on_intent, was_cutting) = (stage.on_intent.clone(), stage.cutting);
+    let intent = match stage.partition(pane, &line) {
+        Ok(text) if was_cutting => Intent::Place { at: None, text },
+        Ok(text) => Intent::Inject(text),
+        Err(_) if stage.presenting && !was_cutting => return,
+        Err(why) => Intent::Refuse(why),
+    };
+    drop(stage);
+    let is_done = was_cutting && matches!(intent, Intent::Place { .. });
+    on_intent.emit(intent);
+    if is_done {
+        on_intent.emit(Intent::Cut(false));
+    }
+}
+
+pub fn on_cancel(shared: &Shared, _: usize, _: &Event) {
+    let mut stage = shared.borrow_mut();
+    stage.drag = None;
+    stage.player.repaint();
+}
+
+impl Stage {
+    /// The cut that is being drawn on a pane. A presenter's winding strokes are ink, not cuts.
+    pub(super) fn cut_line(&self, pane: usize) -> Option<Line> {
+        let (_, Drag::Cut { line, travelled }) =
+            self.drag.as_ref().filter(|drag| drag.0 == pane)?
+        else {
+            return None;
+        };
+        let is_ink = self.presenting && *travelled > line.from.distance(line.to) * WINDING;
+        (!line.is_short() && (self.cutting || !is_ink)).then_some(*line)
+    }
+
+    /// The command that a line across a pane means.
+    fn partition(&self, pane: usize, line: &Line) -> Result<String, String> {
+        let names = self.player.read(|session| session.lab(pane).node_names());
+        let nodes = |list: &DisplayList| -> Vec<(String, Point)> {
+            let nodes = list.targets().iter().filter(|one| overlay::is_node(one));
+            let node = nodes.map(|one| (list.str(one.id).to_owned(), overlay::center(&one.bounds)));
+            node.collect()
+        };
+        let drawn = self
+            .player
+            .picture(self.first + pane, nodes)
+            .unwrap_or_default();
+        let places: Vec<Point> = drawn.iter().map(|(_, place)| *place).collect();
+        if !separates(line, &places) {
+            return Err(
+                "To partition the network, drag across the links between nodes.".to_owned(),
+            );
+        }
+        // Nodes that are not in the picture go with the larger part.
+        let rest = 2 * places.iter().filter(|place| line.is_left(**place)).count() > places.len();
+        // Of a thousand nodes most stand in the order of their names.
+        let is_left = |index: usize| {
+            let name: &Label = &names[index];
+            let is = |(id, _): &&(String, Point)| **name == **id || node_name(name) == *id;
+            let node = drawn
+                .get(index)
+                .filter(is)
+                .or_else(|| drawn.iter().find(is));
+            node.map_or(rest, |(_, place)| line.is_left(*place))
+        };
+        partition_command(&names, is_left).map_err(|why| why.0)
+    }
+}
+
+/// Whether a stroke passes between two of these places, rather than only pointing between them.
+fn separates(stroke: &Line, places: &[Point]) -> bool {
+    let side = |left: bool| {
+        places
+            .iter()
+            .filter(move |place| stroke.is_left(**place) == left)
+    };
+    let crosses = |from: Point, to: Point| {
+        let link = Line { from, to };
+        places.len() > DENSE_NODES || link.is_left(stroke.from) != link.is_left(stroke.to)
+    };
+    side(true).any(|from| side(false).any(|to| crosses(*from, *to)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_stroke_that_crosses_a_link_cuts_it() {
+        let nodes = [Point::new(0.0, 100.0), Point::new(200.0, 100.0)];
+        let down = |x, from, to| Line {
+            from: Point::new(x, from),
+            to: Point::new(x, to),
+        };
+        assert!(separates(&down(100.0, 50.0, 150.0), &nodes));
+        assert!(
+            !separates(&down(100.0, 0.0, 60.0), &nodes),
+            "it stops short"
+        );
+        assert!(
+            !separates(&down(300.0, 50.0, 150.0), &nodes),
+            "it passes by"
+        );
+    }
+}

@@ -180,3 +180,14 @@ pub fn focus_from(from: &str, to: &str) {
         let _ = target.focus();
     }
 }
+
+/// Once the page shows what is being changed, scrolls an element to the top of the window as far as
+/// the page's length allows.
+pub fn scroll_soon(selector: &'static str) {
+    let scroll = move || {
+        if let Ok(Some(element)) = document().query_selector(selector) {
+            element.scroll_into_view();
+        }
+    };
+    gloo_timers::callback::Timeout::new(0, scroll).forget();
+}

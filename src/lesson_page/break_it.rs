@@ -20,23 +20,27 @@ use crate::workspace::inspector::inspector;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::network::network;
 
-/// What is behind the door.
-pub fn content(workspace: &Workspace, lesson: LessonRef) -> Html {
+/// What is behind the door. While that is closed, only the search is left, in the same place.
+pub fn content(workspace: &Workspace, lesson: LessonRef, is_open: bool) -> Html {
     let hint = (workspace.selected.what == Selection::None && !workspace.cutting).then(|| {
         el("p").class("muted").text(
             "Click a node or a message on the stage to break it or to inspect it. Drag across the \
              links to partition the network.",
         )
     });
+    let [before, after] = match is_open {
+        true => {
+            let [hint, done] =
+                [hint, done(workspace)].map(|part| part.map(Html::from).unwrap_or_default());
+            let (tries, holds) = (tries(workspace, lesson), holds(workspace));
+            let before = html! { <>{ tries }{ hint }{ inspector(workspace) }{ done }{ holds }</> };
+            [before, more(workspace).into()]
+        }
+        false => Default::default(),
+    };
     el("div")
         .class("break-it")
-        .child(tries(workspace, lesson))
-        .child_some(hint)
-        .child(inspector(workspace))
-        .child_some(done(workspace))
-        .child(holds(workspace))
-        .child(explore::content(workspace))
-        .child(more(workspace))
+        .children([before, explore::content(workspace), after])
         .into()
 }
 

@@ -1,6 +1,7 @@
 //! The run as something alive: playing into the first step, faults from the stage, and time that
 //! keeps running in the playground.
 
+use faultline_course::walkthrough::Walkthrough;
 use faultline_course::{Run, Session};
 use faultline_sim::Time;
 use faultline_view::display::Rect;
@@ -38,8 +39,7 @@ impl LessonPage {
 
     /// Whether the narration may no longer be true of the run.
     pub(super) fn is_off_script(&self, player: &Player) -> bool {
-        let script = &mut self.script.borrow_mut();
-        !self.is_playground() && player.read(|session| session.is_off_script(script))
+        !self.is_playground() && self.ask(player, Walkthrough::is_off_script)
     }
 
     /// Begins or ends the lead-in, when the time for that has come.
@@ -133,7 +133,7 @@ impl LessonPage {
 
     /// Places a command at a time in nanoseconds, or at the cursor.
     pub(super) fn place(&mut self, player: &Player, at: Option<u64>, text: &str) {
-        self.went_back = false;
+        self.walk.intervene();
         let to = self.to(player);
         let placed = player.change(|session| {
             let at = at.map_or_else(|| session.now(), Time::from_nanos);

@@ -29,7 +29,8 @@ mod vote;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_course::{Address, Panes, RunError, SavedRun, Script, SearchGoal, Session};
+use faultline_course::walkthrough::Walkthrough;
+use faultline_course::{Address, Panes, RunError, SavedRun, SearchGoal, Session};
 use faultline_sim::Time;
 use faultline_view::arrangement::Shown;
 use faultline_view::picture::{Picture, row, space};
@@ -60,7 +61,6 @@ use playground::Playground;
 use stage_view::{Choice, StageView};
 use stages::Stages;
 use tools::{CodeTools, Tools};
-use vote::Vote;
 
 /// Which lesson, and with which run.
 #[derive(PartialEq, Properties)]
@@ -80,10 +80,8 @@ pub struct LessonPage {
     player: Result<Player, NoPlayer>,
     /// The link's runs whose saved fingerprints have yet to be checked.
     expected: Vec<SavedRun>,
-    /// Answers given, by step: the option's index.
-    guesses: Vec<(String, usize)>,
-    /// The current step's button was pressed, and what it does plays until then.
-    playing_to: Option<Time>,
+    /// Steps, answers, votes and presenting.
+    walk: Walkthrough,
     /// Why what the reader wanted last was not done.
     refused: Option<AttrValue>,
     /// The parameter that was given something it does not allow, and why not.
@@ -98,14 +96,8 @@ pub struct LessonPage {
     door: Option<Door>,
     always: bool,
     over: Option<Over>,
-    /// The page is shown to a room.
-    room: bool,
     /// The speaker's window, once it has been heard of.
     speaker: Option<Window>,
-    /// The hands of the room.
-    vote: Option<Vote>,
-    /// The step whose button has led to the current one: its answer may be shown.
-    played: Option<usize>,
     /// What is being printed.
     paper: Option<Html>,
     /// Shared with the keys.
@@ -113,6 +105,8 @@ pub struct LessonPage {
     /// What a search has found.
     found: AttrValue,
     sought: Option<SearchGoal>,
+    /// A search for faults is running, so its panel stays alive while it is closed.
+    is_exploring: bool,
     /// What records programs, once a run has needed it.
     tools: Option<&'static CodeTools>,
     /// Counts what has changed, so that the workspace's parts know.
@@ -126,13 +120,9 @@ pub struct LessonPage {
     stage_view: StageView,
     popover: Option<Popover>,
     lead_in: LeadIn,
-    /// The runs that the current step describes.
-    script: RefCell<Script>,
     address: Option<Timeout>,
     /// The fragment that this page opened with, or wrote last.
     fragment: String,
-    /// The reader has gone to a step, and done nothing since.
-    went_back: bool,
     _listeners: [EventListener; 5],
 }
 
@@ -255,8 +245,7 @@ impl Component for LessonPage {
             lesson: ctx.props().lesson,
             player: Err(NoPlayer::Loading),
             expected: Vec::new(),
-            guesses: Vec::new(),
-            playing_to: None,
+            walk: Walkthrough::default(),
             refused: None,
             fault: None,
             selected: Selected::default(),
@@ -265,14 +254,12 @@ impl Component for LessonPage {
             door: None,
             always: false,
             over: None,
-            room: ctx.props().site.room,
             speaker: None,
-            vote: None,
-            played: None,
             paper: None,
             keys,
             found: AttrValue::from(""),
             sought: None,
+            is_exploring: false,
             tools: None,
             moment: 0,
             focus: None,
@@ -283,12 +270,11 @@ impl Component for LessonPage {
             stage_view: StageView::default(),
             popover: None,
             lead_in: LeadIn::Over,
-            script: RefCell::default(),
             address: None,
             fragment: dom::fragment(),
-            went_back: false,
             _listeners: listeners,
         };
+        page.walk.presenting = ctx.props().site.room;
         let ready = READY.take();
         match ready.filter(|(address, _)| *address == ctx.props().address) {
             Some((_, opened)) => page.opened(ctx, opened),
@@ -316,7 +302,7 @@ impl Component for LessonPage {
         };
         self.keys.set(keys::Mode {
             letters: ctx.props().site.letter_keys,
-            voting: self.is_voting(player),
+            voting: self.ask(player, Walkthrough::is_voting),
         });
         let time = self.time.cast::<Element>();
         if let (Some(time), Some(scrub)) = (time, self.scrub.cast::<HtmlInputElement>()) {
@@ -345,7 +331,7 @@ impl Component for LessonPage {
                 let shows = self.handle(ctx, &player, msg);
                 // The next key may come before `rendered`.
                 self.keys.set(keys::Mode {
-                    voting: self.is_voting(&player),
+                    voting: self.ask(&player, Walkthrough::is_voting),
                     ..self.keys.get()
                 });
                 if !merely_plays {
@@ -397,7 +383,7 @@ impl LessonPage {
         });
         // Who has been through it is asked again.
         let is_through = known.done.len() + 1 >= self.lesson.0.steps.len();
-        self.guesses = if is_through || self.is_story() {
+        self.walk.guesses = if is_through || self.is_story() {
             Vec::new()
         } else {
             known.guesses
@@ -412,11 +398,11 @@ impl LessonPage {
             self.lead_in = LeadIn::Due;
         }
         let kept = Door::kept()
-            .filter(|_| !self.room)
+            .filter(|_| !self.walk.presenting)
             .filter(|door| *door != Door::Code || self.lesson.0.code.is_some());
         (self.door, self.always) = (Door::next().or(kept), kept.is_some());
         if let Ok(player) = self.player.as_ref().cloned() {
-            player.focus_on_step();
+            player.focus_on_step(true);
             self.check_replay(ctx, &player);
             self.record(ctx, &player);
             self.lead_in(&player);
@@ -446,7 +432,7 @@ impl LessonPage {
             moment: self.moment,
             selected: self.selected.clone(),
             cutting: self.cutting,
-            presenting: self.room,
+            presenting: self.walk.presenting,
             refused: self.refused.clone(),
             theme: ctx.props().site.theme,
             on_intent: ctx.link().callback(Msg::Intent),
@@ -520,12 +506,12 @@ impl LessonPage {
             .class("strip")
             .child(self.player_strip(ctx, player))
             .child(strip::doors(self.door, about, &on_door));
-        let ink = (self.room && !self.cutting).then(|| {
+        let ink = (self.walk.presenting && !self.cutting).then(|| {
             // What is drawn goes when what it was drawn on moves.
             let layout = [
-                self.playing_to.is_some(),
+                self.walk.is_playing(),
                 self.door.is_some(),
-                self.vote.is_some(),
+                player.read(|session| self.walk.shown_vote(session).is_some()),
             ];
             let sheet = player.read(|session| {
                 let (commands, shown) = (session.command_count(), self.stage_view.shown(session));
@@ -533,6 +519,10 @@ impl LessonPage {
             });
             html! { <Ink stage={self.stages.whole.clone()} {sheet} /> }
         });
+        // The style sheet shows it while the editor shows an error.
+        let stale = el("p")
+            .class("stale")
+            .text("The stage still shows your previous program.");
         let (class, above, beneath) = match self.is_playground() {
             true => (
                 "lesson playground",
@@ -546,30 +536,35 @@ impl LessonPage {
             ),
         };
         let main = main
-            .class_if(class, self.room, "room")
-            .child_some(self.room.then(|| {
+            .class_if(class, self.walk.presenting, "room")
+            .child_some(self.walk.presenting.then(|| {
                 let title = self.lesson.0.title.as_str();
                 el("h1").class("said").text(title)
             }))
             .child(above)
-            .child(el("div").class("scene").child_some(program).child(stage))
+            .child(
+                el("div")
+                    .class("scene")
+                    .child_some(program)
+                    .child(stage)
+                    .child(stale),
+            )
             .child_some(self.compare_bar(ctx, player))
             .child_some(ink)
             .child(beneath)
-            .child_some(self.ballot(ctx, player))
+            .child_some(player.read(|session| {
+                let (vote, right) = self.walk.shown_vote(session)?;
+                Some(vote::view(vote, right, &link.callback(Msg::Press)))
+            }))
             .child(strip)
-            .child(
-                self.door
-                    .map(|door| self.drawer(ctx, player, door))
-                    .unwrap_or_default(),
-            )
+            .child(self.drawers(ctx, player))
             .child(popover.map(Html::from).unwrap_or_default());
         let said = el("p")
             .class("said")
             .set("role", "status")
             .id("said")
             .text(self.said.clone());
-        let top = (!self.room).then(|| self.top(ctx, player));
+        let top = (!self.walk.presenting).then(|| self.top(ctx, player));
         let over = self.over.map(|over| self.over(ctx, player, over));
         // Each has its own place, there or not, so that none is taken for another.
         let (top, over) = (top.unwrap_or_default(), over.unwrap_or_default());
@@ -663,9 +658,21 @@ impl LessonPage {
         .into()
     }
 
-    /// What is open beneath the stage.
+    /// What is open beneath the stage. *Break it* has a place of its own, in which a search outlives
+    /// the closing of the panel.
+    fn drawers(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let drawer = |door: Option<Door>| {
+            door.map(|door| self.drawer(ctx, player, door))
+                .unwrap_or_default()
+        };
+        let has_break = self.is_exploring || self.door == Some(Door::Break);
+        let other = self.door.filter(|door| *door != Door::Break);
+        html! { <>{ drawer(has_break.then_some(Door::Break)) }{ drawer(other) }</> }
+    }
+
     fn drawer(&self, ctx: &Context<Self>, player: &Player, door: Door) -> Html {
         let link = ctx.link();
+        let is_open = self.door == Some(door);
         let tabs = matches!(door, Door::Inside(_)).then(|| {
             let tab = |(tab, name, id): (Tab, &'static str, &'static str)| {
                 el("button")
@@ -701,6 +708,7 @@ impl LessonPage {
             lesson: self.lesson,
             step: player.read(Session::step_index),
             door,
+            is_open,
             to: self.to,
             fault: self.fault.clone(),
             found: self.found.clone(),
@@ -708,18 +716,22 @@ impl LessonPage {
             on_seed: link.callback(Msg::Seed),
         };
         let content = Callback::from(move |tools: &'static Tools| (tools.door)(&props));
+        let head = el("div")
+            .class("drawer-head")
+            .child_some(tabs)
+            .child_some(always)
+            .child(close);
         el("section")
-            .class("drawer")
-            .id("drawer")
+            .set_some("class", is_open.then_some("drawer"))
+            .set_some("id", is_open.then_some("drawer"))
+            .flag("hidden", !is_open)
             .set("tabindex", "-1")
             .set("aria-label", "What is open")
-            .child(
-                el("div")
-                    .class("drawer-head")
-                    .child_some(tabs)
-                    .child_some(always)
-                    .child(close),
-            )
+            .child(if is_open {
+                head.into()
+            } else {
+                Html::default()
+            })
             .child(html! { <Part<Tools> {content} /> })
             .into()
     }

@@ -1,5 +1,6 @@
 //! Beneath the stage: the sentence, and the one black button or the answers in its place.
 
+use faultline_course::walkthrough::{Onward, Walkthrough};
 use faultline_course::{Address, Found, Session};
 use faultline_systems::text::grouped;
 use yew::prelude::*;
@@ -14,17 +15,18 @@ use crate::workspace::player::Player;
 impl LessonPage {
     pub(super) fn sentence(&self, ctx: &Context<Self>, player: &Player) -> Html {
         let link = ctx.link();
-        let index = self.said_step(player);
+        let index = self.ask(player, Walkthrough::narrated_step);
         let Some(step) = self.lesson.0.steps.get(index) else {
             return Html::default();
         };
         if self.is_off_script(player) {
             return self.way_back(ctx, index);
         }
+        let has_vote = player.read(|session| self.walk.shown_vote(session).is_some());
         // While an answer is played, the verdict on the one before would be taken for its own.
         let verdict = self
             .verdict(player, index)
-            .filter(|_| self.playing_to.is_none() && self.shown_vote(player).is_none())
+            .filter(|_| !self.walk.is_playing() && !has_vote)
             .map(|words| el("b").class("verdict").text(words));
         let words = el("p")
             .class("say")
@@ -34,7 +36,7 @@ impl LessonPage {
         // At first there is only one thing to do.
         // A story's note may give its answer away.
         let offers_why = if self.is_story() {
-            !self.awaits_answer(player)
+            !self.ask(player, Walkthrough::awaits_answer)
         } else {
             index > 0
         };
@@ -117,11 +119,10 @@ impl LessonPage {
                 .on_click(link.callback(|_| Msg::Press(Press::Onward)))
                 .text(words)
         };
-        if self.playing_to.is_some() {
-            return button("Skip ahead".to_owned());
-        }
-        if self.shows_bars(player) {
-            return button("Go on".to_owned());
+        match self.ask(player, Walkthrough::onward) {
+            Onward::Skip(_) => return button("Skip ahead".to_owned()),
+            Onward::CloseVote => return button("Go on".to_owned()),
+            Onward::Return | Onward::End | Onward::Ask | Onward::Take => {}
         }
         if index + 1 == self.lesson.0.steps.len() && self.is_story() {
             // Another element than the button before it, so that one Enter too many does nothing.
@@ -142,10 +143,10 @@ impl LessonPage {
         if step.options.is_empty() {
             return button(step.action.label.clone());
         }
-        if self.is_voting(player) {
+        if self.ask(player, Walkthrough::is_voting) {
             return button("Show the answer".to_owned());
         }
-        if !self.awaits_answer(player) {
+        if !self.ask(player, Walkthrough::awaits_answer) {
             return button("See it again".to_owned());
         }
         let option = |(place, words): (usize, &String)| {
@@ -168,14 +169,16 @@ impl LessonPage {
     pub(super) fn offer(&self, player: &Player) -> Option<(&'static str, Press)> {
         let step = self.lesson.0.steps.get(player.read(Session::step_index))?;
         match step {
-            _ if self.playing_to.is_some() || self.shown_vote(player).is_some() => None,
-            _ if step.by_code => Some(("Run the solution (D)", Press::Solve)),
-            _ => step.right().map(|_| ("Ask the room (A)", Press::Vote)),
+            _ if self.ask(player, Walkthrough::can_vote) => Some(("Ask the room (A)", Press::Vote)),
+            _ if self.walk.is_playing() || self.ask(player, Walkthrough::shows_bars) => None,
+            _ => step
+                .by_code
+                .then_some(("Run the solution (D)", Press::Solve)),
         }
     }
 
     fn for_room(&self, ctx: &Context<Self>, player: &Player) -> Option<El> {
-        let (words, press) = self.offer(player).filter(|_| self.room)?;
+        let (words, press) = self.offer(player).filter(|_| self.walk.presenting)?;
         let on_click = ctx.link().callback(move |_| Msg::Press(press));
         Some(button_of("back", words).id("offer").on_click(on_click))
     }
@@ -210,13 +213,12 @@ impl LessonPage {
     fn verdict(&self, player: &Player, index: usize) -> Option<String> {
         let before = self.lesson.0.steps.get(index.checked_sub(1)?)?;
         let right = before.right()?.trim_matches(['\u{201c}', '\u{201d}']);
-        let guess = self.guesses.iter().find(|(id, _)| *id == before.id);
-        let Some((_, guess)) = guess.filter(|_| !self.room) else {
+        let Some(guess) = self.walk.guess(&before.id) else {
             return self
-                .shows_answer(player)
+                .ask(player, Walkthrough::shows_answer)
                 .then(|| format!("The answer: \u{201c}{right}\u{201d}. "));
         };
-        Some(match *guess == before.answer {
+        Some(match guess == before.answer {
             true => "Right. ".to_owned(),
             false => format!("Not quite: it is \u{201c}{right}\u{201d}. "),
         })

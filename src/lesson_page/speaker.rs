@@ -6,6 +6,7 @@
 
 pub mod window;
 
+use faultline_course::walkthrough::{Onward, Vote, Walkthrough};
 use faultline_course::{Address, Session, Step, html};
 use faultline_sim::Status;
 use faultline_view::arrangement::Shown;
@@ -18,7 +19,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Window};
 use yew::prelude::*;
 
-use super::vote::Vote;
 use super::{LessonPage, sentence};
 use crate::app::dom;
 use crate::workspace::door::Door;
@@ -168,15 +168,16 @@ impl LessonPage {
     }
 
     fn cue(&self, player: &Player, session: &Session) -> Cue {
-        let (lesson, index) = (self.lesson.0, self.said_step(player));
+        let (lesson, index) = (self.lesson.0, self.ask(player, Walkthrough::narrated_step));
         let (step, next) = (&lesson.steps[index], lesson.steps.get(index + 1));
         let is_off_script = self.is_off_script(player);
-        let onward = match next {
-            _ if is_off_script => Some(("Back to the lesson", Press::Onward)),
-            _ if self.playing_to.is_some() => Some(("Skip ahead", Press::Onward)),
-            _ if self.shows_bars(player) => Some(("Go on", Press::Onward)),
-            None if self.is_story() => Some(("Begin again", Press::Again)),
-            None => self
+        let onward = match (self.walk.onward(session), next) {
+            _ if self.is_playground() => None,
+            (Onward::Return, _) => Some(("Back to the lesson", Press::Onward)),
+            (Onward::Skip(_), _) => Some(("Skip ahead", Press::Onward)),
+            (Onward::CloseVote, _) => Some(("Go on", Press::Onward)),
+            (_, None) if self.is_story() => Some(("Begin again", Press::Again)),
+            (_, None) => self
                 .lesson
                 .following()
                 .map(|_| ("Next lesson", Press::NextLesson)),
@@ -214,7 +215,8 @@ impl LessonPage {
             onward: onward.map(owned),
             offer: self.offer(player).map(owned),
             vote: self
-                .shown_vote(player)
+                .walk
+                .shown_vote(session)
                 .map(|(vote, right)| (vote.clone(), right)),
             door: self.door,
             is_full_screen: dom::is_full_screen(),

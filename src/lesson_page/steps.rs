@@ -1,5 +1,6 @@
 //! How the lesson goes on: from the moment of one step to that of the next, and back.
 
+use faultline_course::walkthrough::{Arrival, Onward, Walkthrough};
 use faultline_course::{RunError, Session, plain};
 use faultline_sim::Span;
 use yew::prelude::*;
@@ -11,51 +12,48 @@ use crate::workspace::intent::Selected;
 use crate::workspace::player::Player;
 
 impl LessonPage {
-    /// Whether a step's question still waits for an answer. A room is asked whatever was answered in
-    /// a rehearsal.
-    pub(super) fn awaits_answer(&self, player: &Player) -> bool {
-        let answered = |id: &str| !self.room && self.guesses.iter().any(|(step, _)| step == id);
-        player.read(|session| {
-            let step = session.current_step();
-            step.is_some_and(|step| !step.options.is_empty() && !answered(&step.id))
-        })
+    /// Asks the walkthrough something about the session.
+    pub(super) fn ask<R>(&self, player: &Player, ask: fn(&Walkthrough, &Session) -> R) -> R {
+        player.read(|session| ask(&self.walk, session))
     }
 
-    /// Whether the step before the current one has just been played: only then a room sees its answer.
-    pub(super) fn shows_answer(&self, player: &Player) -> bool {
-        let step = player.read(Session::step_index);
-        self.playing_to.is_none() && self.played.is_some_and(|played| played + 1 == step)
-    }
-
-    /// One forward: what plays is brought to its end; else the step's button is pressed. A room
-    /// answers aloud.
+    /// Does what the black button, or the key that leads on, means now.
     pub(super) fn forward(&mut self, ctx: &Context<Self>, player: &Player) {
-        if self.is_off_script(player) {
-            return self.go_to_step(player, player.read(Session::step_index));
-        }
-        if let Some(until) = self.playing_to {
-            return player.seek(until);
-        }
-        if self.shows_bars(player) {
-            self.vote = None;
-            return;
-        }
-        let last = self.lesson.0.steps.len().saturating_sub(1);
-        if player.read(Session::step_index) >= last {
-            self.said = "That was the last step.".into();
-            return;
-        }
-        if self.awaits_answer(player) && !self.room && !self.is_voting(player) {
-            self.said = "Choose an answer first.".into();
-            self.focus_soon("answers");
-            return;
-        }
         let by_code =
             player.read(|session| session.current_step().is_some_and(|step| step.by_code));
-        match self.tools {
+        match (self.ask(player, Walkthrough::onward), self.tools) {
+            _ if self.is_playground() => {}
+            (Onward::Return, _) => self.go_to_step(player, player.read(Session::step_index)),
+            (Onward::Skip(until), _) => player.seek(until),
+            (Onward::CloseVote, _) => self.walk.close_vote(),
+            (Onward::End, _) => self.said = "That was the last step.".into(),
+            (Onward::Ask, _) => {
+                self.said = "Choose an answer first.".into();
+                self.focus_soon("answers");
+            }
             // The editor knows what is to be run.
-            Some(tools) if by_code => (tools.run)(),
-            _ => self.take_step(ctx, player),
+            (Onward::Take, Some(tools)) if by_code => (tools.run)(),
+            (Onward::Take, _) => self.take_step(ctx, player),
+        }
+    }
+
+    /// Puts the current step's question to the room.
+    pub(super) fn begin_vote(&mut self, player: &Player) {
+        if player.read(|session| self.walk.begin_vote(session)) {
+            self.door = None;
+            self.said = "The keys 1 to 4 count a hand.".into();
+        }
+        self.focus_soon("main");
+    }
+
+    pub(super) fn count_hand(&mut self, player: &Player, choice: usize, change: i32) {
+        let counted = player.read(|session| self.walk.count(session, choice, change).cloned());
+        if let Some((words, hands)) = counted {
+            self.said = format!("{words}: {hands}").into();
+            // Enter is to show the answer, not to count once more.
+            if self.keys.get().letters {
+                self.focus_soon("main");
+            }
         }
     }
 
@@ -73,15 +71,13 @@ impl LessonPage {
     ) {
         player.pause();
         self.leave_the_stage(player);
-        self.went_back = false;
         let speed =
             player.read(|session| session.current_step().and_then(|step| step.action.speed));
         player.set_speed(speed.unwrap_or(self.lesson.0.speed));
         match player.change(take) {
             Ok(span) => {
                 self.refused = None;
-                let until = player.read(Session::now) + span;
-                self.playing_to = Some(until);
+                let until = player.read(|session| self.walk.play(session, span));
                 self.stage_view.is_live = true;
                 player.play_until(until);
                 self.arrive(ctx, player);
@@ -90,46 +86,25 @@ impl LessonPage {
         }
     }
 
-    /// Goes on to the next step if what the button did has played, or if the reader has done what
-    /// the step asks for in another way.
+    /// Goes on to the next step if the current one is done.
     pub(super) fn arrive(&mut self, ctx: &Context<Self>, player: &Player) {
-        if self.is_off_script(player) {
-            self.playing_to = None;
-            return;
+        let is_off_script = self.is_off_script(player);
+        if is_off_script {
+            self.walk.stop();
         }
         let is_busy = player.playing() || player.hunting() || player.read(Session::needs_recording);
-        if is_busy || self.popover.is_some() {
-            return;
+        if !is_busy && self.popover.is_none() {
+            match player.quietly(|session| self.walk.arrive(session)) {
+                Arrival::Waiting => {}
+                Arrival::Failed => self.stage_view.is_live = false,
+                Arrival::Done => {
+                    self.stage_view.begin_step();
+                    self.keep_progress(ctx, player);
+                    self.say_step(player);
+                }
+            }
         }
-        let (now, is_written) = player.read(|session| {
-            let step = session.current_step();
-            (session.now(), step.is_some_and(|step| step.by_code))
-        });
-        let played = self.playing_to.is_some_and(|until| now >= until);
-        // Before the lesson's first moment, its checks may hold by chance.
-        let has_begun = now.as_nanos() >= self.lesson.0.opening.at || played || is_written;
-        let holds = || has_begun && player.read(Session::step_holds);
-        let done = match (played, is_written) {
-            (true, false) => true,
-            (true, true) => holds(),
-            // Who went back to a step that is done wants to see it.
-            (false, _) if self.went_back || self.shown_vote(player).is_some() => false,
-            (false, _) => self.playing_to.is_none() && !self.awaits_answer(player) && holds(),
-        };
-        if played {
-            self.playing_to = None;
-            self.stage_view.is_live = false;
-        }
-        if !done {
-            return;
-        }
-        self.playing_to = None;
-        self.played = Some(player.read(Session::step_index));
-        player.quietly(Session::finish_step);
-        self.stage_view.begin_step();
-        player.focus_on_step();
-        self.keep_progress(ctx, player);
-        self.say_step(player);
+        player.focus_on_step(!is_off_script);
     }
 
     /// Brings back the moment of a step.
@@ -137,14 +112,11 @@ impl LessonPage {
         player.pause();
         self.leave_the_stage(player);
         self.stage_view.begin_step();
-        self.playing_to = None;
-        self.went_back = true;
-        self.played = None;
+        self.walk.go_back();
         let steps = self.lesson.0.steps.len();
         let step = step.min(steps.saturating_sub(1));
         let gone = player.change(|session| session.go_to_step(step));
         self.refused = gone.err().map(|error| error.to_string().into());
-        player.focus_on_step();
         self.say_step(player);
     }
 
@@ -175,7 +147,7 @@ impl LessonPage {
         });
         let progress = LessonProgress {
             done,
-            guesses: self.guesses.clone(),
+            guesses: self.walk.guesses.clone(),
         };
         let on_progress = &ctx.props().site.on_progress;
         on_progress.emit((&self.lesson.0.slug, progress));
@@ -183,12 +155,8 @@ impl LessonPage {
 
     /// An answer was chosen: the run shows whether it is right.
     pub(super) fn answer(&mut self, ctx: &Context<Self>, player: &Player, option: usize) {
-        let id = player.read(|session| session.current_step().map(|step| step.id.clone()));
-        if let Some(id) = id {
-            self.guesses.retain(|(step, _)| *step != id);
-            self.guesses.push((id, option));
-            self.keep_progress(ctx, player);
-            self.take_step(ctx, player);
-        }
+        player.read(|session| self.walk.answer(session, option));
+        self.keep_progress(ctx, player);
+        self.take_step(ctx, player);
     }
 }

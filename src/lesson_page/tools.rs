@@ -23,6 +23,8 @@ pub struct DoorProps {
     pub step: usize,
     /// Which door.
     pub door: Door,
+    /// False for *Break it* while it is closed but its search goes on.
+    pub is_open: bool,
     /// To which panes the reader's doings go.
     pub to: Panes,
     /// The parameter that was given something it does not allow, and why not.
@@ -99,7 +101,7 @@ impl Lazy for CodeTools {
 fn door(props: &DoorProps) -> Html {
     let workspace = &props.workspace;
     match props.door {
-        Door::Break => break_it::content(workspace, props.lesson),
+        Door::Break => break_it::content(workspace, props.lesson, props.is_open),
         Door::Change => change_it::content(props),
         Door::Inside(Tab::Messages) => spacetime::content(workspace),
         Door::Inside(Tab::Log) => log::content(workspace),

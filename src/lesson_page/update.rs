@@ -1,5 +1,6 @@
 //! What the reader does to a lesson, by whichever part of the page.
 
+use faultline_course::walkthrough::{Request, Screens, Walkthrough};
 use faultline_course::{Address, Panes, RunError, SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
 use faultline_view::{Selection, sentences};
@@ -76,12 +77,7 @@ impl LessonPage {
             Msg::Intent(intent) => self.intend(ctx, player, intent),
             Msg::To(panes) => self.to = panes,
             Msg::Over(over) => self.over = over,
-            Msg::Screen => {
-                // Escape leaves full screen without a key for the page. So does a new window.
-                if self.room && !dom::is_full_screen() && !self.has_speaker() {
-                    self.show_to_room(ctx, false);
-                }
-            }
+            Msg::Screen => self.present(ctx, Request::ScreenChanged),
             Msg::Speaker(window, press) => return self.hear_speaker(ctx, player, window, press),
             Msg::Print(what) => {
                 self.paper = Some(player.read(|session| what.of(self.lesson.0, session)));
@@ -111,7 +107,7 @@ impl LessonPage {
 
     /// Sets a parameter; why not, if it was refused.
     fn set(&mut self, player: &Player, name: String, value: String) -> Option<AttrValue> {
-        self.went_back = false;
+        self.walk.intervene();
         let to = self.to(player);
         refusal(player.change(|session| session.set_in(to, &[(name, value)])))
     }
@@ -123,6 +119,10 @@ impl LessonPage {
         self.door = (is_inspected || self.door != Some(door)).then_some(door);
         if self.door == Some(Door::Break) {
             self.stage_view.watch();
+        }
+        if self.door.is_some() {
+            // On a low window, the header makes room for the panel.
+            dom::scroll_soon(".lesson > .event");
         }
         if self.always {
             Door::keep(self.door.filter(|door| door.lasts()));
@@ -178,22 +178,19 @@ impl LessonPage {
             Press::Onward => self.forward(ctx, player),
             Press::Backward => {
                 let step = player.read(Session::step_index);
-                let back = usize::from(self.playing_to.is_none());
+                let back = usize::from(!self.walk.is_playing());
                 self.go_to_step(player, step.saturating_sub(back));
             }
             Press::Again => {
-                self.guesses.clear();
+                self.walk.begin_again();
                 self.leave_the_stage(player);
                 self.stage_view.begin_step();
-                (self.vote, self.played) = (None, None);
-                self.playing_to = None;
                 player.pause();
                 self.refused = refusal(player.change(Session::begin_again));
-                player.focus_on_step();
                 self.keep_progress(ctx, player);
             }
             // It might lead to the answer, and lose the hands.
-            Press::Undo | Press::Redo if self.is_voting(player) => {}
+            Press::Undo | Press::Redo if self.ask(player, Walkthrough::is_voting) => {}
             Press::Undo | Press::Redo => {
                 let change = if press == Press::Undo {
                     Session::undo
@@ -205,9 +202,8 @@ impl LessonPage {
                     (true, Press::Undo) => "Taken back.",
                     (true, _) => "Done again.",
                 };
-                self.playing_to = None;
+                self.walk.stop();
                 self.said = words.into();
-                player.focus_on_step();
             }
             Press::Compare => {
                 player.pause();
@@ -231,13 +227,7 @@ impl LessonPage {
             Press::Share => self.over = Some(Over::Share),
             Press::Help => self.over = Some(Over::Help),
             Press::Theme => ctx.props().site.on_theme.emit(()),
-            Press::Present if self.room && (dom::is_full_screen() || !self.has_speaker()) => {
-                self.show_to_room(ctx, false)
-            }
-            Press::Present => {
-                dom::enter_full_screen();
-                self.show_to_room(ctx, true);
-            }
+            Press::Present => self.present(ctx, Request::Toggle),
             Press::Speaker => self.open_speaker(ctx),
             Press::NextLesson => {
                 if let Some(next) = self.lesson.following() {
@@ -247,7 +237,8 @@ impl LessonPage {
             Press::Vote => self.begin_vote(player),
             Press::Hand(choice, change) => self.count_hand(player, choice, change),
             Press::Solve => {
-                let is_offered = self.room && matches!(self.offer(player), Some((_, Press::Solve)));
+                let is_offered =
+                    self.walk.presenting && matches!(self.offer(player), Some((_, Press::Solve)));
                 if let Some(code) = self.lesson.0.code.as_ref().filter(|_| is_offered) {
                     self.intend(ctx, player, Intent::Code(code.solution.clone()));
                 }
@@ -262,9 +253,8 @@ impl LessonPage {
                 player.seek(Time::from_nanos(self.lesson.0.opening.at));
             }
             Press::Close if self.door.is_some() => self.door = None,
-            Press::Close if self.is_voting(player) => self.vote = None,
-            Press::Close if self.room && !self.has_speaker() => self.show_to_room(ctx, false),
-            Press::Close => {}
+            Press::Close if self.ask(player, Walkthrough::is_voting) => self.walk.close_vote(),
+            Press::Close => self.present(ctx, Request::Escape),
             Press::Break | Press::Restart | Press::Hold | Press::Copy | Press::Join => {
                 faults::press(&self.workspace(ctx, player), press);
                 self.close_popover(player, true);
@@ -278,12 +268,24 @@ impl LessonPage {
         }
     }
 
+    fn present(&mut self, ctx: &Context<Self>, request: Request) {
+        let screens = Screens {
+            is_full_screen: dom::is_full_screen(),
+            has_speaker: self.has_speaker(),
+        };
+        let is_presenting = screens.is_presenting_after(request, self.walk.presenting);
+        if is_presenting && matches!(request, Request::Toggle) {
+            dom::enter_full_screen();
+        }
+        self.show_to_room(ctx, is_presenting);
+    }
+
     /// Shows the page to a room: in larger letters, without header and strip.
     pub(super) fn show_to_room(&mut self, ctx: &Context<Self>, begins: bool) {
-        if self.room == begins {
+        if self.walk.presenting == begins {
             return;
         }
-        self.room = begins;
+        self.walk.presenting = begins;
         // That is for the speaker alone.
         self.door.take_if(|door| *door == Door::Why);
         ctx.props().site.on_project.emit(begins);
@@ -356,7 +358,6 @@ impl LessonPage {
             }
             Intent::Show(Door::Break) if self.popover.is_some() => {
                 self.open(player, Door::Break);
-                dom::reveal_soon("#drawer");
             }
             Intent::Show(door) => {
                 if door != Door::Code || !self.is_written() {
@@ -368,6 +369,11 @@ impl LessonPage {
                 let goal = SearchGoal::Check(check);
                 self.sought = Some(goal.clone());
                 player.search(goal);
+            }
+            Intent::Exploring(is_exploring) => {
+                self.is_exploring = is_exploring;
+                // The panel comes back with what the search has found.
+                self.door = Some(Door::Break);
             }
             Intent::Hold => player.pause(),
             Intent::Refuse(why) => self.refused = Some(why.into()),

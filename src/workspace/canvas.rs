@@ -52,6 +52,9 @@ extern "C" {
     /// `web_sys` does not know it yet.
     #[wasm_bindgen(method, setter, js_name = letterSpacing)]
     fn set_letter_spacing(this: &Pixels, spacing: &str);
+
+    #[wasm_bindgen(method, setter, js_name = textRendering)]
+    fn set_text_rendering(this: &Pixels, rendering: &str);
 }
 
 /// The nearest whole pixel.
@@ -461,6 +464,8 @@ impl Canvas {
             let (weight, size) = (text.weight.number(), text.size);
             context.set_font(&format!("{weight} {size}px {family}"));
             let pixels: &Pixels = context.unchecked_ref();
+            // Otherwise some browsers round each advance to whole pixels.
+            pixels.set_text_rendering("geometricPrecision");
             pixels.set_letter_spacing(&format!("{}px", text.tracking() * size));
         }
         if changes(&self.set.anchor, text.anchor) {

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::clock;
 use super::code::wire::{self, Heard, Wire};
 use super::compare::title;
-use super::intent::Workspace;
+use super::intent::{Intent, Workspace};
 use super::puzzles;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
@@ -89,6 +89,7 @@ impl Component for Explore {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let workspace = &ctx.props().workspace;
+        let was_searching = matches!(self.state, State::Searching(..));
         match msg {
             Msg::Pane(pane) => self.pane = pane,
             Msg::Property(property) => (self.property, self.faults) = (property, None),
@@ -109,6 +110,9 @@ impl Component for Explore {
                 // A puzzle that is being tried stands above the machines.
                 dom::reveal_soon(".puzzles");
             }
+        }
+        if matches!(self.state, State::Searching(..)) != was_searching {
+            workspace.intend(Intent::Exploring(!was_searching));
         }
         true
     }

@@ -54,6 +54,8 @@ pub enum Intent {
     Cut(bool),
     /// The cursor forward to where this holds.
     Until(Check),
+    /// A search for faults has begun, or ended.
+    Exploring(bool),
     /// No more looking, and no more running.
     Hold,
     /// Something that cannot be done: why not.

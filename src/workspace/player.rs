@@ -393,8 +393,10 @@ impl Player {
     }
 
     /// Marks on the stage what the lesson's step names, and hides what it has yet to reveal.
-    pub fn focus_on_step(&self) {
-        let focus = self.read(Session::focus);
+    pub fn focus_on_step(&self, is_narrated: bool) {
+        let mut focus = self.read(Session::focus);
+        focus.marks.retain(|_| is_narrated);
+        focus.hint = "Click a node or a message. Drag across links to cut them.";
         if self.0.borrow().focus != focus {
             self.0.borrow_mut().focus = focus;
             self.repaint();

@@ -11,6 +11,7 @@ use crate::app::el::{El, el};
 /// the colour.
 pub fn rule(report: &PropertyReport, on_intent: &Callback<Intent>) -> El {
     let (sign, words, class, at) = match report.state {
+        PropertyState::Open if report.kind == "always" => ("✓", "holds so far: ", "open", None),
         PropertyState::Open => ("…", "so far: ", "open", None),
         PropertyState::Held { at } => ("✓", "held: ", "held", Some(at)),
         PropertyState::Violated { at } => ("✕", "violated: ", "violated", Some(at)),

@@ -15,6 +15,7 @@
 //! - [`samples`] are a run's numbers over time, [`sweep`] and [`statistics`] those of many runs.
 //! - [`session`] is a lesson being run: what the page and the command line both hold.
 //! - [`staging`] is what a step puts on the stage.
+//! - [`walkthrough`] is a reader's way through the steps, with votes and presenting.
 //! - [`author`] (feature `author`) reads lesson folders, says what is wrong with them, and plays
 //!   them through.
 
@@ -38,6 +39,7 @@ pub mod staging;
 pub mod statistics;
 pub mod story;
 pub mod sweep;
+pub mod walkthrough;
 
 pub use address::*;
 #[cfg(feature = "author")]

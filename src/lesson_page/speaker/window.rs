@@ -14,7 +14,7 @@ use crate::app::dialog::Dialog;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::prose::trusted_html;
-use crate::lesson_page::text;
+use crate::lesson_page::{text, vote};
 use crate::workspace::clock;
 use crate::workspace::door::{Door, Tab};
 use crate::workspace::keys::{self, Mode, Press};
@@ -206,7 +206,7 @@ fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
         .child_some(
             cue.vote
                 .as_ref()
-                .map(|(vote, right)| vote.view(*right, on_press)),
+                .map(|(vote, right)| vote::view(vote, *right, on_press)),
         )
         .child(el("p").class("muted").text(hint))
 }

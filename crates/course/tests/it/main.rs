@@ -21,6 +21,7 @@ mod stored;
 mod story;
 mod text;
 mod tiny;
+mod walkthrough;
 
 use faultline_script::memory::Counting;
 

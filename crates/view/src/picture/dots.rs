@@ -86,7 +86,7 @@ impl Dots {
 
     /// The widest distance between dots at which all fit a rectangle.
     pub fn pitch(&self, rect: Rect, sizes: &Sizes) -> f32 {
-        let widest = WIDEST * sizes.unit;
+        let widest = (WIDEST * sizes.unit).min(rect.height);
         if self.queue {
             return (rect.width / self.places() as f32)
                 .min(rect.height)

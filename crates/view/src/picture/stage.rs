@@ -58,7 +58,7 @@ fn pane(view: &View, size: Size) -> Picture {
         let title = text(view.title.clone()).strong().size(TextSize::Large);
         let term = match view.term.is_empty() {
             true => String::new(),
-            false => format!("\u{a0} {}", view.term),
+            false => format!("  {}", view.term),
         };
         title.and(term).quiet()
     });

@@ -194,7 +194,7 @@ impl Pen<'_> {
         if let (Some(command), Some((words, style))) = (callout.action, callout.lines.first()) {
             return self.button(rect, words, style.tone, command);
         }
-        if place.covers_a_line {
+        if place.covers_a_line || self.moving.iter().any(|message| message.overlaps(&rect)) {
             self.list
                 .rect(rect, 4.0, Some(Paint::from(Tone::Paper)), None);
         }

@@ -38,6 +38,7 @@ impl ClusterLayout {
         // The keyboard reaches nodes first, but messages pass beneath them and their names.
         nodes::targets(self, cluster, pen);
         messages::paint(self, cluster, pen);
+        messages::losses(self, cluster, &splits, pen);
         nodes::paint(self, cluster, pen);
         if let Some(at) = cuts {
             let side = match at.x < self.area.center().x {
@@ -52,7 +53,6 @@ impl ClusterLayout {
             let heal = Callout::new(around, side).line(words, pen.small(Tone::Bad).bold());
             pen.callout(heal.action(HEAL).optional(true));
         }
-        messages::losses(self, cluster, &splits, pen);
     }
 
     fn links(&self, cluster: &Topology, splits: &[Split], pen: &mut Pen) {
@@ -65,7 +65,7 @@ impl ClusterLayout {
             let stroke = match cut {
                 false => stroke.faded(0.3),
                 true if splits.is_empty() => stroke.dashed(Dash::Dotted),
-                true => stroke.dashed(Dash::Dotted).faded(0.5),
+                true => stroke.dashed(Dash::Dotted).faded(0.48),
             };
             pen.list.segments(routes.iter().copied(), stroke);
             if cluster.links.len() <= AVOIDED_LINKS {

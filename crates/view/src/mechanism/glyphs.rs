@@ -87,7 +87,7 @@ impl Pen<'_> {
             at.along(heading, -tail),
             at.along(across, -radius * 0.75),
         ];
-        let faint = Some(Paint::new(tone, 0.28));
+        let faint = Some(Paint::new(tone, 0.19));
         self.list.polyline(corners, true, faint, None);
         let (ground, sign) = match is_reply {
             true => (Tone::Paper, tone),

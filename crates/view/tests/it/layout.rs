@@ -194,7 +194,8 @@ fn a_target_is_found_where_it_is_painted() {
     let mut list = DisplayList::new();
     let panel = Panel::Topology(common::topology(5, 7));
     paint::paint(&panel, Size::new(720.0, 560.0), &mut list);
-    assert_eq!(list.targets().len(), 12);
+    // Five nodes, seven messages, and a cut link with the button that heals it.
+    assert_eq!(list.targets().len(), 14);
     let node = list
         .find(TargetKind::Node, "C")
         .expect("node C is a target");

@@ -3,6 +3,7 @@
 mod common;
 mod contrast;
 mod layout;
+mod legibility;
 mod picture;
 mod pictures;
 mod sentences;

@@ -2,7 +2,7 @@
 
 use super::ClusterLayout;
 use super::partition::{self, Split};
-use crate::display::{Bounds, Paint, Point, Rect, TargetKind};
+use crate::display::{Bounds, Point, Rect, TargetKind};
 use crate::mechanism::callout::{Callout, Side};
 use crate::mechanism::glyphs::Badge;
 use crate::mechanism::pen::Pen;
@@ -109,7 +109,7 @@ fn target(cluster: &Topology, message: &TopologyMessage, bounds: Bounds, pen: &m
         });
 }
 
-/// A dropped message becomes a cross that fades: at the partition, if it met one.
+/// A dropped message becomes a cross that shrinks away: at the partition, if it met one.
 pub(super) fn losses(layout: &ClusterLayout, cluster: &Topology, splits: &[Split], pen: &mut Pen) {
     let radius = disc_radius(layout, cluster.losses.len(), pen);
     let mut is_labelled = layout.is_crowd(pen);
@@ -127,8 +127,8 @@ pub(super) fn losses(layout: &ClusterLayout, cluster: &Topology, splits: &[Split
             continue;
         }
         let at = from.toward(to, way.min(1.0 - radius / from.distance(to).max(radius)));
-        let opacity = (2.5 * (1.0 - loss.age)).clamp(0.1, 1.0);
-        pen.badge(at, radius, Badge::Cross, Paint::new(loss.tone, opacity));
+        let left = (3.0 * (1.0 - loss.age)).clamp(0.1, 1.0);
+        pen.badge(at, radius * left, Badge::Cross, loss.tone);
         pen.moving.push(Rect::around(at, radius, radius));
         if !std::mem::replace(&mut is_labelled, true) {
             let label = Callout::new(Rect::around(at, radius, radius), Side::Below);

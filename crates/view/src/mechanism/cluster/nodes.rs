@@ -105,8 +105,8 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
         NodeStatus::Paused => Tone::Muted,
     };
     let is_solid = is_up && node.lead && node.kind == NodeKind::Server;
-    let is_tinted = node.status == NodeStatus::Paused || is_up && (node.filled || node.candidate);
-    let mut edge = pen.outline(if is_solid { tone.area() } else { tone });
+    let is_tinted = is_up && (node.filled || node.candidate);
+    let mut edge = pen.outline(tone);
     if is_up && node.candidate {
         edge = edge.dashed(Dash::Dashed);
     }
@@ -115,8 +115,9 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
         hatch(spot, pen);
     }
     let fill = match (is_solid, is_tinted) {
-        (true, _) => Some(Paint::from(tone.area())),
+        (true, _) => Some(Paint::from(tone)),
         (_, true) => Some(Paint::new(tone, TINT)),
+        _ if node.status == NodeStatus::Paused => Some(Tone::Hair.into()),
         _ => None,
     };
     shape(node.kind, spot, fill, Some(edge), pen);
@@ -133,11 +134,7 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
     let Some(style) = fits.filter(|_| node.kind != NodeKind::Client) else {
         return false;
     };
-    let style = if is_solid {
-        style.on(tone.area())
-    } else {
-        style
-    };
+    let style = if is_solid { style.on(tone) } else { style };
     let drop = match node.kind {
         NodeKind::Storage => spot.half.1 * 0.25,
         _ => 0.0,

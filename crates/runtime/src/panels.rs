@@ -1,9 +1,11 @@
 //! Panels in few words: what most systems show beside their stage.
 
 use faultline_sim::Span;
+use faultline_view::picture::{Picture, column, figure};
 use faultline_view::{Bar, Bars, Column, Label, Panel, Series, SeriesLine, Table, Tone};
 
 use crate::text::grouped;
+use crate::{MetricValue, Metrics, SystemInfo};
 
 /// A time for a headline: "9 ms", "0.6 s", "14 s".
 pub fn seconds(span: Span) -> String {
@@ -15,19 +17,36 @@ pub fn seconds(span: Span) -> String {
     }
 }
 
+/// The result of a system that draws none: the metrics that it charts.
+pub(crate) fn figures(info: &SystemInfo, metrics: &Metrics) -> Picture {
+    let charted = metrics
+        .iter()
+        .filter(|(name, _)| info.charts.contains(&&**name));
+    let tiles = charted.map(|(name, value)| {
+        let value = match value {
+            MetricValue::Int(count) => count.to_string(),
+            MetricValue::Float(number) => format!("{number:.1}"),
+            MetricValue::Text(text) => text.to_string(),
+        };
+        let tile = figure(value).and(name.replace('_', " "));
+        column([tile]).soft()
+    });
+    Picture::new(column(tiles))
+}
+
 /// Rows under columns, each of which says whether it holds numbers.
 pub fn table<const N: usize>(
     title: &str,
     columns: [(&str, bool); N],
     rows: impl IntoIterator<Item = [Label; N]>,
 ) -> Panel {
-    let column = |(label, numeric): (&str, bool)| Column {
+    let head = |(label, numeric): (&str, bool)| Column {
         label: label.into(),
         numeric,
     };
     Panel::Table(Table {
         title: title.into(),
-        columns: columns.map(column).into(),
+        columns: columns.map(head).into(),
         rows: rows.into_iter().map(Into::into).collect(),
     })
 }

@@ -11,6 +11,7 @@ use faultline_sim::{
     Entry, EntryId, Fault, FaultError, Kernel, MessageId, Monitor, NodeId, Outcome, Payload,
     Process, Property, Status, Time, World,
 };
+use faultline_view::picture::Block;
 use faultline_view::{Label, View};
 
 use super::outages::Outages;
@@ -19,7 +20,7 @@ use super::{
 };
 use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
-use crate::{Metrics, SystemInfo, Values};
+use crate::{Metrics, SystemInfo, Values, panels};
 
 /// A run at a moment. What can be read of its world can be read of it.
 #[derive(Clone)]
@@ -290,6 +291,9 @@ impl<S: System> DynScene for Watched<S> {
         if view.cluster.nodes.is_empty() {
             let cluster = ClusterView::of(&self.scene).timers("next timer", |_| true);
             view.cluster = cluster.build();
+        }
+        if view.stage.root == Block::default() {
+            view.stage = panels::figures(S::info(), &S::metrics(&self.scene));
         }
         let [title, term] = match view.title.is_empty() {
             true => self.scene.titles.clone(),

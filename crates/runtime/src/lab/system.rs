@@ -147,7 +147,7 @@ pub trait System: Clone + 'static {
     }
 
     /// What there is to see. Its title is that of the [run](System::titles) unless it has another.
-    /// Without a cluster it gets the plain one. Called up to sixty times a second.
+    /// Without a cluster it gets the plain one, and without a result its charted metrics. Called up to sixty times a second.
     fn view(run: &Scene<Self>) -> View {
         let _ = run;
         View::default()

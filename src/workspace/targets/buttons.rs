@@ -311,7 +311,17 @@ fn reachable(list: &DisplayList) -> Vec<&Target> {
                 | TargetKind::Setting
         )
     };
-    list.targets().iter().filter(reachable).collect()
+    let mut targets: Vec<&Target> = Vec::new();
+    for target in list.targets().iter().filter(reachable) {
+        // A node may be drawn several times, but the keyboard stops at it once.
+        let is_same = |other: &&Target| {
+            other.kind == target.kind && list.str(other.id) == list.str(target.id)
+        };
+        if list.targets().len() > 4 * BUTTONS_MAX || !targets.iter().any(is_same) {
+            targets.push(target);
+        }
+    }
+    targets
 }
 
 fn spot(list: &DisplayList, target: &Target) -> Spot {

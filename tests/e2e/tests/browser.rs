@@ -30,6 +30,7 @@ mod browser {
         mod size;
     }
     mod share;
+    mod stage;
     mod start;
     mod stored;
     mod story;

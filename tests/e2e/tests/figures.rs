@@ -116,6 +116,7 @@ async fn figures() -> Result<()> {
     visit("figures", wide, async |page| {
         page.before_load(WATCH).await?;
         frames(page).await?;
+        playgrounds(page).await?;
         rush(page).await?;
         seeks(page).await?;
         clicks(page).await?;
@@ -125,7 +126,7 @@ async fn figures() -> Result<()> {
 }
 
 async fn frames(page: &Page) -> Result<()> {
-    open_at(page, &crowd(20_000_000_000)?, "00:20.000").await?;
+    open_at(page, &crowd(20_000_000_000)?, "20.0 s").await?;
     let (frames, mean) = played(page).await?;
     print("frame: 1,000 nodes, 5,000 messages", Some(8.0), &frames)?;
     // With what the page writes beside the stage, a few times a second.
@@ -133,6 +134,27 @@ async fn frames(page: &Page) -> Result<()> {
         "frame: all script, style and layout, mean",
         Some(8.0),
         &mean,
+    )
+}
+
+/// Every system's mechanism and result, side by side at the size of its lessons.
+async fn playgrounds(page: &Page) -> Result<()> {
+    let mut medians = Vec::new();
+    for system in faultline_systems::registry() {
+        page.open(&format!("#/{}", system.name)).await?;
+        page.wait_for("#press-play[aria-label=Pause]").await?;
+        sleep(Duration::from_secs(1)).await;
+        page.run("window.frames_ms.length = 0;").await?;
+        sleep(Duration::from_secs(2)).await;
+        let median = "return frames_ms.sort((a, b) => a - b)[frames_ms.length >> 1];";
+        let median = page.run(median).await?;
+        eprintln!("{}: {median} ms a frame", system.name);
+        medians.push(median);
+    }
+    print(
+        "frame: each system's playground",
+        Some(4.0),
+        &json!(medians),
     )
 }
 
@@ -151,15 +173,7 @@ async fn rush(page: &Page) -> Result<()> {
 
 async fn rush_of(page: &Page, slug: &str, params: &[(&str, &str)], what: &str) -> Result<()> {
     let at = lesson(slug, params, 5_000_000_000)?;
-    open_at(page, &at, "00:05.000").await?;
-    // A virtual second a second: the tenth speed.
-    page.run(
-        "const speed = document.getElementById('speed');
-        speed.value = 9;
-        speed.dispatchEvent(new Event('input', { bubbles: true }));",
-    )
-    .await?;
-    page.wait_for_text(".speed output", "1\u{d7}").await?;
+    open_at(page, &at, "5.0 s").await?;
     let (frames, mean) = played(page).await?;
     let budget = Some(1000.0 / 60.0);
     print(&format!("frame: {what}"), budget, &frames)?;
@@ -169,7 +183,7 @@ async fn rush_of(page: &Page, slug: &str, params: &[(&str, &str)], what: &str) -
         .run("return document.querySelector('[data-time]').textContent;")
         .await?;
     eprintln!(
-        "{what}: {} frames a second; after nine seconds from 00:05.000 the clock shows {virtual_s}",
+        "{what}: {} frames a second; after nine seconds from 5 s the clock shows {virtual_s}",
         count as f64 / 8.0
     );
     Ok(())
@@ -180,6 +194,8 @@ async fn rush_of(page: &Page, slug: &str, params: &[(&str, &str)], what: &str) -
 async fn played(page: &Page) -> Result<(Value, Value)> {
     page.devtools("Performance.enable", json!({})).await?;
     let ours = ["ScriptDuration", "RecalcStyleDuration", "LayoutDuration"];
+    // Slow motion would spare the frames most of their events.
+    page.click("#slow-motion").await?;
     page.click("#press-play").await?;
     sleep(Duration::from_secs(1)).await;
     page.run("window.frames_ms.length = 0;").await?;
@@ -193,22 +209,18 @@ async fn played(page: &Page) -> Result<(Value, Value)> {
 }
 
 async fn seeks(page: &Page) -> Result<()> {
-    open_at(page, &crowd(MILLION_AT)?, "02:07.000").await?;
+    open_at(page, &crowd(MILLION_AT)?, "127.0 s").await?;
     let script = "
         const done = arguments[0];
         const scrub = document.getElementById('scrub');
         const shown = () => document.querySelector('[data-time]').textContent;
-        const written = (ms) => {
-            const two = (number) => String(number).padStart(2, '0');
-            const [minutes, seconds] = [Math.floor(ms / 60000), Math.floor(ms / 1000) % 60];
-            return `${two(minutes)}:${two(seconds)}.${String(ms % 1000).padStart(3, '0')}`;
-        };
+        const written = (ms) => `${(Math.floor(ms / 100) / 10).toFixed(1)} s`;
         const work = [], painted = [];
         let seed = 1;
         const next = () => {
             if (work.length === 60) return done({ work, painted });
             seed = (seed * 48271) % 2147483647;
-            scrub.value = Math.floor(seed / 2147483647 * 127000);
+            scrub.value = 1000 + Math.floor(seed / 2147483647 * 126000);
             const goal = written(scrub.valueAsNumber);
             window.frames_ms.length = 0;
             const start = performance.now();
@@ -231,28 +243,24 @@ async fn seeks(page: &Page) -> Result<()> {
         &times["work"],
     )?;
     print("seek: until it is painted", None, &times["painted"])?;
-    let events = page
-        .run("return document.querySelector('[data-events]').textContent;")
-        .await?;
-    eprintln!("the run has {events} events at its last place");
     Ok(())
 }
 
 async fn clicks(page: &Page) -> Result<()> {
-    open_at(page, "#/05-sharding", "00:02.000").await?;
+    open_at(page, "#/05-sharding", "2.0 s").await?;
     for control in [
-        "[data-command='add [node]'] button",
+        "#mechanism .pane:not([hidden]) .target",
+        "[data-item=Crash]",
+        "#press-play",
         "#press-forward",
         "#press-back",
-        "#press-next",
-        "#press-end",
-        "#press-start",
-        "#theme",
+        "#show-result",
+        "#show-both",
+        "#door-inside",
         "#tab-log",
-        "#tab-space-time",
         "#tab-charts",
+        "#close-door",
         "#help",
-        "#help-dialog [aria-label='Close']",
     ] {
         page.click(control).await?;
         sleep(Duration::from_millis(400)).await;
@@ -272,10 +280,12 @@ async fn program(page: &Page) -> Result<()> {
         params: vec![("keys".to_owned(), "100000".to_owned())],
         code: include_str!("../../../lessons/13-hash/starter.star").to_owned(),
         at: 500_000_000,
-        ..Run::default()
+        ..Run::of_system("sharding", 1)
     };
     let address = Address::of_run(&run, false)?.to_string();
-    open_at(page, &address, "00:00.500").await?;
+    page.run("localStorage.setItem('faultline.door', 'figures');")
+        .await?;
+    open_at(page, &address, "0.5 s").await?;
     // FNV-1a is in the list; to run it again, it has to differ.
     let script = "
         const done = arguments[0];
@@ -284,7 +294,7 @@ async fn program(page: &Page) -> Result<()> {
             look();
         });
         const by = (id) => document.getElementById(id);
-        const bars = () => document.querySelector(\"td[data-pane='yours'][data-metric='node.A.keys']\");
+        const bars = () => document.querySelector(\"td[data-pane='run'][data-metric='node.A.keys']\");
         const load = async (label) => {
             const list = by('code-load');
             const option = [...list.options].find((one) => one.textContent.startsWith(label));

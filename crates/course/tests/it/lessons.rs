@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use faultline_course::author::{Files, compile, lint};
-use faultline_course::{Course, Engine as _, Session};
+use faultline_course::author::{Files, compile, lint, lint_watching, screens};
+use faultline_course::{Course, Engine as _, Script, Session};
 use faultline_script::{Limits, Starlark};
 
 pub fn lessons() -> Files {
@@ -39,11 +39,32 @@ pub fn engine() -> Starlark<'static> {
 }
 
 /// The lint plays every lesson: what each step checks, and that the stage shows what it speaks of.
+/// At each step, the stage must also be legible on every screen, and the run must count as scripted.
 #[test]
 fn the_lessons_have_no_fault() {
-    let faults = lint(&lessons(), Some(&engine()));
-    let faults: Vec<String> = faults.iter().map(ToString::to_string).collect();
-    assert_eq!(faults, Vec::<String>::new());
+    let (mut faults, mut steps) = (Vec::new(), 0);
+    let mut watch = |session: &Session| {
+        let mut found = screens::faults(session);
+        if session.is_off_script(&mut Script::default()) {
+            found.push("its own run counts as changed".to_owned());
+        }
+        let step = format!(
+            "{}, step {}",
+            session.run().lesson,
+            session.step_index() + 1
+        );
+        faults.extend(found.iter().map(|fault| format!("{step}: {fault}")));
+        steps += 1;
+    };
+    let linted = lint_watching(&lessons(), Some(&engine()), &mut watch);
+    faults.extend(linted.iter().map(ToString::to_string));
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    let all = course()
+        .lessons
+        .iter()
+        .map(|lesson| lesson.steps.len())
+        .sum::<usize>();
+    assert_eq!(steps, all);
 }
 
 /// The canary: what does a step is no wrong program.

@@ -10,6 +10,7 @@ mod link;
 mod link_fuzz;
 mod lint;
 mod pacing;
+mod playground;
 mod prose;
 mod recording;
 mod run_file;

@@ -6,6 +6,7 @@ mod code;
 mod fault_composition;
 mod inspect;
 mod judge;
+mod mechanisms;
 mod model;
 mod properties;
 mod spacetime;

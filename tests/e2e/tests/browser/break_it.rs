@@ -1,37 +1,11 @@
 //! Machines, messages and the network are broken by keyboard, by pointer and by command.
 
-use std::time::Duration;
-
 use anyhow::{Context as _, Result, ensure};
-use faultline_e2e::fantoccini::actions::{
-    InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction,
-};
-use faultline_e2e::{Page, Visit, visit};
+use faultline_e2e::{Visit, visit};
 
 use super::support::keyboard::{Key, focus, press, tab_to};
 use super::support::lesson::{self, SHARDING, comes_to, door};
-
-/// The map of the machines, on which they can be chosen.
-const MAP: &str = "#machines";
-
-/// Draws a line on the map, between two places given as parts of its width and height.
-async fn draw(page: &Page, from: (f64, f64), to: (f64, f64)) -> Result<()> {
-    let map = page.wait_for(&format!("{MAP} canvas")).await?;
-    let (_, _, width, height) = map.rectangle().await?;
-    let place = |(x, y): (f64, f64)| PointerAction::MoveToElement {
-        element: map.clone(),
-        duration: Some(Duration::from_millis(30)),
-        x: ((x - 0.5) * width).round(),
-        y: ((y - 0.5) * height).round(),
-    };
-    let button = MOUSE_BUTTON_LEFT;
-    let mouse = MouseActions::new("mouse".to_owned())
-        .then(place(from))
-        .then(PointerAction::Down { button })
-        .then(place(to))
-        .then(PointerAction::Up { button });
-    Ok(page.client.perform_actions(mouse).await?)
-}
+use super::support::stage::{self, MECHANISM as MAP};
 
 #[tokio::test]
 async fn a_machine_is_crashed_by_keyboard_alone() -> Result<()> {
@@ -93,6 +67,7 @@ async fn a_message_is_lost_and_delayed_by_clicking_it() -> Result<()> {
         page.wait_for_text("#inspector", "arrives").await?;
         page.assert_accessible().await?;
 
+        page.click("[data-item=Inspect]").await?;
         page.click("[data-fault='Drop']").await?;
         page.wait_for_text("#inspector", "lost").await?;
         let after = lesson::done(page).await?;
@@ -116,16 +91,15 @@ async fn a_message_is_lost_and_delayed_by_clicking_it() -> Result<()> {
 #[tokio::test]
 async fn a_partition_is_drawn_healed_and_taken_back() -> Result<()> {
     visit("break-network", Visit::default(), async |page| {
-        lesson::open(page, SHARDING).await?;
+        lesson::open(page, "#/16-election").await?;
         door(page, "#door-break").await?;
         let before = lesson::done(page).await?;
         page.click("#more-faults summary").await?;
         page.click(".network .btn").await?;
         page.wait_for_text("#drawer", "Draw a line").await?;
         page.assert_accessible().await?;
-        draw(page, (0.5, 0.02), (0.5, 0.98)).await?;
-        page.wait_for(".mark:not([aria-label^='add']):not([aria-label^='lookup'])")
-            .await?;
+        stage::cut(page, 0.45).await?;
+        page.wait_for(".mark[aria-label^=partition]").await?;
         let cut = lesson::done(page).await?;
         ensure!(cut.contains("partition "), "{cut}");
         press(page, ['j']).await?;

@@ -20,7 +20,7 @@ async fn a_puzzle_is_solved_by_hand_and_by_the_search() -> Result<()> {
         page.wait_for_text(".attempt", "0 faults").await?;
         for (at_ms, key) in [(7_000, Key::Delete.into()), (7_500, 'o')] {
             lesson::seek(page, at_ms).await?;
-            page.run("document.querySelector(`#machines [data-target='1']`).click();")
+            page.run("document.querySelector(`#mechanism [data-target='1']`).click();")
                 .await?;
             press(page, [key]).await?;
         }

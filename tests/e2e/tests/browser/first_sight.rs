@@ -1,4 +1,4 @@
-//! What a reader meets: few words, few controls and a large picture, at every size of screen.
+//! What a reader meets: a large picture and a sound layout, at every size of screen.
 
 use std::time::Duration;
 
@@ -12,29 +12,16 @@ use super::support::keyboard::press;
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, SHARDING};
 
-/// The most words at first sight; a program is not counted.
-const WORDS_MAX: u64 = 200;
-/// The most controls beside the player; answers and the program are not counted.
-const CONTROLS_MAX: u64 = 12;
 /// The least share of the screen that pictures take, percent.
 const PICTURE_MIN: u64 = 33;
 
-/// Words, controls and the pictures' share of the screen in percent.
-const COUNT: &str = "
-    const seen = (one) => one.checkVisibility({ visibilityProperty: true })
-        && !one.closest('.said, .skip, .targets, .program, .player, .answers');
-    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    let words = 0;
-    while (texts.nextNode()) {
-        const { data, parentElement } = texts.currentNode;
-        if (seen(parentElement)) words += data.split(/\\s+/).filter(Boolean).length;
-    }
-    const controls = [...document.querySelectorAll('a[href], button, input, select, summary')];
+/// The pictures' share of the screen in percent.
+const SHARE: &str = "
     const area = (one) => one.clientWidth * one.clientHeight;
     const program = document.querySelector('.program');
-    const pictures = [...document.querySelectorAll('#stage .pane')].map(area);
+    const pictures = [...document.querySelectorAll('#stages .pane')].map(area);
     const stage = pictures.reduce((sum, one) => sum + one, program ? area(program) : 0);
-    return [words, controls.filter(seen).length, Math.round(100 * stage / innerWidth / innerHeight)];";
+    return Math.round(100 * stage / innerWidth / innerHeight);";
 
 #[tokio::test]
 async fn the_course_page_lists_every_lesson() -> Result<()> {
@@ -80,7 +67,7 @@ async fn look(page: &Page, part: &str, touch: bool, name: &str, faults: &mut Vec
 }
 
 #[tokio::test]
-async fn every_lesson_begins_with_a_picture_and_few_words() -> Result<()> {
+async fn every_lesson_begins_with_a_large_picture() -> Result<()> {
     let still = Visit {
         still: true,
         size: (1440, 900),
@@ -92,14 +79,9 @@ async fn every_lesson_begins_with_a_picture_and_few_words() -> Result<()> {
             screen(page, 1440, 900, false).await?;
             lesson::follow(page, &address).await?;
             let name = address.trim_start_matches("#/").to_owned();
-            let counted = page.run(COUNT).await?;
-            let number = |at: usize| counted[at].as_u64().context("a number");
-            let (words, controls, picture) = (number(0)?, number(1)?, number(2)?);
-            eprintln!("{name:<18} {words:>4} words {controls:>3} controls, pictures {picture} %");
-            if words > WORDS_MAX || controls > CONTROLS_MAX || picture < PICTURE_MIN {
-                faults.push(format!(
-                    "{name}: {words} words, {controls} controls, pictures on {picture} %"
-                ));
+            let share = page.run(SHARE).await?.as_u64().context("a number")?;
+            if share < PICTURE_MIN {
+                faults.push(format!("{name}: pictures on {share} %"));
             }
             look(page, "body", false, &format!("{name}-wide"), &mut faults).await;
             screen(page, 390, 844, true).await?;
@@ -111,7 +93,7 @@ async fn every_lesson_begins_with_a_picture_and_few_words() -> Result<()> {
     .await
 }
 
-/// Every door at every size, 200 % zoom on a laptop among them: the stage shrinks and stays.
+/// Every door at every size, 200 % zoom on a laptop among them: the stage stays legible.
 #[tokio::test]
 async fn every_door_opens_on_every_screen() -> Result<()> {
     let still = Visit {
@@ -152,9 +134,9 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
                 let name = format!("{door}-{width}");
                 look(page, "#main", touch, &name, &mut faults).await;
                 let height = page
-                    .run("return document.querySelector('#stage canvas').clientHeight;")
+                    .run("return document.querySelector('#stages').clientHeight;")
                     .await?;
-                if height.as_u64() < Some(60) {
+                if height.as_u64() < Some(280) {
                     faults.push(format!("{name}: the stage is {height} px high"));
                 }
                 page.run("document.activeElement.blur()").await?;

@@ -22,7 +22,7 @@ async fn every_control_is_reached_and_dialogs_give_the_focus_back() -> Result<()
             "#compare",
             "#help",
             "#more summary",
-            "#stage .target",
+            "#mechanism .target",
             "#go",
             "#press-play",
             "#press-forward",

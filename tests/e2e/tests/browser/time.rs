@@ -138,7 +138,7 @@ async fn a_parameter_is_changed_and_taken_back() -> Result<()> {
         let before = pixels::hashes(page, STAGE).await?;
         lesson::set(page, "virtual_nodes", "1").await?;
         let other = changed(page, &before).await?;
-        ensure!(other[1] != before[1], "the ring is the same");
+        ensure!(other.last() != before.last(), "the ring is the same");
         // In the field the letter would be a letter.
         page.run("document.activeElement.blur()").await?;
         press(page, ['z']).await?;

@@ -19,7 +19,8 @@ async fn the_lesson_is_drawn_within_a_second() -> Result<()> {
             "(() => {{
                 {}
                 const look = () => {{
-                    const all = [...document.querySelectorAll('#stage canvas')];
+                    const all = [...document.querySelectorAll('#stages canvas')]
+                        .filter((canvas) => canvas.checkVisibility());
                     if (all.length && all.every(painted)) window.drawnAfterMs = performance.now();
                     else requestAnimationFrame(look);
                 }};

@@ -10,8 +10,9 @@ use super::pixels;
 
 /// The lesson that these tests go through.
 pub const SHARDING: &str = "#/05-sharding";
-/// The canvases of the stage.
-pub const STAGE: &str = "#stage canvas";
+/// The canvases of the stage that are shown: the mechanism, then the results.
+pub const STAGE: &str = "#stages:not([data-shown=result]) #mechanism .pane:not([hidden]) canvas, \
+                         #stages:not([data-shown=mechanism]) #stage canvas";
 /// How long a run may take to come to rest.
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -67,6 +68,10 @@ pub async fn open_with_figures(page: &Page, part: &str) -> Result<()> {
 pub async fn shown(page: &Page) -> Result<()> {
     page.wait_for(STAGE).await?;
     page.wait_for("#app:not(:has([aria-busy]))").await?;
+    // Escape skips the lead-in, which for a lesson with a program begins once that has run.
+    let skip = "!document.querySelector('#main[data-lead-in]') || !document.body.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }))";
+    page.until(skip).await?;
     let start = Instant::now();
     while !pixels::painted(page, STAGE).await? {
         ensure!(start.elapsed() < PATIENCE, "the stage stays blank");
@@ -105,6 +110,9 @@ pub async fn step(page: &Page) -> Result<(usize, usize)> {
 /// then. A program is the lesson's solution.
 pub async fn go_on(page: &Page) -> Result<()> {
     let (before, start) = (step(page).await?, Instant::now());
+    if content(page, ".answer, #go").await? == "Back to the lesson" {
+        page.click("#go").await?;
+    }
     page.run("document.querySelector('.answer, #go').click();")
         .await?;
     while step(page).await? == before {

@@ -10,3 +10,4 @@ pub mod pixels;
 pub mod run;
 pub mod saved;
 pub mod site;
+pub mod stage;

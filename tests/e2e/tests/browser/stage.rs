@@ -1,0 +1,182 @@
+//! The live stage: playing into a lesson, faults by pointer, and the playground.
+
+use anyhow::{Context as _, Result, ensure};
+use faultline_course::author::screens::SCREENS;
+use faultline_e2e::{Page, Visit, visit};
+
+use super::support::keyboard::press;
+use super::support::layout::assert_sound;
+use super::support::lesson::{self, comes_to, content, door};
+use super::support::stage::{self, MECHANISM, target};
+
+const LAPTOP: (u32, u32) = (1366, 680);
+const BULLY: &str = "#/09-bully";
+
+/// Waits until a node other than `not` leads, and gives its name.
+async fn leader(page: &Page, not: &str) -> Result<String> {
+    let leader = format!("{MECHANISM} .target[aria-label*=', Leader']:not([data-target='{not}'])");
+    let name = page.wait_for(&leader).await?.attr("data-target").await?;
+    name.context("a node has a name")
+}
+
+#[tokio::test]
+async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought_back() -> Result<()>
+{
+    visit("playground", Visit::at_start(), async |page| {
+        page.resize(LAPTOP.0, LAPTOP.1).await?;
+        page.wait_for("#begin").await?;
+        page.click("#playground").await?;
+        lesson::shown(page).await?;
+        ensure!(lesson::plays(page).await?, "time does not run");
+        // Without slow motion, elections take their real time.
+        press(page, ['q']).await?;
+        let first = leader(page, "").await?;
+        page.wait_for_text("#invariants", "leader").await?;
+
+        page.click(&target(&first)).await?;
+        page.wait_for("#popover").await?;
+        page.assert_accessible().await?;
+        let before = page
+            .run("return document.getElementById('scrub').valueAsNumber;")
+            .await?;
+        page.click("[data-item=Crash]").await?;
+        comes_to(page, &format!("crash {first}")).await?;
+        let second = leader(page, &first).await?;
+        page.wait_for_text("#events", &second).await?;
+
+        stage::cut(page, 0.42).await?;
+        page.wait_for(".mark[aria-label^=partition]").await?;
+        page.wait_for(&format!(
+            "{MECHANISM} canvas[aria-label*='network is split']"
+        ))
+        .await?;
+        page.wait_for(&target("heal")).await?;
+        assert_sound(page, "body", false, "the playground").await?;
+
+        lesson::seek(page, before.as_u64().context("a time")? as u32 - 1).await?;
+        ensure!(
+            leader(page, "").await? == first,
+            "rewinding does not bring the leader back"
+        );
+        page.wait_for(&format!("{MECHANISM} canvas[aria-label*='all up']"))
+            .await?;
+
+        // At the end of its timeline, time goes on.
+        let end = page
+            .run("return Number(document.getElementById('scrub').max);")
+            .await?;
+        let end = end.as_u64().context("a length")?;
+        lesson::seek(page, end as u32 - 100).await?;
+        page.click("#press-play").await?;
+        page.until(&format!(
+            "document.getElementById('scrub').valueAsNumber > {end}"
+        ))
+        .await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_lesson_plays_into_its_first_step_and_a_fault_offers_the_way_back() -> Result<()> {
+    visit("lead-in", Visit::default(), async |page| {
+        page.open(BULLY).await?;
+        page.wait_for("#main[data-lead-in] .answer").await?;
+        ensure!(lesson::plays(page).await?, "the lesson opens on a still");
+        press(page, ['q']).await?;
+        lesson::rest(page).await?;
+        ensure!(lesson::time(page).await? == "11.0 s", "it stops elsewhere");
+        let (said, before) = (content(page, "#say").await?, lesson::done(page).await?);
+
+        // In presenter mode, and on the full-size stage.
+        press(page, "f1".chars()).await?;
+        press(page, ['1']).await?;
+        let size = "return document.getElementById('stages').clientHeight;";
+        let height = page.run(size).await?;
+        page.click(&target("1")).await?;
+        page.wait_for("#popover").await?;
+        ensure!(
+            page.run(size).await? == height,
+            "the stage has another size"
+        );
+        page.click("[data-item=Pause]").await?;
+        page.wait_for_text("#go", "Back to the lesson").await?;
+        ensure!(content(page, "#say").await? != said, "the narration stays");
+        page.click(&target("heal")).await?;
+        comes_to(page, &format!("{before}; pause 1; heal")).await?;
+
+        page.click("#go").await?;
+        page.wait_for_text("#say", &said).await?;
+        comes_to(page, &before).await?;
+        press(page, ['f']).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_search_goes_on_while_its_panel_is_closed() -> Result<()> {
+    visit("search-closed", Visit::default(), async |page| {
+        lesson::open(page, "#/06-quorums").await?;
+        door(page, "#door-break").await?;
+        page.run("document.querySelector('[data-puzzle] button').click();")
+            .await?;
+        lesson::seek(page, 0).await?;
+        page.run(
+            "for (const id of ['explore', 'close-door']) document.getElementById(id).click();",
+        )
+        .await?;
+        page.wait_for("#main:not(:has(#drawer))").await?;
+        page.wait_for("#drawer").await?;
+        page.wait_for_text("#explored", "see the timeline").await?;
+        Ok(())
+    })
+    .await
+}
+
+/// The native test of legibility assumes these sizes, so the page must give at least as much.
+#[tokio::test]
+async fn the_stage_is_as_large_as_the_layout_test_assumes() -> Result<()> {
+    const SIZE: &str = "const stage = document.getElementById('stages');
+        const zoom = parseFloat(getComputedStyle(stage).fontSize) / 14;
+        const box = stage.getBoundingClientRect();
+        return [box.width / zoom, box.height / zoom];";
+    let still = Visit {
+        still: true,
+        ..Visit::default()
+    };
+    visit("stage-sizes", still, async |page| {
+        for (address, has_program) in [(BULLY, false), ("#/13-hash", true)] {
+            lesson::follow(page, address).await?;
+            for (name, window, keys) in [
+                ("laptop", LAPTOP, ""),
+                ("laptop-panel", LAPTOP, "2"),
+                ("phone", (390, 750), ""),
+                ("phone", (390, 750), "2"),
+                ("desktop", (1920, 1080), ""),
+                ("desktop-panel", (1920, 1080), "2"),
+                ("presenter", (1280, 720), "f"),
+                ("presenter", (1280, 720), "f2"),
+            ] {
+                page.resize(window.0, window.1).await?;
+                press(page, keys.chars()).await?;
+                lesson::frames(page).await?;
+                let (width, height): (f32, f32) = serde_json::from_value(page.run(SIZE).await?)?;
+                let screen = SCREENS
+                    .iter()
+                    .find(|screen| screen.name == name)
+                    .context("a screen")?;
+                let least = if has_program {
+                    screen.widths.1
+                } else {
+                    screen.widths.0
+                };
+                ensure!(
+                    width + 0.5 >= least && height + 0.5 >= screen.height,
+                    "{address} on {name} after {keys:?}: the stage is {width} x {height}"
+                );
+                press(page, keys.chars().rev()).await?;
+            }
+        }
+        Ok(())
+    })
+    .await
+}

@@ -33,8 +33,8 @@ use faultline_course::walkthrough::Walkthrough;
 use faultline_course::{Address, Panes, RunError, SavedRun, SearchGoal, Session};
 use faultline_sim::Time;
 use faultline_view::arrangement::Shown;
-use faultline_view::picture::{Picture, row, space};
-use faultline_view::{Panel, sentences};
+use faultline_view::picture::legend;
+use faultline_view::sentences;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -482,6 +482,7 @@ impl LessonPage {
                     false => self.view_switch(ctx, player).into(),
                 })
                 .child(stage)
+                .child_some(self.is_story().then(|| self.legend(ctx, player)))
                 .child_some(self.is_story().then(|| self.sentence(ctx, player)));
             return main.child(strip).child_some(popover).into();
         }
@@ -549,6 +550,7 @@ impl LessonPage {
                     .child(stage)
                     .child(stale),
             )
+            .child(self.legend(ctx, player))
             .child_some(self.compare_bar(ctx, player))
             .child_some(ink)
             .child(beneath)
@@ -572,7 +574,7 @@ impl LessonPage {
         html! { <>{ top }{ main }{ said }{ over }{ paper }</> }
     }
 
-    /// What has happened on the stage, and what its signs mean.
+    /// What has happened on the stage.
     fn event(&self, ctx: &Context<Self>, player: &Player) -> Html {
         let step = player.read(Session::step_index);
         let event = self.lesson.0.steps.get(step).map_or("", |step| &step.event);
@@ -581,21 +583,24 @@ impl LessonPage {
         } else {
             event
         };
-        let shown = player.read(|session| self.stage_view.shown(session));
-        let legend = player.view(0).legend.clone();
-        let legend = (legend != Default::default() && shown != Shown::Mechanism).then(|| {
-            let words = sentences::panel(&Panel::from(Picture::new(legend.clone()))).join(" ");
-            // Flush right, as far from what has happened as there is room.
-            let legend = row([space().wide(1.0), legend]);
-            let panel = Rc::new(Panel::from(Picture::new(legend)));
-            html! { <Still {panel} theme={ctx.props().site.theme} class="legend" label={words} /> }
-        });
         el("div")
             .class("event")
             .child(el("h2").id("event").text(event))
-            .child(legend.unwrap_or_default())
             .child(self.view_switch(ctx, player))
             .into()
+    }
+
+    /// What the signs of the results mean. Its row stays while they are hidden, so that the stage
+    /// keeps its size.
+    fn legend(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let Some(panel) = legend(&player.view(0)) else {
+            return Html::default();
+        };
+        if player.read(|session| self.stage_view.shown(session)) == Shown::Mechanism {
+            return el("div").class("legend").into();
+        }
+        let (label, panel) = (sentences::panel(&panel).join(" "), Rc::new(panel));
+        html! { <Still {panel} theme={ctx.props().site.theme} class="legend" {label} /> }
     }
 
     fn view_switch(&self, ctx: &Context<Self>, player: &Player) -> El {

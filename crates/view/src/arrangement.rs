@@ -10,7 +10,7 @@ const MECHANISM_SHARE: f32 = 0.58;
 /// The least stage on which both are legible side by side, in pixels at scale 1.
 const ROOM_FOR_BOTH: (f32, f32) = (1_080.0, 330.0);
 /// On a narrower stage, the results of several runs stand one beneath the other.
-const NARROW: f32 = 660.0;
+pub const NARROW: f32 = 660.0;
 /// The gaps between columns and between rows.
 const GAP: (f32, f32) = (32.0, 12.0);
 

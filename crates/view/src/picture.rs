@@ -94,7 +94,7 @@ pub use frame::{Fill, Frame, FrameShape, Line};
 pub use over::*;
 pub(crate) use paint::paint;
 pub(crate) use sizes::Sizes;
-pub use stage::{Stage, says};
+pub use stage::{Stage, legend, says};
 
 use serde::{Deserialize, Serialize};
 

@@ -1,9 +1,10 @@
 //! Paints a step's stage at the sizes that the page gives it, to find text that does not fit.
 
 use faultline_sim::Time;
-use faultline_view::arrangement::{Arrangement, Shown, has_room_for_both};
+use faultline_view::arrangement::{Arrangement, NARROW, Shown, has_room_for_both};
 use faultline_view::display::{DisplayList, Geometry, Rect, Size};
-use faultline_view::picture::Stage;
+use faultline_view::paint::paint_untitled;
+use faultline_view::picture::{Stage, legend};
 use faultline_view::{View, legibility, mechanism};
 
 use crate::session::Session;
@@ -77,6 +78,20 @@ impl Screen {
             Shown::Mechanism => vec![Shown::Mechanism, Shown::Result],
             Shown::Result => vec![Shown::Result, Shown::Mechanism],
         }
+    }
+
+    /// Paints the legend beneath the stage, if a view has one.
+    fn legend(&self, view: &View) -> Option<Canvas> {
+        let is_phone = self.widths.0 < NARROW;
+        let size = Size::new(self.widths.0, if is_phone { 38.0 } else { 20.0 });
+        let mut list = DisplayList::new();
+        paint_untitled(&legend(view)?, size, &mut list);
+        Some(Canvas {
+            name: "legend".to_owned(),
+            rect: Rect::new(0.0, self.height, size.width, size.height),
+            size,
+            list,
+        })
     }
 
     /// Paints the views of a session's panes.
@@ -162,6 +177,9 @@ pub fn faults(session: &Session) -> Vec<String> {
         faults.extend(found.map(|fault| format!("{place}, {}: {fault}", canvas.name)));
     };
     for screen in SCREENS {
+        if let Some(canvas) = screen.legend(&now[0]) {
+            check(screen.name, &canvas);
+        }
         for shown in screen.choices(session) {
             let place = format!("{} ({shown:?})", screen.name);
             for mut canvas in screen.paint(session, &now, shown) {

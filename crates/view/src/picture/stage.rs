@@ -2,9 +2,9 @@
 
 use super::paint::paint_alike;
 use super::sizes::Sizes;
-use super::{Align, Block, Picture, TextSize, column, row, text};
+use super::{Align, Block, Picture, TextSize, column, row, space, text};
 use crate::display::{DisplayList, Size};
-use crate::panel::View;
+use crate::panel::{Panel, View};
 
 /// A pane that is lower than this and at least so wide, in parts of the type's size, has its headline
 /// on the left of its picture, in so large a part of what the picture takes.
@@ -49,6 +49,13 @@ impl Stage {
 #[must_use]
 pub fn says(view: &View, words: &str) -> bool {
     pane(view, Size::new(1.0, 1.0)).says(words) > 0
+}
+
+/// A view's legend as a picture of its own, flush right beneath the results.
+#[must_use]
+pub fn legend(view: &View) -> Option<Panel> {
+    let flush_right = || row([space().wide(1.0), view.legend.clone()]).gap(0.0);
+    (view.legend != Block::default()).then(|| Picture::new(flush_right()).into())
 }
 
 /// A view as one picture: its title and headline above what it shows, or on its left.

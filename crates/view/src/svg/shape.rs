@@ -215,8 +215,8 @@ fn push_point(out: &mut String, point: Point) {
 }
 
 fn push_sector(out: &mut String, center: Point, inner: f32, outer: f32, from: f32, to: f32) {
-    if to - from > 0.999 {
-        // An arc that ends where it begins is nothing in SVG: two halves make the whole.
+    if to - from > 0.9 {
+        // An arc whose rounded ends meet is lost in SVG: two halves make the whole.
         let half = f32::midpoint(from, to);
         push_sector(out, center, inner, outer, from, half);
         push_sector(out, center, inner, outer, half, to);

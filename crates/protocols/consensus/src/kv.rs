@@ -2,23 +2,28 @@
 //! it at the same time. Whether their answers are right is for a judge to say: one order of all
 //! operations must explain them.
 
+mod freshness;
 mod judge;
+mod mechanism;
 mod picture;
 
 use std::convert::Infallible;
 
 use faultline_derive::Params;
 use faultline_linearizability::Model;
+use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::PEOPLE;
 use faultline_runtime::{
-    NodeState, OwnCommand, Scene, States, System, SystemInfo, Values, metrics,
+    Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario, Scene, States, System,
+    SystemInfo, Values, metrics,
 };
-use faultline_sim::{Fault, FaultKind, Monitor, Network, NodeId, Span, Time, World};
+use faultline_sim::{Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
 use crate::raft::client::KEYS;
-use crate::raft::process::{CLIENT, Node, Reads, Settings as Raft, Users};
+use crate::raft::process::{CLIENT, Message, Node, Reads, Settings as Raft, Users};
 use crate::raft::{self, leader};
+use freshness::Commits;
 use judge::Judge;
 
 /// The registry's entry.
@@ -29,7 +34,41 @@ pub static INFO: SystemInfo = SystemInfo {
     params: Settings::PARAMS,
     charts: &["answered", "read_ms", "given_up"],
     store: Some(Model::Kv),
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Kv>()
+};
+
+const LEADER_READS: &[(&str, &str)] = &[("latency", "150ms"), ("every", "2s")];
+const FOLLOWER_READS: &[(&str, &str)] =
+    &[("latency", "150ms"), ("every", "2s"), ("reads", "follower")];
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: LEADER_READS,
+            ..Scenario::titled("Reads from the leader")
+        },
+        Scenario {
+            params: FOLLOWER_READS,
+            ..Scenario::titled("Reads from the nearest replica")
+        },
+        Scenario {
+            params: FOLLOWER_READS,
+            commands: &[(3_900, "partition 2,Ann"), (20_000, "heal")],
+            ..Scenario::titled("Stale reads in a partition")
+        },
+        Scenario {
+            params: LEADER_READS,
+            commands: &[(3_900, "partition 2,Ann"), (20_000, "heal")],
+            ..Scenario::titled("Unavailable in a partition")
+        },
+    ],
+    params: &["reads", "nodes"],
+    actions: &[
+        ("Crash the leader", "crash leader"),
+        ("Isolate the leader", "partition leader"),
+    ],
+    speed: 0.4,
 };
 
 /// When the cable is cut, and whole again.
@@ -72,6 +111,7 @@ struct Settings {
 pub struct Kv {
     names: Vec<Label>,
     judge: Judge,
+    commits: Commits,
     /// What the first key holds on each machine: none while it is down.
     held: States<Option<u32>>,
 }
@@ -135,6 +175,7 @@ impl System for Kv {
         let system = Self {
             names: (0..nodes).map(name).collect(),
             judge: Judge::default(),
+            commits: Commits::default(),
             held: States::default(),
         };
         let network = Network::around(raft.latency);
@@ -152,6 +193,10 @@ impl System for Kv {
 
     fn node_name(&self, node: NodeId) -> Label {
         self.names[node.index()].clone()
+    }
+
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        raft::target::read(words, names)
     }
 
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
@@ -182,6 +227,7 @@ impl System for Kv {
                 _ => None,
             });
         self.held.record(world.now(), held);
+        self.commits.observe(world);
         self.judge
             .observe(world.operations(), world.counter("answered"));
     }
@@ -197,6 +243,10 @@ impl System for Kv {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
@@ -227,7 +277,7 @@ impl System for Kv {
     }
 
     fn size_bytes(&self) -> usize {
-        size_of::<Self>() + self.held.size_bytes()
+        size_of::<Self>() + self.held.size_bytes() + self.commits.size_bytes()
     }
 }
 

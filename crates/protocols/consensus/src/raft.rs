@@ -1,28 +1,32 @@
 //! Raft: most nodes agree on a log, whatever fails.
 
-mod chat;
+pub(crate) mod chat;
 pub(crate) mod client;
 mod commands;
 mod console;
-mod log;
+pub(crate) mod log;
+mod logs;
+pub(crate) mod mechanism;
 mod members;
 pub(crate) mod picture;
+mod playground;
 pub(crate) mod process;
 mod safety;
 pub(crate) mod server;
+pub(crate) mod target;
 
 use std::fmt::Write;
 
 use faultline_linearizability::Model;
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    Curve, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo, Values, metrics,
+    Curve, Interest, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, Time, World};
+use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
-use process::{CLIENT, Node, Settings};
+use process::{CLIENT, Message, Node, Settings};
 use safety::{Liveness, Safety};
 use server::{Role, Server};
 
@@ -36,6 +40,7 @@ pub static INFO: SystemInfo = SystemInfo {
     charts: &["committed", "leader", "term", "elections", "messages_sent"],
     store: Some(Model::Kv),
     guide: console::GUIDE,
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<Raft>()
 };
 
@@ -70,6 +75,15 @@ fn leaders(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
 /// The leader of the newest term; an older one may not know yet.
 pub(crate) fn leader(world: &World<Node>) -> Option<(NodeId, &Server)> {
     leaders(world).max_by_key(|(id, _)| world.disk(*id).term)
+}
+
+/// The server that has applied the most entries; a crashed one counts until it restarts.
+pub(crate) fn most_applied(world: &World<Node>) -> Option<(NodeId, &Server)> {
+    let all = world.ids().filter_map(|id| match world.node(id) {
+        Node::Server(server) => Some((id, server)),
+        Node::Client(_) => None,
+    });
+    all.max_by_key(|(_, server)| server.last_applied)
 }
 
 /// Up to where the log is known to be safe, by any node.
@@ -156,7 +170,7 @@ impl System for Raft {
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        commands::read(words, names)
+        commands::read(words, names).or_else(|| target::read(words, names))
     }
 
     /// Each `add-member` may bring the next node.
@@ -229,6 +243,10 @@ impl System for Raft {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::messages::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

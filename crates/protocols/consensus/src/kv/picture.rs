@@ -4,18 +4,16 @@
 use std::sync::Arc;
 
 use faultline_linearizability::{Action, Operation};
+use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Tone, Topology, TopologyNode, View};
+use faultline_view::{Tone, View};
 
 use super::Kv;
 use super::judge::{Wrong, value};
-use crate::raft::client::KEYS;
 use crate::raft::leader;
 use crate::raft::picture::who_leads;
-use crate::raft::process::{Message, Node};
 
 /// So many seconds are shown, the latest.
 const SHOWN: f64 = 4.0;
@@ -23,11 +21,13 @@ const SHOWN: f64 = 4.0;
 const COLOURS: u32 = 6;
 
 pub(super) fn view(run: &Scene<Kv>) -> View {
+    let (cluster, mechanism) = super::mechanism::view(run);
     View {
         headline: headline(run),
         legend: text("Full box: a write. Outline: a read."),
         stage: stage(run),
-        cluster: cluster(run),
+        cluster,
+        mechanism,
         panels: vec![who_leads(run)],
         ..View::default()
     }
@@ -55,7 +55,7 @@ fn headline(run: &Scene<Kv>) -> Block {
 }
 
 /// The colour of a value.
-fn colour(value: u32) -> Tone {
+pub(super) fn colour(value: u32) -> Tone {
     match value {
         0 => Tone::Muted,
         _ => Tone::Series((value % COLOURS) as u8),
@@ -75,8 +75,16 @@ fn stage(run: &Scene<Kv>) -> Picture {
     let mut above = None;
     for id in settings.members_from_leader() {
         if above.is_some_and(|above| run.network().is_cut(above, id)) {
-            let cut = text("cable cut").strong().tone(Tone::Bad).centred();
-            rows.push([text(""), cut.hatched(Tone::Bad).wide(1.0)]);
+            let cut = text("partition").strong().tone(Tone::Bad).centred();
+            let line = || {
+                column([
+                    space().high(1.0),
+                    space().hatched(Tone::Bad).high(2.0),
+                    space().high(1.0),
+                ])
+                .gap(0.0)
+            };
+            rows.push([Block::default(), row([line(), cut, line()]).high(0.1)]);
         }
         above = Some(id);
         let near = settings
@@ -95,7 +103,7 @@ fn stage(run: &Scene<Kv>) -> Picture {
         let held = track(span.0, span.1, held(run, id, span.0));
         rows.push([name.node(run.name(id)), held.high(1.0)]);
     }
-    let picture = Picture::new(grid(rows).gap(0.5));
+    let picture = Picture::new(grid(rows).gap(0.3));
     match &run.system.judge.wrong {
         Some(Wrong {
             answer,
@@ -140,16 +148,20 @@ fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
         let short = text(one.end.map_or("?".to_owned(), |_| number.to_string()))
             .strong()
             .centred();
-        let block = either([text(words).strong().centred(), short, text("")]);
-        let block = match one.action {
+        let framed = |block: Block| match one.action {
             _ if one.end.is_none() => block.outlined(Tone::Muted).line(Line::Dashed),
-            Action::Read { .. } if is_wrong(one) => block
-                .hatched(Tone::Bad)
-                .outlined(Tone::Bad)
-                .line(Line::Thick),
+            Action::Read { .. } if is_wrong(one) => {
+                block.tone(Tone::Bad).outlined(Tone::Bad).line(Line::Thick)
+            }
             Action::Read { .. } => block.outlined(colour(number)).line(Line::Thick),
             _ => block.filled(colour(number)),
         };
+        let wordings = [
+            text(words.replace(' ', "\u{a0}")).strong().centred(),
+            short,
+            Block::default(),
+        ];
+        let block = either(wordings.map(framed)).high(1.0);
         (since.max(from), end.as_secs_f64(), block)
     });
     shown.filter(|(_, end, _)| *end > from).collect()
@@ -160,10 +172,10 @@ fn held(run: &Scene<Kv>, id: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
     let states = run.system.held.of(NodeId(id.0 - 1), run.now());
     let shown = states.map(|(held, since, until)| {
         let block = match held {
-            None => text("dead")
-                .strong()
-                .tone(Tone::Bad)
-                .underlined(Tone::Bad, Line::Dotted),
+            None => {
+                let words = text("down").strong().tone(Tone::Bad);
+                either([words, text("")]).underlined(Tone::Bad, Line::Dotted)
+            }
             Some(held) => {
                 let words = text(held.to_string()).quiet();
                 either([words, text("")]).underlined(colour(held), Line::Thick)
@@ -172,32 +184,4 @@ fn held(run: &Scene<Kv>, id: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
         (since.as_secs_f64().max(from), until.as_secs_f64(), block)
     });
     shown.filter(|(_, until, _)| *until > from).collect()
-}
-
-fn cluster(run: &Scene<Kv>) -> Topology {
-    let node = |id: NodeId| {
-        let (caption, tone) = match run.node(id) {
-            Node::Client(client) => match &client.open {
-                Some(open) => (open.ask.to_string(), Tone::Ink),
-                None => (String::new(), Tone::Ink),
-            },
-            Node::Server(server) => {
-                let held = server.chat.value(KEYS[0]);
-                let tone = colour(held.parse().unwrap_or(0));
-                (format!("{} = {held}", KEYS[0]), tone)
-            }
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            caption: caption.into(),
-            tone,
-            lead: leader(run).is_some_and(|(leader, _)| leader == id),
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Request { .. } | Message::Reply { .. } => Tone::Ink,
-        _ => Tone::Muted,
-    };
-    topology(run, &run.names, Label::default(), node, message)
 }

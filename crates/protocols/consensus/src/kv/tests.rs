@@ -106,3 +106,28 @@ fn an_undecided_history_is_neither_right_nor_wrong() {
         assert_eq!((judge.is_linearizable(), judge.explained), (expected, 1));
     }
 }
+
+#[test]
+fn the_mechanism_shows_a_stale_read_and_the_replica_that_served_it() {
+    let lab = play::<Kv>("reads=follower", "4s cut 2>3", "6700ms", 1);
+    let view = lab.view();
+    let mut nodes = view.cluster.nodes.iter();
+    let replica = nodes.find(|node| &*node.name == "3").unwrap();
+    assert_eq!(&*replica.caption, "stale");
+    let said = view.mechanism.describe().join("\n");
+    let expected = format!("Bob read {}, which is a stale read.", replica.state);
+    assert!(said.contains(&expected), "{said}");
+}
+
+#[test]
+fn the_mechanism_never_calls_a_linearizable_read_stale() {
+    for reads in ["leader", "log"] {
+        let set = format!("reads={reads} partition=true every=300ms keys=2");
+        let mut lab = play::<Kv>(&set, "", "0s", 1);
+        for at in (0..25_000).step_by(70) {
+            seek(&mut lab, &format!("{at}ms"));
+            let said = lab.view().mechanism.describe().join("\n");
+            assert!(!said.contains("stale read"), "{said}\n{}", replay(&lab));
+        }
+    }
+}

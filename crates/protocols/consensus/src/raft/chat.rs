@@ -94,6 +94,8 @@ struct Message {
     to: Label,
     text: Label,
     is_read: bool,
+    /// How many texts for everybody came before it.
+    after_texts: usize,
 }
 
 /// A client's last request, and what it was answered.
@@ -190,6 +192,7 @@ impl Chat {
                     to: to.clone(),
                     text: text.clone(),
                     is_read: false,
+                    after_texts: self.texts.len(),
                 });
                 Ok(format!("Message sent to '{to}': {text}").into())
             }
@@ -223,6 +226,18 @@ impl Chat {
     /// What a key holds; empty if it was never written.
     pub fn value(&self, key: &str) -> Label {
         self.values.get(key).cloned().unwrap_or_default()
+    }
+
+    /// Every text, with the sender and recipient of a private one.
+    pub fn newest_first(&self) -> impl Iterator<Item = (Option<(&Label, &Label)>, &Label)> {
+        let mut private = self.messages.iter().rev().peekable();
+        let mut public = self.texts.iter();
+        std::iter::from_fn(
+            move || match private.next_if(|one| one.after_texts >= public.len()) {
+                Some(one) => Some((Some((&one.from, &one.to)), &one.text)),
+                None => Some((None, public.next_back()?)),
+            },
+        )
     }
 
     fn account(&self, name: &str) -> Option<&Account> {

@@ -8,7 +8,7 @@ use faultline_sim::{NodeId, OperationId, Outbox, Span, Time, TimerId};
 use faultline_view::Label;
 
 use super::chat::{Request, hash};
-use super::process::{Answer, Ask, Message, Node, Reads, Timer};
+use super::process::{Answer, Ask, Message, Node, Reads, Settings, Timer};
 
 /// What the texts are called in a history of operations.
 const KEY: &str = "texts";
@@ -21,6 +21,9 @@ const WAITING_MAX: usize = 100;
 /// A test that takes longer has failed.
 const TEST_TIME: Span = Span::from_secs(10);
 
+/// A client that writes this seldom is idle as far as the stage is concerned.
+const IDLE: Span = Span::from_secs(60);
+
 /// The client.
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -32,12 +35,24 @@ pub struct Client {
     /// What is to be asked next, and whether a user wants to know.
     waiting: VecDeque<(Ask, bool)>,
     /// Whom it takes for the leader.
-    leader: NodeId,
+    pub leader: NodeId,
     pub test: Test,
     /// Tests that passed.
     passed: u32,
     /// Whether a test has made its accounts, as far as the client knows.
     has_accounts: bool,
+    /// Whether a user or a test has asked for anything.
+    pub has_user: bool,
+    pub last: Option<Finished>,
+}
+
+/// A request that was answered or given up.
+#[derive(Clone, Debug)]
+pub struct Finished {
+    pub ask: Ask,
+    pub since: Time,
+    /// None if it was given up.
+    pub answer: Option<Label>,
 }
 
 /// Whether the chat works, as somebody tries it.
@@ -64,6 +79,8 @@ impl Default for Client {
             test: Test::None,
             passed: 0,
             has_accounts: false,
+            has_user: false,
+            last: None,
         }
     }
 }
@@ -71,13 +88,23 @@ impl Default for Client {
 /// A request that was not answered yet.
 #[derive(Clone, Debug)]
 pub struct Open {
-    number: u32,
+    pub number: u32,
     pub ask: Ask,
     pub since: Time,
     operation: Operation,
     timer: TimerId,
     is_test: bool,
     is_users: bool,
+}
+
+impl Open {
+    fn finished(&self, answer: Option<Label>) -> Finished {
+        Finished {
+            ask: self.ask.clone(),
+            since: self.since,
+            answer,
+        }
+    }
 }
 
 type Out<'a> = Outbox<'a, Node>;
@@ -140,6 +167,11 @@ impl Client {
         self.go_on(out);
     }
 
+    /// Whether it has sent a request, or is about to.
+    pub fn is_active(&self, settings: &Settings) -> bool {
+        settings.write_every < IDLE || self.open.is_some() || self.last.is_some()
+    }
+
     /// Whether a user waits for an answer.
     pub fn is_awaited(&self) -> bool {
         let is_open = self.open.as_ref().is_some_and(|open| open.is_users);
@@ -162,6 +194,7 @@ impl Client {
         let Some((ask, is_users)) = tested.or_else(|| self.waiting.pop_front()) else {
             return;
         };
+        self.has_user |= is_users || is_test;
         self.last_number += 1;
         let number = self.last_number;
         let timer = out.set_timer(Timer::Unanswered { number }, out.config().election_timeout);
@@ -198,6 +231,7 @@ impl Client {
         };
         if users.keys > 0 && out.now().since(open.since) > wait.scaled(PATIENCE) {
             // It may still be done, or not.
+            self.last = Some(open.finished(None));
             self.open = None;
             out.count("given_up", 1);
             return self.go_on(out);
@@ -230,6 +264,7 @@ impl Client {
             return;
         };
         out.cancel_timer(open.timer);
+        self.last = Some(open.finished(Some(answer.to_string().into())));
         open.operation.end(answer, out);
         out.count("answered", 1);
         let took = out.now().since(open.since).as_millis_f64();

@@ -10,6 +10,7 @@ use super::chat::{Request, hash};
 use super::console::{fail_node, show_status};
 use super::process::{Answer, Ask, CLIENT, Node, Order, Rule};
 use super::server::Role;
+use super::target::{LEADER, current_leader};
 use super::{Raft, leader};
 
 /// The longest text that can be said, characters.
@@ -161,6 +162,11 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
         "status" => words
             .arguments::<0>("status")
             .map(|_| Own::new("status".to_owned(), show_status)),
+        "fail" if words.rest().eq_ignore_ascii_case(LEADER) => {
+            Ok(Own::new(format!("fail {LEADER}"), |run| {
+                fail_node(run, current_leader(run)?)
+            }))
+        }
         "fail" => node("fail <node>")
             .map(|(node, text)| Own::new(text, move |run: &mut Scene<Raft>| fail_node(run, node))),
         _ => return chat_request(words),
@@ -208,9 +214,12 @@ fn transfer(run: &mut Scene<Raft>, to: NodeId) -> Result<(), CommandError> {
 fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
     let usage = "say <node> <text>";
     let (name, rest) = words.rest().split_once(' ').unwrap_or((words.rest(), ""));
-    let (node, text) = (names.node(name)?, text(usage, rest.trim())?);
-    let written = format!("say {} {text}", names.of(node));
+    let node = (!name.eq_ignore_ascii_case(LEADER)).then(|| names.node(name));
+    let (node, text) = (node.transpose()?, text(usage, rest.trim())?);
+    let name = node.map_or(LEADER.into(), |node| names.of(node));
+    let written = format!("say {name} {text}");
     Ok(Own::new(written, move |run: &mut Scene<Raft>| {
+        let node = node.map_or_else(|| current_leader(run), Ok)?;
         // A later `add-member` makes the name valid before the node exists.
         if run.status(node).is_none() {
             return Err(CommandError(format!("there is no node {node} yet")));

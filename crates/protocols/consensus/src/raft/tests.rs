@@ -1,6 +1,7 @@
 //! Schedules with the right outcome, many seeds of random faults, and what happens without each of
 //! the rules that keep Raft safe.
 
+mod mechanism;
 mod membership;
 mod schedules;
 mod transfer;

@@ -1,0 +1,299 @@
+//! The store at work: clients above their nearest replicas, and the value that each one holds or
+//! was told. Colours stand for values.
+
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::display::{Point, Rect};
+use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen, Side};
+use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
+
+use super::Kv;
+use super::freshness::number;
+use super::picture::colour;
+use crate::raft::chat::Request;
+use crate::raft::client::{Client, KEYS};
+use crate::raft::log::Update;
+use crate::raft::mechanism::{is_linked, messages, role_node, show_election_timers};
+use crate::raft::process::{Answer, Ask, Message, Node, Reads};
+use crate::raft::server::Server;
+
+/// The key whose value the replicas show.
+const KEY: &str = KEYS[0];
+const STALE: &str = "stale";
+const STALE_READ: &str = "Stale read";
+/// The width of a node's label, in units.
+const LABEL_WIDTH: f32 = 5.2;
+
+struct Store {
+    /// From left to right.
+    clients: Vec<NodeId>,
+    replicas: Vec<NodeId>,
+    /// The newest committed value of [`KEY`].
+    committed: u32,
+    sentences: Vec<String>,
+}
+
+pub(super) fn view(run: &Scene<Kv>) -> (Topology, Mechanism) {
+    let settings = run.config();
+    let node = |id| match run.node(id) {
+        Node::Client(client) => Some(client_node(run, client)),
+        Node::Server(server) => Some(replica_node(run, id, server)),
+    };
+    let reads_from = |client: NodeId, replica| {
+        settings.users.reads == Reads::Follower
+            && settings.client(client).is_some()
+            && settings.nearest(client) == replica
+    };
+    let mut cluster = ClusterView::of(run)
+        .nodes(node)
+        .messages(|flight| style(run, flight))
+        .links(|from, to| is_linked(run, from, to) || reads_from(from, to))
+        .build();
+    show_election_timers(run, &mut cluster);
+    let committed = run.system.commits.latest(KEY);
+    let mut sentences = vec![format!(
+        "The latest committed value of {KEY} is {committed}."
+    )];
+    sentences.extend(run.ids().filter_map(|id| describe(run, id)));
+    let store = Store {
+        clients: settings.clients().collect(),
+        replicas: settings.members_from_leader().collect(),
+        committed,
+        sentences,
+    };
+    (cluster, Mechanism::new(store))
+}
+
+/// Clients never rest, so only elections and stale reads are always worth slowing down for.
+pub(super) fn interest(run: &Scene<Kv>, flight: &Flight<'_, Message>) -> Interest {
+    match flight.message {
+        Message::RequestVote { .. } | Message::Vote { .. } => messages::interest(run, flight),
+        _ if read_result(run, flight).is_some_and(|(.., is_stale)| is_stale) => Interest::Notable,
+        _ => Interest::Routine,
+    }
+}
+
+/// The key of an operation, and the value if it is a write.
+fn operands(ask: &Ask) -> (&str, Option<u32>) {
+    match ask {
+        Ask::Write(Request::Put { key, value }) => (key, Some(number(value))),
+        Ask::Get(key) | Ask::Write(Request::Get { key }) => (key, None),
+        Ask::Read | Ask::Write(_) => (KEY, None),
+    }
+}
+
+fn replica_node(run: &Scene<Kv>, id: NodeId, server: &Server) -> TopologyNode {
+    let value = number(&server.chat.value(KEY));
+    let is_stale = value != run.system.commits.latest(KEY);
+    TopologyNode {
+        state: format!("{KEY} = {value}").into(),
+        caption: if is_stale { STALE } else { "" }.into(),
+        tone: colour(value),
+        filled: value > 0,
+        ..role_node(run, id, server)
+    }
+}
+
+/// What a client waits for, or else how its last operation ended.
+fn client_node(run: &Scene<Kv>, client: &Client) -> TopologyNode {
+    let (state, caption, tone) = match (&client.open, &client.last) {
+        (Some(open), _) => match operands(&open.ask) {
+            (key, Some(value)) => (format!("write {key} = {value}"), "waiting", colour(value)),
+            (key, None) => (format!("read {key}"), "waiting", Tone::Muted),
+        },
+        (None, Some(last)) => match (operands(&last.ask), last.answer.as_deref().map(number)) {
+            (_, None) => ("no reply".into(), "timed out", Tone::Bad),
+            ((key, Some(value)), _) => (format!("wrote {key} = {value}"), "", colour(value)),
+            ((key, None), Some(value)) => {
+                let is_stale = run.system.commits.is_stale(key, value, last.since);
+                let caption = if is_stale { STALE_READ } else { "" };
+                (format!("read {key} = {value}"), caption, colour(value))
+            }
+        },
+        (None, None) => (String::new(), "", Tone::Muted),
+    };
+    TopologyNode {
+        kind: NodeKind::Client,
+        state: state.into(),
+        caption: caption.into(),
+        tone,
+        ..TopologyNode::default()
+    }
+}
+
+/// The key and value that a reply brings to a waiting reader, and whether the value is stale.
+fn read_result<'a>(
+    run: &'a Scene<Kv>,
+    flight: &Flight<'_, Message>,
+) -> Option<(&'a str, u32, bool)> {
+    let (Message::Reply { number: id, answer }, Node::Client(client)) =
+        (flight.message, run.node(flight.to))
+    else {
+        return None;
+    };
+    let open = client.open.as_ref().filter(|open| open.number == *id)?;
+    match (operands(&open.ask), answer) {
+        ((key, None), Answer::Value(value) | Answer::Done(Ok(value))) => {
+            let value = number(value);
+            let is_stale = run.system.commits.is_stale(key, value, open.since);
+            Some((key, value, is_stale))
+        }
+        _ => None,
+    }
+}
+
+fn style(run: &Scene<Kv>, flight: &Flight<'_, Message>) -> MessageStyle {
+    let raft = || messages::style(flight.message).tone(Tone::Muted).detail("");
+    if let Some((key, value, is_stale)) = read_result(run, flight) {
+        let reply = MessageStyle::reply(format!("{key} = {value}")).tone(colour(value));
+        return reply.detail(if is_stale { STALE } else { "" });
+    }
+    match flight.message {
+        Message::Request { ask, .. } => match operands(ask) {
+            (key, Some(value)) => {
+                MessageStyle::request(format!("Write {key} = {value}")).tone(colour(value))
+            }
+            (key, None) => MessageStyle::request(format!("Read {key}")).tone(Tone::Ink),
+        },
+        Message::Reply { .. } => messages::style(flight.message),
+        Message::AppendEntries { entries, .. } => {
+            let newest = entries
+                .0
+                .iter()
+                .rev()
+                .find_map(|entry| match &entry.update {
+                    Update::Request {
+                        request: put @ Request::Put { value, .. },
+                        ..
+                    } => Some(raft().tone(colour(number(value))).detail(put.to_string())),
+                    _ => None,
+                });
+            newest.unwrap_or_else(raft)
+        }
+        _ => raft(),
+    }
+}
+
+fn describe(run: &Scene<Kv>, id: NodeId) -> Option<String> {
+    let name = run.name(id);
+    Some(match run.node(id) {
+        _ if run.is_down(id) => return None,
+        Node::Server(server) => {
+            let node = replica_node(run, id, server);
+            let stale = (!node.caption.is_empty()).then_some(", which is stale");
+            format!(
+                "Replica {name} holds {}{}.",
+                node.state,
+                stale.unwrap_or("")
+            )
+        }
+        Node::Client(client) => {
+            let node = client_node(run, client);
+            match (&client.open, &client.last.as_ref().map(|last| &last.answer)) {
+                (Some(_), _) => format!("{name} is waiting to {}.", node.state),
+                (None, None) => return None,
+                (None, Some(None)) => format!("The last request of {name} timed out."),
+                _ if node.caption.is_empty() => format!("{name} {}.", node.state),
+                _ => format!("{name} {}, which is a stale read.", node.state),
+            }
+        }
+    })
+}
+
+impl Store {
+    /// The clients in a row above an arc of replicas, which keeps their links off each other.
+    fn layout(&self, cluster: &Topology, pen: &Pen) -> ClusterLayout {
+        let (unit, area) = (pen.unit, pen.area);
+        let columns = self.clients.len().max(self.replicas.len()) as f32;
+        // With room to spare, labels stand beside the nodes and the links get the height.
+        let is_wide = area.width >= (columns + 1.0) * unit * 11.0;
+        let label = if is_wide { 0.0 } else { unit * 3.7 };
+        let radius = (area.height * 0.075).min(area.width / columns * 0.3);
+        let radius = radius.clamp(unit * 0.8, unit * 2.2);
+        let margin = match is_wide {
+            true => (radius + unit * 7.0).max(area.width / 2.0 - columns * area.height * 0.28),
+            false => area.width / columns / 2.0,
+        };
+        let (top, bottom) = (label + radius * 1.3, label + radius * 1.3);
+        let inner = Rect::new(
+            area.x + margin,
+            area.y + top,
+            area.width - 2.0 * margin,
+            area.height - top - bottom,
+        );
+        let across = |place: usize, count: usize| match count {
+            1 => 0.5,
+            _ => place as f32 / (count - 1) as f32,
+        };
+        let mut places = vec![Point::default(); cluster.nodes.len()];
+        let mut sides = vec![Side::Below; cluster.nodes.len()];
+        let outward = |x: f32| if x < 0.5 { Side::Left } else { Side::Right };
+        for (place, id) in self.clients.iter().enumerate() {
+            let x = across(place, self.clients.len());
+            places[id.index()] = inner.at(x, 0.0);
+            sides[id.index()] = if is_wide { outward(x) } else { Side::Above };
+        }
+        for (place, id) in self.replicas.iter().enumerate() {
+            let x = across(place, self.replicas.len());
+            let rise = if self.replicas.len() > 2 { 0.36 } else { 0.0 };
+            places[id.index()] = inner.at(x, 1.0 - rise * (2.0 * x - 1.0) * (2.0 * x - 1.0));
+            sides[id.index()] = if is_wide { outward(x) } else { Side::Below };
+        }
+        let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+        for (spot, side) in layout.spots.iter_mut().zip(sides) {
+            spot.side = side;
+        }
+        layout
+    }
+
+    fn paint_committed(&self, pen: &mut Pen) {
+        let (unit, corner) = (pen.unit, pen.area.at(1.0, 1.0));
+        let value = format!("{KEY} = {}", self.committed);
+        let width = pen.small(Tone::Ink).bold().width(&value) + unit;
+        let chip = Rect::new(corner.x - width, corner.y - unit * 1.45, width, unit * 1.45);
+        pen.entry(chip, &[&value], colour(self.committed), true);
+        let end = chip.at(0.0, 0.5).moved(-unit * 0.4, 0.0);
+        pen.text("committed", end, pen.small(Tone::Muted).right());
+    }
+}
+
+impl Diagram for Store {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        let mut cluster = cluster.clone();
+        if pen.shows("staleness") {
+            self.paint_committed(pen);
+        }
+        if pen.is_narrow() {
+            cluster.timer_name = Label::default();
+        }
+        pen.legend(&cluster);
+        let columns = self.clients.len().max(self.replicas.len()) as f32;
+        let is_tight = pen.area.width < columns * LABEL_WIDTH * pen.unit;
+        for node in &mut cluster.nodes {
+            if !pen.shows("staleness") && [STALE, STALE_READ].contains(&&*node.caption) {
+                node.caption = Label::default();
+            } else if &*node.caption == STALE_READ {
+                (node.role, node.tone) = (std::mem::take(&mut node.caption), Tone::Bad);
+            }
+            if is_tight && &*node.role == "Follower" {
+                node.role = Label::default();
+            }
+        }
+        for message in &mut cluster.messages {
+            match (&*message.detail == STALE, pen.shows("staleness")) {
+                (true, true) => message.tone = Tone::Bad,
+                (true, false) => message.detail = Label::default(),
+                (false, _) => {}
+            }
+        }
+        self.layout(&cluster, pen).paint(&cluster, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        self.sentences.clone()
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["staleness"]
+    }
+}

@@ -1,0 +1,168 @@
+//! The latest entries of every log, as the result picture and the mechanism both show them.
+
+use std::ops::RangeInclusive;
+
+use faultline_runtime::text::shortened;
+use faultline_sim::{NodeId, Status, World};
+use faultline_view::{Label, Tone};
+
+use super::chat::Request;
+use super::log::{Entry, Update};
+use super::nodes;
+use super::process::Node;
+use super::server::Role;
+
+/// No view shows more entries of a log than this.
+pub const SHOWN_MAX: u32 = 8;
+/// The palette's colours without grey and black.
+const COLOURS: u32 = 6;
+
+/// The colour of a term.
+pub fn term_tone(term: u32) -> Tone {
+    match term {
+        0 => Tone::Muted,
+        _ => Tone::Series(((term - 1) % COLOURS) as u8),
+    }
+}
+
+/// The ends of all logs.
+pub struct Logs {
+    pub rows: Vec<Row>,
+    /// The highest index in any log.
+    last: u32,
+}
+
+/// The end of one node's log.
+pub struct Row {
+    pub node: NodeId,
+    pub is_leader: bool,
+    pub is_down: bool,
+    /// The node cannot exchange messages with that of the row above.
+    pub is_cut_off: bool,
+    pub term: u32,
+    /// The index of its last entry, and of the last one that it knows to be committed.
+    pub last: u32,
+    pub committed: u32,
+    cells: Vec<Cell>,
+}
+
+/// One entry.
+pub struct Cell {
+    pub index: u32,
+    /// None for an entry that a snapshot has replaced.
+    pub term: Option<u32>,
+    /// What it does, in ever shorter words.
+    pub wordings: Vec<Label>,
+}
+
+impl Logs {
+    pub fn of(world: &World<Node>) -> Self {
+        let last = nodes(world).map(|id| world.disk(id).log.last().index);
+        let last = last.max().unwrap_or(0);
+        let first = last.saturating_sub(SHOWN_MAX) + 1;
+        let row = |node: NodeId| {
+            let Node::Server(server) = world.node(node) else {
+                return None;
+            };
+            let (disk, above) = (world.disk(node), NodeId(node.0 - 1));
+            let cell = |index| {
+                let entry = disk.log.entry(index);
+                Cell {
+                    index,
+                    term: entry.map(|entry| entry.term),
+                    wordings: entry.map_or_else(|| vec!["snapshot".into(), "…".into()], wordings),
+                }
+            };
+            let network = world.network();
+            Some(Row {
+                node,
+                is_leader: world.is_up(node) && matches!(server.role, Role::Leader(_)),
+                is_down: world.status(node) == Some(Status::Down),
+                is_cut_off: node.0 > 1 && network.group(above) != network.group(node),
+                term: disk.term,
+                last: disk.log.last().index,
+                committed: server.commit_index,
+                cells: (first..=disk.log.last().index).map(cell).collect(),
+            })
+        };
+        let rows = nodes(world).filter_map(row).collect();
+        Self { rows, last }
+    }
+
+    /// The indexes of a table with so many columns, which follows the longest log.
+    pub fn window(&self, columns: u32) -> RangeInclusive<u32> {
+        let last = self.last.max(columns);
+        last + 1 - columns..=last
+    }
+
+    /// Runs of indexes with one term, each as first index, last index and term. Where logs
+    /// conflict, the newer term counts.
+    pub fn terms(&self, window: RangeInclusive<u32>) -> Vec<(u32, u32, u32)> {
+        let mut runs: Vec<(u32, u32, u32)> = Vec::new();
+        for index in window {
+            let terms = self.rows.iter().filter_map(|row| row.cell(index)?.term);
+            match (terms.max(), runs.last_mut()) {
+                (Some(term), Some(run)) if run.2 == term => run.1 = index,
+                (Some(term), _) => runs.push((index, index, term)),
+                (None, _) => {}
+            }
+        }
+        runs
+    }
+}
+
+impl Row {
+    pub fn cell(&self, index: u32) -> Option<&Cell> {
+        self.cells.iter().find(|cell| cell.index == index)
+    }
+
+    /// The row as a sentence.
+    pub fn describe(&self) -> String {
+        let (node, committed) = (self.node, self.committed);
+        let Some(cell) = self.cells.last() else {
+            return match self.last {
+                0 => format!("The log of node {node} is empty."),
+                last => format!("The log of node {node} ends at index {last}."),
+            };
+        };
+        let term = cell.term.map(|term| format!(" of term {term}"));
+        format!(
+            "The log of node {node} ends at index {} with “{}”{}, and its commit index is {committed}.",
+            self.last,
+            cell.wordings[0],
+            term.unwrap_or_default(),
+        )
+    }
+}
+
+impl Cell {
+    pub fn tone(&self) -> Tone {
+        self.term.map_or(Tone::Hair, term_tone)
+    }
+}
+
+fn wordings(entry: &Entry) -> Vec<Label> {
+    let (full, short): (String, Option<String>) = match &entry.update {
+        Update::NoOp => ("no-op".into(), None),
+        Update::Members(members) => match &*members.learners {
+            [] => (format!("{} vote", members.voters.len()), None),
+            [.., node] => (format!("{node} learns"), Some("learns".into())),
+        },
+        Update::Request { request, .. } => match request {
+            Request::CreateAccount { name, .. } => (request.to_string(), Some(format!("+{name}"))),
+            Request::Login { .. } => (request.to_string(), Some("login".into())),
+            // The client's own texts differ only in their number.
+            Request::Say { text } => {
+                let number = text.strip_prefix("text ");
+                (text.to_string(), number.map(|number| format!("#{number}")))
+            }
+            _ => (request.to_string(), None),
+        },
+    };
+    // A user's text can be longer than any box.
+    let length = full.chars().count();
+    let starts = [8, 4].into_iter().filter(|chars| length > chars + 2);
+    let starts: Vec<String> = starts.map(|chars| shortened(&full, chars)).collect();
+    let all = [full].into_iter().chain(short).chain(starts);
+    all.map(Label::from).collect()
+}

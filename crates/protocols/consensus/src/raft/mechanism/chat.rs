@@ -1,0 +1,174 @@
+//! The chat window: the messages that are committed, and the one that the client is sending.
+
+use faultline_sim::World;
+use faultline_view::display::{Dash, Family, Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, Pen, TextStyle};
+use faultline_view::{Label, Tone, measure};
+
+use crate::raft::chat::Request;
+use crate::raft::client::Client;
+use crate::raft::most_applied;
+use crate::raft::process::{Ask, CLIENT, Node};
+
+/// No canvas has room for more messages.
+const SHOWN_MAX: usize = 12;
+
+/// The latest messages, newest first.
+pub(super) struct ChatWindow(Vec<Bubble>);
+
+struct Bubble {
+    /// Such as "alice to bob".
+    heading: String,
+    text: Label,
+    is_committed: bool,
+}
+
+impl Bubble {
+    fn new(between: Option<(&Label, &Label)>, text: &Label, is_committed: bool) -> Self {
+        Self {
+            heading: between.map_or("to everybody".into(), |(from, to)| {
+                format!("{from} to {to}")
+            }),
+            text: text.clone(),
+            is_committed,
+        }
+    }
+
+    /// Draws the outline, and a check mark at its right end once the message is committed.
+    fn frame(&self, rect: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let edge = match self.is_committed {
+            true => Stroke::new(Tone::Hair, 1.3),
+            false => Stroke::new(Tone::Muted, 1.5).dashed(Dash::Dashed),
+        };
+        pen.list
+            .rect(rect, unit * 0.55, Some(Tone::Paper.into()), Some(edge));
+        if self.is_committed {
+            let at = rect.at(1.0, 1.0).moved(-unit * 0.85, -unit * 0.85);
+            pen.badge(at, unit * 0.45, Badge::Check, Tone::Ink);
+        }
+    }
+}
+
+impl ChatWindow {
+    pub fn of(world: &World<Node>, client: &Client) -> Self {
+        let Some((_, server)) = most_applied(world) else {
+            return Self(Vec::new());
+        };
+        let chat = &server.chat;
+        let open = client.open.iter();
+        let open = open.filter(|open| chat.response(CLIENT, open.number).is_none());
+        let sending = open.filter_map(|open| match &open.ask {
+            Ask::Write(Request::Say { text }) => Some(Bubble::new(None, text, false)),
+            Ask::Write(Request::Send { from, to, text }) => {
+                Some(Bubble::new(Some((from, to)), text, false))
+            }
+            _ => None,
+        });
+        let committed = chat.newest_first();
+        let committed = committed.map(|(between, text)| Bubble::new(between, text, true));
+        Self(sending.chain(committed).take(SHOWN_MAX).collect())
+    }
+
+    pub fn describe(&self) -> Vec<String> {
+        let sentence = |bubble: &Bubble| {
+            let state = match bubble.is_committed {
+                true => "is committed",
+                false => "is not committed yet",
+            };
+            format!(
+                "The message “{}” ({}) {state}.",
+                bubble.text, bubble.heading
+            )
+        };
+        self.0.iter().rev().map(sentence).collect()
+    }
+
+    /// A window with as many of the latest messages as fit, the newest at the bottom.
+    pub fn paint_column(&self, area: Rect, pen: &mut Pen) {
+        let (unit, small) = (pen.unit, pen.small(Tone::Muted));
+        let style = pen.body(Tone::Ink).bold();
+        pen.panel(area);
+        pen.reserve(area);
+        let (heading, room) = area.inset(unit * 0.5, unit * 0.5).split_top(unit * 1.7);
+        let title = pen.text("Chat", heading.at(0.0, 0.4).moved(2.0, 0.0), style);
+        let end = heading.at(1.0, 0.4).moved(-2.0, 0.0);
+        let key = pen.text("committed", end, small.right());
+        if key.x - title.right() > unit * 1.4 {
+            let at = Point::new(key.x - unit * 0.7, end.y);
+            pen.badge(at, unit * 0.45, Badge::Check, Tone::Ink);
+        }
+        let (line, gap) = (style.line_height(), unit * 0.35);
+        let (mut fitting, mut used) = (Vec::new(), 0.0);
+        for bubble in &self.0 {
+            let lines = wrap(&bubble.text, room.width - unit * 2.2, style);
+            let height = line * (lines.len() + 1) as f32 + unit * 0.5;
+            if used + height > room.height {
+                break;
+            }
+            used += height + gap;
+            fitting.push((bubble, lines, height));
+        }
+        let mut y = room.y;
+        for (bubble, lines, height) in fitting.into_iter().rev() {
+            bubble.frame(Rect::new(room.x, y, room.width, height), pen);
+            let mut at = Point::new(room.x + unit * 0.6, y + unit * 0.25 + line / 2.0);
+            let width = room.width - unit * 1.2;
+            pen.text_within(&[&bubble.heading, "private"], at, small, width);
+            for words in lines {
+                at.y += line;
+                pen.text(words, at, style);
+            }
+            y += height + gap;
+        }
+    }
+
+    /// One line with as many of the latest messages as fit, the newest on the right.
+    pub fn paint_strip(&self, area: Rect, pen: &mut Pen) {
+        let (unit, style) = (pen.unit, pen.small(Tone::Ink).bold());
+        pen.panel(area);
+        pen.reserve(area);
+        let title = pen.text("Chat", area.at(0.0, 0.5).moved(unit * 0.6, 0.0), style);
+        let mut x = title.right() + unit * 0.5;
+        let (room, padding, gap) = (area.right() - x, unit * 2.2, unit * 0.35);
+        let (mut fitting, mut used) = (Vec::new(), 0.0);
+        for bubble in &self.0 {
+            let limit = room - padding - gap - 1.0;
+            let text =
+                match measure::fit(&bubble.text, limit, style.size, style.weight, Family::Sans) {
+                    (start, true) => format!("{start}…"),
+                    (whole, false) => whole.to_owned(),
+                };
+            let width = style.width(&text) + padding;
+            used += width + gap;
+            if used > room {
+                break;
+            }
+            fitting.push((bubble, text, width));
+        }
+        for (bubble, text, width) in fitting.into_iter().rev() {
+            let rect = Rect::new(x, area.y, width, area.height).inset(0.0, unit * 0.35);
+            bubble.frame(rect, pen);
+            pen.text(&text, rect.at(0.0, 0.5).moved(unit * 0.6, 0.0), style);
+            x += width + gap;
+        }
+    }
+}
+
+/// Breaks a text into lines: between words, or within a word that is longer than a line.
+fn wrap(text: &str, width: f32, style: TextStyle) -> Vec<&str> {
+    let (mut lines, mut rest) = (Vec::new(), text);
+    while style.width(rest) > width {
+        let ends = rest.char_indices().map(|(at, _)| at).skip(1);
+        let ends = ends.take_while(|at| style.width(&rest[..*at]) <= width);
+        let Some(end) = ends.last() else { break };
+        let space = rest[..end]
+            .rfind(' ')
+            .filter(|_| !rest[end..].starts_with(' '));
+        let (line, after) = rest.split_at(space.unwrap_or(end));
+        lines.push(line);
+        rest = after.trim_start();
+    }
+    lines.push(rest);
+    lines
+}

@@ -1,0 +1,129 @@
+//! Puts the nodes on a ring, with their labels outside it and messages inside.
+
+use faultline_sim::NodeId;
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+use faultline_view::{Tone, Topology};
+
+/// The width of a node's label, and the height of its three lines, in units.
+const LABEL: (f32, f32) = (5.9, 3.8);
+/// How much wider than high the ring may be.
+const ASPECT: f32 = 1.45;
+
+pub(super) struct Ring {
+    /// The cluster's first node is the client.
+    pub has_client: bool,
+    /// Nodes 1 and 2 run on one computer, nodes 3 to 5 on another.
+    pub has_hosts: bool,
+    pub tallies: Vec<Tally>,
+}
+
+/// A candidate's votes.
+pub(super) struct Tally {
+    pub node: NodeId,
+    pub votes: usize,
+    pub voters: usize,
+}
+
+impl Ring {
+    pub fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        let (unit, area) = (pen.unit, pen.area);
+        // The heading's room is kept while it is hidden, so that revealing it moves nothing.
+        let heading = if self.has_hosts { unit * 1.3 } else { 0.0 };
+        let room = area.split_top(heading).1.inset(0.0, heading * 0.15);
+        let is_upright = pen.is_narrow() && !self.has_client && room.height > 0.8 * room.width;
+        let corners = self.corners(cluster.nodes.len(), is_upright);
+        let crowding = (6.0 / corners.len() as f32).min(1.0);
+        let radius = (room.height.min(room.width) * 0.085 * crowding).clamp(unit * 0.8, unit * 2.2);
+        let rim = radius * 1.25 + 1.0;
+        let beside = rim + LABEL.0 * unit;
+        let (left, right, below) = match (is_upright, self.has_client) {
+            (true, _) => (LABEL.0 * unit / 2.0, LABEL.0 * unit / 2.0, LABEL.1 * unit),
+            (false, true) if pen.is_narrow() => (beside * 0.5, beside, 0.0),
+            (false, true) => (rim + unit * 4.0, beside, 0.0),
+            (false, false) => (beside, beside, 0.0),
+        };
+        let height = room.height - 2.0 * rim - below;
+        let free = room.width - left - right;
+        let width = free.min(height * ASPECT);
+        let x = room.x + left + (free - width) / 2.0;
+        let inner = Rect::new(x, room.y + rim, width, height);
+        let places: Vec<Point> = corners.iter().map(|at| inner.at(at.x, at.y)).collect();
+
+        let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+        for (spot, corner) in layout.spots.iter_mut().zip(&corners) {
+            spot.side = match is_upright {
+                true if corner.y > 0.6 => Side::Below,
+                true if corner.y > 0.1 => Side::Above,
+                false if corner.x < 0.45 => Side::Left,
+                _ => Side::Right,
+            };
+        }
+        let index = |node: NodeId| node.index() - usize::from(!self.has_client);
+        if self.has_hosts && pen.shows("hosts") {
+            let x = |node| places[index(NodeId(node))].x;
+            hosts(area, (x(1).max(x(2)) + x(3).min(x(5))) / 2.0, pen);
+        }
+        layout.paint(cluster, pen);
+        for tally in self.tallies.iter().filter(|_| radius >= unit * 1.35) {
+            let index = index(tally.node);
+            tally.paint(places[index], radius, cluster.nodes[index].tone, pen);
+        }
+    }
+
+    /// The corners of a polygon that fills the unit square, one for each node. Nodes 1 and 2 stand
+    /// on the left with the client between them, so a straight line separates them from the rest.
+    fn corners(&self, count: usize, is_upright: bool) -> Vec<Point> {
+        let corner = |index: usize| {
+            let steps = match (self.has_client, index) {
+                (true, 0) => 0.0,
+                (true, 1) => -1.0,
+                (true, _) => index as f32 - 1.0,
+                (false, _) if count == 2 => index as f32,
+                (false, _) if is_upright => index as f32 + 0.5 - count as f32 / 4.0,
+                (false, _) => index as f32 - 0.5,
+            };
+            Point::default().at_turn(1.0, 0.75 + steps / count as f32)
+        };
+        let corners: Vec<Point> = (0..count).map(corner).collect();
+        let share = |of: fn(&Point) -> f32, corner: &Point| {
+            let low = corners.iter().map(of).fold(f32::MAX, f32::min);
+            let extent = corners.iter().map(of).fold(f32::MIN, f32::max) - low;
+            match extent > 0.01 {
+                true => (of(corner) - low) / extent,
+                false => 0.5,
+            }
+        };
+        let fitted = |corner| Point::new(share(|at| at.x, corner), share(|at| at.y, corner));
+        corners.iter().map(fitted).collect()
+    }
+}
+
+impl Tally {
+    /// One dot for each voter, along the lower edge of the candidate: filled for a vote received.
+    fn paint(&self, center: Point, radius: f32, tone: Tone, pen: &mut Pen) {
+        let pitch = (0.36 / self.voters as f32).min(0.07);
+        let dot = |index: usize| {
+            let from_middle = (self.voters as f32 - 1.0) / 2.0 - index as f32;
+            center.at_turn(radius * 0.68, 0.5 + from_middle * pitch)
+        };
+        let (size, edge) = (radius * pitch * 1.55, Some(Stroke::new(tone, 1.0)));
+        let (received, missing) = (0..self.votes, self.votes..self.voters);
+        pen.list
+            .circles(received.map(dot), size, Some(tone.into()), edge);
+        pen.list
+            .circles(missing.map(dot), size, Some(Tone::Paper.into()), edge);
+    }
+}
+
+fn hosts(area: Rect, border: f32, pen: &mut Pen) {
+    let (unit, style) = (pen.unit, pen.small(Tone::Muted));
+    let (first, rest) = area.split_left(border - area.x - unit * 0.3);
+    let second = rest.split_left(unit * 0.6).1;
+    pen.panel(first);
+    pen.panel(second);
+    let (dx, dy) = (unit * 0.7, unit * 0.9);
+    pen.text("Computer A", first.at(0.0, 0.0).moved(dx, dy), style);
+    let corner = second.at(1.0, 0.0).moved(-dx, dy);
+    pen.text("Computer B", corner, style.right());
+}

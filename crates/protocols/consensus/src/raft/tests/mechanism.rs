@@ -1,0 +1,226 @@
+//! What the stage shows, and commands that name the leader.
+
+use faultline_runtime::testing::{number, play, seek};
+use faultline_runtime::{Interest, Lab, Scenario, System, Values};
+use faultline_sim::Time;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::mechanism::{self, Focus};
+use faultline_view::picture::Stage;
+use faultline_view::{NodeStatus, TopologyNode, legibility};
+
+use super::refusals;
+use crate::kv::Kv;
+use crate::raft::Raft;
+
+fn start<S: System>(scenario: &Scenario) -> Lab {
+    let values = Values::parse(S::info().params, scenario.params).unwrap();
+    let mut lab = Lab::start::<S>(&values, scenario.seed);
+    for (at, command) in scenario.commands {
+        lab.insert(Time::from_millis(*at), command).unwrap();
+    }
+    lab
+}
+
+fn scenario(title: &str, until: &str) -> Lab {
+    let mut scenarios = Raft::info().playground.scenarios.iter();
+    let mut lab = start::<Raft>(scenarios.find(|one| one.title == title).unwrap());
+    seek(&mut lab, until);
+    lab
+}
+
+fn node(lab: &Lab, name: &str) -> TopologyNode {
+    let mut nodes = lab.view().cluster.nodes.into_iter();
+    nodes.find(|node| &*node.name == name).unwrap()
+}
+
+#[track_caller]
+fn expect_described(lab: &Lab, expected: &[&str]) {
+    let said = lab.view().mechanism.describe().join("\n");
+    for words in expected {
+        assert!(said.contains(words), "no {words:?} in {said}");
+    }
+}
+
+#[test]
+fn a_split_vote_shows_two_candidates_with_two_votes_each() {
+    let lab = scenario("A split vote", "4s");
+    for name in ["1", "3"] {
+        let node = node(&lab, name);
+        assert!(node.candidate && node.timer.is_some(), "{node:?}");
+        assert_eq!([&*node.state, &*node.caption], ["term 2", "2 of 5 votes"]);
+    }
+    assert_eq!(node(&lab, "2").timer, None);
+}
+
+#[test]
+fn a_leader_in_the_minority_commits_nothing() {
+    let lab = scenario("Leader in the minority", "10900ms");
+    let nodes = lab.view().cluster.nodes;
+    let leaders: Vec<_> = nodes.iter().filter(|node| node.lead).collect();
+    assert_eq!(leaders.len(), 2);
+    assert!(leaders.iter().all(|node| node.timer.is_none()));
+    assert_ne!(leaders[0].tone, leaders[1].tone);
+    let expected = [
+        "node 2 ends at index 2 with “text 1” of term 1, and its commit index is 1.",
+        "node 4 ends at index 3 with “hello” of term 2, and its commit index is 3.",
+    ];
+    expect_described(&lab, &expected);
+}
+
+#[test]
+fn heartbeats_are_routine_and_replication_is_notable() {
+    let set = "write_every=60s latency=100ms";
+    for (until, name, interest) in [
+        ("3010ms", "AppendEntries", Interest::Notable),
+        ("5s", "Heartbeat", Interest::Routine),
+    ] {
+        let mut lab = play::<Raft>(set, "3s say leader hi", until, 1);
+        while lab.view().cluster.messages.iter().all(|one| one.reply) {
+            lab.step();
+        }
+        let messages = lab.view().cluster.messages;
+        assert!(messages.iter().any(|one| one.name == name), "{messages:?}");
+        assert_eq!(lab.pace().unwrap().interest, interest);
+    }
+}
+
+#[test]
+fn the_chat_shows_a_message_as_committed_only_once_it_is() {
+    let commands = "2s test; 4s crash leader; 4s write hello";
+    let mut lab = play::<Raft>("write_every=60s", commands, "4500ms", 1);
+    let hi = "“hi” (alice to bob) is committed.\nThe message “hello” (to everybody)";
+    expect_described(&lab, &[&format!("{hi} is not committed yet.")]);
+    seek(&mut lab, "15s");
+    expect_described(&lab, &[&format!("{hi} is committed.")]);
+}
+
+#[test]
+fn a_fault_strikes_whoever_leads_when_it_applies() {
+    let commands = "3s crash leader; 3100ms pause leader; 10s pause leader";
+    let mut lab = play::<Raft>("", commands, "9900ms", 1);
+    let heir = number(&lab, "leader").to_string();
+    seek(&mut lab, "10100ms");
+    assert_eq!(node(&lab, "2").status, NodeStatus::Down);
+    assert_eq!(node(&lab, &heir).status, NodeStatus::Paused);
+    let none = "there is no leader right now; wait for an election, or name a node";
+    assert_eq!(refusals(&lab), [none]);
+
+    for fault in ["cut leader>all", "partition leader|1,2,3,4,5,client"] {
+        let lab = play::<Raft>("", &format!("3s transfer 4; 5s {fault}"), "15s", 1);
+        assert_eq!(lab.commands()[1].text, fault);
+        assert!(refusals(&lab).is_empty(), "{:?}", refusals(&lab));
+        assert!(![0.0, 4.0].contains(&number(&lab, "leader")), "{fault}");
+    }
+}
+
+/// Everything illegible in a run's mechanism and result, at a few moments.
+fn illegible(mut lab: Lab, place: &str) -> Vec<String> {
+    let (mut faults, mut list) = (Vec::new(), DisplayList::new());
+    for at in (0..22_000).step_by(1_370) {
+        lab.seek(Time::from_millis(at), u64::MAX);
+        let view = lab.view();
+        for (width, height) in [(358, 340), (703, 239), (740, 390), (1278, 280), (1640, 660)] {
+            let size = Size::new(width as f32, height as f32);
+            mechanism::paint(&view, size, &Focus::default(), &mut list);
+            let mut found = legibility::faults(&list, size);
+            if height > 300 {
+                Stage::new([(&view, size)], &[]).paint([&mut list]);
+                found.extend(
+                    legibility::faults(&list, size)
+                        .iter()
+                        .map(|one| format!("result: {one}")),
+                );
+            }
+            let place = format!("{place}, {width}x{height} at {at} ms");
+            faults.extend(found.iter().map(|fault| format!("{place}: {fault}")));
+        }
+    }
+    faults.extend(refusals(&lab));
+    faults
+}
+
+#[test]
+fn every_scenario_plays_legibly() {
+    let mut faults = Vec::new();
+    for one in Raft::info().playground.scenarios {
+        faults.extend(illegible(start::<Raft>(one), one.title));
+    }
+    for one in Kv::info().playground.scenarios {
+        faults.extend(illegible(start::<Kv>(one), one.title));
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn small_and_large_clusters_are_legible() {
+    let mut faults = Vec::new();
+    let commands = "3s write a message that takes up forty characters; 6s crash leader";
+    for set in [
+        "nodes=1", "nodes=2", "nodes=3", "nodes=5", "nodes=7", "nodes=9",
+    ] {
+        faults.extend(illegible(play::<Raft>(set, commands, "0s", 1), set));
+    }
+    for set in ["nodes=1 clients=1", "nodes=5 clients=5 keys=5", "nodes=9"] {
+        faults.extend(illegible(
+            play::<Kv>(set, "", "0s", 1),
+            &format!("kv {set}"),
+        ));
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn tmp_dump() {
+    use faultline_view::{svg, theme::Theme};
+    for seed in 1..12 {
+        let mut s = Raft::info().playground.scenarios[3];
+        s.seed = seed;
+        let mut lab = start::<Raft>(&s);
+        seek(&mut lab, "4s");
+        eprintln!(
+            "seed {seed}: {} {}",
+            node(&lab, "1").caption,
+            node(&lab, "3").caption
+        );
+    }
+    let commands = "3s write a message that takes up forty characters; 6s crash leader";
+    let labs = [
+        scenario("Leader in the minority", "8650ms"),
+        scenario("A split vote", "3500ms"),
+        play::<Raft>("nodes=9", commands, "8050ms", 1),
+        play::<Raft>("nodes=3", commands, "3050ms", 1),
+        play::<Kv>("nodes=9 clients=5", "", "6100ms", 1),
+        play::<Kv>(
+            "reads=follower partition=true latency=150ms",
+            "",
+            "14400ms",
+            1,
+        ),
+    ];
+    for (i, lab) in labs.iter().enumerate() {
+        let mut body = String::new();
+        let view = lab.view();
+        for (x, y, w, h) in [
+            (0, 0, 860, 520),
+            (870, 0, 358, 340),
+            (0, 530, 1278, 280),
+            (0, 820, 703, 239),
+            (715, 820, 495, 239),
+        ] {
+            let one = svg::mechanism(
+                &view,
+                Size::new(w as f32, h as f32),
+                &Focus::default(),
+                &Theme::LIGHT,
+            );
+            body += &format!("<g transform='translate({x} {y})'>{one}</g>");
+        }
+        let (mut list, size) = (DisplayList::new(), Size::new(358.0, 340.0));
+        Stage::new([(&view, size)], &[]).paint([&mut list]);
+        body += &format!(
+            "<g transform='translate(1240 0)'>{}</g>",
+            svg::write(&list, size, &Theme::LIGHT, Default::default())
+        );
+        std::fs::write(format!("/tmp/w/raft/target/stages/x{i}.svg"), format!("<svg xmlns='http://www.w3.org/2000/svg' width='1600' height='1065'><rect width='100%' height='100%' fill='#888'/>{body}</svg>")).unwrap();
+    }
+}

@@ -170,3 +170,24 @@ pub fn flag(name: &str, is_set: bool) {
         let _ = root.toggle_attribute_with_force(name, is_set);
     }
 }
+
+/// Moves the focus to the first match of `to`, if the keyboard has it within `from`.
+pub fn focus_from(from: &str, to: &str) {
+    let find = |selector: &str| document().query_selector(selector).ok().flatten();
+    if find(&format!("{from}:focus-within :focus-visible")).is_some()
+        && let Some(target) = find(to).and_then(|one| one.dyn_into::<HtmlElement>().ok())
+    {
+        let _ = target.focus();
+    }
+}
+
+/// Once the page shows what is being changed, scrolls an element to the top of the window as far as
+/// the page's length allows.
+pub fn scroll_soon(selector: &'static str) {
+    let scroll = move || {
+        if let Ok(Some(element)) = document().query_selector(selector) {
+            element.scroll_into_view();
+        }
+    };
+    gloo_timers::callback::Timeout::new(0, scroll).forget();
+}

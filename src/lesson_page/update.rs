@@ -1,11 +1,13 @@
 //! What the reader does to a lesson, by whichever part of the page.
 
+use faultline_course::walkthrough::{Request, Screens, Walkthrough};
 use faultline_course::{Address, Panes, RunError, SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
 use faultline_view::{Selection, sentences};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+use super::live::LeadIn;
 use super::paper::{self, Paper};
 use super::{LessonPage, Msg, Over, top};
 use crate::app::dom;
@@ -39,22 +41,35 @@ impl LessonPage {
             }
             Msg::Changed => {
                 self.search_ended(player);
-                self.arrive(ctx, player);
-                self.follow(ctx, player);
+                // The lead-in is the same for everyone, so it leaves the address alone.
+                let leads_in = self.lead_in != LeadIn::Over;
+                self.lead_in(player);
+                self.keep_running(player);
+                if !leads_in || self.is_off_script(player) {
+                    self.arrive(ctx, player);
+                    self.follow(ctx, player);
+                }
+            }
+            Msg::Resized => {
+                let has_room = self.stages.has_room();
+                return std::mem::replace(&mut self.stage_view.has_room, has_room) != has_room;
+            }
+            Msg::Choose(choice) => {
+                self.close_popover(player, true);
+                self.stage_view.choose(choice);
             }
             Msg::Press(press) => self.press(ctx, player, press),
             Msg::Speed(index) => self.set_speed(player, index),
             Msg::Answer(option) => self.answer(ctx, player, option),
             Msg::Set(name, text) => {
-                self.went_back = false;
-                let (to, param) = (self.to(player), [(name.to_owned(), text)]);
-                let refused = refusal(player.change(|session| session.set_in(to, &param)));
-                self.fault = refused.map(|why| (name, why));
+                self.fault = self
+                    .set(player, name.to_owned(), text)
+                    .map(|why| (name, why));
             }
             Msg::Seed(seed) => {
                 self.refused = refusal(player.change(|session| session.set_seed(seed)));
             }
-            Msg::Door(door) => self.open(door),
+            Msg::Door(door) => self.open(player, door),
             Msg::Always(always) => {
                 self.always = always;
                 Door::keep(self.door.filter(|_| always));
@@ -62,12 +77,7 @@ impl LessonPage {
             Msg::Intent(intent) => self.intend(ctx, player, intent),
             Msg::To(panes) => self.to = panes,
             Msg::Over(over) => self.over = over,
-            Msg::Screen => {
-                // Escape leaves full screen without a key for the page. So does a new window.
-                if self.room && !dom::is_full_screen() && !self.has_speaker() {
-                    self.show_to_room(ctx, false);
-                }
-            }
+            Msg::Screen => self.present(ctx, Request::ScreenChanged),
             Msg::Speaker(window, press) => return self.hear_speaker(ctx, player, window, press),
             Msg::Print(what) => {
                 self.paper = Some(player.read(|session| what.of(self.lesson.0, session)));
@@ -95,9 +105,25 @@ impl LessonPage {
         true
     }
 
+    /// Sets a parameter; why not, if it was refused.
+    fn set(&mut self, player: &Player, name: String, value: String) -> Option<AttrValue> {
+        self.walk.intervene();
+        let to = self.to(player);
+        refusal(player.change(|session| session.set_in(to, &[(name, value)])))
+    }
+
     /// Opens a door; what is open already closes.
-    fn open(&mut self, door: Door) {
-        self.door = (self.door != Some(door)).then_some(door);
+    fn open(&mut self, player: &Player, door: Door) {
+        let is_inspected = self.popover.is_some() && door == Door::Break;
+        self.close_popover(player, false);
+        self.door = (is_inspected || self.door != Some(door)).then_some(door);
+        if self.door == Some(Door::Break) {
+            self.stage_view.watch();
+        }
+        if self.door.is_some() {
+            // On a low window, the header makes room for the panel.
+            dom::scroll_soon(".lesson > .event");
+        }
         if self.always {
             Door::keep(self.door.filter(|door| door.lasts()));
         }
@@ -114,7 +140,21 @@ impl LessonPage {
         let end = player.read(Session::end);
         let speed = clock::nearest_speed(player.speed());
         match press {
-            Press::Play => play(player),
+            Press::Play => {
+                self.close_popover(player, false);
+                play(player);
+                self.stage_view.is_live |= player.playing();
+            }
+            Press::SlowMotion => player.toggle_slow_motion(),
+            Press::View => {
+                self.close_popover(player, true);
+                player.read(|session| self.stage_view.cycle(session));
+            }
+            Press::Toggle(node) => {
+                if let Some(command) = player.read(|session| toggle(session, node)) {
+                    self.inject(player, &command);
+                }
+            }
             Press::Forward => player.step(true),
             Press::Back => player.step(false),
             Press::Next => {
@@ -138,20 +178,19 @@ impl LessonPage {
             Press::Onward => self.forward(ctx, player),
             Press::Backward => {
                 let step = player.read(Session::step_index);
-                let back = usize::from(self.playing_to.is_none());
+                let back = usize::from(!self.walk.is_playing());
                 self.go_to_step(player, step.saturating_sub(back));
             }
             Press::Again => {
-                self.guesses.clear();
-                (self.vote, self.played) = (None, None);
-                self.playing_to = None;
+                self.walk.begin_again();
+                self.leave_the_stage(player);
+                self.stage_view.begin_step();
                 player.pause();
                 self.refused = refusal(player.change(Session::begin_again));
-                self.mark(player);
                 self.keep_progress(ctx, player);
             }
             // It might lead to the answer, and lose the hands.
-            Press::Undo | Press::Redo if self.is_voting(player) => {}
+            Press::Undo | Press::Redo if self.ask(player, Walkthrough::is_voting) => {}
             Press::Undo | Press::Redo => {
                 let change = if press == Press::Undo {
                     Session::undo
@@ -163,9 +202,8 @@ impl LessonPage {
                     (true, Press::Undo) => "Taken back.",
                     (true, _) => "Done again.",
                 };
-                self.playing_to = None;
+                self.walk.stop();
                 self.said = words.into();
-                self.mark(player);
             }
             Press::Compare => {
                 player.pause();
@@ -184,18 +222,12 @@ impl LessonPage {
             }
             Press::Door(Door::Code) if self.lesson.0.code.is_none() => {}
             Press::Door(Door::Code) if self.is_written() => self.focus_soon("program"),
-            Press::Door(door) => self.open(door),
-            Press::Words => self.open(Door::Words),
+            Press::Door(door) => self.open(player, door),
+            Press::Words => self.open(player, Door::Words),
             Press::Share => self.over = Some(Over::Share),
             Press::Help => self.over = Some(Over::Help),
             Press::Theme => ctx.props().site.on_theme.emit(()),
-            Press::Present if self.room && (dom::is_full_screen() || !self.has_speaker()) => {
-                self.show_to_room(ctx, false)
-            }
-            Press::Present => {
-                dom::enter_full_screen();
-                self.show_to_room(ctx, true);
-            }
+            Press::Present => self.present(ctx, Request::Toggle),
             Press::Speaker => self.open_speaker(ctx),
             Press::NextLesson => {
                 if let Some(next) = self.lesson.following() {
@@ -205,22 +237,27 @@ impl LessonPage {
             Press::Vote => self.begin_vote(player),
             Press::Hand(choice, change) => self.count_hand(player, choice, change),
             Press::Solve => {
-                let is_offered = self.room && matches!(self.offer(player), Some((_, Press::Solve)));
+                let is_offered =
+                    self.walk.presenting && matches!(self.offer(player), Some((_, Press::Solve)));
                 if let Some(code) = self.lesson.0.code.as_ref().filter(|_| is_offered) {
                     self.intend(ctx, player, Intent::Code(code.solution.clone()));
                 }
             }
             Press::Close if top::close_menu() => {}
             Press::Close if self.cutting || self.selected.what != Selection::None => {
+                self.close_popover(player, true);
                 self.cutting = false;
                 self.selected = Selected::default();
             }
+            Press::Close if self.lead_in == LeadIn::Playing => {
+                player.seek(Time::from_nanos(self.lesson.0.opening.at));
+            }
             Press::Close if self.door.is_some() => self.door = None,
-            Press::Close if self.is_voting(player) => self.vote = None,
-            Press::Close if self.room && !self.has_speaker() => self.show_to_room(ctx, false),
-            Press::Close => {}
+            Press::Close if self.ask(player, Walkthrough::is_voting) => self.walk.close_vote(),
+            Press::Close => self.present(ctx, Request::Escape),
             Press::Break | Press::Restart | Press::Hold | Press::Copy | Press::Join => {
                 faults::press(&self.workspace(ctx, player), press);
+                self.close_popover(player, true);
             }
         }
         if matches!(
@@ -231,12 +268,24 @@ impl LessonPage {
         }
     }
 
+    fn present(&mut self, ctx: &Context<Self>, request: Request) {
+        let screens = Screens {
+            is_full_screen: dom::is_full_screen(),
+            has_speaker: self.has_speaker(),
+        };
+        let is_presenting = screens.is_presenting_after(request, self.walk.presenting);
+        if is_presenting && matches!(request, Request::Toggle) {
+            dom::enter_full_screen();
+        }
+        self.show_to_room(ctx, is_presenting);
+    }
+
     /// Shows the page to a room: in larger letters, without header and strip.
     pub(super) fn show_to_room(&mut self, ctx: &Context<Self>, begins: bool) {
-        if self.room == begins {
+        if self.walk.presenting == begins {
             return;
         }
-        self.room = begins;
+        self.walk.presenting = begins;
         // That is for the speaker alone.
         self.door.take_if(|door| *door == Door::Why);
         ctx.props().site.on_project.emit(begins);
@@ -247,32 +296,33 @@ impl LessonPage {
     fn intend(&mut self, ctx: &Context<Self>, player: &Player, intent: Intent) {
         match intent {
             Intent::Select(selected) => {
+                self.close_popover(player, selected.what == Selection::None);
                 // What is looked at closely stands still.
                 if selected.what != Selection::None {
                     player.pause();
-                    if !matches!(self.door, Some(Door::Break | Door::Inside(_))) {
-                        self.door = Some(Door::Break);
-                    }
+                }
+                let is_inspected = matches!(self.door, Some(Door::Break | Door::Inside(_)));
+                if matches!(selected.what, Selection::Mark(_)) && !is_inspected {
+                    self.door = Some(Door::Break);
                 }
                 self.refused = None;
                 self.selected = selected;
             }
+            Intent::Offer(selected, anchor) => self.open_popover(player, selected, anchor),
+            Intent::Inject(text) => self.inject(player, &text),
+            Intent::Set(name, value) => self.refused = self.set(player, name, value),
+            Intent::Start(run) => self.start(player, &run),
             Intent::Cut(cutting) => {
                 player.pause();
                 self.cutting = cutting;
+                self.stage_view.watch();
                 dom::reveal_soon("#drawer section:has(#divide)");
             }
-            Intent::Seek(at) => player.seek(Time::from_nanos(at)),
-            Intent::Place { at, text } => {
-                self.went_back = false;
-                let to = self.to(player);
-                let placed = player.change(|session| {
-                    let at = at.map_or_else(|| session.now(), Time::from_nanos);
-                    session.insert_in(to, at, &text)
-                });
-                self.refused = refusal(placed);
-                self.say(player);
+            Intent::Seek(at) => {
+                self.close_popover(player, false);
+                player.seek(Time::from_nanos(at));
             }
+            Intent::Place { at, text } => self.place(player, at, &text),
             Intent::Edit { id, at, text } => {
                 let (to, at) = (self.to_command(player, id), Time::from_nanos(at));
                 let edited = player.change(|session| session.edit_in(to, id, at, &text));
@@ -288,6 +338,7 @@ impl LessonPage {
                 match player.change(|session| session.act_in(to, &action)) {
                     Ok(span) => {
                         self.refused = None;
+                        self.stage_view.watch();
                         player.play_until(player.read(Session::now) + span);
                     }
                     Err(error) => self.refused = Some(error.to_string().into()),
@@ -305,6 +356,9 @@ impl LessonPage {
                     }
                 }
             }
+            Intent::Show(Door::Break) if self.popover.is_some() => {
+                self.open(player, Door::Break);
+            }
             Intent::Show(door) => {
                 if door != Door::Code || !self.is_written() {
                     self.door = Some(door);
@@ -316,6 +370,11 @@ impl LessonPage {
                 self.sought = Some(goal.clone());
                 player.search(goal);
             }
+            Intent::Exploring(is_exploring) => {
+                self.is_exploring = is_exploring;
+                // The panel comes back with what the search has found.
+                self.door = Some(Door::Break);
+            }
             Intent::Hold => player.pause(),
             Intent::Refuse(why) => self.refused = Some(why.into()),
             Intent::Say(words) => self.said = words.into(),
@@ -323,7 +382,7 @@ impl LessonPage {
     }
 
     /// To which panes the reader's doings go.
-    fn to(&self, player: &Player) -> Panes {
+    pub(super) fn to(&self, player: &Player) -> Panes {
         match self.to {
             Panes::Only(pane) if pane < player.read(Session::pane_count) => self.to,
             _ => Panes::All,
@@ -339,7 +398,7 @@ impl LessonPage {
     }
 
     /// When time has come to rest, says what there is to see; while it runs that would be noise.
-    fn say(&mut self, player: &Player) {
+    pub(super) fn say(&mut self, player: &Player) {
         let at = player.read(|session| clock::spoken(session.now().as_nanos()));
         let panes = 0..player.read(Session::pane_count);
         let seen = panes.filter_map(|pane| {
@@ -408,7 +467,15 @@ fn play(player: &Player) {
     player.play_until(end);
 }
 
+/// The command that crashes a node, or restarts it if it is down.
+fn toggle(session: &Session, node: usize) -> Option<String> {
+    let lab = session.lab(session.followed_pane());
+    let node = lab.inspect(lab.node_names().get(node)?)?;
+    let [crash, restart, ..] = faults::to_node(&node);
+    crash.command.or(restart.command).ok()
+}
+
 /// Why something was refused, if it was.
-fn refusal<T>(outcome: Result<T, RunError>) -> Option<AttrValue> {
+pub(super) fn refusal<T>(outcome: Result<T, RunError>) -> Option<AttrValue> {
     outcome.err().map(|error| error.to_string().into())
 }

@@ -9,6 +9,7 @@ mod lessons;
 mod link;
 mod link_fuzz;
 mod lint;
+mod pacing;
 mod prose;
 mod recording;
 mod run_file;
@@ -20,6 +21,7 @@ mod stored;
 mod story;
 mod text;
 mod tiny;
+mod walkthrough;
 
 use faultline_script::memory::Counting;
 

@@ -22,8 +22,6 @@ pub struct Judge {
 #[derive(Clone, Debug)]
 pub struct Wrong {
     pub answer: Arc<Operation>,
-    /// What was over last before its client asked, and says otherwise.
-    pub against: Option<Arc<Operation>>,
 }
 
 /// What a key holds, says an operation.
@@ -65,13 +63,8 @@ impl Judge {
             }
             return;
         };
-        let answer = of_key[operation];
-        let before = of_key.iter().filter(|one| {
-            one.end.is_some_and(|end| end < answer.start) && value(one) != value(answer)
-        });
         self.wrong = Some(Wrong {
-            answer: Arc::clone(answer),
-            against: before.max_by_key(|one| one.end).map(|one| Arc::clone(one)),
+            answer: Arc::clone(of_key[operation]),
         });
     }
 }

@@ -4,7 +4,7 @@
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::display::{Point, Rect};
-use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen, Side};
+use faultline_view::mechanism::{Badge, ClusterLayout, Diagram, Mechanism, Pen, Side};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::Kv;
@@ -286,7 +286,14 @@ impl Diagram for Store {
                 (false, _) => {}
             }
         }
-        self.layout(&cluster, pen).paint(&cluster, pen);
+        let layout = self.layout(&cluster, pen);
+        layout.paint(&cluster, pen);
+        for (node, spot) in cluster.nodes.iter().zip(&layout.spots) {
+            if &*node.role == STALE_READ {
+                let screen = spot.center.moved(0.0, -spot.half.1 * 0.2);
+                pen.badge(screen, spot.half.1 * 0.58, Badge::Cross, Tone::Bad);
+            }
+        }
     }
 
     fn describe(&self) -> Vec<String> {

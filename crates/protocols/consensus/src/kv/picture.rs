@@ -11,12 +11,15 @@ use faultline_view::picture::*;
 use faultline_view::{Tone, View};
 
 use super::Kv;
+use super::freshness::number;
 use super::judge::{Wrong, value};
 use crate::raft::leader;
 use crate::raft::picture::who_leads;
 
 /// So many seconds are shown, the latest.
 const SHOWN: f64 = 4.0;
+/// A read that is quicker than this, in seconds, has its result beside its box.
+const QUICK: f64 = 0.5;
 /// The palette's colours without grey and black.
 const COLOURS: u32 = 6;
 
@@ -41,8 +44,8 @@ fn headline(run: &Scene<Kv>) -> Block {
         None if judge.is_linearizable().is_none() => {
             figure.and("answers are linearizable.\nThe rest are undecided")
         }
-        None => figure.and("answers,\nand one order explains them all"),
-        Some(Wrong { answer, .. }) => {
+        None => figure.and("answers so far,\nall linearizable"),
+        Some(Wrong { answer }) => {
             let client = run.name(NodeId(answer.client as u32));
             let held = value(answer).filter(|held| !held.is_empty());
             let held = held.unwrap_or("nothing");
@@ -60,10 +63,6 @@ pub(super) fn colour(value: u32) -> Tone {
         0 => Tone::Muted,
         _ => Tone::Series((value % COLOURS) as u8),
     }
-}
-
-fn lane(node: NodeId) -> String {
-    format!("lane {node}")
 }
 
 /// Each machine with the clients that are near it; a cut cable runs between them.
@@ -93,7 +92,7 @@ fn stage(run: &Scene<Kv>) -> Picture {
         for client in near {
             let name = text(run.name(client)).strong().node(run.name(client));
             let asked = track(span.0, span.1, asked(run, client, span.0));
-            rows.push([name, asked.named(lane(client)).high(2.0)]);
+            rows.push([name, asked.high(2.0)]);
         }
         let name = text(run.name(id)).round();
         let name = match leader(run).is_some_and(|(leader, _)| leader == id) {
@@ -103,27 +102,12 @@ fn stage(run: &Scene<Kv>) -> Picture {
         let held = track(span.0, span.1, held(run, id, span.0));
         rows.push([name.node(run.name(id)), held.high(1.0)]);
     }
-    let picture = Picture::new(grid(rows).gap(0.3));
-    match &run.system.judge.wrong {
-        Some(Wrong {
-            answer,
-            against: Some(against),
-        }) => {
-            let end = |one: &Operation, at: u64| {
-                let at = Time::from_nanos(at).as_secs_f64();
-                (lane(NodeId(one.client as u32)), at.max(span.0))
-            };
-            let from = end(against, against.end.unwrap_or_default());
-            let line = link(from, end(answer, answer.start)).tone(Tone::Bad);
-            picture.link(line.line(Line::Thick).label("later"))
-        }
-        _ => picture,
-    }
+    Picture::new(grid(rows).gap(0.3))
 }
 
 /// What a client asked and was answered.
 fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
-    let wrong = run.system.judge.wrong.as_ref();
+    let (wrong, commits) = (run.system.judge.wrong.as_ref(), &run.system.commits);
     let is_wrong =
         |one: &Arc<Operation>| wrong.is_some_and(|wrong| Arc::ptr_eq(one, &wrong.answer));
     let own = run
@@ -136,35 +120,50 @@ fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
         .skip(1)
         .map(|one| one.start)
         .chain([run.now().as_nanos()]);
-    let shown = own.zip(next).map(|(one, next)| {
-        let end = Time::from_nanos(one.end.unwrap_or(next));
-        let since = Time::from_nanos(one.start).as_secs_f64();
-        let number = value(one).and_then(|value| value.parse().ok()).unwrap_or(0);
-        let words = match (&one.action, one.end) {
-            (Action::Read { .. }, None) => format!("{}?", one.key),
-            (Action::Read { .. }, _) => format!("{} is {number}", one.key),
-            _ => format!("{} = {number}", one.key),
+    let (mut spans, mut free_from) = (Vec::new(), from);
+    for (one, next) in own.zip(next) {
+        let began = Time::from_nanos(one.start);
+        let end = Time::from_nanos(one.end.unwrap_or(next)).as_secs_f64();
+        if end <= from {
+            continue;
+        }
+        let (key, since) = (&one.key, began.as_secs_f64().max(from));
+        let number = value(one).map_or(0, number);
+        let is_read = matches!(one.action, Action::Read { .. });
+        let is_stale = is_read && one.end.is_some() && commits.is_stale(key, number, began);
+        let (long, short) = match (is_read, one.end) {
+            (true, None) => (format!("{key}?"), "?".into()),
+            (true, _) if is_stale => (format!("{key} is {number} (stale)"), number.to_string()),
+            (true, _) => (format!("{key} is {number}"), number.to_string()),
+            (false, _) => (format!("{key} = {number}"), number.to_string()),
         };
-        let short = text(one.end.map_or("?".to_owned(), |_| number.to_string()))
-            .strong()
-            .centred();
-        let framed = |block: Block| match one.action {
-            _ if one.end.is_none() => block.outlined(Tone::Muted).line(Line::Dashed),
-            Action::Read { .. } if is_wrong(one) => {
-                block.tone(Tone::Bad).outlined(Tone::Bad).line(Line::Thick)
-            }
-            Action::Read { .. } => block.outlined(colour(number)).line(Line::Thick),
+        let framed = |block: Block| match one.end {
+            None => block.outlined(Tone::Muted).line(Line::Dashed),
+            _ if is_wrong(one) => block.outlined(Tone::Bad).line(Line::Thick),
+            _ if is_read => block.outlined(colour(number)).line(Line::Thick),
             _ => block.filled(colour(number)),
         };
-        let wordings = [
-            text(words.replace(' ', "\u{a0}")).strong().centred(),
-            short,
-            Block::default(),
-        ];
-        let block = either(wordings.map(framed)).high(1.0);
-        (since.max(from), end.as_secs_f64(), block)
-    });
-    shown.filter(|(_, end, _)| *end > from).collect()
+        let tone = if is_stale || is_wrong(one) {
+            Tone::Bad
+        } else {
+            Tone::Ink
+        };
+        let wordings =
+            [long, short].map(|words| text(words.replace(' ', "\u{a0}")).strong().tone(tone));
+        let inside = |words: Block| framed(words.centred());
+        let mut boxes = Vec::new();
+        if is_read && one.end.is_some() && end - began.as_secs_f64() < QUICK && free_from < since {
+            let beside = wordings.map(|words| words.across(Align::End));
+            let beside = beside.into_iter().chain([Block::default()]);
+            spans.push((free_from, since, either(beside)));
+        } else {
+            boxes.extend(wordings.map(inside));
+        }
+        boxes.push(framed(Block::default()));
+        spans.push((since, end, either(boxes).high(1.0)));
+        free_from = end;
+    }
+    spans
 }
 
 /// What the first key held on a machine.

@@ -211,7 +211,7 @@ impl Diagram for Replication {
             }
         }
         pen.legend(cluster);
-        self.ring.paint(&revealed(cluster, pen), pen);
+        self.ring.paint(revealed(cluster, pen), pen);
     }
 
     fn describe(&self) -> Vec<String> {

@@ -3,12 +3,14 @@
 use faultline_sim::NodeId;
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side};
-use faultline_view::{Tone, Topology};
+use faultline_view::{NodeKind, Tone, Topology};
 
 /// The width of a node's label, and the height of its three lines, in units.
 const LABEL: (f32, f32) = (5.9, 3.8);
 /// How much wider than high the ring may be.
-const ASPECT: f32 = 1.45;
+const ASPECT: f32 = 1.35;
+/// A lower ring than this, in units, has short labels.
+const ROOMY: f32 = 20.0;
 
 pub(super) struct Ring {
     /// The cluster's first node is the client.
@@ -26,7 +28,7 @@ pub(super) struct Tally {
 }
 
 impl Ring {
-    pub fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+    pub fn paint(&self, mut cluster: Topology, pen: &mut Pen) {
         let (unit, area) = (pen.unit, pen.area);
         // The heading's room is kept while it is hidden, so that revealing it moves nothing.
         let heading = if self.has_hosts { unit * 1.3 } else { 0.0 };
@@ -35,6 +37,11 @@ impl Ring {
         let corners = self.corners(cluster.nodes.len(), is_upright);
         let crowding = (6.0 / corners.len() as f32).min(1.0);
         let radius = (room.height.min(room.width) * 0.085 * crowding).clamp(unit * 0.8, unit * 2.2);
+        let radius = radius.min(if pen.is_narrow() { unit * 1.6 } else { radius });
+        if room.height < ROOMY * unit {
+            forget_settled_votes(&mut cluster);
+        }
+        let cluster = &cluster;
         let rim = radius * 1.25 + 1.0;
         let beside = rim + LABEL.0 * unit;
         let (left, right, below) = match (is_upright, self.has_client) {
@@ -64,6 +71,7 @@ impl Ring {
             let x = |node| places[index(NodeId(node))].x;
             hosts(area, (x(1).max(x(2)) + x(3).min(x(5))) / 2.0, pen);
         }
+        reserve_lanes(&layout, pen);
         layout.paint(cluster, pen);
         for tally in self.tallies.iter().filter(|_| radius >= unit * 1.35) {
             let index = index(tally.node);
@@ -94,7 +102,16 @@ impl Ring {
                 false => 0.5,
             }
         };
-        let fitted = |corner| Point::new(share(|at| at.x, corner), share(|at| at.y, corner));
+        let fitted = |corner| {
+            let (x, y) = (share(|at| at.x, corner), share(|at| at.y, corner));
+            // The upper nodes of an upright ring stand lower, to make room for labels above them.
+            let drop = if is_upright {
+                y * (1.0 - y) * 0.45
+            } else {
+                0.0
+            };
+            Point::new(x, y + drop)
+        };
         corners.iter().map(fitted).collect()
     }
 }
@@ -113,6 +130,35 @@ impl Tally {
             .circles(received.map(dot), size, Some(tone.into()), edge);
         pen.list
             .circles(missing.map(dot), size, Some(Tone::Paper.into()), edge);
+    }
+}
+
+/// Drops "voted for" in every term that has a leader.
+fn forget_settled_votes(cluster: &mut Topology) {
+    let leaders = cluster.nodes.iter().filter(|node| node.lead);
+    let terms: Vec<_> = leaders.map(|node| node.state.clone()).collect();
+    for node in cluster.nodes.iter_mut().filter(|node| !node.candidate) {
+        if terms.contains(&node.state) && node.kind == NodeKind::Server {
+            node.caption = "".into();
+        }
+    }
+}
+
+/// Keeps labels off the spots where messages leave a node for its neighbours on the ring.
+fn reserve_lanes(layout: &ClusterLayout, pen: &mut Pen) {
+    let half = (pen.unit * 0.6).min(layout.radius * 0.6) * 0.6;
+    for from in &layout.spots {
+        let mut others: Vec<Point> = layout.spots.iter().map(|spot| spot.center).collect();
+        others.sort_by(|a, b| {
+            from.center
+                .distance(*a)
+                .total_cmp(&from.center.distance(*b))
+        });
+        for to in others.into_iter().skip(1).take(2) {
+            let heading = from.center.direction_to(to);
+            let at = from.center.along(heading, layout.radius + pen.unit);
+            pen.reserve(Rect::around(at, half, half));
+        }
     }
 }
 

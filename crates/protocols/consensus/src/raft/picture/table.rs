@@ -27,7 +27,7 @@ pub(super) fn logs(run: &Scene<Raft>) -> Block {
     let table = |columns, has_text| table(run, &logs, columns, has_votes, has_text);
     let width = drawing(ROOMY_ENTRY * SHOWN_MAX as f32, 0.0, |_| {});
     let long = column([width, table(SHOWN_MAX, true)]).gap(0.0);
-    let columns = if has_votes { 3 } else { 5 };
+    let columns = if has_votes { 4 } else { 5 };
     let mut tables = vec![long, column([table(columns, true)])];
     if logs.rows.len() > ROWS_WITH_TEXT {
         tables.push(column([table(columns, false)]));
@@ -54,6 +54,10 @@ fn table(run: &Scene<Raft>, logs: &Logs, columns: u32, has_votes: bool, has_text
                 .collect(),
         );
     };
+    if logs.rows.len() < ROWS_WITH_TEXT {
+        let heading = text("Logs").strong().and("  by index").quiet();
+        push(Block::default(), Default::default(), heading.says(""));
+    }
     let indexes = window.clone();
     let indexes = indexes.map(|index| (index, index, caption(&index.to_string()).centred()));
     let heads = ["vote", "timeout"].map(|head| caption(head).says(""));

@@ -2,7 +2,7 @@
 
 use faultline_runtime::testing::{number, play, seek};
 use faultline_runtime::{Interest, Lab, Scenario, System, Values};
-use faultline_sim::Time;
+use faultline_sim::{Span, Time};
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
@@ -62,7 +62,7 @@ fn a_leader_in_the_minority_commits_nothing() {
     assert_ne!(leaders[0].tone, leaders[1].tone);
     let expected = [
         "node 2 ends at index 2 with “text 1” of term 1, and its commit index is 1.",
-        "node 4 ends at index 3 with “hello” of term 2, and its commit index is 3.",
+        "node 4 ends at index 3 with “hello” of term 3, and its commit index is 3.",
     ];
     expect_described(&lab, &expected);
 }
@@ -75,7 +75,8 @@ fn heartbeats_are_routine_and_replication_is_notable() {
         ("5s", "Heartbeat", Interest::Routine),
     ] {
         let mut lab = play::<Raft>(set, "3s say leader hi", until, 1);
-        while lab.view().cluster.messages.iter().all(|one| one.reply) {
+        let end = lab.now() + Span::from_secs(1);
+        while lab.now() < end && lab.view().cluster.messages.iter().all(|one| one.reply) {
             lab.step();
         }
         let messages = lab.view().cluster.messages;

@@ -98,11 +98,11 @@ fn replica_node(run: &Scene<Kv>, id: NodeId, server: &Server) -> TopologyNode {
 fn client_node(run: &Scene<Kv>, client: &Client) -> TopologyNode {
     let (state, caption, tone) = match (&client.open, &client.last) {
         (Some(open), _) => match operands(&open.ask) {
-            (key, Some(value)) => (format!("write {key} = {value}"), "waiting", colour(value)),
-            (key, None) => (format!("read {key}"), "waiting", Tone::Muted),
+            (key, Some(value)) => (format!("writing {key} = {value}"), "", colour(value)),
+            (key, None) => (format!("reading {key}"), "", Tone::Muted),
         },
         (None, Some(last)) => match (operands(&last.ask), last.answer.as_deref().map(number)) {
-            (_, None) => ("no reply".into(), "timed out", Tone::Bad),
+            (_, None) => ("timed out".into(), "", Tone::Bad),
             ((key, Some(value)), _) => (format!("wrote {key} = {value}"), "", colour(value)),
             ((key, None), Some(value)) => {
                 let is_stale = run.system.commits.is_stale(key, value, last.since);
@@ -190,7 +190,7 @@ fn describe(run: &Scene<Kv>, id: NodeId) -> Option<String> {
         Node::Client(client) => {
             let node = client_node(run, client);
             match (&client.open, &client.last.as_ref().map(|last| &last.answer)) {
-                (Some(_), _) => format!("{name} is waiting to {}.", node.state),
+                (Some(_), _) => format!("{name} is {}.", node.state),
                 (None, None) => return None,
                 (None, Some(None)) => format!("The last request of {name} timed out."),
                 _ if node.caption.is_empty() => format!("{name} {}.", node.state),
@@ -205,8 +205,8 @@ impl Store {
     fn layout(&self, cluster: &Topology, pen: &Pen) -> ClusterLayout {
         let (unit, area) = (pen.unit, pen.area);
         let columns = self.clients.len().max(self.replicas.len()) as f32;
-        // With room to spare, labels stand beside the nodes and the links get the height.
-        let is_wide = area.width >= (columns + 1.0) * unit * 11.0;
+        // On a low canvas, labels stand beside the nodes and the links get the height.
+        let is_wide = area.width >= (columns + 1.0) * unit * 11.0 && area.height < unit * 22.0;
         let label = if is_wide { 0.0 } else { unit * 3.7 };
         let radius = (area.height * 0.075).min(area.width / columns * 0.3);
         let radius = radius.clamp(unit * 0.8, unit * 2.2);

@@ -20,6 +20,8 @@ use crate::raft::picture::who_leads;
 const SHOWN: f64 = 4.0;
 /// A read that is quicker than this, in seconds, has its result beside its box.
 const QUICK: f64 = 0.5;
+/// Only the replicas that can be nearest to a client have a row; the mechanism shows all.
+const REPLICAS_SHOWN: usize = 5;
 /// The palette's colours without grey and black.
 const COLOURS: u32 = 6;
 
@@ -72,7 +74,7 @@ fn stage(run: &Scene<Kv>) -> Picture {
     let settings = run.config();
     let mut rows = Vec::new();
     let mut above = None;
-    for id in settings.members_from_leader() {
+    for id in settings.members_from_leader().take(REPLICAS_SHOWN) {
         if above.is_some_and(|above| run.network().is_cut(above, id)) {
             let cut = text("partition").strong().tone(Tone::Bad).centred();
             let line = || {
@@ -152,16 +154,22 @@ fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
             [long, short].map(|words| text(words.replace(' ', "\u{a0}")).strong().tone(tone));
         let inside = |words: Block| framed(words.centred());
         let mut boxes = Vec::new();
-        if is_read && one.end.is_some() && end - began.as_secs_f64() < QUICK && free_from < since {
-            let beside = wordings.map(|words| words.across(Align::End));
+        let before = std::mem::replace(&mut free_from, end);
+        if is_read && one.end.is_some() && end - began.as_secs_f64() < QUICK {
+            let (start, stop, align) = if since - before >= QUICK {
+                (before, since, Align::End)
+            } else {
+                free_from = Time::from_nanos(next).as_secs_f64();
+                (end, free_from, Align::Start)
+            };
+            let beside = wordings.map(|words| words.across(align));
             let beside = beside.into_iter().chain([Block::default()]);
-            spans.push((free_from, since, either(beside)));
+            spans.extend((start < stop).then(|| (start, stop, either(beside))));
         } else {
             boxes.extend(wordings.map(inside));
         }
         boxes.push(framed(Block::default()));
         spans.push((since, end, either(boxes).high(1.0)));
-        free_from = end;
     }
     spans
 }

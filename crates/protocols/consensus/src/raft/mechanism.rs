@@ -22,7 +22,7 @@ use ring::{Ring, Tally};
 const RING_WIDTH: f32 = 29.0;
 const CLIENT_WIDTH: f32 = 4.0;
 /// The least and the greatest width of the logs beside the ring, in units.
-const LOGS_WIDTH: (f32, f32) = (19.0, 36.0);
+const LOGS_WIDTH: (f32, f32) = (17.8, 36.0);
 const CHAT_WIDTH: f32 = 10.5;
 /// A canvas with a wider aspect than this has no result picture beside it.
 const ALONE: f32 = 2.3;

@@ -19,7 +19,20 @@ mod table;
 
 pub(super) fn view(run: &Scene<Raft>) -> View {
     let (cluster, mechanism) = mechanism::view(run);
+    let settings = run.config();
+    let mut variant = match nodes(run).count() {
+        1 => "1 node".to_owned(),
+        count => format!("{count} nodes"),
+    };
+    for (is_on, name) in [
+        (settings.pre_vote, ", pre-vote"),
+        (settings.check_quorum, ", check quorum"),
+    ] {
+        variant.push_str(if is_on { name } else { "" });
+    }
     View {
+        title: "Raft".into(),
+        term: variant.into(),
         headline: headline(run),
         legend: text("Solid: the node knows that the entry is committed. Dashed: not yet."),
         stage: Picture::new(table::logs(run)),

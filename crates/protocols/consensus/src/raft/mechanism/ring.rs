@@ -7,8 +7,8 @@ use faultline_view::{NodeKind, Tone, Topology};
 
 /// The width of a node's label, and the height of its three lines, in units.
 const LABEL: (f32, f32) = (5.9, 3.8);
-/// How much wider than high the ring may be.
-const ASPECT: f32 = 1.35;
+/// How much wider than high the ring may be, without and with the client.
+const ASPECT: [f32; 2] = [1.35, 1.65];
 /// A lower ring than this, in units, has short labels.
 const ROOMY: f32 = 20.0;
 
@@ -41,6 +41,16 @@ impl Ring {
         if room.height < ROOMY * unit {
             forget_settled_votes(&mut cluster);
         }
+        if crowding < 1.0 && (pen.is_narrow() || room.height < ROOMY * unit) {
+            // In a crowd, a plain circle is a follower.
+            for node in cluster
+                .nodes
+                .iter_mut()
+                .filter(|node| &*node.role == "Follower")
+            {
+                (node.role, node.caption) = Default::default();
+            }
+        }
         let cluster = &cluster;
         let rim = radius * 1.25 + 1.0;
         let beside = rim + LABEL.0 * unit;
@@ -52,7 +62,7 @@ impl Ring {
         };
         let height = room.height - 2.0 * rim - below;
         let free = room.width - left - right;
-        let width = free.min(height * ASPECT);
+        let width = free.min(height * ASPECT[usize::from(self.has_client)]);
         let x = room.x + left + (free - width) / 2.0;
         let inner = Rect::new(x, room.y + rim, width, height);
         let places: Vec<Point> = corners.iter().map(|at| inner.at(at.x, at.y)).collect();

@@ -135,7 +135,7 @@ fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
         let is_stale = is_read && one.end.is_some() && commits.is_stale(key, number, began);
         let (long, short) = match (is_read, one.end) {
             (true, None) => (format!("{key}?"), "?".into()),
-            (true, _) if is_stale => (format!("{key} is {number} (stale)"), number.to_string()),
+            (true, _) if is_stale => (format!("{key} is {number}\n(stale)"), number.to_string()),
             (true, _) => (format!("{key} is {number}"), number.to_string()),
             (false, _) => (format!("{key} = {number}"), number.to_string()),
         };

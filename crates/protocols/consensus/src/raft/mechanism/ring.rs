@@ -81,7 +81,9 @@ impl Ring {
             let x = |node| places[index(NodeId(node))].x;
             hosts(area, (x(1).max(x(2)) + x(3).min(x(5))) / 2.0, pen);
         }
-        reserve_lanes(&layout, pen);
+        if !pen.is_narrow() {
+            reserve_lanes(&layout, pen);
+        }
         layout.paint(cluster, pen);
         for tally in self.tallies.iter().filter(|_| radius >= unit * 1.35) {
             let index = index(tally.node);

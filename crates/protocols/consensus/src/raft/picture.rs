@@ -39,7 +39,6 @@ pub(super) fn view(run: &Scene<Raft>) -> View {
         cluster,
         mechanism,
         panels: vec![who_leads(run)],
-        ..View::default()
     }
 }
 

@@ -136,25 +136,14 @@ fn entry(cell: &Cell, is_committed: bool, has_text: bool) -> Block {
     let tone = cell.tone();
     let framed = |block: Block| match is_committed {
         true => block.filled(tone),
-        false => block.outlined(tone).line(Line::Dashed),
+        false => block.tone(tone).outlined(tone).line(Line::Dashed),
     };
     if !has_text {
         return framed(Block::default());
     }
     let worded = |words: &str| {
-        // Each word is a run of its own, so that a lesson can mark it in every wording.
-        let runs = words.split_inclusive(' ').map(|word| Run {
-            words: word.replace(' ', "\u{a0}").into(),
-            size: TextSize::Small,
-            strong: true,
-            marked: false,
-            tone: if is_committed { Tone::Ink } else { tone },
-        });
-        let runs = runs.collect();
-        framed(Block {
-            content: Content::Text(Text { runs }),
-            ..Block::default().centred()
-        })
+        let words = text(words.replace(' ', "\u{a0}"));
+        framed(words.strong().size(TextSize::Small).centred())
     };
     let full = &cell.wordings[0];
     if measure::width(full, 1.0, Weight::Strong, Family::Sans) <= ALWAYS_FITS {

@@ -23,8 +23,10 @@ pub enum LeadIn {
 }
 
 /// The menu that is open on the stage.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Popover {
+    /// The command that it asks to complete; none for the menu of faults.
+    pub prompt: Option<String>,
     /// Where the selected thing is in the window.
     pub anchor: Rect,
     /// Time was running until then when the menu opened.
@@ -94,10 +96,17 @@ impl LessonPage {
         }
     }
 
-    /// Holds time, and offers what can be done to a node or a message.
-    pub(super) fn open_popover(&mut self, player: &Player, selected: Selected, anchor: Rect) {
-        let was_running = self.popover.and_then(|open| open.resume_until);
+    /// Holds time, and offers what can be done to what is selected or asks for a text.
+    pub(super) fn open_popover(
+        &mut self,
+        player: &Player,
+        selected: Selected,
+        prompt: Option<String>,
+        anchor: Rect,
+    ) {
+        let was_running = self.popover.take().and_then(|open| open.resume_until);
         self.popover = Some(Popover {
+            prompt,
             anchor,
             resume_until: player.playing_until().or(was_running),
         });
@@ -123,10 +132,11 @@ impl LessonPage {
 
     /// Places a command from the stage at the cursor, and plays on to show what comes of it.
     pub(super) fn inject(&mut self, player: &Player, text: &str) {
-        self.close_popover(player, false);
-        self.selected = Selected::default();
         self.place(player, None, text);
+        // What was refused stays open, with the text that was typed.
         if self.refused.is_none() {
+            self.close_popover(player, false);
+            self.selected = Selected::default();
             self.play_on(player);
         }
     }

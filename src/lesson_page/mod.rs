@@ -465,9 +465,13 @@ impl LessonPage {
         let stage = self
             .stages
             .view(player, &self.stage_view, self.lesson.0.stacked);
-        let popover = self
-            .popover
-            .and_then(|open| popover::view(&self.workspace(ctx, player), open.anchor));
+        let popover = self.popover.as_ref().and_then(|open| {
+            let workspace = self.workspace(ctx, player);
+            match &open.prompt {
+                Some(command) => Some(popover::prompt(&workspace, command, open.anchor)),
+                None => popover::view(&workspace, open.anchor),
+            }
+        });
         if ctx.props().address.embeds() {
             // In somebody else's page only the stage is seen; a screen reader hears what it is of.
             let title = el("h1").class("said").text(self.lesson.0.title.as_str());

@@ -244,7 +244,11 @@ impl LessonPage {
                 }
             }
             Press::Close if top::close_menu() => {}
-            Press::Close if self.cutting || self.selected.what != Selection::None => {
+            Press::Close
+                if self.cutting
+                    || self.popover.is_some()
+                    || self.selected.what != Selection::None =>
+            {
                 self.close_popover(player, true);
                 self.cutting = false;
                 self.selected = Selected::default();
@@ -308,7 +312,10 @@ impl LessonPage {
                 self.refused = None;
                 self.selected = selected;
             }
-            Intent::Offer(selected, anchor) => self.open_popover(player, selected, anchor),
+            Intent::Offer(selected, anchor) => self.open_popover(player, selected, None, anchor),
+            Intent::Prompt(command, anchor) => {
+                self.open_popover(player, Selected::default(), Some(command), anchor);
+            }
             Intent::Inject(text) => self.inject(player, &text),
             Intent::Set(name, value) => self.refused = self.set(player, name, value),
             Intent::Start(run) => self.start(player, &run),

@@ -18,6 +18,8 @@ pub enum Intent {
     Select(Selected),
     /// The menu of faults for something on the stage, which is at this place in the window.
     Offer(Selected, Rect),
+    /// A text field at this place in the window; what is typed completes this command.
+    Prompt(String, Rect),
     /// A command at the cursor, and then time running to show what comes of it.
     Inject(String),
     /// Another value for a parameter.

@@ -1,4 +1,4 @@
-//! The menu of faults that opens on the stage, beside a node or a message.
+//! What opens on the stage: the menu of faults beside a node or a message, or a text field.
 
 use faultline_systems::commands::partition_command;
 use faultline_systems::{MessageReport, NodeReport};
@@ -6,12 +6,12 @@ use faultline_view::NodeStatus;
 use faultline_view::display::Rect;
 use faultline_view::paint::node_name;
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::door::Door;
 use super::faults::{self, Fault, Seen};
-use super::intent::{Intent, Workspace};
+use super::intent::{Intent, Selected, Workspace};
 use crate::app::dom;
 use crate::app::el::{El, el};
 
@@ -52,6 +52,44 @@ pub fn view(workspace: &Workspace, anchor: Rect) -> Option<El> {
         .child(el("p").set("aria-hidden", "true").text(title))
         .children(items.enumerate().map(item));
     Some(menu)
+}
+
+/// A text field whose contents complete a command.
+pub fn prompt(workspace: &Workspace, command: &str, anchor: Rect) -> El {
+    let command = command.to_owned();
+    let send = workspace.on_intent.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let field = dom::document().get_element_by_id(FIRST_ITEM);
+        let field = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
+        Intent::Inject(format!(
+            "{command} {}",
+            field.map(|field| field.value()).unwrap_or_default()
+        ))
+    });
+    // Hot keys, Escape among them, are off in a text field.
+    let on_intent = workspace.on_intent.clone();
+    let escape = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            on_intent.emit(Intent::Select(Selected::default()));
+        }
+    });
+    let field = el("input")
+        .class("field")
+        .id(FIRST_ITEM)
+        .set("aria-label", "Your message")
+        .set("autocomplete", "off")
+        .flag("required", true)
+        .on_key_down(escape);
+    el("form")
+        .class("popover prompt")
+        .id("popover")
+        .set(
+            "style",
+            format!("--x:{:.0}px;--y:{:.0}px", anchor.x, anchor.center().y),
+        )
+        .on_submit(send)
+        .child(field)
+        .child(el("button").class("btn primary").text("Send"))
 }
 
 /// The style sheet keeps the menu within the window; this puts it on the side with more room.

@@ -244,6 +244,7 @@ fn activate(shared: &Shared, pane: usize, spot: &Spot, label: &str, offers: bool
     let anchor = anchor.map(|rect| in_window(&stage.panes[pane].picture, rect));
     let intent = match (spot.kind, stage.selection(pane, spot)) {
         (TargetKind::Action | TargetKind::Cut, _) => Intent::Inject(spot.id.clone()),
+        (TargetKind::Field, _) => Intent::Prompt(spot.id.clone(), anchor.unwrap_or_default()),
         (TargetKind::Setting, _) => {
             let (name, value) = spot.id.split_once('=').unwrap_or_default();
             Intent::Set(name.to_owned(), value.to_owned())
@@ -339,7 +340,10 @@ fn on_key(shared: &Shared, pane: usize, event: &Event) {
         "Delete" | "o" | "h" | "c" | "O" | "H" | "C" => {
             let found = shared.borrow().panes[pane].buttons.at(event);
             let is_selectable = |(spot, _): &(Spot, String)| {
-                !matches!(spot.kind, TargetKind::Action | TargetKind::Setting)
+                !matches!(
+                    spot.kind,
+                    TargetKind::Action | TargetKind::Setting | TargetKind::Field
+                )
             };
             if let Some((spot, label)) = found.filter(is_selectable) {
                 activate(shared, pane, &spot, &label, false);

@@ -309,6 +309,7 @@ fn reachable(list: &DisplayList) -> Vec<&Target> {
                 | TargetKind::Bar
                 | TargetKind::Action
                 | TargetKind::Setting
+                | TargetKind::Field
         )
     };
     let mut targets: Vec<&Target> = Vec::new();

@@ -11,10 +11,13 @@ pub(super) struct Outages {
     user_cuts: Vec<Fault>,
     /// Nodes that the script crashed or paused, and that the user has not touched since.
     stopped: Vec<NodeId>,
+    /// How many faults the user has injected.
+    pub injected: u32,
 }
 
 impl Outages {
-    pub fn record_user_fault(&mut self, fault: &Fault) {
+    fn record_user_fault(&mut self, fault: &Fault) {
+        self.injected += 1;
         match fault {
             Fault::Heal => self.user_cuts.clear(),
             Fault::Partition { .. } => {
@@ -75,6 +78,18 @@ fn subdivide(groups: &[Vec<NodeId>], kernel: &Kernel) -> Fault {
 }
 
 impl<S: System> Scene<S> {
+    /// Applies a fault on the user's behalf, as `crash 2` does: no script repairs it, and liveness
+    /// deadlines start again.
+    ///
+    /// # Errors
+    /// The kernel refuses the fault.
+    pub fn apply_user_fault(&mut self, fault: &Fault) -> Result<(), FaultError> {
+        self.world.apply(fault)?;
+        self.outages.record_user_fault(fault);
+        S::on_fault(self, fault);
+        Ok(())
+    }
+
     /// Begins or ends a scripted outage without undoing the user's faults: a node that the user
     /// stopped stays stopped, and the user's partition and cuts outlast a scripted heal.
     ///

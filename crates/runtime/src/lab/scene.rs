@@ -113,6 +113,17 @@ impl<S: System> Watched<S> {
         watched
     }
 
+    /// Applies a command.
+    fn change<R>(&mut self, change: impl FnOnce(&mut Scene<S>) -> R) -> R {
+        let injected = self.scene.outages.injected;
+        let done = change(&mut self.scene);
+        if self.scene.outages.injected != injected {
+            self.monitor.restart_deadlines(&self.scene.world);
+        }
+        self.look();
+        done
+    }
+
     /// Has the system and the properties look at what has just happened.
     fn look(&mut self) {
         let Scene {
@@ -225,20 +236,11 @@ impl<S: System> DynScene for Watched<S> {
     }
 
     fn apply_fault(&mut self, fault: &Fault) -> Result<(), FaultError> {
-        let done = self.scene.world.apply(fault);
-        if done.is_ok() {
-            self.monitor.restart_deadlines(&self.scene.world);
-            self.scene.outages.record_user_fault(fault);
-            S::on_fault(&mut self.scene, fault);
-        }
-        self.look();
-        done
+        self.change(|scene| scene.apply_user_fault(fault))
     }
 
     fn apply_own(&mut self, own: &SystemCommand) -> Result<(), CommandError> {
-        let done = (command::<S>(own).apply)(&mut self.scene);
-        self.look();
-        done
+        self.change(|scene| (command::<S>(own).apply)(scene))
     }
 
     fn names(&self) -> &Rc<[Label]> {

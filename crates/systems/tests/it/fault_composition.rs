@@ -81,6 +81,7 @@ fn a_scripted_partition_adds_to_the_users_and_heals_only_itself() {
             .len()
     };
     assert_eq!(parts("9s partition 1"), 2);
+    assert_eq!(parts("1s partition leader"), 2);
     assert_eq!(parts("9s partition 1; 10s heal"), 0);
 }
 

@@ -38,6 +38,8 @@ pub enum TargetKind {
     Cut,
     /// A stop of a slider; its id is `parameter=value`.
     Setting,
+    /// A text field; its id is the command that what is typed completes.
+    Field,
 }
 
 /// Where a target is.

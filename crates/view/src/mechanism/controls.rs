@@ -20,6 +20,25 @@ impl Pen<'_> {
             });
     }
 
+    /// A text field. What the reader types there is appended to a command, such as `write`.
+    pub fn field(&mut self, rect: Rect, prompts: &[&str], command: &str) {
+        let edge = Stroke::new(Tone::Muted, 1.2);
+        self.list
+            .rect(rect, self.unit * 0.4, Some(Tone::Paper.into()), Some(edge));
+        let at = rect.at(0.0, 0.5).moved(self.unit * 0.5, 0.0);
+        self.text_within(
+            prompts,
+            at,
+            self.small(Tone::Muted),
+            rect.width - self.unit * 0.7,
+        );
+        self.reserve(rect);
+        self.list
+            .add_target(TargetKind::Field, Bounds::Rect(rect), command, |out| {
+                out.push_str(prompts.first().unwrap_or(&""));
+            });
+    }
+
     /// A slider that sets a whole-number parameter to one of its stops, which are evenly spaced.
     /// It needs a height of 3.8 units.
     pub fn slider(&mut self, rect: Rect, (title, param): (&str, &str), stops: &[u32], value: u32) {

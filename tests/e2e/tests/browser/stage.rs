@@ -113,6 +113,23 @@ async fn a_lesson_plays_into_its_first_step_and_a_fault_offers_the_way_back() ->
 }
 
 #[tokio::test]
+async fn what_is_typed_into_the_chat_is_committed_as_text() -> Result<()> {
+    visit("chat-window", Visit::default(), async |page| {
+        lesson::open(page, "#/18-chat").await?;
+        page.click(&target("write")).await?;
+        let field = page.wait_for("#popover input").await?;
+        field.send_keys(&format!("{}\n", "x".repeat(41))).await?;
+        page.wait_for_text("#refused", "40").await?;
+        field.clear().await?;
+        field.send_keys("<b>lunch?</b>\n").await?;
+        let committed = "canvas[aria-label*='<b>lunch?</b>\u{201d} (to everybody) is committed']";
+        page.wait_for(&format!("{MECHANISM} {committed}")).await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_search_goes_on_while_its_panel_is_closed() -> Result<()> {
     visit("search-closed", Visit::default(), async |page| {
         lesson::open(page, "#/06-quorums").await?;

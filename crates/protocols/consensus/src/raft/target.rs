@@ -1,7 +1,7 @@
 //! Faults that name the `leader`, and strike whichever node leads when they apply.
 
 use faultline_runtime::commands::{Names, Words, fault_text, read_fault};
-use faultline_runtime::{CommandError, OwnCommand, ReadCommand, System};
+use faultline_runtime::{CommandError, OwnCommand, ReadCommand, Scene, System};
 use faultline_sim::{Fault, FaultError, LinkChange, NodeId, World};
 use faultline_view::Label;
 
@@ -27,8 +27,7 @@ pub fn read<S: System<Process = Node>>(words: &Words, names: Names) -> ReadComma
         return None;
     }
     if words.verb() == "cut" && words.rest().eq_ignore_ascii_case(MUTE) {
-        let apply = |run: &mut faultline_runtime::Scene<S>| mute(&mut run.world);
-        return Some(Ok(OwnCommand::new(format!("cut {MUTE}"), apply)));
+        return Some(Ok(OwnCommand::new(format!("cut {MUTE}"), mute)));
     }
     // The leader is read as one more node, whose id is replaced when the fault applies.
     let placeholder = NodeId(names.0.len() as u32);
@@ -36,17 +35,17 @@ pub fn read<S: System<Process = Node>>(words: &Words, names: Names) -> ReadComma
     let fault = read_fault(words, Names(&names))?;
     Some(fault.map(|fault| {
         OwnCommand::new(fault_text(&fault, Names(&names)), move |run| {
-            strike(&mut run.world, fault.clone(), placeholder)
+            strike(run, fault.clone(), placeholder)
         })
     }))
 }
 
-fn strike(
-    world: &mut World<Node>,
+fn strike<S: System<Process = Node>>(
+    run: &mut Scene<S>,
     mut fault: Fault,
     placeholder: NodeId,
 ) -> Result<(), CommandError> {
-    let leader = current_leader(world)?;
+    let leader = current_leader(run)?;
     let resolve = |node: &mut NodeId| {
         if *node == placeholder {
             *node = leader;
@@ -77,18 +76,18 @@ fn strike(
         }
         _ => {}
     }
-    world.apply(&fault).map_err(refused)
+    run.apply_user_fault(&fault).map_err(refused)
 }
 
-fn mute(world: &mut World<Node>) -> Result<(), CommandError> {
-    let from = current_leader(world)?;
-    for to in (0..world.node_count()).map(NodeId).filter(|to| *to != from) {
+fn mute<S: System<Process = Node>>(run: &mut Scene<S>) -> Result<(), CommandError> {
+    let from = current_leader(run)?;
+    for to in (0..run.node_count()).map(NodeId).filter(|to| *to != from) {
         let change = LinkChange {
             cut: Some(true),
             ..LinkChange::default()
         };
         let cut = Fault::Link { from, to, change };
-        world.apply(&cut).map_err(refused)?;
+        run.apply_user_fault(&cut).map_err(refused)?;
     }
     Ok(())
 }

@@ -13,6 +13,10 @@ use crate::raft::process::{Ask, CLIENT, Node};
 /// No canvas has room for more messages.
 const SHOWN_MAX: usize = 12;
 
+const PROMPTS: &[&str] = &["Type a message", "Chat\u{2026}"];
+/// The command that sends what is typed.
+const WRITE: &str = "write";
+
 /// The latest messages, newest first.
 pub(super) struct ChatWindow(Vec<Bubble>);
 
@@ -91,6 +95,8 @@ impl ChatWindow {
         pen.panel(area);
         pen.reserve(area);
         let (heading, room) = area.inset(unit * 0.5, unit * 0.5).split_top(unit * 1.7);
+        let (room, field) = room.split_bottom(unit * 2.0);
+        pen.field(field, PROMPTS, WRITE);
         let title = pen.text("Chat", heading.at(0.0, 0.4).moved(2.0, 0.0), style);
         let end = heading.at(1.0, 0.4).moved(-2.0, 0.0);
         let key = pen.text("committed", end, small.right());
@@ -128,8 +134,9 @@ impl ChatWindow {
         let (unit, style) = (pen.unit, pen.small(Tone::Ink).bold());
         pen.panel(area);
         pen.reserve(area);
-        let title = pen.text("Chat", area.at(0.0, 0.5).moved(unit * 0.6, 0.0), style);
-        let mut x = title.right() + unit * 0.5;
+        let (field, _) = area.inset(unit * 0.35, unit * 0.25).split_left(unit * 4.2);
+        pen.field(field, PROMPTS, WRITE);
+        let mut x = field.right() + unit * 0.5;
         let (room, padding, gap) = (area.right() - x, unit * 2.2, unit * 0.35);
         let (mut fitting, mut used) = (Vec::new(), 0.0);
         for bubble in &self.0 {

@@ -6,6 +6,7 @@
 mod circuit_breaker;
 mod client;
 mod console;
+mod mechanism;
 mod picture;
 mod process;
 mod server;
@@ -15,14 +16,14 @@ use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    Buckets, CommandError, CommandSpec, NodeState, OwnCommand, ReadCommand, Scene, States, System,
-    SystemInfo, Values, metrics,
+    Buckets, CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand,
+    Scenario, Scene, States, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::{Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_sim::{Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
 use circuit_breaker::{CircuitBreaker, State};
-use process::{Ask, Node, Outage, SERVER, SHOWN, Settings};
+use process::{Ask, Message, Node, Outage, SERVER, SHOWN, Settings};
 use server::Server;
 
 /// The registry's entry.
@@ -46,7 +47,52 @@ pub static INFO: SystemInfo = SystemInfo {
     ],
     charts: &["spared", "ok_percent", "attempts", "queue", "clients_open"],
     guide: console::GUIDE,
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Breaker>()
+};
+
+const OUTAGE: &[(u64, &str)] = &[(2_500, "fail"), (13_000, "recover")];
+/// Twenty clients that retry at once. Leaving out the first pair gives them breakers.
+const STORM: &[(&str, &str)] = &[
+    ("breaker", "off"),
+    ("clients", "20"),
+    ("arrivals", "poisson"),
+    ("pause", "300ms"),
+    ("retries", "3"),
+    ("failing", "hang"),
+    ("latency", "50ms"),
+];
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[("latency", "50ms")],
+            commands: OUTAGE,
+            ..Scenario::titled("The server fails and recovers")
+        },
+        Scenario {
+            params: &[("latency", "50ms")],
+            ..Scenario::titled("A healthy server")
+        },
+        Scenario {
+            params: &[("latency", "50ms"), ("failing", "hang")],
+            commands: OUTAGE,
+            ..Scenario::titled("The server hangs")
+        },
+        Scenario {
+            params: STORM,
+            commands: OUTAGE,
+            ..Scenario::titled("A retry storm without breakers")
+        },
+        Scenario {
+            params: STORM.split_at(1).1,
+            commands: OUTAGE,
+            ..Scenario::titled("Breakers end a retry storm")
+        },
+    ],
+    params: &["threshold", "recovery"],
+    actions: &[("Fail the server", "fail"), ("Recover", "recover")],
+    ..Playground::PLAIN
 };
 
 /// The server and the first clients, whose past is shown.
@@ -277,6 +323,10 @@ impl System for Breaker {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

@@ -3,6 +3,7 @@
 
 mod client;
 mod console;
+mod mechanism;
 mod picture;
 mod process;
 mod service;
@@ -14,17 +15,17 @@ use std::fmt::Write;
 
 use faultline_runtime::text::grouped;
 use faultline_runtime::{
-    Curve, Integral, Latest, NodeState, OwnCommand, Scene, States, System, SystemInfo, Values,
-    metrics,
+    Curve, Integral, Interest, Latest, NodeState, OwnCommand, Playground, Scenario, Scene, States,
+    System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{Fault, Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
 use client::Call;
 use console::port;
-use process::{HttpStatus, Line, Node, REGISTRY, Scenario, Settings, name};
+use process::{HttpStatus, Line, Message, Node, REGISTRY, Settings, name};
 
 /// The catalogue's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -41,7 +42,52 @@ pub static INFO: SystemInfo = SystemInfo {
     ],
     duration: Span::from_secs(45),
     guide: console::GUIDE,
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Registry>()
+};
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[("nodes", "4"), ("scenario", "none"), ("latency", "150ms")],
+            ..Scenario::titled("Healthy nodes send heartbeats")
+        },
+        Scenario {
+            params: &[("nodes", "4"), ("scenario", "none"), ("latency", "150ms")],
+            commands: &[(4_000, "crash node3"), (14_000, "restart node3")],
+            ..Scenario::titled("A node crashes and returns")
+        },
+        Scenario {
+            params: &[
+                ("nodes", "4"),
+                ("scenario", "none"),
+                ("latency", "150ms"),
+                ("unknown_heartbeat", "200"),
+            ],
+            commands: &[(4_000, "pause node2"), (12_000, "resume node2")],
+            ..Scenario::titled("A paused node is forgotten")
+        },
+        Scenario {
+            params: &[
+                ("nodes", "4"),
+                ("scenario", "none"),
+                ("latency", "150ms"),
+                ("loss", "35"),
+            ],
+            ..Scenario::titled("Lost heartbeats")
+        },
+        Scenario {
+            params: &[("nodes", "4"), ("scenario", "none"), ("latency", "150ms")],
+            commands: &[(4_000, "crash registry"), (7_000, "restart registry")],
+            ..Scenario::titled("The registry restarts empty")
+        },
+    ],
+    params: &["ttl", "heartbeat_every"],
+    actions: &[
+        ("Crash node 1", "crash node1"),
+        ("Restart node 1", "restart node1"),
+    ],
+    ..Playground::PLAIN
 };
 
 /// When the scenario's node freezes, and when it goes on.
@@ -228,7 +274,7 @@ impl System for Registry {
 
     /// The last node freezes for a while.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
-        if Settings::read(values).scenario == Scenario::None {
+        if Settings::read(values).scenario == process::Scenario::None {
             return Vec::new();
         }
         let node = NodeId(self.client.0 - 1);
@@ -316,6 +362,10 @@ impl System for Registry {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

@@ -1,18 +1,21 @@
 //! Remote procedure calls: what becomes of an order when the network loses it, or loses its answer.
 
 mod client;
+mod mechanism;
 mod picture;
 mod process;
 mod server;
 
 use std::convert::Infallible;
 
-use faultline_runtime::{Latest, NodeState, Scene, System, SystemInfo, Values, metrics};
-use faultline_sim::{FaultKind, Link, MessageId, Monitor, Network, NodeId, Time, World};
+use faultline_runtime::{
+    Interest, Latest, NodeState, Playground, Scenario, Scene, System, SystemInfo, Values, metrics,
+};
+use faultline_sim::{FaultKind, Flight, Link, MessageId, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use process::{Dedup, Line, Node, Order, SERVER, Semantics, Settings};
+use process::{Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -22,7 +25,70 @@ pub static INFO: SystemInfo = SystemInfo {
     params: Settings::PARAMS,
     charts: &["duplicates_applied", "lost", "wrong", "cache_size"],
     duration: faultline_sim::Span::from_secs(120),
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Rpc>()
+};
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[
+                ("timeout", "2s"),
+                ("latency", "400ms"),
+                ("every", "1s"),
+                ("clients", "1"),
+                ("loss_percent", "25"),
+            ],
+            ..Scenario::titled("Retries with deduplication")
+        },
+        Scenario {
+            params: &[
+                ("timeout", "2s"),
+                ("latency", "400ms"),
+                ("every", "1s"),
+                ("clients", "1"),
+                ("loss_percent", "25"),
+                ("semantics", "at-least-once"),
+            ],
+            ..Scenario::titled("Retries without deduplication")
+        },
+        Scenario {
+            params: &[
+                ("timeout", "2s"),
+                ("latency", "400ms"),
+                ("every", "1s"),
+                ("clients", "1"),
+                ("loss_percent", "25"),
+                ("semantics", "at-most-once"),
+            ],
+            ..Scenario::titled("No retries")
+        },
+        Scenario {
+            params: &[
+                ("timeout", "2s"),
+                ("latency", "400ms"),
+                ("every", "1s"),
+                ("clients", "1"),
+                ("loss_percent", "25"),
+                ("keep", "for-a-time"),
+                ("keep_for", "1s"),
+            ],
+            ..Scenario::titled("The table forgets too early")
+        },
+        Scenario {
+            params: &[
+                ("timeout", "2s"),
+                ("latency", "400ms"),
+                ("every", "1s"),
+                ("loss_percent", "0"),
+                ("dedup", "sequence-only"),
+            ],
+            ..Scenario::titled("Two clients with the same numbers")
+        },
+    ],
+    params: &["semantics", "loss_percent"],
+    actions: &[("Drop the replies", "cut server>Ann"), ("Heal", "heal")],
+    ..Playground::PLAIN
 };
 
 /// What the run shows of its past.
@@ -188,6 +254,10 @@ impl System for Rpc {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

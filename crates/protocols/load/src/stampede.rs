@@ -10,6 +10,7 @@ mod cache;
 mod clients;
 mod console;
 mod database;
+mod mechanism;
 mod picture;
 mod process;
 
@@ -20,17 +21,17 @@ use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::Percentiles;
 use faultline_runtime::{
-    CommandError, CommandSpec, Curve, NodeState, OwnCommand, ReadCommand, Sampled, Scene, System,
-    SystemInfo, Values, metrics,
+    CommandError, CommandSpec, Curve, Interest, NodeState, OwnCommand, Playground, ReadCommand,
+    Sampled, Scenario, Scene, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, World};
+use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, World};
 use faultline_view::{Label, View};
 
 use app::App;
 use clients::Clients;
 use database::Database;
-use process::{APP, Asks, CLIENTS, Command, Key, Node, Protection, Settings};
+use process::{APP, Asks, CLIENTS, Command, Key, Message, Node, Protection, Settings};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -59,7 +60,54 @@ pub static INFO: SystemInfo = SystemInfo {
     charts: &["db_queries", "db_queue", "latency_ms_p99", "stale_served"],
     duration: Span::from_secs(10),
     guide: console::GUIDE,
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Stampede>()
+};
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[
+                ("asks", "again"),
+                ("clients", "30"),
+                ("ttl", "5s"),
+                ("latency", "100ms"),
+            ],
+            ..Scenario::titled("A hot key keeps expiring")
+        },
+        Scenario {
+            params: &[
+                ("asks", "again"),
+                ("clients", "30"),
+                ("ttl", "5s"),
+                ("latency", "100ms"),
+                ("protection", "single-flight"),
+            ],
+            ..Scenario::titled("Single flight")
+        },
+        Scenario {
+            params: &[("clients", "100"), ("latency", "100ms")],
+            ..Scenario::titled("100 clients at once")
+        },
+        Scenario {
+            params: &[
+                ("asks", "again"),
+                ("clients", "100"),
+                ("keys", "200"),
+                ("query_time", "200ms"),
+                ("latency", "50ms"),
+            ],
+            ..Scenario::titled("200 keys expire together")
+        },
+        Scenario {
+            params: &[("protection", "single-flight"), ("latency", "100ms")],
+            commands: &[(2_500, "crash db"), (4_000, "restart db"), (5_000, "ask")],
+            ..Scenario::titled("The shared query is lost")
+        },
+    ],
+    params: &["protection", "clients"],
+    actions: &[("Expire the cache", "expire"), ("Send a burst", "ask")],
+    ..Playground::PLAIN
 };
 
 /// From one measurement of the latest latencies to the next.
@@ -275,6 +323,10 @@ impl System for Stampede {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight.message)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

@@ -140,11 +140,6 @@ impl CircuitBreaker {
         (self.probes_sent, self.probes_passed) = (0, 0);
     }
 
-    /// What it was made with.
-    pub fn rules(&self) -> &Rules {
-        &self.rules
-    }
-
     /// Where it stands. An open circuit becomes half-open when a call asks, not by itself.
     pub fn state(&self) -> State {
         self.state
@@ -163,16 +158,6 @@ impl CircuitBreaker {
     /// Failures in a row, of calls that it let through.
     pub fn failures(&self) -> u32 {
         self.failures
-    }
-
-    /// Probes that have succeeded since the circuit became half-open.
-    pub fn probes_passed(&self) -> u32 {
-        self.probes_passed
-    }
-
-    /// Probes on their way.
-    pub fn probes_out(&self) -> u32 {
-        self.probes_sent - self.probes_passed
     }
 
     /// How long no call gets through any more; none unless it is open.

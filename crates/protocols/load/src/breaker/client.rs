@@ -19,6 +19,17 @@ pub struct Attempt {
     permit: Option<Permit>,
 }
 
+impl Attempt {
+    /// Whether a half-open breaker let it through.
+    pub fn is_probe(self) -> bool {
+        self.permit.is_some_and(|permit| permit.probe)
+    }
+
+    pub fn is_retry(self) -> bool {
+        self.of.r#try > 1
+    }
+}
+
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {

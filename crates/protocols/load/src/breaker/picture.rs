@@ -1,18 +1,16 @@
-//! What there is to see: every call as a line that falls onto the server, through the breaker's
-//! switch; the breaker's state machine, clients and server, and the last calls.
+//! The result: every call as a line that falls onto the server or stops at the breaker, and the
+//! last calls.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{series, steps, table};
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Status, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Panel, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Panel, Tone, View};
 
-use super::circuit_breaker::{CircuitBreaker, Rules, State};
-use super::process::{
-    Backoff, End as CallEnd, Line as LogLine, Message, Node, SERVER, SHOWN, Settings,
-};
-use super::{Breaker, Role, breaker, clients_in};
+use super::circuit_breaker::State;
+use super::process::{Backoff, End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
+use super::{Breaker, Role, clients_in, mechanism};
 
 /// So many seconds are shown, the latest.
 const SHOWN_SECONDS: f64 = 20.0;
@@ -20,16 +18,6 @@ const SHOWN_SECONDS: f64 = 20.0;
 const CALL_WIDTH: f64 = 0.17;
 /// Rows of the table of calls, the latest.
 const CALL_ROWS: usize = 6;
-/// Up to so many failures in a row each has its place.
-const PLACES_MAX: u32 = 10;
-/// Up to so many clients each says the state of its breaker.
-const CAPTIONS_MAX: u32 = 8;
-/// The part of the picture that clients stand in, from the left.
-const CLIENTS_WIDTH: f32 = 0.55;
-/// So many clients stand above each other before there is a second column.
-const COLUMN: u32 = 6;
-/// How much higher than wide the block of clients is.
-const BLOCK: f64 = 1.3;
 
 /// E.g. "Stops after three failures" and "circuit breaker".
 pub(super) fn titles(settings: &Settings) -> [String; 2] {
@@ -51,12 +39,7 @@ pub(super) fn titles(settings: &Settings) -> [String; 2] {
 }
 
 pub(super) fn view(run: &Scene<Breaker>) -> View {
-    let machine = breaker(run, SHOWN).map(|breaker| state_machine(run, breaker));
-    let panels = [
-        machine.map(Panel::from),
-        Some(calls(run)),
-        Some(last_calls(run)),
-    ];
+    let panels = vec![calls(run), last_calls(run)];
     let calls = match run.system.alone {
         true => "Each line is a call:",
         false => "Each dot is a call:",
@@ -74,8 +57,9 @@ pub(super) fn view(run: &Scene<Breaker>) -> View {
             true => lines(run),
             false => heaps(run),
         },
-        cluster: cluster_of(run),
-        panels: panels.into_iter().flatten().collect(),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
+        panels,
         ..View::default()
     }
 }
@@ -97,6 +81,14 @@ fn shown(run: &Scene<Breaker>) -> (f64, f64) {
     (from, now.max(from + SHOWN_SECONDS * 0.4))
 }
 
+/// A framed stretch of time under the first of its names that fits; a brief one has none.
+fn stretch(names: &[&str], frame: fn(Block) -> Block) -> Block {
+    let named = |name: &&str| frame(text(name.replace(' ', "\u{a0}"))).centred();
+    either(names.iter().map(named).chain([frame(space())]))
+        .wide(1.0)
+        .high(1.0)
+}
+
 /// What the server was: where it worked, where it failed.
 fn server_track(run: &Scene<Breaker>) -> Block {
     let (from, to) = shown(run);
@@ -105,21 +97,16 @@ fn server_track(run: &Scene<Breaker>) -> Block {
         .roles
         .of(SERVER, run.now())
         .map(|(role, since, until)| {
+            let failed = |block: Block| block.strong().hatched(Tone::Bad).outlined(Tone::Bad);
             let block = match role {
-                Role::Fails => text("server fails")
-                    .strong()
-                    .hatched(Tone::Bad)
-                    .outlined(Tone::Bad),
-                Role::Down => text("server is down")
-                    .strong()
-                    .hatched(Tone::Bad)
-                    .outlined(Tone::Bad),
-                Role::Paused => text("server is frozen")
-                    .hatched(Tone::Bad)
-                    .outlined(Tone::Bad),
-                Role::Works | Role::Breaker(_) => text("works").outlined(Tone::Ink),
+                Role::Fails => stretch(&["server failing", "failing"], failed),
+                Role::Down => stretch(&["server down", "down"], failed),
+                Role::Paused => stretch(&["server paused", "paused"], failed),
+                Role::Works | Role::Breaker(_) => {
+                    stretch(&["server up", "up"], |block| block.outlined(Tone::Muted))
+                }
             };
-            (since.as_secs_f64(), until.as_secs_f64(), block.centred())
+            (since.as_secs_f64(), until.as_secs_f64(), block)
         });
     let spans = spans.filter(|(_, until, _)| *until > from);
     track(from, to, spans.collect::<Vec<_>>())
@@ -181,18 +168,33 @@ fn lines(run: &Scene<Breaker>) -> Picture {
         .roles
         .of(SHOWN, run.now())
         .filter_map(|(role, since, until)| {
-            let words = match role {
-                Role::Breaker(State::Closed) => "all pass",
-                Role::Breaker(State::Open) => "none pass",
-                Role::Breaker(State::HalfOpen) => "one tries",
-                Role::Works => "all pass",
-                _ => "down",
+            let block = match role {
+                Role::Breaker(State::Closed) => {
+                    stretch(&["closed"], |block| block.outlined(Tone::Muted))
+                }
+                Role::Breaker(State::Open) => {
+                    stretch(&["open"], |block| block.soft().outlined(Tone::Muted))
+                }
+                Role::Breaker(State::HalfOpen) => {
+                    stretch(&["half-open"], |block| block.filled(Tone::Ink))
+                }
+                Role::Works => stretch(&["no breaker"], |block| block.quiet().boxed()),
+                _ => stretch(&["client down", "down"], |block| block.quiet().boxed()),
             };
-            let (since, until) = (since.as_secs_f64(), until.as_secs_f64());
-            (until > from).then(|| (since, until, text(words).strong().bracketed(Tone::Ink)))
+            let (since, mut until) = (since.as_secs_f64(), until.as_secs_f64());
+            if role == Role::Breaker(State::HalfOpen) {
+                // A probe may take milliseconds, which would be thinner than a pixel.
+                until = until.max(since + (to - from) / 80.0);
+            }
+            (until > from).then_some((
+                role == Role::Breaker(State::HalfOpen),
+                (since, until, block),
+            ))
         });
+    let mut states: Vec<_> = states.collect();
+    states.sort_by_key(|(is_on_top, _)| *is_on_top);
     let rows = [
-        track(from, to, states.collect::<Vec<_>>()),
+        track(from, to, states.into_iter().map(|(_, span)| span)).high(0.0),
         track(from, to, calls.collect::<Vec<_>>()).high(1.0),
         track(from, to, signs.collect::<Vec<_>>()),
         server_track(run),
@@ -227,217 +229,6 @@ fn heaps(run: &Scene<Breaker>) -> Picture {
         server_track(run),
     ];
     Picture::new(column(rows).gap(0.4))
-}
-
-/// The breaker of the first client: its states with what leads out of them, the present one filled.
-fn state_machine(run: &Scene<Breaker>, breaker: &CircuitBreaker) -> Picture {
-    let clients = run.node_count() - 1;
-    let down = run.status(SHOWN) == Some(Status::Down);
-    let tries = match breaker.rules().probes {
-        1 => "one call tries".to_owned(),
-        many => format!("{many} calls try"),
-    };
-    let is_present = |of: State| breaker.state() == of && !down;
-    let framed = |of: State, words: Block| {
-        let state = match is_present(of) {
-            true => words.filled(tone(of)),
-            false => words.outlined(Tone::Muted),
-        };
-        state.named(of.name()).wide(1.0)
-    };
-    let exit = |of: State, to: State| {
-        let words = format!("{}: {}", condition(of, to, breaker.rules()), to.name());
-        let near = progress(of, to, breaker, run.clock_of(SHOWN)).filter(|_| is_present(of));
-        column([text(words).size(TextSize::Small)].into_iter().chain(near)).gap(0.2)
-    };
-    use State::{Closed, HalfOpen, Open};
-    let states = [
-        (Closed, "CLOSED", "calls pass", &[Open][..]),
-        (Open, "OPEN", "calls fail at once", &[HalfOpen]),
-        (HalfOpen, "HALF-OPEN", &tries, &[Closed, Open]),
-    ];
-    // All at a glance where there is room for it.
-    let beside = |size: TextSize, gap: f32| {
-        let states = states.map(|(of, label, meaning, to)| {
-            let name = text(label).strong().size(size);
-            let mut words = name.and(format!("\n{meaning}"));
-            if clients > 1 {
-                let count = clients_in(run, of);
-                words = words
-                    .and(format!("\n{count} of {clients} clients"))
-                    .size(TextSize::Small);
-            }
-            let exits = to.iter().map(|&to| exit(of, to));
-            column([framed(of, words)].into_iter().chain(exits))
-                .wide(1.0)
-                .down(Align::Start)
-        });
-        row(states).gap(gap)
-    };
-    // Else the names, and what leads out of the present state, or the names alone.
-    let beneath = |with_exits: bool| {
-        let states = states.iter().flat_map(|&(of, label, _, to)| {
-            let exits = to.iter().filter(move |_| with_exits && is_present(of));
-            let exits = exits.map(move |&to| exit(of, to));
-            [framed(of, text(label).strong())].into_iter().chain(exits)
-        });
-        column(states).gap(0.4)
-    };
-    let machine = either([
-        beside(TextSize::Large, 2.5),
-        beside(TextSize::Body, 1.0),
-        beneath(true),
-        beneath(false),
-    ]);
-    let whose = match clients {
-        1 => "The client's circuit breaker".to_owned(),
-        _ => format!("The circuit breaker of {}", run.name(SHOWN)),
-    };
-    let came_from = breaker.came_from().filter(|_| !down);
-    let taken = came_from.map(|from| link(from.name(), breaker.state().name()).arrow());
-    let picture = Picture::new(machine).titled(whose);
-    taken.into_iter().fold(picture, Picture::link)
-}
-
-/// When a change is made.
-fn condition(from: State, to: State, rules: &Rules) -> String {
-    match (from, to) {
-        (State::Closed, _) => match rules.threshold {
-            1 => "a failure".into(),
-            many => format!("{many} failures in a row"),
-        },
-        (State::Open, _) => format!("a call after more than {}", rules.recovery),
-        (_, State::Closed) => match rules.probes {
-            1 => "the probe succeeds".into(),
-            many => format!("{many} probes succeed"),
-        },
-        _ => "a probe fails".into(),
-    }
-}
-
-/// How near a breaker is to a change from its present state.
-fn progress(from: State, to: State, breaker: &CircuitBreaker, now: Time) -> Option<Block> {
-    let counted = |count: u32, of: u32, tone| {
-        let places = (of <= PLACES_MAX).then(|| queue(of, [group(count, tone)]).wide(0.0));
-        // In one line.
-        let words = text(format!("{count}\u{a0}of\u{a0}{of}"));
-        row(places.into_iter().chain([words]))
-    };
-    let rules = breaker.rules();
-    match (from, to) {
-        (State::Closed, _) => Some(counted(breaker.failures(), rules.threshold, Tone::Bad)),
-        (State::Open, _) => {
-            let left = breaker.remaining(now)?.as_secs_f64();
-            Some(text(match left > 0.0 {
-                true => format!("{left:.1} s left"),
-                false => "with the next call".into(),
-            }))
-        }
-        (_, State::Closed) => Some(counted(breaker.probes_passed(), rules.probes, Tone::Ok)),
-        _ => None,
-    }
-}
-
-fn tone(state: State) -> Tone {
-    match state {
-        State::Closed => Tone::Ok,
-        State::Open => Tone::Bad,
-        State::HalfOpen => Tone::Accent,
-    }
-}
-
-/// Clients in columns at the left, the server at the right.
-fn place(node: NodeId, clients: u32) -> (f32, f32) {
-    if node == SERVER {
-        // At the foot, so that no link crosses what stands beneath it.
-        return (1.0, if clients == 1 { 0.5 } else { 1.0 });
-    }
-    let columns = match clients {
-        0..=COLUMN => 1,
-        many => libm::ceil(libm::sqrt(f64::from(many)) / BLOCK) as u32,
-    };
-    let rows = clients.div_ceil(columns);
-    let (column, row) = ((node.0 - 1) / rows, (node.0 - 1) % rows);
-    let share = |index: u32, of: u32, alone: f32| match of {
-        1 => alone,
-        many => index as f32 / (many - 1) as f32,
-    };
-    let x = share(column, columns, 0.0) * CLIENTS_WIDTH;
-    (x, share(row, rows, 0.5))
-}
-
-fn cluster_of(run: &Scene<Breaker>) -> Topology {
-    let clients = run.node_count() - 1;
-    let node = |id: NodeId| {
-        let down = run.status(id) == Some(Status::Down);
-        let (caption, tone, filled): (Label, Tone, bool) = match run.node(id) {
-            _ if down => ("down".into(), Tone::Muted, false),
-            Node::Server(server) => {
-                let mut caption = format!("server, {}", server.mode());
-                let waiting = server.station.waiting();
-                if waiting > 0 {
-                    caption += &format!(", {waiting} wait");
-                }
-                match server.waiting_in_vain(run) {
-                    0 => {}
-                    all if all == waiting => caption += " in vain",
-                    some => caption += &format!(", {some} in vain"),
-                }
-                let tone = if server.failing { Tone::Bad } else { Tone::Ok };
-                (caption.into(), tone, !server.failing)
-            }
-            Node::Client(client) => match client.breaker.map(|breaker| breaker.state()) {
-                Some(state) => {
-                    let caption = match clients {
-                        1 => format!("client, {}", state.name()),
-                        _ => state.name().into(),
-                    };
-                    (caption.into(), tone(state), state == State::Closed)
-                }
-                None if clients == 1 => ("client".into(), Tone::Ink, false),
-                None => (Label::default(), Tone::Ink, false),
-            },
-        };
-        let named = clients <= CAPTIONS_MAX || id == SERVER;
-        // Short enough for a small circle; the caption has the name.
-        let label = match (id, clients) {
-            (SERVER, _) => "S".into(),
-            (_, 1) => "C".into(),
-            _ => run.name(id),
-        };
-        Some(TopologyNode {
-            label,
-            caption: if named { caption } else { Label::default() },
-            tone,
-            filled,
-            place: Some(place(id, clients)),
-            ..TopologyNode::default()
-        })
-    };
-    let waits = |client: NodeId, number: u32| {
-        let client = run.node(client).client();
-        client.is_some_and(|client| client.calls.get(number).is_some())
-    };
-    let message = |flight: &Flight<'_, Message>| match *flight.message {
-        Message::Call { .. } => Tone::Ink,
-        // What comes too late is no use to anybody.
-        Message::Reply { number, .. } | Message::Error { number, .. }
-            if !waits(flight.to, number) =>
-        {
-            Tone::Muted
-        }
-        Message::Reply { .. } => Tone::Ok,
-        Message::Error { .. } => Tone::Bad,
-    };
-    let title = match clients {
-        1 => "Client and server",
-        _ => "Clients and server",
-    };
-    let mut picture = topology(run, &run.names, title.into(), node, message);
-    // Clients do not talk to each other.
-    let links = &mut picture.links;
-    links.retain(|link| link.a == SERVER.0 || link.b == SERVER.0);
-    picture
 }
 
 /// What happened to calls, per second.

@@ -41,12 +41,16 @@ impl Server {
 
     /// How many calls wait in its queue for callers who have given up.
     pub fn waiting_in_vain(&self, world: &World<Node>) -> usize {
-        let waits = |(caller, number): (NodeId, u32)| {
+        self.awaited(world).filter(|awaited| !awaited).count()
+    }
+
+    /// For each call in its queue, from the front, whether the caller still waits for it.
+    pub fn awaited(&self, world: &World<Node>) -> impl Iterator<Item = bool> {
+        self.station.line().map(|job| {
+            let (caller, number) = job.about;
             let caller = world.node(caller).client();
             caller.is_some_and(|caller| caller.calls.get(number).is_some())
-        };
-        let line = self.station.line();
-        line.filter(|job| !waits(job.about)).count()
+        })
     }
 
     pub fn on_call(&mut self, from: NodeId, number: u32, work: Span, out: &mut Outbox<'_, Node>) {

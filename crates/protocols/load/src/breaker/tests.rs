@@ -234,7 +234,7 @@ fn the_state_is_named_at_every_size() {
                     _ => None,
                 });
             let texts: Vec<&str> = texts.collect();
-            for name in ["all pass", "works"] {
+            for name in ["closed", "server\u{a0}up"] {
                 assert!(texts.contains(&name), "no {name} at {size:?}: {texts:?}");
             }
         }

@@ -1,28 +1,19 @@
 //! What there is to see: how long ago the registry has heard of each node and who is sent there,
-//! the registry amid its nodes, and its table.
+//! and its table.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{bars, series, steps, table};
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, on_circle, topology};
-use faultline_sim::{Flight, NodeId, Span, Time};
+use faultline_sim::{NodeId, Span, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Panel, Tone, Topology, TopologyCell, TopologyNode, View};
+use faultline_view::{Label, Panel, Tone, View};
 
 use super::console::port;
-use super::process::{HttpStatus, Message, Node, REGISTRY, name};
-use super::{NOBODY, Registry, age, entries};
+use super::process::{REGISTRY, name};
+use super::{NOBODY, Registry, age, entries, mechanism};
 
-/// Up to so many nodes each has a caption and a row of its own.
+/// Up to so many nodes each has a row of its own.
 const ROWS_MAX: u32 = 16;
-/// Up to so many nodes the cluster says when each was heard of; of more, only the table does.
-const AGES_MAX: u32 = 6;
-/// From so many heartbeats without one on, an entry looks old.
-const OLD_HEARTBEATS: f64 = 1.25;
-/// How much of the circle the nodes share, turns; the client stands in the rest.
-const ARC: f64 = 0.75;
-/// Up to so many nodes stand at the registry's sides, a little lower.
-const ROW_MAX: u32 = 2;
-const ROW_Y: f32 = 0.15;
 /// How far the picture goes on beyond the time after which an entry expires, in parts of that.
 const BEYOND: f64 = 1.4;
 /// From this part of that time on, words at the end of a bar have no room before the limit.
@@ -47,15 +38,11 @@ pub(super) fn view(run: &Scene<Registry>) -> View {
     View {
         headline: headline(run),
         stage: stage(run),
-        cluster: cluster_of(run),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         panels: vec![table_of_entries(run), over_time, expired],
         ..View::default()
     }
-}
-
-fn plural(count: usize, one: &str, many: &str) -> String {
-    let word = if count == 1 { one } else { many };
-    format!("{} {word}", grouped(count as u64))
 }
 
 /// How many were sent to a dead node since it died or, where none is listed, how many nodes are. On
@@ -180,89 +167,6 @@ fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64) -> [Block; 3] {
     };
     spans.push((from, to, ago));
     [number, says, track(0.0, end, spans).named(row).high(1.0)]
-}
-
-/// The registry in the middle, the client beneath it, one or two nodes at the registry's sides,
-/// more in an arc above it.
-fn place(node: NodeId, nodes: u32) -> (f32, f32) {
-    match node {
-        REGISTRY if nodes <= ROW_MAX => (0.5, 0.0),
-        REGISTRY => (0.5, 0.45),
-        NodeId(client) if client > nodes => on_circle(0.5),
-        NodeId(node) if nodes <= ROW_MAX => (if node == 1 { 0.0 } else { 1.0 }, ROW_Y),
-        NodeId(node) => {
-            // An even number of places, so that none is at the top: there the registry would
-            // stand in the client's way.
-            let places = f64::from(nodes.next_multiple_of(2));
-            on_circle((f64::from(node) - 0.5) / places * ARC - ARC / 2.0)
-        }
-    }
-}
-
-fn cluster_of(run: &Scene<Registry>) -> Topology {
-    let nodes = run.config().nodes;
-    let node = |id: NodeId| {
-        let mut shown = TopologyNode {
-            place: Some(place(id, nodes)),
-            ..TopologyNode::default()
-        };
-        match run.node(id) {
-            Node::Registry(_) => {
-                let listed = run.system.count(|one| one.listed);
-                shown.label = "R".into();
-                shown.caption = format!("registry, {}", plural(listed, "entry", "entries")).into();
-            }
-            Node::Client(client) => {
-                let failed = client.last_call.has_failed();
-                shown.label = "C".into();
-                shown.caption = format!("client: {}", client.last_call).into();
-                shown.tone = if failed { Tone::Bad } else { Tone::Series(0) };
-            }
-            Node::Service(_) => {
-                let (state, _) = run.system.states.current()[id.index() - 1];
-                let (tone, words) = match (state.runs, state.listed) {
-                    (true, true) => (Tone::Ok, "listed"),
-                    (false, true) => (Tone::Bad, "still listed"),
-                    (true, false) => (Tone::Accent, "not listed"),
-                    (false, false) => (Tone::Muted, "not listed"),
-                };
-                (shown.tone, shown.filled) = (tone, tone == Tone::Ok);
-                shown.label = id.0.to_string().into();
-                if nodes <= ROWS_MAX {
-                    shown.caption = format!("{}, {words}", name(id)).into();
-                }
-                if nodes <= AGES_MAX {
-                    let last_seen = entries(run).get(&id);
-                    shown.cells = last_seen.map(|at| cell(run, *at)).into_iter().collect();
-                }
-            }
-        }
-        Some(shown)
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Register | Message::Registered => Tone::Accent,
-        Message::Heartbeat => Tone::Ok,
-        Message::HeartbeatReply { says } if *says == HttpStatus::NotFound => Tone::Bad,
-        Message::HeartbeatReply { .. } => Tone::Muted,
-        Message::Lookup { .. } | Message::Entries { .. } => Tone::Series(0),
-        Message::Call { .. } | Message::CallReply { .. } => Tone::Ink,
-    };
-    let mut picture = topology(run, &run.names, Label::default(), node, message);
-    // Nodes speak to the registry, and the client to all; nodes do not speak to each other.
-    let links = &mut picture.links;
-    links.retain(|link| link.a == REGISTRY.0 || link.b == run.system.client.0);
-    picture
-}
-
-/// How long ago the registry has heard of a node, and whether that is too long.
-fn cell(run: &Scene<Registry>, last_seen: Time) -> TopologyCell {
-    let fresh = run.config().heartbeat_every.scaled(OLD_HEARTBEATS);
-    let is_old = run.clock_of(REGISTRY).since(last_seen) > fresh;
-    TopologyCell {
-        label: age(run.clock_of(REGISTRY), last_seen).into(),
-        tone: if is_old { Tone::Bad } else { Tone::Ok },
-        solid: !is_old,
-    }
 }
 
 /// The table as the workshop's visualiser shows it; of a long one, who was not heard of longest.

@@ -9,7 +9,7 @@ use super::process::{Line, Message, Node, Order, Receipt, SERVER, Semantics, Tim
 #[derive(Clone, Debug, Default)]
 pub struct Client {
     /// How often it has sent its last order.
-    tries: u32,
+    pub tries: u32,
     /// What it waits for.
     timer: Option<TimerId>,
 }

@@ -1,14 +1,14 @@
 //! What there is to see: who asked whom when, what was lost on the way, and the server's list.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Tone, View};
 
-use super::process::{Line as Happened, Message, Order, SERVER};
-use super::{Letter, Rpc};
+use super::process::{Line as Happened, Order, SERVER};
+use super::{Letter, Rpc, mechanism};
 
 /// So many time-outs of the past are shown.
 const SHOWN_TIMEOUTS: f64 = 3.0;
@@ -29,7 +29,8 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
     View {
         headline: headline(run),
         stage: stage(run),
-        cluster: cluster(run),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         panels: vec![table(
             "What happened",
             columns,
@@ -62,7 +63,7 @@ fn headline(run: &Scene<Rpc>) -> Block {
         .strong()
 }
 
-fn colour(client: NodeId) -> Tone {
+pub(super) fn colour(client: NodeId) -> Tone {
     Tone::Series((client.0 - 1) as u8 % 6)
 }
 
@@ -187,15 +188,20 @@ fn done(run: &Scene<Rpc>, from: f64) -> Vec<(f64, f64, Block)> {
     shown.collect()
 }
 
+/// Whether the order at an index of the server's list stands there earlier too.
+pub(super) fn is_duplicate(run: &Scene<Rpc>, index: usize) -> bool {
+    let list = &run.disk(SERVER).store.list;
+    let Some(order) = list.get(index) else {
+        return false;
+    };
+    let fate = run.system.orders.get(order);
+    fate.is_some_and(|fate| fate.times > 1) && list[..index].iter().rev().any(|one| one == order)
+}
+
 /// An order on the list at a place; one that stands there already is wrong.
 fn entry(run: &Scene<Rpc>, order: Order, place: u32) -> Block {
-    let list = &run.disk(SERVER).store.list;
-    let is_again = list
-        .iter()
-        .take(place as usize - 1)
-        .any(|one| *one == order);
     let words = text(order.to_string()).strong();
-    match is_again {
+    match is_duplicate(run, place as usize - 1) {
         true => words.filled(Tone::Bad),
         false => words.filled(colour(order.client)),
     }
@@ -205,6 +211,7 @@ fn entry(run: &Scene<Rpc>, order: Order, place: u32) -> Block {
 fn lists(run: &Scene<Rpc>) -> Block {
     let store = &run.disk(SERVER).store;
     let list = store.list.iter().zip(1..);
+    let list = list.skip(store.list.len().saturating_sub(LIST_SHOWN[0]));
     let list = list.map(|(order, place)| entry(run, *order, place));
     let mut kept: Vec<_> = store.kept.values().flatten().collect();
     kept.sort_by_key(|receipt| receipt.place);
@@ -229,25 +236,4 @@ fn lists(run: &Scene<Rpc>) -> Block {
 fn latest(all: Vec<Block>) -> Block {
     let last = |count: usize| row(all[all.len().saturating_sub(count)..].iter().cloned()).gap(0.3);
     either(LIST_SHOWN.map(last)).wide(1.0)
-}
-
-fn cluster(run: &Scene<Rpc>) -> Topology {
-    let node = |id: NodeId| {
-        let caption = match (id, run.disk(id).waits) {
-            (SERVER, _) => format!("{} done", run.disk(id).store.list.len()),
-            (_, true) => "waits".into(),
-            (_, false) => "has its answer".into(),
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            caption: caption.into(),
-            tone: if id == SERVER { Tone::Ink } else { colour(id) },
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Append { .. } => colour(flight.from),
-        Message::Appended { .. } => colour(flight.to),
-    };
-    topology(run, &run.names, Label::default(), node, message)
 }

@@ -17,6 +17,13 @@ pub struct Query {
     pub waiters: Vec<(u32, Source)>,
 }
 
+impl Query {
+    /// Whether other requests may still wait for it.
+    pub fn holds_lock(&self, now: Time, lease: Span) -> bool {
+        now.since(self.sent) < lease
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct App {
     /// What is cached, by key.
@@ -94,7 +101,7 @@ impl App {
             protection, lease, ..
         } = *out.config();
         let last = self.queries[key.0 as usize].last_mut();
-        let last = last.filter(|query| out.clock().since(query.sent) < lease);
+        let last = last.filter(|query| query.holds_lock(out.clock(), lease));
         last.filter(|_| matches!(protection, Protection::SingleFlight | Protection::StaleLock))
     }
 

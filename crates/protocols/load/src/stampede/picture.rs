@@ -1,16 +1,16 @@
 //! What there is to see: the herd before the database, its queue and the latencies over time, and
 //! what the application did last.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{line, seconds, series, steps, table};
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::Percentiles;
-use faultline_runtime::{Scene, topology};
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Panel, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Panel, Tone, View};
 
-use super::process::{APP, Asks, CLIENTS, DATABASE, Line as LogLine, Request};
-use super::{Stampede, at_database, latency_ms, nodes};
+use super::process::{Asks, DATABASE, Line as LogLine, Request};
+use super::{Stampede, at_database, latency_ms, mechanism, nodes};
 
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
@@ -44,7 +44,8 @@ pub(super) fn view(run: &Scene<Stampede>) -> View {
             text("waits for that answer"),
         ]),
         stage: stage(run),
-        cluster: cluster_of(run),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         panels: vec![
             Panel::Series(series("Queries at the database", "queries", queries)),
             Panel::Series(series("Latency of the last 5 s", "s", latencies)),
@@ -174,29 +175,4 @@ fn log_row((at, _, line): &(Time, NodeId, LogLine)) -> [Label; 3] {
         }
     };
     [format!("{:.3}", at.as_secs_f64()), who, what].map(Label::from)
-}
-
-/// The clients, the application and the database, and what they say to each other.
-fn cluster_of(run: &Scene<Stampede>) -> Topology {
-    let node = |node: NodeId| {
-        let (label, caption) = match node {
-            CLIENTS => (
-                "?",
-                format!("{} wait", grouped(nodes(run).0.calls.open() as u64)),
-            ),
-            APP => (
-                "app",
-                format!("{} fresh", nodes(run).1.fresh(run.clock_of(APP))),
-            ),
-            _ => ("db", format!("{} in line", at_database(run).1)),
-        };
-        Some(TopologyNode {
-            label: label.into(),
-            caption: caption.into(),
-            tone: Tone::Series(0),
-            place: Some((node.0 as f32 * 0.5, 0.5)),
-            ..TopologyNode::default()
-        })
-    };
-    topology(run, &run.names, Label::default(), node, |_| Tone::Accent)
 }

@@ -1,0 +1,319 @@
+//! One client, its breaker and the server in a row.
+
+use faultline_runtime::Scene;
+use faultline_sim::Span;
+use faultline_view::display::{Bounds, Dash, Paint, Point, Rect, Stroke, TargetKind};
+use faultline_view::mechanism::{Badge, ClusterLayout, Pen};
+use faultline_view::{Tone, Topology};
+
+use super::machine::Machine;
+use super::{REQUEST, decorate_server, status_line, switch, unlabelled};
+use crate::breaker::Breaker;
+use crate::breaker::circuit_breaker::State;
+use crate::breaker::process::{End, Line, SHOWN, Timer};
+
+/// How many outcomes the history keeps.
+const HISTORY: usize = 20;
+/// A rejection takes no time, so it is drawn returning for up to this long afterwards.
+const RETURN: Span = Span::from_millis(400);
+
+/// What has become of the latest request.
+#[derive(Clone, Copy, PartialEq)]
+enum Latest {
+    Waiting,
+    BackingOff,
+    Over(End),
+}
+
+pub(super) struct Circuit {
+    request: u32,
+    /// None before the first request, and while the client is down.
+    latest: Option<Latest>,
+    /// How far a rejection has returned, from 0 to 1.
+    returned: f32,
+    /// The latest outcomes, newest first.
+    history: Vec<End>,
+}
+
+impl Circuit {
+    pub fn of(run: &Scene<Breaker>) -> Self {
+        let ends = run.log().rev().filter_map(|(at, _, line)| match line {
+            Line::Over { end, .. } => Some((*at, *end)),
+            Line::Change { .. } => None,
+        });
+        let last = ends.clone().next();
+        let client = run.node(SHOWN).client();
+        let sent = client.and_then(|one| one.calls.iter().last());
+        let mut timers = run.pending_timers();
+        let latest = match (sent, last) {
+            _ if run.is_down(SHOWN) => None,
+            (Some((_, sent, _)), Some((at, End::FastFail))) if at > sent => {
+                Some(Latest::Over(End::FastFail))
+            }
+            (Some(_), _) => Some(Latest::Waiting),
+            _ if timers.any(|one| matches!(one.timer, Timer::Retry(_))) => Some(Latest::BackingOff),
+            _ => last.map(|(_, end)| Latest::Over(end)),
+        };
+        let age = last.map_or(Span::ZERO, |(at, _)| run.now().since(at));
+        let whole = RETURN.min(run.config().pause.scaled(0.5));
+        Self {
+            request: client.map_or(0, |client| client.begun),
+            latest,
+            returned: (age.as_secs_f64() / whole.as_secs_f64()).min(1.0) as f32,
+            history: ends.take(HISTORY).map(|(_, end)| end).collect(),
+        }
+    }
+
+    pub fn describe(&self) -> String {
+        let fate = match self.latest {
+            None => return "The client has no request under way.".into(),
+            Some(Latest::Waiting) => "is waiting for a response",
+            Some(Latest::BackingOff) => "failed and will be retried",
+            Some(Latest::Over(End::FastFail)) => "was rejected without reaching the server",
+            Some(Latest::Over(End::TimedOut)) => "timed out",
+            Some(Latest::Over(end)) if end.is_ok() => "succeeded",
+            Some(Latest::Over(_)) => "failed",
+        };
+        format!("Request {} {fate}.", self.request)
+    }
+
+    /// Without the state machine, the failure count and the latest outcomes stand below the row.
+    pub fn paint_with_history(
+        &self,
+        cluster: &Topology,
+        breaker: Option<&Machine>,
+        area: Rect,
+        pen: &mut Pen,
+    ) {
+        let unit = pen.unit;
+        let (top, history) = area.split_bottom((area.height * 0.25).max(4.4 * unit));
+        let counting = breaker.filter(|_| pen.shows("failures"));
+        let top = top.inset(0.0, (top.height - 13.5 * unit).max(0.0) / 2.0);
+        let (row, below) = top.split_bottom(counting.map_or(0.0, |_| 3.2 * unit));
+        let half_width = (11.0 * unit).min(below.width / 2.0);
+        let panel = counting.map(|_| Rect::around(below.at(0.5, 0.4), half_width, 1.28 * unit));
+        self.paint(cluster, breaker, (row, panel), pen);
+        if let (Some(machine), Some(panel)) = (counting, panel) {
+            pen.panel(panel);
+            machine.failures(panel.inset(unit, 0.0), pen);
+        }
+        self.history(history, breaker.is_some(), pen);
+    }
+
+    /// Draws the row into an area. A beam joins the breaker to the panel below it, if there is one.
+    pub fn paint(
+        &self,
+        cluster: &Topology,
+        breaker: Option<&Machine>,
+        (area, panel): (Rect, Option<Rect>),
+        pen: &mut Pen,
+    ) {
+        let (unit, is_narrow) = (pen.unit, area.width < 34.0 * pen.unit);
+        let radius = ((area.height - 4.2 * unit) / 2.0).min(area.width * 0.06);
+        let radius = radius.clamp(1.85 * unit, 2.6 * unit);
+        let spare = (area.height - 2.0 * radius - 4.0 * unit).max(0.0);
+        let y = area.y + spare / 2.0 + 1.7 * unit + radius;
+        let margin = radius + if is_narrow { 0.45 } else { 1.0 } * unit;
+        let places = [area.right() - margin, area.x + margin].map(|x| Point::new(x, y));
+        let mut drawn = unlabelled(cluster);
+        let mut layout = ClusterLayout::at(&drawn, pen, area, &places, radius);
+        layout.spots[1].half = (radius * 0.9, radius * 0.68);
+        let half_width = if is_narrow { 2.7 * unit } else { radius * 1.8 };
+        let case = Rect::around(Point::new(area.center().x, y), half_width, radius * 0.92);
+        if let Some(tray) = &mut layout.spots[0].tray {
+            *tray = tray.split_right((tray.right() - case.right()) * 0.5).1;
+        }
+        let Some((start, end)) = layout.route(1, 0) else {
+            return;
+        };
+        let name = pen.body(Tone::Ink).bold().centered();
+        let names = -radius - 0.9 * unit;
+        pen.text("Server", places[0].moved(0.0, names), name);
+        pen.text("Client", places[1].moved(0.0, names), name);
+
+        let (entry, exit) = (case.at(0.0, 0.5), case.at(1.0, 0.5));
+        let wire = Stroke::new(Tone::Muted, unit * 0.1).faded(0.4);
+        let is_open = breaker.is_some_and(|breaker| breaker.current == Some(State::Open));
+        let is_cut = cluster.links.iter().any(|link| link.cut);
+        let network = if is_open || is_cut {
+            wire.dashed(Dash::Dotted)
+        } else {
+            wire
+        };
+        pen.line(start, exit, wire);
+        pen.line(exit, end, network);
+        if let Some(breaker) = breaker {
+            pen.text("Circuit breaker", case.center().moved(0.0, names), name);
+            paint_case(case, breaker.current, panel, pen);
+        }
+        let middle = exit.toward(end, 0.5);
+        if is_cut {
+            partition(middle, radius, pen);
+        } else if is_open && cluster.messages.is_empty() {
+            let (at, style) = (middle.moved(0.0, -unit), pen.small(Tone::Muted).centered());
+            pen.text_within(&["No traffic", ""], at, style, end.x - exit.x - 6.0);
+        }
+        self.latest(start.moved(unit * 0.2, 0.0), entry, pen);
+
+        // The breaker is part of the client, so the network begins behind it.
+        (drawn.links, drawn.sides) = Default::default();
+        for loss in drawn.losses.iter_mut().filter(|loss| loss.at_send) {
+            let way = (middle.x - start.x) / (end.x - start.x);
+            loss.way = if loss.to == 0 { way } else { 1.0 - way };
+        }
+        (drawn.nodes[1].tone, drawn.nodes[1].filled) = (Tone::Ink, false);
+        layout.paint(&drawn, pen);
+        decorate_server(cluster, &layout, pen);
+    }
+
+    /// The latest request above the wire, and its outcome below.
+    fn latest(&self, start: Point, entry: Point, pen: &mut Pen) {
+        let Some(latest) = self.latest else { return };
+        let (unit, middle, width) = (pen.unit, start.toward(entry, 0.5), entry.x - start.x);
+        let lane = 0.9 * unit;
+        let (words, tone) = match latest {
+            Latest::Waiting => ("Waiting", Tone::Muted),
+            Latest::BackingOff => ("Backing off", Tone::Muted),
+            Latest::Over(end) => (outcome(end), look(end).1),
+        };
+        let is_rejected = latest == Latest::Over(End::FastFail);
+        if is_rejected {
+            let bend = entry.moved(-lane - 1.0, 0.0);
+            for (side, tone) in [(-1.0, REQUEST), (1.0, Tone::Muted)] {
+                let stroke = Stroke::new(tone, unit * 0.14);
+                let turn = |step: u8| bend.at_turn(lane, 0.25 + side * f32::from(step) / 32.0);
+                let straight = start.moved(0.5 * unit, side * lane);
+                let path = (0..=8).map(turn).chain([straight]);
+                pen.list.polyline(path, false, None, Some(stroke));
+            }
+            let head = (middle.moved(0.0, -lane), Point::new(1.0, 0.0));
+            pen.list.arrows([head], 0.7 * unit, REQUEST.into());
+            let way = (bend.x - start.x - 0.6 * unit) * self.returned;
+            let disc = (bend.moved(-way, lane), Point::new(-1.0, 0.0));
+            pen.message(
+                disc,
+                (0.62 * unit, way.min(2.6 * unit)),
+                (Tone::Muted, true),
+            );
+        } else if let Latest::Over(end) = latest {
+            pen.badge(middle, 0.62 * unit, look(end).0, tone);
+        }
+        let wordings = [
+            format!("Request {}", self.request),
+            format!("#{}", self.request),
+        ];
+        let style = pen.small(REQUEST).bold().centered();
+        let above = middle.moved(0.0, -lane - 0.85 * unit);
+        pen.text_within(&[&wordings[0], &wordings[1]], above, style, width);
+        let long = if is_rejected {
+            "Rejected: fails fast"
+        } else {
+            words
+        };
+        let style = pen.small(tone).bold().centered();
+        pen.text_within(
+            &[long, words],
+            middle.moved(0.0, lane + 1.2 * unit),
+            style,
+            width,
+        );
+    }
+
+    fn history(&self, area: Rect, has_breaker: bool, pen: &mut Pen) {
+        let unit = pen.unit;
+        let (row, legend) = (area.at(0.0, 0.36), area.at(0.0, 0.8));
+        let slots = ((area.width / (1.45 * unit)) as usize).clamp(1, HISTORY);
+        let pitch = area.width / slots as f32;
+        let slot = |index: usize| row.moved((index as f32 + 0.5) * pitch, 0.0);
+        let shown = &self.history[..self.history.len().min(slots)];
+        for (index, end) in shown.iter().rev().enumerate() {
+            let (badge, tone) = look(*end);
+            pen.badge(slot(index), (pitch * 0.42).min(0.85 * unit), badge, tone);
+        }
+        let empty = (shown.len()..slots).map(slot);
+        pen.list.circles(empty, 2.0, Some(Tone::Hair.into()), None);
+        pen.reserve(area);
+
+        let style = pen.small(Tone::Muted);
+        let title = if pen.is_narrow() {
+            "Latest:"
+        } else {
+            "Latest requests:"
+        };
+        let mut x = pen.text(title, legend, style.bold()).right();
+        let kinds = [
+            ("succeeded", Badge::Check, REQUEST),
+            ("failed", Badge::Cross, Tone::Bad),
+            ("rejected", Badge::Minus, Tone::Muted),
+        ];
+        for (words, badge, tone) in &kinds[..2 + usize::from(has_breaker)] {
+            pen.badge(
+                Point::new(x + 1.3 * unit, legend.y),
+                0.5 * unit,
+                *badge,
+                *tone,
+            );
+            x = pen
+                .text(words, Point::new(x + 2.1 * unit, legend.y), style)
+                .right();
+        }
+    }
+}
+
+fn outcome(end: End) -> &'static str {
+    match end {
+        End::Replied(outcome) => status_line(outcome),
+        End::TimedOut => "Timed out",
+        End::FastFail => "Rejected",
+    }
+}
+
+fn look(end: End) -> (Badge, Tone) {
+    match end {
+        End::FastFail => (Badge::Minus, Tone::Muted),
+        _ if end.is_ok() => (Badge::Check, REQUEST),
+        _ => (Badge::Cross, Tone::Bad),
+    }
+}
+
+/// The breaker's box with the switch in it, which is blank while the client is down.
+fn paint_case(case: Rect, state: Option<State>, panel: Option<Rect>, pen: &mut Pen) {
+    let unit = pen.unit;
+    if let Some(panel) = panel {
+        let foot = |side: f32| Point::new(case.center().x + side * case.width * 0.5, panel.y);
+        let beam = [
+            case.at(0.35, 1.0),
+            case.at(0.65, 1.0),
+            foot(1.0),
+            foot(-1.0),
+        ];
+        pen.list
+            .polyline(beam, true, Some(Paint::new(Tone::Muted, 0.07)), None);
+    }
+    let edge = pen.outline(state.map_or(Tone::Muted, |_| Tone::Ink));
+    pen.list
+        .rect(case, 0.6 * unit, Some(Tone::Paper.into()), Some(edge));
+    pen.reserve(case);
+    if let Some(state) = state {
+        let contacts = (case.at(0.26, 0.5), case.at(0.74, 0.5));
+        let leads = [
+            (case.at(0.0, 0.5), contacts.0),
+            (contacts.1, case.at(1.0, 0.5)),
+        ];
+        pen.list.segments(leads, edge);
+        switch(contacts, state, Stroke::new(Tone::Ink, 0.26 * unit), pen);
+        let style = pen.small(Tone::Ink).centered();
+        pen.text(state.name(), case.at(0.5, 0.79), style);
+    }
+}
+
+fn partition(at: Point, reach: f32, pen: &mut Pen) {
+    let (from, to) = (at.moved(0.0, -reach), at.moved(0.0, reach));
+    pen.zigzag(from, to);
+    let bounds = Bounds::Line { from, to };
+    pen.list.add_target(TargetKind::Cut, bounds, "heal", |out| {
+        out.push_str("Click to heal the network");
+    });
+    let button = Rect::around(to, 1.6 * pen.unit, 0.75 * pen.unit);
+    pen.button(button, "Heal", Tone::Bad, "heal");
+}

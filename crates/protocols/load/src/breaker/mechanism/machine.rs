@@ -1,0 +1,366 @@
+//! The state machine of one breaker, or how many breakers are in each of its states.
+
+use faultline_runtime::Scene;
+use faultline_sim::{Span, Time};
+use faultline_view::Tone;
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, Pen, TextStyle};
+
+use super::tone;
+use crate::breaker::circuit_breaker::Rules;
+use crate::breaker::circuit_breaker::State::{self, Closed, HalfOpen, Open};
+use crate::breaker::{Breaker, breaker};
+
+const STATES: [State; 3] = [Closed, Open, HalfOpen];
+/// Up to this many failures each have a badge.
+const BADGES_MAX: u32 = 6;
+
+pub(super) struct Machine {
+    rules: Rules,
+    clients: u32,
+    counts: [u32; 3],
+    /// The state that most breakers are in; none while all clients are down.
+    pub current: Option<State>,
+    /// The latest transition of any breaker.
+    transition: Option<(State, State)>,
+    /// The longest run of failures.
+    failures: u32,
+    /// Until the first open breaker lets a probe through.
+    remaining: Option<Span>,
+}
+
+impl Machine {
+    pub fn of(run: &Scene<Breaker>) -> Self {
+        let mut machine = Self {
+            rules: run.config().rules,
+            clients: run.config().clients,
+            counts: [0; 3],
+            current: None,
+            transition: None,
+            failures: 0,
+            remaining: None,
+        };
+        let mut latest = Time::ZERO;
+        for id in run.ids().filter(|id| !run.is_down(*id)) {
+            let Some(breaker) = breaker(run, id) else {
+                continue;
+            };
+            machine.counts[breaker.state() as usize] += 1;
+            machine.failures = machine.failures.max(breaker.failures());
+            let remaining = breaker.remaining(run.clock_of(id));
+            machine.remaining = machine.remaining.into_iter().chain(remaining).min();
+            if let Some(from) = breaker.came_from().filter(|_| breaker.since() >= latest) {
+                (latest, machine.transition) = (breaker.since(), Some((from, breaker.state())));
+            }
+        }
+        let occupied = STATES.into_iter().filter(|state| machine.count(*state) > 0);
+        machine.current = occupied.max_by_key(|state| machine.count(*state));
+        machine
+    }
+
+    pub fn count(&self, state: State) -> u32 {
+        self.counts[state as usize]
+    }
+
+    /// What a single breaker is doing, and why.
+    pub fn caption(&self) -> &'static str {
+        match (self.current, self.transition) {
+            (None, _) => "The client is down, and its breaker with it.",
+            (Some(Closed), _) if self.failures > 0 => "The breaker is closed and counts failures.",
+            (Some(Closed), Some(_)) => "The probe succeeded, so the breaker closed again.",
+            (Some(Closed), None) => "The breaker is closed, so requests pass.",
+            (Some(HalfOpen), _) => "The breaker is half-open: a probe tests the server.",
+            _ if self.remaining == Some(Span::ZERO) => {
+                "Time is up: the next request will be a probe."
+            }
+            (_, Some((HalfOpen, _))) => "The probe failed, so the breaker opened again.",
+            _ => "Failures reached the threshold, so the breaker opened.",
+        }
+    }
+
+    pub fn describe(&self) -> Vec<String> {
+        let ([closed, open, half_open], clients) = (self.counts, self.clients);
+        let (failures, threshold) = (self.failures, self.rules.threshold);
+        let counts = match clients {
+            1 => format!(
+                "Its count of failures in a row is {failures}; the threshold is {threshold}."
+            ),
+            _ => format!(
+                "Of {clients} breakers, {closed} are closed, {open} open and {half_open} half-open."
+            ),
+        };
+        let countdown = |left| format!("The next probe is allowed in {}.", seconds(left));
+        [counts]
+            .into_iter()
+            .chain(self.remaining.map(countdown))
+            .collect()
+    }
+
+    pub fn paint(&self, panel: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        pen.panel(panel);
+        pen.reserve(panel);
+        let is_roomy = panel.height > 13.0 * unit && panel.width > 40.0 * unit;
+        let margin = if is_roomy { 1.2 } else { 0.6 } * unit;
+        let inner = panel.inset(margin, margin * 0.5);
+        let (header, body) = inner.split_top(if self.clients == 1 { 2.3 } else { 1.7 } * unit);
+        if self.clients > 1 {
+            let style = pen.small(Tone::Ink).bold();
+            pen.text(
+                "Each client has its own breaker",
+                header.at(0.0, 0.45),
+                style,
+            );
+        } else if pen.shows("failures") {
+            self.failures(header, pen);
+        }
+        let Rules {
+            threshold,
+            recovery,
+            ..
+        } = self.rules;
+        let rules = format!("Threshold {threshold}, reset timeout {recovery}");
+        let (style, room) = (pen.small(Tone::Muted).right(), header.width - 21.0 * unit);
+        pen.text_within(&[&rules, ""], header.at(1.0, 0.48), style, room);
+        let boxes = match panel.width < 34.0 * unit {
+            true => self.triangle(body.split_bottom(0.3 * unit).0, pen),
+            false => self.row(body, pen),
+        };
+        for (state, rect) in STATES.into_iter().zip(boxes) {
+            self.state(state, rect, pen);
+        }
+    }
+
+    /// One badge for each failure in a row, and an empty place for each that is still allowed.
+    pub fn failures(&self, row: Rect, pen: &mut Pen) {
+        let (unit, failures, threshold) = (pen.unit, self.failures, self.rules.threshold);
+        let mut at = row.at(0.0, 0.5).moved(0.6 * unit, 0.0);
+        if threshold > BADGES_MAX {
+            let bar = Rect::new(row.x, at.y - 0.35 * unit, 6.0 * unit, 0.7 * unit);
+            pen.bar(bar, failures as f32 / threshold as f32, Tone::Bad);
+            at.x = bar.right() + unit;
+        } else {
+            for index in 0..failures.clamp(threshold, BADGES_MAX + 1) {
+                if index < failures {
+                    pen.badge(at, 0.58 * unit, Badge::Cross, Tone::Bad);
+                } else {
+                    let (paper, edge) = (Tone::Paper.into(), Stroke::new(Tone::Muted, 1.2));
+                    pen.list.circles([at], 0.54 * unit, Some(paper), Some(edge));
+                }
+                at.x += 1.35 * unit;
+                if index + 1 == threshold {
+                    let limit = |side: f32| at.moved(-0.45 * unit, side * 0.8 * unit);
+                    pen.line(limit(-1.0), limit(1.0), pen.outline(Tone::Ink));
+                    at.x += 0.45 * unit;
+                }
+            }
+        }
+        let words = match failures {
+            1 => "1 failure".to_owned(),
+            _ => format!("{failures} failures in a row"),
+        };
+        pen.text(
+            &words,
+            at.moved(-0.3 * unit, 0.0),
+            pen.body(Tone::Ink).bold(),
+        );
+    }
+
+    /// Draws the transitions between states that stand side by side, and returns their boxes.
+    fn row(&self, body: Rect, pen: &mut Pen) -> [Rect; 3] {
+        let unit = pen.unit;
+        let lane = (body.height * 0.24).min(2.8 * unit);
+        let height = (body.height - lane - 0.4 * unit).min(6.6 * unit);
+        let top = body.y + (body.height - height - lane) / 2.0;
+        let [closed, open, half_open] = [(0.0, 0.2), (0.34, 0.28), (0.79, 0.21)]
+            .map(|(x, width)| Rect::new(body.x + x * body.width, top, width * body.width, height));
+        let ends = |from: Rect, to: Rect, dy: f32| {
+            [
+                from.at(1.0, 0.5).moved(3.0, dy),
+                to.at(0.0, 0.5).moved(-3.0, dy),
+            ]
+        };
+        let [from, to] = ends(closed, open, 0.0);
+        self.level((Closed, Open), [from, to], -1.0, pen);
+        self.level(
+            (Open, HalfOpen),
+            ends(open, half_open, -0.7 * unit),
+            -1.0,
+            pen,
+        );
+        let [to, from] = ends(open, half_open, 0.7 * unit);
+        self.level((HalfOpen, Open), [from, to], 1.0, pen);
+
+        let (from, to) = (half_open.at(0.5, 1.0), closed.at(0.5, 1.0));
+        let drop = lane - 0.6 * unit;
+        let label = from.toward(to, 0.5).moved(0.0, drop);
+        let (stroke, style) = self.look((HalfOpen, Closed), pen);
+        let gap = 4.6 * unit;
+        let first = [
+            from.moved(0.0, 3.0),
+            from.moved(0.0, drop),
+            label.moved(gap, 0.0),
+        ];
+        pen.list.polyline(first, false, None, Some(stroke));
+        pen.arrow(
+            &[
+                label.moved(-gap, 0.0),
+                to.moved(0.0, drop),
+                to.moved(0.0, 3.0),
+            ],
+            stroke,
+        );
+        self.label((HalfOpen, Closed), label, style.centered(), 2.0 * gap, pen);
+        [closed, open, half_open]
+    }
+
+    /// The same for a narrow panel, with Half-open below Open.
+    fn triangle(&self, body: Rect, pen: &mut Pen) -> [Rect; 3] {
+        let unit = pen.unit;
+        let height = ((body.height - 2.4 * unit) / 2.0).min(4.6 * unit);
+        let (top, bottom) = (body.split_top(height).0, body.split_bottom(height).1);
+        let closed = top.split_left(body.width * 0.31).0;
+        let [open, half_open] = [top, bottom].map(|row| row.split_right(body.width * 0.46).1);
+        let ends = [
+            closed.at(1.0, 0.5).moved(3.0, 0.0),
+            open.at(0.0, 0.5).moved(-3.0, 0.0),
+        ];
+        self.level((Closed, Open), ends, -1.0, pen);
+        for (transition, side) in [((Open, HalfOpen), 1.0), ((HalfOpen, Open), -1.0)] {
+            let upper = open.at(0.48, 1.0).moved(side * 0.7 * unit, 3.0);
+            let lower = Point::new(upper.x, half_open.y - 3.0);
+            let (stroke, style) = self.look(transition, pen);
+            let (ends, style, room) = match transition.0 {
+                Open => ([upper, lower], style, body.right() - upper.x - 0.4 * unit),
+                _ => ([lower, upper], style.right(), 8.0 * unit),
+            };
+            pen.arrow(&ends, stroke);
+            let at = upper.toward(lower, 0.5).moved(side * 0.6 * unit, 0.0);
+            self.label(transition, at, style, room, pen);
+        }
+        let (from, to) = (half_open.at(0.0, 0.5), closed.at(0.3, 1.0));
+        let corner = Point::new(to.x, from.y);
+        let (stroke, style) = self.look((HalfOpen, Closed), pen);
+        pen.arrow(&[from.moved(-3.0, 0.0), corner, to.moved(0.0, 3.0)], stroke);
+        let at = from.toward(corner, 0.5).moved(0.0, unit);
+        self.label((HalfOpen, Closed), at, style.centered(), from.x - to.x, pen);
+        [closed, open, half_open]
+    }
+
+    /// A horizontal transition, with its label above (-1) or below (1).
+    fn level(&self, transition: (State, State), ends: [Point; 2], side: f32, pen: &mut Pen) {
+        let (stroke, style) = self.look(transition, pen);
+        pen.arrow(&ends, stroke);
+        let at = ends[0].toward(ends[1], 0.5).moved(0.0, side * pen.unit);
+        self.label(
+            transition,
+            at,
+            style.centered(),
+            ends[0].distance(ends[1]) + 4.0,
+            pen,
+        );
+    }
+
+    fn look(&self, transition: (State, State), pen: &Pen) -> (Stroke, TextStyle) {
+        match self.transition == Some(transition) {
+            true => (
+                Stroke::new(Tone::Ink, 0.22 * pen.unit),
+                pen.small(Tone::Ink).bold(),
+            ),
+            false => (
+                Stroke::new(Tone::Muted, 0.1 * pen.unit),
+                pen.small(Tone::Muted),
+            ),
+        }
+    }
+
+    fn label(&self, of: (State, State), at: Point, style: TextStyle, room: f32, pen: &mut Pen) {
+        let Rules {
+            threshold,
+            recovery,
+            probes,
+        } = self.rules;
+        let (words, short) = match of {
+            (Closed, _) if threshold == 1 => ("1 failure".into(), "fails"),
+            (Closed, _) => (format!("{threshold} failures"), "failures"),
+            (Open, _) => (format!("after {recovery}"), "timeout"),
+            (_, Open) => ("probe fails".into(), "fails"),
+            _ if probes == 1 => ("probe succeeds".into(), "succeeds"),
+            _ => (format!("{probes} probes succeed"), "all succeed"),
+        };
+        pen.text_within(&[&words, short], at, style, room);
+    }
+
+    fn state(&self, state: State, rect: Rect, pen: &mut Pen) {
+        let (unit, is_lit) = (pen.unit, self.current == Some(state));
+        let (ground, edge) = match is_lit {
+            true => (Tone::Mark, Stroke::new(Tone::Ink, 0.17 * unit)),
+            false => (Tone::Paper, Stroke::new(Tone::Muted, 1.2).faded(0.7)),
+        };
+        pen.list
+            .rect(rect, 0.9 * unit, Some(ground.into()), Some(edge));
+        let mut room = rect.inset(0.35 * unit, 0.3 * unit);
+        if state == Open && pen.shows("countdown") {
+            let radius = (room.height / 2.0 - 2.0)
+                .min(room.width * 0.2)
+                .max(1.6 * unit);
+            let (rest, dial) = room.split_right(2.0 * radius + 0.4 * unit);
+            self.countdown(dial.center(), radius, pen);
+            room = rest;
+        }
+        let probes = format!("{} probes pass", self.rules.probes);
+        let (name, meaning) = match state {
+            Closed => ("Closed", ["Requests pass", ""]),
+            Open => ("Open", ["Requests fail fast", "Fails fast"]),
+            HalfOpen if self.rules.probes == 1 => ("Half-open", ["One probe passes", "One probe"]),
+            HalfOpen => ("Half-open", [&*probes, "Probes pass"]),
+        };
+        let styled = |style: TextStyle| match is_lit {
+            true => style.centered().on(ground),
+            false => style.centered(),
+        };
+        let is_crowd = self.clients > 1;
+        let has_meaning = !is_crowd || room.height > 4.9 * unit;
+        let height = 1.4 + 1.2 * f32::from(has_meaning) + 2.0 * f32::from(is_crowd);
+        let mut at = room.center().moved(0.0, (0.7 - height / 2.0) * unit);
+        pen.text(name, at, styled(pen.scaled(1.2, Tone::Ink).bold()));
+        if has_meaning {
+            at.y += 1.3 * unit;
+            let style = styled(pen.small(Tone::Muted));
+            pen.text_within(&[meaning[0], meaning[1], ""], at, style, room.width);
+        }
+        if is_crowd {
+            let (count, clients) = (self.count(state), self.clients);
+            let wordings = [&*format!("{count} of {clients}"), &count.to_string()];
+            let style = styled(pen.body(Tone::Ink).bold());
+            pen.text_within(&wordings, at.moved(0.0, 1.25 * unit), style, room.width);
+            let bar = Rect::around(at.moved(0.0, 2.25 * unit), room.width * 0.4, 0.2 * unit);
+            pen.list
+                .rect(bar.inset(-1.5, -1.5), 4.0, Some(Tone::Paper.into()), None);
+            pen.bar(bar, count as f32 / clients as f32, tone(state));
+        }
+    }
+
+    /// The reset timeout running down; its whole length while no breaker is open.
+    fn countdown(&self, center: Point, radius: f32, pen: &mut Pen) {
+        let whole = self.rules.recovery;
+        pen.list
+            .circles([center], radius, Some(Tone::Paper.into()), None);
+        let left = self.remaining.unwrap_or_default().as_secs_f64() / whole.as_secs_f64();
+        pen.timer(center, radius - 0.25 * pen.unit, left as f32, Tone::Ink);
+        let style = match self.remaining {
+            Some(_) => pen.scaled(radius * 0.45 / pen.unit, Tone::Ink).bold(),
+            None => pen.small(Tone::Muted),
+        };
+        pen.text(
+            &seconds(self.remaining.unwrap_or(whole)),
+            center,
+            style.centered(),
+        );
+    }
+}
+
+fn seconds(span: Span) -> String {
+    let seconds = span.as_secs_f64();
+    format!("{seconds:.*} s", usize::from(seconds < 9.95))
+}

@@ -1,0 +1,183 @@
+//! The registry's table, in which each entry runs out unless a heartbeat renews it.
+
+use faultline_runtime::Scene;
+use faultline_sim::{NodeId, Span};
+use faultline_view::Tone;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::Pen;
+
+use super::LISTED;
+use crate::registry::console::port;
+use crate::registry::process::{REGISTRY, name};
+use crate::registry::{Registry, entries};
+
+/// From this many heartbeat periods of silence on, an entry is overdue.
+const OVERDUE: f64 = 1.25;
+/// The text alternative names this many entries.
+const DESCRIBED: usize = 8;
+
+struct Row {
+    node: NodeId,
+    runs: bool,
+    /// The time until its entry expires; none if it has no entry.
+    left: Option<Span>,
+    is_overdue: bool,
+}
+
+pub(super) struct Entries {
+    rows: Vec<Row>,
+    ttl: Span,
+    is_down: bool,
+}
+
+impl Entries {
+    pub fn of(run: &Scene<Registry>) -> Self {
+        let (settings, now) = (run.config(), run.clock_of(REGISTRY));
+        let overdue = settings.heartbeat_every.scaled(OVERDUE);
+        let row = |node| {
+            let seen = entries(run).get(&node);
+            Row {
+                node,
+                runs: run.is_up(node),
+                left: seen.map(|seen| (*seen + settings.ttl).since(now)),
+                is_overdue: seen.is_some_and(|seen| now.since(*seen) > overdue),
+            }
+        };
+        Self {
+            rows: settings.services().map(row).collect(),
+            ttl: settings.ttl,
+            is_down: run.is_down(REGISTRY),
+        }
+    }
+
+    pub fn len(&self) -> usize {
+        self.rows.len()
+    }
+
+    pub fn caption(&self) -> String {
+        if self.is_down {
+            return "The registry has crashed, and its table is lost.".into();
+        }
+        let cases = [
+            (false, true, "is silent, but listed until its TTL runs out."),
+            (
+                true,
+                false,
+                "is running, but the registry does not list it.",
+            ),
+            (false, false, "sends no heartbeats, so it is not listed."),
+        ];
+        let found = cases.into_iter().find_map(|(runs, listed, words)| {
+            let mut rows = self.rows.iter();
+            let row = rows.find(|row| (row.runs, row.left.is_some()) == (runs, listed))?;
+            Some(format!("Node {} {words}", row.node.0))
+        });
+        found.unwrap_or_else(|| format!("Each heartbeat renews an entry for {}.", self.ttl))
+    }
+
+    pub fn describe(&self) -> Vec<String> {
+        let listed = self
+            .rows
+            .iter()
+            .filter_map(|row| Some((row.node, row.left?)));
+        let count = format!(
+            "The registry lists {} of {} nodes.",
+            listed.clone().count(),
+            self.len()
+        );
+        let entries = listed.take(DESCRIBED).map(|(node, left)| {
+            format!("The entry of {} expires in {}.", name(node), seconds(left))
+        });
+        [self.caption(), count].into_iter().chain(entries).collect()
+    }
+
+    pub fn paint(&self, table: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let (header, body) = table.inset(0.4 * unit, 0.4 * unit).split_top(1.9 * unit);
+        let header = header.inset(0.4 * unit, 0.0);
+        pen.text("Registry", header.at(0.0, 0.45), pen.body(Tone::Ink).bold());
+        if pen.shows("ttl") {
+            let long = format!("TTL {}, expires in", self.ttl);
+            let (style, room) = (pen.small(Tone::Muted).right(), header.width - 4.8 * unit);
+            pen.text_within(&[&long, "expires in"], header.at(1.0, 0.45), style, room);
+        }
+        let pitch = (body.height / self.len() as f32).min(2.8 * unit);
+        if pitch < 1.35 * unit {
+            return self.dials(body, pen);
+        }
+        for (index, row) in self.rows.iter().enumerate() {
+            let rect = Rect::new(body.x, body.y + index as f32 * pitch, body.width, pitch);
+            self.row(row, rect.inset(0.0, pitch * 0.06), pen);
+        }
+    }
+
+    fn row(&self, row: &Row, rect: Rect, pen: &mut Pen) {
+        let (unit, inner) = (pen.unit, rect.inset(0.4 * pen.unit, 0.0));
+        let (start, end) = (inner.at(0.0, 0.5), inner.at(1.0, 0.5));
+        let Some(left) = row.left else {
+            let edge = Stroke::new(Tone::Muted, 1.0)
+                .dashed(Dash::Dashed)
+                .faded(0.5);
+            pen.list.rect(rect, 0.35 * unit, None, Some(edge));
+            let words = format!("no entry for {}", name(row.node));
+            let style = pen.small(Tone::Muted);
+            return pen.text_within(&[&words, "no entry"], start, style, inner.width);
+        };
+        let tone = row.tone();
+        pen.list
+            .rect(rect, 0.35 * unit, Some(Paint::new(tone, 0.12)), None);
+        let style = pen.body(Tone::Ink).bold();
+        pen.text(&name(row.node), start, style);
+        let address = format!("localhost:{}", port(row.node));
+        let (wordings, words) = match row.is_overdue {
+            true => (["no heartbeat", "silent", ""], pen.small(Tone::Bad)),
+            false => ([&*address, &address[9..], ""], pen.small(Tone::Muted)),
+        };
+        pen.text_within(
+            &wordings,
+            start.moved(4.2 * unit, 0.0),
+            words,
+            inner.width - 9.6 * unit,
+        );
+        if pen.shows("ttl") {
+            let radius = (rect.height * 0.33).min(0.7 * unit);
+            self.dial(row, end.moved(-3.3 * unit - radius, 0.0), radius, pen);
+            pen.text(&seconds(left), end, style.right());
+        }
+    }
+
+    /// Too many entries for rows: a dial each, in the order of the nodes.
+    fn dials(&self, body: Rect, pen: &mut Pen) {
+        let rows = (self.len() as f32 * body.height / body.width)
+            .sqrt()
+            .ceil()
+            .max(1.0) as usize;
+        let columns = self.len().div_ceil(rows) as f32;
+        let radius = (body.width / columns).min(body.height / rows as f32) * 0.38;
+        for (index, row) in self.rows.iter().enumerate() {
+            let (across, down) = ((index / rows) as f32 + 0.5, (index % rows) as f32 + 0.5);
+            let center = body.at(across / columns, down / rows as f32);
+            self.dial(row, center, radius, pen);
+            let (number, style) = (row.node.0.to_string(), pen.small(Tone::Ink).centered());
+            if radius > 0.85 * pen.unit {
+                pen.text_within(&[&number, ""], center, style, radius * 1.6);
+            }
+        }
+    }
+
+    fn dial(&self, row: &Row, center: Point, radius: f32, pen: &mut Pen) {
+        let left = row.left.unwrap_or_default().as_secs_f64() / self.ttl.as_secs_f64();
+        pen.timer(center, radius, left as f32, row.tone());
+    }
+}
+
+impl Row {
+    fn tone(&self) -> Tone {
+        if self.is_overdue { Tone::Bad } else { LISTED }
+    }
+}
+
+fn seconds(span: Span) -> String {
+    let seconds = span.as_secs_f64();
+    format!("{seconds:.*} s", usize::from(seconds < 99.95))
+}

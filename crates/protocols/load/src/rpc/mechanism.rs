@@ -1,0 +1,338 @@
+//! A remote call at work: where a request or its reply is lost, and the timer that retries it.
+
+mod storage;
+
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::display::{Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{
+    Badge, Callout, ClusterLayout, Diagram, Mechanism, Pen, Side, TextStyle,
+};
+use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
+
+use super::Rpc;
+use super::picture::colour;
+use super::process::{Line, Message, Node, Order, SERVER, Timer};
+use storage::Storage;
+
+/// Up to this many clients have their timers and their losses spelt out.
+const DETAILED_CLIENTS: usize = 2;
+/// The part of its time on screen for which the cluster shows a doomed message travelling.
+const TRAVEL: f32 = 0.2;
+
+pub(super) fn cluster(run: &Scene<Rpc>) -> Topology {
+    let node = |id: NodeId| match id {
+        SERVER => TopologyNode::default(),
+        _ => TopologyNode {
+            kind: NodeKind::Client,
+            tone: colour(id),
+            ..TopologyNode::default()
+        },
+    };
+    ClusterView::of(run)
+        .nodes(|id| Some(node(id)))
+        .messages(|flight| style(run, flight))
+        .timers("timeout", |timer| !matches!(timer, Timer::Next))
+        .links(|from, _| from == SERVER)
+        .build()
+}
+
+pub(super) fn diagram(run: &Scene<Rpc>) -> Mechanism {
+    Mechanism::new(RpcDiagram {
+        callers: run.ids().skip(1).map(|id| Caller::of(run, id)).collect(),
+        storage: Storage::of(run),
+    })
+}
+
+/// A retry and its reply show what the semantics are for.
+pub(super) fn interest(run: &Scene<Rpc>, flight: &Flight<'_, Message>) -> Interest {
+    let client = flight.from.max(flight.to);
+    match tries(run, client) > 1 && client.index() <= DETAILED_CLIENTS {
+        true => Interest::Notable,
+        false => Interest::Routine,
+    }
+}
+
+fn tries(run: &Scene<Rpc>, client: NodeId) -> u32 {
+    match run.node(client) {
+        Node::Client(client) => client.tries,
+        Node::Server => 0,
+    }
+}
+
+fn style(run: &Scene<Rpc>, flight: &Flight<'_, Message>) -> MessageStyle {
+    let client = flight.from.max(flight.to);
+    let style = match *flight.message {
+        Message::Append { number, .. } => {
+            let is_retry = number == run.disk(client).last && tries(run, client) > 1;
+            let kind = if is_retry { "Retry" } else { "Request" };
+            MessageStyle::request(format!("{kind} {}", Order { client, number }))
+        }
+        Message::Appended { receipt, .. } => {
+            MessageStyle::reply(format!("Reply {}", receipt.order))
+        }
+    };
+    style.tone(colour(client))
+}
+
+/// A client and its latest request.
+struct Caller {
+    /// E.g. "A1, attempt 2".
+    doing: String,
+    has_failed: bool,
+    /// E.g. "timeout in 0.6 s".
+    countdown: String,
+    /// Whether its latest message to be lost was a reply, and how far that got. None once a newer
+    /// message is sent.
+    loss: Option<(bool, f32)>,
+    sentence: String,
+}
+
+impl Caller {
+    fn of(run: &Scene<Rpc>, client: NodeId) -> Self {
+        let (disk, name, system) = (run.disk(client), run.name(client), &run.system);
+        let order = Order {
+            client,
+            number: disk.last,
+        };
+        let fate = system.orders.get(&order).copied().unwrap_or_default();
+        let past = system.letters.iter().rev().map(|(_, letter)| letter);
+        let mut letters = system.under_way.iter().chain(past);
+        let letter = letters.find(|letter| letter.client == client);
+        let loss = letter.filter(|letter| letter.is_lost && fate.answered.is_none());
+        let loss = loss.map(|letter| {
+            let known = run.losses().find(|loss| loss.id == letter.id);
+            (letter.is_answer, known.map_or(0.5, |loss| loss.way))
+        });
+        let is_cached = run.log().rev().find_map(|(.., line)| match line {
+            Line::Done(receipt, _) => (receipt.order == order).then_some(false),
+            Line::Repeated(one, ..) => (*one == order).then_some(true),
+            _ => None,
+        });
+        let doing = match fate.answered {
+            _ if disk.last == 0 || run.is_down(client) => String::new(),
+            _ if disk.waits => format!("{order}, attempt {}", tries(run, client)),
+            Some(true) => format!("{order} confirmed"),
+            Some(false) => "wrong reply".into(),
+            None => format!("gave up on {order}"),
+        };
+        let sentence = match (loss, fate.times, is_cached) {
+            _ if disk.last == 0 => format!("{name} has sent no request yet."),
+            (Some((true, _)), 1.., _) => {
+                format!("The server executed {order}, but its reply was lost.")
+            }
+            (Some((false, _)), 0, _) => {
+                format!("Request {order} was lost, so the server never saw it.")
+            }
+            (_, 0, Some(true)) => format!("The server mistook {order} for a duplicate."),
+            (_, 0, _) => format!("The server has not executed {order}."),
+            (_, 1, Some(true)) => format!("{order} came again, so the server resent its reply."),
+            (_, 1, _) => format!("The server executed {order} once."),
+            (_, times, _) => format!("The server executed {order} {times} times."),
+        };
+        let timer = run.pending_timers().find(|timer| timer.node == client);
+        let countdown = timer.and_then(|timer| {
+            let what = match timer.timer {
+                Timer::Next => return None,
+                Timer::Timeout => "timeout",
+                Timer::Again => "retry",
+            };
+            Some(format!(
+                "{what} in {:.1} s",
+                timer.due.since(run.now()).as_secs_f64()
+            ))
+        });
+        Self {
+            doing,
+            has_failed: !disk.waits && fate.answered != Some(true),
+            countdown: countdown.unwrap_or_default(),
+            loss,
+            sentence,
+        }
+    }
+}
+
+struct RpcDiagram {
+    callers: Vec<Caller>,
+    storage: Storage,
+}
+
+impl RpcDiagram {
+    /// The first client's news, unless a request of another was mistaken or went unconfirmed.
+    fn caption(&self) -> &str {
+        let failed = |one: &&Caller| one.has_failed && !one.doing.is_empty();
+        &self
+            .callers
+            .iter()
+            .find(failed)
+            .unwrap_or(&self.callers[0])
+            .sentence
+    }
+
+    fn network(&self, cluster: &Topology, area: Rect, pen: &mut Pen) -> Point {
+        let (unit, count) = (pen.unit, self.callers.len());
+        let is_detailed = count <= DETAILED_CLIENTS;
+        let pitch = (area.height / count as f32).min(10.0 * unit);
+        // A single client has its labels below it, several on their left.
+        let (margin, ring) = match count {
+            1 => (3.9 * unit, 2.4 * unit),
+            _ if is_detailed => (9.4 * unit, 1.8 * unit),
+            _ => (5.6 * unit, (pitch * 0.6).min(1.8 * unit)),
+        };
+        let middle = area.center().y - if count == 1 { 1.5 * unit } else { 0.0 };
+        let server = Point::new(area.right() - 2.4 * unit, middle);
+        let client = |index: usize| {
+            let down = index as f32 - (count - 1) as f32 / 2.0;
+            Point::new(area.x + margin, middle + down * pitch)
+        };
+        let places: Vec<Point> = [server].into_iter().chain((0..count).map(client)).collect();
+        let mut drawn = cluster.clone();
+        let mut layout = ClusterLayout::at(&drawn, pen, area, &places, ring * 0.62);
+        layout.radius = unit;
+        layout.spots[0].half = (2.0 * unit, 2.0 * unit);
+        drawn.nodes[0].label = "Server".into();
+        for (index, caller) in (1..).zip(&self.callers) {
+            let (node, at) = (&mut drawn.nodes[index], places[index]);
+            let name = std::mem::take(&mut node.label);
+            let timer = node.timer.take_if(|_| is_detailed || !pen.shows("timer"));
+            let (style, step) = (pen.body(Tone::Ink).bold(), 1.2 * unit);
+            if !is_detailed {
+                let style = pen.small(Tone::Ink).bold().right();
+                if pitch >= style.size {
+                    pen.text(&name, at.moved(-ring * 0.62 - 0.5 * unit, 0.0), style);
+                }
+                continue;
+            }
+            let (first, style) = match count {
+                1 => (at.moved(0.0, ring + 0.9 * unit), style.centered()),
+                _ => (at.moved(-ring - 0.4 * unit, -step), style.right()),
+            };
+            let small = |tone| TextStyle {
+                anchor: style.anchor,
+                ..pen.small(tone)
+            };
+            let tone = if caller.has_failed {
+                Tone::Bad
+            } else {
+                Tone::Ink
+            };
+            let (doing, countdown) = (small(tone), small(Tone::Muted));
+            pen.text(&name, first, style);
+            pen.text(&caller.doing, first.moved(0.0, step), doing);
+            if pen.shows("timer") {
+                pen.text(&caller.countdown, first.moved(0.0, 2.0 * step), countdown);
+                pen.timer(at, ring, timer.unwrap_or(0.0), Tone::Ink);
+                pen.reserve(Rect::around(at, ring, ring));
+            }
+        }
+        if is_detailed {
+            // A loss stays on the link until the next attempt, instead of fading.
+            drawn.losses.retain(|loss| {
+                let is_kept = self.callers[loss.from.max(loss.to) as usize - 1]
+                    .loss
+                    .is_some();
+                !is_kept || loss.at_send && loss.age < TRAVEL
+            });
+        }
+        layout.paint(&drawn, pen);
+        for (client, caller) in (1..).zip(&self.callers).filter(|_| is_detailed) {
+            let is_travelling = drawn
+                .losses
+                .iter()
+                .any(|loss| loss.from.max(loss.to) == client);
+            if let (Some(loss), Some(link)) = (caller.loss, layout.route(client, 0))
+                && !is_travelling
+            {
+                let start = link.0.along(link.0.direction_to(link.1), ring * 0.45);
+                lost((start, link.1), loss, colour(NodeId(client)), pen);
+            }
+        }
+        server
+    }
+}
+
+/// The way that a lost message went, ending in a cross. A lost reply also shows its request.
+fn lost(link: (Point, Point), (is_reply, way): (bool, f32), tone: Tone, pen: &mut Pen) {
+    let (unit, stroke) = (pen.unit, Stroke::new(tone, 0.15 * pen.unit));
+    let across = link.0.direction_to(link.1).perpendicular();
+    let lane = |side: f32| [link.0, link.1].map(|end| end.along(across, side * 0.7 * unit));
+    let (request, [client, server]) = (lane(-1.0), lane(1.0));
+    let ([from, to], words, side) = match is_reply {
+        true => ([server, client], "Reply lost", Side::Below),
+        false => (request, "Request lost", Side::Above),
+    };
+    if is_reply {
+        pen.arrow(&request, stroke);
+    }
+    let cross = from.toward(to, way.clamp(0.15, 0.92));
+    pen.line(from, cross, stroke);
+    pen.badge(cross, 0.65 * unit, Badge::Cross, Tone::Bad);
+    let around = Rect::around(cross, 0.65 * unit, 0.65 * unit);
+    pen.reserve(around);
+    pen.callout(Callout::new(around, side).line(words, pen.body(Tone::Bad).bold()));
+}
+
+impl Diagram for RpcDiagram {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        // There are few things to draw, so they grow to fill a large canvas.
+        pen.unit = pen
+            .unit
+            .max((pen.area.width / 48.0).min(pen.area.height / 25.0));
+        let (unit, is_narrow) = (pen.unit, pen.is_narrow());
+        let area = pen
+            .area
+            .inset((pen.area.width - 64.0 * unit).max(0.0) / 2.0, 0.0);
+        let (caption, body) = area.split_top((area.height * 0.08).max(1.8 * unit));
+        let style = pen.scaled(if is_narrow { 1.0 } else { 1.2 }, Tone::Ink);
+        pen.text_within(
+            &[self.caption()],
+            caption.at(0.0, 0.4),
+            style,
+            caption.width,
+        );
+        let is_stacked = body.height > 20.0 * unit && body.width < 56.0 * unit;
+        let (network, panel) = match is_stacked {
+            _ if !pen.shows("executions") => {
+                self.network(cluster, body, pen);
+                return;
+            }
+            true => body.split_bottom(11.0 * unit),
+            false => body.split_right((body.width * 0.38).max(14.5 * unit)),
+        };
+        let server = self.network(cluster, network.inset(0.0, 0.2 * unit), pen);
+        let (root, across, foot) = match is_stacked {
+            true => (
+                server.moved(0.0, 2.1 * unit),
+                Point::new(1.0, 0.0),
+                Point::new(server.x, panel.y),
+            ),
+            false => (
+                server.moved(2.1 * unit, 0.0),
+                Point::new(0.0, 1.0),
+                Point::new(panel.x, server.y),
+            ),
+        };
+        let beam = [(root, -0.5), (root, 0.5), (foot, 1.6), (foot, -1.6)];
+        let beam = beam.map(|(point, reach)| point.along(across, reach * unit));
+        pen.list
+            .polyline(beam, true, Some(Paint::new(Tone::Muted, 0.07)), None);
+        self.storage.paint(panel, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let callers = self.callers.iter().flat_map(|caller| {
+            let Caller {
+                countdown,
+                sentence,
+                ..
+            } = caller;
+            let timer = (!countdown.is_empty()).then(|| format!("Its client has a {countdown}."));
+            [sentence.clone()].into_iter().chain(timer)
+        });
+        callers.chain([self.storage.describe()]).collect()
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["timer", "executions", "table"]
+    }
+}

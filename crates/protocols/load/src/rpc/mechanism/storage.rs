@@ -1,0 +1,199 @@
+//! The server's disk: the requests that it has executed, and its deduplication table.
+
+use faultline_runtime::Scene;
+use faultline_runtime::text::grouped;
+use faultline_view::Tone;
+use faultline_view::display::{Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::Pen;
+
+use crate::rpc::Rpc;
+use crate::rpc::picture::{colour, is_duplicate};
+use crate::rpc::process::{Dedup, Keep, Line, Order, Receipt, SERVER, Semantics, name};
+
+/// No canvas has room for more of the latest executions and entries.
+const EXECUTIONS_MAX: usize = 24;
+const ENTRIES_MAX: usize = 8;
+
+pub(super) struct Storage {
+    executed: usize,
+    /// The latest executions, oldest first, and whether each repeats an earlier one.
+    executions: Vec<(Order, bool)>,
+    /// None if the server keeps no table.
+    kept: Option<usize>,
+    /// The table's latest entries, oldest first, each with a note on its state.
+    entries: Vec<(Receipt, String)>,
+    /// The entry that answered the latest request.
+    hit: Option<Receipt>,
+    is_keyed_by_client: bool,
+}
+
+impl Storage {
+    pub fn of(run: &Scene<Rpc>) -> Self {
+        let (settings, store) = (run.config(), &run.disk(SERVER).store);
+        let executed = store.list.len();
+        let latest = executed.saturating_sub(EXECUTIONS_MAX)..executed;
+        let execution = |index: usize| (store.list[index], is_duplicate(run, index));
+        let hit = run.log().rev().find(|(_, node, _)| *node == SERVER);
+        let hit = hit.and_then(|(.., line)| match line {
+            Line::Repeated(_, receipt, _) => Some(*receipt),
+            _ => None,
+        });
+        let mut entries: Vec<Receipt> = Vec::new();
+        for kept in store.kept.values() {
+            entries.extend(kept.iter().rev().take(ENTRIES_MAX));
+        }
+        entries.sort_unstable_by_key(|receipt| match settings.keep {
+            // With one entry for each client, the rows keep their places.
+            Keep::UntilSeen => receipt.order.client.0,
+            _ => receipt.place,
+        });
+        let note = |receipt: Receipt| {
+            let left = (receipt.at + settings.keep_for).since(run.clock_of(SERVER));
+            let note = match left.as_secs_f64() {
+                _ if hit == Some(receipt) => "resent".into(),
+                _ if settings.keep != Keep::ForATime => String::new(),
+                0.0 => "expired".into(),
+                left => format!("{left:.1} s"),
+            };
+            (receipt, note)
+        };
+        Self {
+            executed,
+            executions: latest.map(execution).collect(),
+            kept: (settings.semantics != Semantics::AtLeastOnce).then(|| store.kept()),
+            entries: entries.into_iter().map(note).collect(),
+            hit,
+            is_keyed_by_client: settings.dedup == Dedup::ClientAndSequence,
+        }
+    }
+
+    pub fn describe(&self) -> String {
+        let table = match self.kept {
+            None => "it keeps no deduplication table".into(),
+            Some(kept) => format!("its deduplication table holds {}", entries(kept)),
+        };
+        format!(
+            "The server's count of executions is {}, and {table}.",
+            self.executed
+        )
+    }
+
+    pub fn paint(&self, panel: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        pen.panel(panel);
+        pen.reserve(panel);
+        let inner = panel.inset(0.8 * unit, 0.5 * unit);
+        if !pen.shows("table") {
+            return self.executions(inner, pen);
+        }
+        let (executions, table) = match inner.width > 36.0 * unit {
+            true => {
+                let (left, right) = inner.split_left(inner.width * 0.48);
+                (left, right.split_left(1.5 * unit).1)
+            }
+            false => inner.split_top((inner.height * 0.4).max(3.7 * unit)),
+        };
+        self.executions(executions, pen);
+        self.table(table, pen);
+    }
+
+    fn executions(&self, rect: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let (header, body) = rect.split_top(1.6 * unit);
+        let count = format!("Executed: {}", grouped(self.executed as u64));
+        pen.text(&count, header.at(0.0, 0.45), pen.body(Tone::Ink).bold());
+        let columns = ((body.width / (3.2 * unit)) as usize).max(1);
+        let rows = ((body.height / (1.9 * unit)) as usize).max(1);
+        let pitch = body.width / columns as f32;
+        // Whole rows scroll away, so that the others keep their columns.
+        let all_rows = self.executed.div_ceil(columns);
+        let rows = rows.min(EXECUTIONS_MAX / columns).max(1);
+        let count = match rows {
+            1 => self.executed.min(columns),
+            _ => self.executed - all_rows.saturating_sub(rows) * columns,
+        };
+        let shown = &self.executions[self.executions.len().saturating_sub(count)..];
+        for (index, (order, is_duplicate)) in shown.iter().enumerate() {
+            let (x, y) = (
+                (index % columns) as f32 * pitch,
+                (index / columns) as f32 * 1.9 * unit,
+            );
+            let chip = Rect::new(body.x + x, body.y + y, pitch - 0.25 * unit, 1.6 * unit);
+            let tone = if *is_duplicate {
+                Tone::Bad
+            } else {
+                colour(order.client)
+            };
+            let words = order.to_string();
+            pen.entry(chip, &[&words, &words[..1]], tone, true);
+        }
+        if shown.iter().any(|(_, is_duplicate)| *is_duplicate) {
+            let word = pen.text(
+                "duplicate",
+                header.at(1.0, 0.45),
+                pen.small(Tone::Bad).right(),
+            );
+            let key = Rect::around(
+                word.at(0.0, 0.5).moved(-0.7 * unit, 0.0),
+                0.35 * unit,
+                0.35 * unit,
+            );
+            pen.list.rect(key, 2.0, Some(Tone::Bad.into()), None);
+        }
+    }
+
+    fn table(&self, rect: Rect, pen: &mut Pen) {
+        let (unit, muted) = (pen.unit, pen.small(Tone::Muted));
+        let (header, rest) = rect.split_top(1.6 * unit);
+        let (title, room) = (pen.body(Tone::Ink).bold(), header.width - 5.2 * unit);
+        pen.text_within(
+            &["Deduplication table", "Dedup table"],
+            header.at(0.0, 0.45),
+            title,
+            room,
+        );
+        let (heads, body) = rest.split_top(1.4 * unit);
+        let Some(kept) = self.kept else {
+            let wordings = ["None: every request is executed.", "None"];
+            return pen.text_within(&wordings, heads.at(0.0, 0.5), muted, heads.width);
+        };
+        pen.text(&entries(kept), header.at(1.0, 0.45), muted.right());
+        let cell = |row: Rect, column: usize| row.at([0.03, 0.29, 0.47][column], 0.5);
+        for (column, words) in ["Client", "Seq", "Cached reply"].into_iter().enumerate() {
+            pen.text(words, cell(heads, column), muted);
+        }
+        let rows = ((body.height / (1.55 * unit)) as usize).clamp(1, ENTRIES_MAX);
+        let shown = &self.entries[self.entries.len().saturating_sub(rows)..];
+        for (index, (receipt, note)) in shown.iter().enumerate() {
+            let corner = Point::new(body.x, body.y + index as f32 * 1.55 * unit);
+            let row = Rect::new(corner.x, corner.y, body.width, 1.4 * unit);
+            let (order, tone) = (receipt.order, colour(receipt.order.client));
+            let edge = (self.hit == Some(*receipt)).then(|| Stroke::new(Tone::Ink, 1.8));
+            pen.list
+                .rect(row, 0.3 * unit, Some(Paint::new(tone, 0.14)), edge);
+            let client = if self.is_keyed_by_client {
+                name(order.client)
+            } else {
+                "any"
+            };
+            let (reply, style) = (order.to_string(), pen.small(Tone::Ink));
+            pen.text(client, cell(row, 0), style.bold());
+            pen.text(&reply[1..], cell(row, 1), style.bold());
+            let room = row.width * 0.5 - 3.6 * unit;
+            pen.text_within(
+                &[&format!("{reply} done"), &reply],
+                cell(row, 2),
+                style,
+                room,
+            );
+            pen.text(note, row.at(0.98, 0.5), style.bold().right());
+        }
+    }
+}
+
+fn entries(count: usize) -> String {
+    match count {
+        1 => "1 entry".into(),
+        _ => format!("{} entries", grouped(count as u64)),
+    }
+}

@@ -1,0 +1,289 @@
+//! The stampede at work: requests that miss the cache wait at the database, or for one query.
+
+mod cache;
+mod database;
+
+use faultline_runtime::text::grouped;
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
+use faultline_view::{NodeKind, Tone, Topology, TopologyLink, TopologyNode};
+
+use super::process::{APP, Asks, CLIENTS, DATABASE, Message, Source};
+use super::{Stampede, nodes};
+use cache::Cache;
+use database::Database;
+
+const QUERY: Tone = Tone::Series(0);
+const FRESH: Tone = Tone::Series(1);
+const STALE: Tone = Tone::Series(2);
+const SHARED: Tone = Tone::Series(3);
+/// All clients are one node, which is drawn as up to this many laptops.
+const LAPTOPS_MAX: u32 = 5;
+/// Playback slows down for each query while no more than this many are under way.
+const FOLLOWED_QUERIES: usize = 5;
+
+pub(super) fn cluster(run: &Scene<Stampede>) -> Topology {
+    let node = |id: NodeId| TopologyNode {
+        kind: match id {
+            CLIENTS => NodeKind::Client,
+            APP => NodeKind::Box,
+            _ => NodeKind::Storage,
+        },
+        ..TopologyNode::default()
+    };
+    ClusterView::of(run)
+        .nodes(|id| Some(node(id)))
+        .messages(style)
+        .links(|from, _| from == APP)
+        .build()
+}
+
+fn style(flight: &Flight<'_, Message>) -> MessageStyle {
+    match flight.message {
+        Message::Get(_) => MessageStyle::request("GET").tone(Tone::Muted),
+        Message::Query { .. } => MessageStyle::request("Query").tone(QUERY),
+        Message::Row { .. } => MessageStyle::reply("Row").tone(QUERY),
+        Message::Value { from, .. } => match from {
+            Source::Cache => MessageStyle::reply("Hit").tone(FRESH),
+            Source::Stale => MessageStyle::reply("Stale").tone(STALE),
+            Source::Query => MessageStyle::reply("Value").tone(QUERY),
+            Source::Flight => MessageStyle::reply("Shared").tone(SHARED),
+        },
+    }
+}
+
+pub(super) fn interest(run: &Scene<Stampede>, message: &Message) -> Interest {
+    let (settings, app) = (run.config(), nodes(run).1);
+    let is_herd = settings.asks == Asks::Once;
+    let is_rare = || settings.key_count == 1 && app.queries().nth(FOLLOWED_QUERIES).is_none();
+    let is_notable = match message {
+        Message::Get(_) => is_herd,
+        Message::Value { .. } => is_herd && is_rare(),
+        Message::Query { .. } => is_herd || is_rare(),
+        Message::Row { .. } => is_rare(),
+    };
+    match is_notable {
+        true => Interest::Notable,
+        false => Interest::Routine,
+    }
+}
+
+pub(super) fn diagram(run: &Scene<Stampede>) -> Mechanism {
+    let (cache, database) = (Cache::of(run), Database::of(run));
+    let waiting = match run.is_down(CLIENTS) {
+        true => 0,
+        false => nodes(run).0.calls.open(),
+    };
+    let at_database = database.running + database.queued;
+    let is_idle = at_database == 0 && run.counts().in_flight == 0;
+    let caption = match run.config().key_count {
+        _ if run.is_down(APP) => "The app has crashed, and its cache is lost.",
+        _ if run.is_down(DATABASE) => "The database has crashed, and its queries are lost.",
+        _ if waiting > 0 && is_idle => "Clients are waiting for a query that was lost.",
+        2.. if database.queued > 0 => "Many keys expired together, so their queries queue.",
+        2.. => "Each key is queried again when it expires.",
+        _ if cache.fresh > 0 && at_database > 0 => {
+            "The key is fresh, but queries for it still run."
+        }
+        _ if cache.fresh > 0 => "The key is fresh, so requests hit the cache.",
+        _ if cache.serves_stale && at_database > 0 => {
+            "One query runs, while all clients get the stale value."
+        }
+        _ if cache.sharing > 0 => "One query runs, and the other requests wait for it.",
+        _ if at_database > 1 => "Every cache miss sends the same query.",
+        _ => "The cache has no fresh value for the key.",
+    };
+    Mechanism::new(StampedeDiagram {
+        caption,
+        clients: run.config().clients,
+        waiting,
+        cache,
+        database,
+    })
+}
+
+struct StampedeDiagram {
+    caption: &'static str,
+    clients: u32,
+    /// Requests without a response.
+    waiting: usize,
+    cache: Cache,
+    database: Database,
+}
+
+impl Diagram for StampedeDiagram {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        // There are few things to draw, so they grow to fill a large canvas.
+        pen.unit = pen
+            .unit
+            .max((pen.area.width / 48.0).min(pen.area.height / 26.0));
+        let (unit, is_narrow) = (pen.unit, pen.is_narrow());
+        let area = pen
+            .area
+            .inset((pen.area.width - 64.0 * unit).max(0.0) / 2.0, 0.0);
+        let (caption, rest) = area.split_top((area.height * 0.1).max(1.8 * unit));
+        let style = pen.scaled(if is_narrow { 1.0 } else { 1.2 }, Tone::Ink);
+        pen.text_within(&[self.caption], caption.at(0.0, 0.4), style, caption.width);
+        let rest = rest.inset(0.0, (rest.height - 23.0 * unit).max(0.0) / 2.0);
+        let (names, rest) = rest.split_top(1.7 * unit);
+        let (body, figures) = rest.split_bottom(3.0 * unit);
+
+        let span = |from: f32, to: f32| {
+            Rect::new(
+                body.at(from, 0.0).x,
+                body.y,
+                (to - from) * body.width,
+                body.height,
+            )
+        };
+        let [clients, app, tray, store] = match is_narrow {
+            true => [(0.0, 0.13), (0.225, 0.545), (0.65, 0.81), (0.82, 1.0)],
+            false => [(0.0, 0.1), (0.24, 0.5), (0.63, 0.835), (0.85, 1.0)],
+        }
+        .map(|(from, to)| span(from, to));
+        let tray = tray.inset(0.0, (tray.height - 10.0 * unit).max(0.0) / 2.0);
+        let store = store.inset(0.0, (store.height - store.width * 1.3).max(0.0) / 2.0);
+        let laptops = self.clients.min(LAPTOPS_MAX);
+        let pitch = body.height / LAPTOPS_MAX as f32;
+        let laptop = |index: u32| {
+            let down = index as f32 - (laptops - 1) as f32 / 2.0;
+            clients.center().moved(0.0, down * pitch)
+        };
+        let fixed = [laptop(0), app.center(), store.center()].into_iter();
+        let places: Vec<Point> = fixed.chain((1..laptops).map(laptop)).collect();
+        let drawn = fanned_out(cluster, laptops);
+        let radius = (pitch * 0.44).min(clients.width * 0.36).max(0.7 * unit);
+        let mut layout = ClusterLayout::at(&drawn, pen, body, &places, radius);
+        layout.spots[APP.index()].fill(app.inset(0.0, 0.2 * unit));
+        layout.spots[DATABASE.index()].fill(store);
+        let has_queue = pen.shows("queue");
+        layout.spots[DATABASE.index()].tray = has_queue.then_some(tray);
+        layout.paint(&drawn, pen);
+        self.cache.paint(app.inset(0.55 * unit, 0.7 * unit), pen);
+        self.database.paint(has_queue.then_some(tray), store, pen);
+
+        let Database {
+            running,
+            queued,
+            connections,
+            ..
+        } = self.database;
+        let count = |number: usize| grouped(number as u64);
+        let busy = [format!("{running} of {connections}"), count(running)];
+        let columns = [
+            (
+                clients,
+                "Clients",
+                [count(self.waiting), String::new()],
+                "waiting",
+            ),
+            (
+                app,
+                "App with cache",
+                [count(self.cache.hits), String::new()],
+                "cache hits",
+            ),
+            (tray, "Queue", [count(queued), String::new()], "queued"),
+            (store, "Database", busy, "running"),
+        ];
+        for (column, name, figure, words) in columns {
+            if column == tray && !has_queue {
+                continue;
+            }
+            let x = column.center().x;
+            let style = pen.body(Tone::Ink).bold().centered();
+            pen.text(name, Point::new(x, names.center().y), style);
+            let at = Point::new(x, figures.y + 1.0 * unit);
+            let large = pen.scaled(if is_narrow { 1.0 } else { 1.3 }, Tone::Ink);
+            pen.text_within(
+                &[&figure[0], &figure[1]],
+                at,
+                large.bold().centered(),
+                column.width,
+            );
+            pen.text(
+                words,
+                at.moved(0.0, 1.3 * unit),
+                pen.small(Tone::Muted).centered(),
+            );
+        }
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let (waiting, caption) = (self.waiting, self.caption.to_owned());
+        let clients = format!("Requests waiting for a response: {waiting}.");
+        vec![
+            caption,
+            clients,
+            self.cache.describe(),
+            self.database.describe(),
+        ]
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["queue", "connections", "lock", "ttl"]
+    }
+}
+
+/// The cluster without labels, and with the clients' node repeated so that their messages spread.
+fn fanned_out(cluster: &Topology, laptops: u32) -> Topology {
+    let mut drawn = cluster.clone();
+    for node in &mut drawn.nodes {
+        node.label = Default::default();
+    }
+    let laptop = |index: u32| {
+        if index == 0 {
+            CLIENTS.0
+        } else {
+            DATABASE.0 + index
+        }
+    };
+    for a in (1..laptops).map(laptop) {
+        drawn.nodes.push(drawn.nodes[0].clone());
+        drawn.sides.extend(cluster.sides.first());
+        let link = cluster.links.first();
+        drawn
+            .links
+            .extend(link.map(|link| TopologyLink { a, ..*link }));
+    }
+    for message in &mut drawn.messages {
+        for end in [&mut message.from, &mut message.to] {
+            if *end == CLIENTS.0 {
+                *end = laptop(message.number % laptops);
+            }
+        }
+    }
+    drawn
+}
+
+/// The radius and the centres of so many places in a rectangle, column by column from the right.
+fn places(rect: Rect, slots: usize) -> (f32, impl Fn(usize) -> Point) {
+    let rows = (slots as f32 * rect.height / rect.width.max(1.0))
+        .sqrt()
+        .round();
+    let rows = (rows as usize).clamp(1, slots.max(1));
+    let across = rect.width / slots.div_ceil(rows).max(1) as f32;
+    let down = rect.height / rows as f32;
+    let center = move |index: usize| {
+        let (column, row) = ((index / rows) as f32 + 0.5, (index % rows) as f32 + 0.5);
+        Point::new(rect.right() - column * across, rect.y + row * down)
+    };
+    (across.min(down) * 0.4, center)
+}
+
+/// One dot for each waiting request. There are places for all clients; more overflow unseen.
+fn waiting_room(rect: Rect, (count, slots): (usize, usize), tone: Tone, pen: &mut Pen) {
+    let (radius, center) = places(rect, slots);
+    let (radius, count) = (radius.min(0.55 * pen.unit), count.min(slots));
+    let hair = Some(Tone::Hair.into());
+    pen.list
+        .circles((count..slots).map(&center), radius.min(1.3), hair, None);
+    let (fill, edge) = match tone {
+        SHARED => (None, Some(Stroke::new(tone, radius * 0.45))),
+        _ => (Some(tone.into()), None),
+    };
+    pen.list
+        .circles((0..count).map(&center), radius * 0.9, fill, edge);
+}

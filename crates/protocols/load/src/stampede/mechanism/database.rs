@@ -1,0 +1,87 @@
+//! The database: the queries in its queue, and how far each connection is with its own.
+
+use faultline_runtime::Scene;
+use faultline_view::Tone;
+use faultline_view::display::{Rect, Stroke};
+use faultline_view::mechanism::Pen;
+
+use super::{QUERY, places, waiting_room};
+use crate::stampede::process::DATABASE;
+use crate::stampede::{Stampede, at_database, nodes};
+
+/// Of more connections, an even sample has dials.
+const DIALS_MAX: usize = 20;
+
+pub(super) struct Database {
+    pub running: usize,
+    pub queued: usize,
+    pub connections: usize,
+    /// The queue's places: enough for the longest that it has been.
+    slots: usize,
+    /// How far each sampled connection is with its query. Empty while the database is down.
+    progress: Vec<Option<f32>>,
+}
+
+impl Database {
+    pub fn of(run: &Scene<Stampede>) -> Self {
+        let (settings, station) = (run.config(), &nodes(run).2.station);
+        let (is_down, connections) = (run.is_down(DATABASE), settings.connections as usize);
+        let (running, queued) = if is_down { (0, 0) } else { at_database(run) };
+        let sample = (0..settings.connections).step_by(connections.div_ceil(DIALS_MAX));
+        let progress = sample.filter(|_| !is_down).map(|connection| {
+            let query = station.serving(connection, run.own_time(DATABASE)).next();
+            query.map(|(_, progress)| progress as f32)
+        });
+        let herd = (settings.clients as usize).max(20);
+        Self {
+            running: running as usize,
+            queued: queued as usize,
+            connections,
+            slots: herd
+                * (run.system.waiting.max() as usize)
+                    .div_ceil(herd)
+                    .clamp(1, 4),
+            progress: progress.collect(),
+        }
+    }
+
+    pub fn describe(&self) -> String {
+        let Self {
+            running,
+            queued,
+            connections,
+            ..
+        } = self;
+        format!("The database uses {running} of {connections} connections, with {queued} queued.")
+    }
+
+    pub fn paint(&self, tray: Option<Rect>, cylinder: Rect, pen: &mut Pen) {
+        if let Some(tray) = tray {
+            let corners = [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)];
+            let edge = Stroke::new(Tone::Muted, 1.3).faded(0.7);
+            pen.list
+                .polyline(corners.map(|(x, y)| tray.at(x, y)), false, None, Some(edge));
+            waiting_room(tray.inset(3.0, 3.0), (self.queued, self.slots), QUERY, pen);
+            pen.reserve(tray);
+        }
+        if !pen.shows("connections") {
+            return;
+        }
+        let corner = cylinder.at(0.08, 0.34);
+        let face = Rect::new(
+            corner.x,
+            corner.y,
+            cylinder.width * 0.84,
+            cylinder.height * 0.55,
+        );
+        let (radius, center) = places(face, self.progress.len());
+        let radius = radius.min(pen.unit);
+        for (index, progress) in self.progress.iter().enumerate() {
+            let edge = Stroke::new(progress.map_or(Tone::Hair, |_| QUERY), 1.5);
+            pen.list.circles([center(index)], radius, None, Some(edge));
+            let done = progress.map(|progress| (0.0, progress));
+            pen.list
+                .sectors(center(index), 0.0, radius, done, QUERY.into());
+        }
+    }
+}

@@ -144,9 +144,9 @@ struct BreakerDiagram {
 }
 
 impl BreakerDiagram {
-    fn caption(&self) -> &'static str {
+    fn caption(&self, has_states: bool) -> &'static str {
         match (&self.clients, &self.machine) {
-            (Clients::One(_), Some(machine)) => machine.caption(),
+            (Clients::One(_), Some(machine)) => machine.caption(has_states),
             (Clients::One(_), None) => "Without a breaker, every request goes to the server.",
             (Clients::Many(crowd), machine) => crowd.caption(machine.as_ref()),
         }
@@ -157,7 +157,7 @@ impl Diagram for BreakerDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
         let fitting = (pen.area.width / 48.0).min(pen.area.height / 26.0);
-        pen.unit = pen.unit.max(fitting);
+        pen.unit = pen.unit.max(fitting.min(24.0));
         let (unit, mut area) = (pen.unit, pen.area);
         let breaker = self.machine.as_ref().filter(|_| pen.shows("breaker"));
         let machine = breaker.filter(|_| pen.shows("states"));
@@ -174,7 +174,8 @@ impl Diagram for BreakerDiagram {
         if has_room && breaker.is_some() == self.machine.is_some() {
             let (row, rest) = area.split_top(2.1 * unit);
             let style = pen.scaled(if pen.is_narrow() { 1.0 } else { 1.2 }, Tone::Ink);
-            pen.text_within(&[self.caption()], row.at(0.0, 0.4), style, row.width);
+            let caption = self.caption(machine.is_some());
+            pen.text_within(&[caption], row.at(0.0, 0.4), style, row.width);
             area = rest;
         }
         let (network, panel) = match machine {
@@ -210,7 +211,7 @@ impl Diagram for BreakerDiagram {
             Clients::Many(crowd) => crowd.describe(),
         };
         let machine = self.machine.iter().flat_map(Machine::describe);
-        let caption = [self.caption().to_owned()].into_iter();
+        let caption = [self.caption(true).to_owned()].into_iter();
         caption.chain(machine).chain([clients]).collect()
     }
 
@@ -223,19 +224,18 @@ impl Diagram for BreakerDiagram {
 fn unlabelled(cluster: &Topology) -> Topology {
     let mut cluster = cluster.clone();
     for node in &mut cluster.nodes {
-        // The server's health stands inside it; a client has no role.
-        node.label = std::mem::take(&mut node.role);
-        node.state = Default::default();
-        if node.status != NodeStatus::Up {
-            node.label = Default::default();
-        }
+        (node.label, node.role, node.state) = Default::default();
     }
     cluster
 }
 
-/// Marks a failing server, and offers to change its health where there is room below it.
+/// Writes the server's health in it, and offers to change that where there is room below it.
 fn decorate_server(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
     let (unit, node, spot) = (pen.unit, &cluster.nodes[0], layout.spots[0]);
+    if node.status == NodeStatus::Up {
+        let style = pen.scaled(spot.half.0 * 0.48 / unit, node.tone);
+        pen.text(&node.role, spot.center, style.bold().centered());
+    }
     let (words, command) = match node.status {
         NodeStatus::Down => ("Restart", "restart server"),
         NodeStatus::Paused => ("Resume", "resume server"),
@@ -247,7 +247,7 @@ fn decorate_server(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
         NodeStatus::Up => ("Fail", "fail"),
     };
     let center = spot.center.moved(0.0, spot.half.1 + 1.25 * unit);
-    let button = Rect::around(center, 2.25 * unit, 0.85 * unit);
+    let button = Rect::around(center, 2.2 * unit, 0.85 * unit);
     if button.bottom() <= layout.area.bottom() {
         pen.button(button, words, Tone::Ink, command);
     }
@@ -258,8 +258,8 @@ fn switch(contacts: (Point, Point), state: State, stroke: Stroke, pen: &mut Pen)
     let (hinge, contact) = contacts;
     let lift = match state {
         State::Closed => 0.0,
-        State::Open => 0.085,
-        State::HalfOpen => 0.04,
+        State::Open => 0.08,
+        State::HalfOpen => 0.035,
     };
     if state == State::HalfOpen {
         let path = Stroke::new(PROBE, stroke.width * 0.6).dashed(Dash::Dotted);
@@ -267,7 +267,7 @@ fn switch(contacts: (Point, Point), state: State, stroke: Stroke, pen: &mut Pen)
     }
     let tip = hinge.at_turn(hinge.distance(contact), 0.25 - lift);
     pen.list.segments([(hinge, tip)], stroke);
-    let radius = stroke.width * 1.25;
+    let radius = stroke.width * 1.2;
     pen.list
         .circles([hinge, contact], radius, Some(stroke.paint), None);
 }

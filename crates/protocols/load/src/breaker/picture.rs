@@ -10,12 +10,12 @@ use faultline_view::{Label, Panel, Tone, View};
 
 use super::circuit_breaker::State;
 use super::process::{Backoff, End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
-use super::{Breaker, Role, clients_in, mechanism};
+use super::{Breaker, Role, mechanism, ok_percent};
 
 /// So many seconds are shown, the latest.
 const SHOWN_SECONDS: f64 = 20.0;
 /// A call's part of the way to the next.
-const CALL_WIDTH: f64 = 0.17;
+const CALL_WIDTH: f64 = 0.1;
 /// Rows of the table of calls, the latest.
 const CALL_ROWS: usize = 6;
 
@@ -64,21 +64,53 @@ pub(super) fn view(run: &Scene<Breaker>) -> View {
     }
 }
 
-/// How many calls were sent in vain, and how many the breaker held back.
+/// How many calls were sent in vain and how many the breaker held back; of a crowd's calls, the
+/// share that failed.
 fn headline(run: &Scene<Breaker>) -> Block {
+    let spared = grouped(run.counter("spared"));
+    if !run.system.alone {
+        let failed = figure(format!("{:.1}%", 100.0 - ok_percent(run)));
+        return failed
+            .and("of calls failed,\n")
+            .and(spared)
+            .strong()
+            .and(" by failing fast");
+    }
     let in_vain = run.counter("attempts").saturating_sub(run.counter("ok"));
-    figure(grouped(in_vain))
-        .and("calls were in vain,\n")
-        .and(grouped(run.counter("spared")))
-        .strong()
-        .and(" were spared")
+    let words = figure(grouped(in_vain)).and("calls were in vain,\n");
+    let words = words.and(spared).strong().and(" were spared");
+    let is_needless =
+        |(began, end): &(Time, CallEnd)| *end == CallEnd::FastFail && works_at(run, *began);
+    match ended(run).filter(is_needless).count() {
+        0 => words,
+        needless => words.and(format!(", {needless}\u{a0}needlessly")),
+    }
 }
 
-/// The seconds shown.
+/// The calls in the log that are over: when each began, and how it ended.
+fn ended(run: &Scene<Breaker>) -> impl Iterator<Item = (Time, CallEnd)> {
+    run.log().filter_map(|(at, _, line)| match line {
+        LogLine::Over { end, took, .. } => Some((Time(at.0 - took.as_nanos()), *end)),
+        LogLine::Change { .. } => None,
+    })
+}
+
+fn works_at(run: &Scene<Breaker>, time: Time) -> bool {
+    let mut roles = run.system.roles.of(SERVER, run.now());
+    roles.any(|(role, since, until)| role == Role::Works && since <= time && time <= until)
+}
+
+/// The seconds shown, with a margin for the sign of a call at time 0.
 fn shown(run: &Scene<Breaker>) -> (f64, f64) {
     let now = run.now().as_secs_f64();
-    let from = (now - SHOWN_SECONDS).max(0.0);
+    let from = (now - SHOWN_SECONDS).max(-0.5);
     (from, now.max(from + SHOWN_SECONDS * 0.4))
+}
+
+/// Stretches of time in a row that keeps the height of their names.
+fn stretches((from, to): (f64, f64), spans: impl Iterator<Item = (f64, f64, Block)>) -> Block {
+    let strut = (to, to, text("\u{a0}").outlined(Tone::Paper));
+    track(from, to, [strut].into_iter().chain(spans)).high(0.0)
 }
 
 /// A framed stretch of time under the first of its names that fits; a brief one has none.
@@ -97,7 +129,7 @@ fn server_track(run: &Scene<Breaker>) -> Block {
         .roles
         .of(SERVER, run.now())
         .map(|(role, since, until)| {
-            let failed = |block: Block| block.strong().hatched(Tone::Bad).outlined(Tone::Bad);
+            let failed = |block: Block| block.strong().filled(Tone::Bad);
             let block = match role {
                 Role::Fails => stretch(&["server failing", "failing"], failed),
                 Role::Down => stretch(&["server down", "down"], failed),
@@ -109,23 +141,13 @@ fn server_track(run: &Scene<Breaker>) -> Block {
             (since.as_secs_f64(), until.as_secs_f64(), block)
         });
     let spans = spans.filter(|(_, until, _)| *until > from);
-    track(from, to, spans.collect::<Vec<_>>())
-        .node(run.name(SERVER))
-        .high(0.0)
+    stretches((from, to), spans).node(run.name(SERVER))
 }
 
 /// One client: every call for itself.
 fn lines(run: &Scene<Breaker>) -> Picture {
     let (from, to) = shown(run);
-    let works_at = |time: Time| {
-        let mut roles = run.system.roles.of(SERVER, run.now());
-        roles.any(|(role, since, until)| role == Role::Works && since <= time && time <= until)
-    };
-    let over = run.log().filter_map(|(at, _, line)| match line {
-        LogLine::Over { end, took, .. } => Some((Time(at.0 - took.as_nanos()), *end)),
-        _ => None,
-    });
-    let over: Vec<_> = over
+    let over: Vec<_> = ended(run)
         .filter(|(began, _)| began.as_secs_f64() >= from)
         .collect();
     let width = CALL_WIDTH * (to - from) / SHOWN_SECONDS.min(over.len().max(8) as f64);
@@ -140,28 +162,20 @@ fn lines(run: &Scene<Breaker>) -> Picture {
             }
             _ => space().filled(Tone::Bad),
         };
-        let width = if end.is_ok() { width * 0.6 } else { width };
+
         (at - width, at + width, block.high(1.0))
     });
-    let signs = over.iter().filter_map(|(began, end)| {
+    let signs = over.iter().map(|(began, end)| {
         let block = match end {
             end if end.is_ok() => sign(Sign::Check, Tone::Series(0)),
             end if !is_spared(*end) => sign(Sign::Cross, Tone::Bad),
             // It would have gone well.
-            _ if works_at(*began) => {
+            _ if works_at(run, *began) => {
                 queue(1, [group(1, Tone::Series(0)).sign(Sign::Check).hollow()])
             }
-            _ => return None,
+            _ => queue(1, [group(1, Tone::Muted).hollow()]),
         };
-        Some((began.as_secs_f64(), began.as_secs_f64(), block))
-    });
-    let missed = over
-        .iter()
-        .filter(|(began, end)| is_spared(*end) && works_at(*began))
-        .count();
-    let missed = (missed > 0).then(|| {
-        let words = format!("{missed} of those spared ");
-        text(words).and("would have gone well").strong()
+        (began.as_secs_f64(), began.as_secs_f64(), block)
     });
     let states = run
         .system
@@ -194,12 +208,12 @@ fn lines(run: &Scene<Breaker>) -> Picture {
     let mut states: Vec<_> = states.collect();
     states.sort_by_key(|(is_on_top, _)| *is_on_top);
     let rows = [
-        track(from, to, states.into_iter().map(|(_, span)| span)).high(0.0),
+        stretches((from, to), states.into_iter().map(|(_, span)| span)),
         track(from, to, calls.collect::<Vec<_>>()).high(1.0),
         track(from, to, signs.collect::<Vec<_>>()),
         server_track(run),
     ];
-    Picture::new(column(rows.into_iter().chain(missed)).gap(0.3))
+    Picture::new(column(rows).gap(0.2))
 }
 
 /// Many clients: the calls of each second.
@@ -217,17 +231,8 @@ fn heaps(run: &Scene<Breaker>) -> Picture {
         ];
         (*at, at + 1.0, dots(groups))
     });
-    let clients = run.node_count() - 1;
-    let open = clients_in(run, State::Open);
-    let words = match run.config().breaker {
-        true => format!("{open} of {clients} clients have stopped calling"),
-        false => format!("{clients} clients go on calling"),
-    };
-    let rows = [
-        text(words).strong(),
-        track(from, to, heaps.collect::<Vec<_>>()).high(1.0),
-        server_track(run),
-    ];
+    let heaps = track(from, to, heaps.collect::<Vec<_>>());
+    let rows = [heaps.high(1.0), server_track(run)];
     Picture::new(column(rows).gap(0.4))
 }
 

@@ -1,7 +1,7 @@
 //! The breaker as the workshop's was measured, and what a storm of retries does without one.
 
 use faultline_runtime::testing::{Pairs, is_violated, number, replay, run, seek};
-use faultline_runtime::{Lab, MetricValue};
+use faultline_runtime::{Interest, Lab, MetricValue};
 use faultline_sim::Span;
 use faultline_testing::seeds;
 use faultline_view::display::{DisplayList, Geometry, Size};
@@ -239,4 +239,65 @@ fn the_state_is_named_at_every_size() {
             }
         }
     }
+}
+
+#[track_caller]
+fn expect_described(lab: &Lab, expected: &[&str]) {
+    let described = lab.view().mechanism.describe().join(" ");
+    for words in expected {
+        assert!(described.contains(words), "no {words:?} in {described}");
+    }
+}
+
+#[test]
+fn the_mechanism_shows_the_count_the_countdown_and_the_rejection() {
+    let mut lab = run::<Breaker>(&[], GUIDE, "3500ms", 1);
+    expect_described(
+        &lab,
+        &["closed and counts", "in a row is 2", "Request 4 failed"],
+    );
+    seek(&mut lab, "10500ms");
+    expect_described(
+        &lab,
+        &[
+            "The probe failed",
+            "allowed in 3.6 s",
+            "Request 11 was rejected",
+        ],
+    );
+    seek(&mut lab, "1500ms");
+    expect_described(&lab, &["in a row is 0", "Request 2 succeeded"]);
+}
+
+#[test]
+fn playback_slows_down_for_the_probe_and_its_reply() {
+    let mut lab = run::<Breaker>(&[], GUIDE, "13500ms", 1);
+    let mut seen = Vec::new();
+    while seen.len() < 3 {
+        lab.step();
+        if let Some(pace) = lab.pace() {
+            let name = lab.view().cluster.messages[0].name.to_string();
+            seen.push((name, pace.interest, state(&lab)));
+        }
+    }
+    let expected = [
+        ("Probe", Interest::Notable, "half-open"),
+        ("200 OK", Interest::Notable, "half-open"),
+        ("Request", Interest::Routine, "closed"),
+    ];
+    assert_eq!(
+        seen,
+        expected.map(|(name, interest, state)| (name.into(), interest, state.into()))
+    );
+}
+
+#[test]
+fn the_mechanism_counts_a_crowds_breakers_and_its_queue() {
+    let lab = storm(&[], "7500ms", 1);
+    let open = number(&lab, "clients_open");
+    assert!(open > 10.0);
+    expect_described(&lab, &["Of 20 breakers", &format!("{open} open")]);
+    let lab = storm(&[("breaker", "off")], "10s", 1);
+    let queue = format!("holds {} of 200", number(&lab, "queue"));
+    expect_described(&lab, &["serves timed-out requests", &queue]);
 }

@@ -111,9 +111,8 @@ struct RegistryDiagram(Entries);
 impl Diagram for RegistryDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
-        pen.unit = pen
-            .unit
-            .max((pen.area.width / 48.0).min(pen.area.height / 26.0));
+        let fitting = (pen.area.width / 48.0).min(pen.area.height / 26.0);
+        pen.unit = pen.unit.max(fitting.min(24.0));
         let (unit, is_narrow, entries) = (pen.unit, pen.is_narrow(), &self.0);
         pen.area = pen
             .area
@@ -140,7 +139,7 @@ impl Diagram for RegistryDiagram {
         let (upper, lower) = body.split_bottom(if is_high { 6.2 * unit } else { 0.0 });
         let width = (body.width * 0.43).max(11.8 * unit);
         let table = upper.split_right(width).1.inset(0.4 * unit, 0.4 * unit);
-        let left = body.x + if is_narrow { 5.6 } else { 7.0 } * unit;
+        let left = body.x + if is_narrow { 6.3 } else { 7.0 } * unit;
         let client = match is_high {
             true => Point::new(table.x + 1.2 * unit, lower.bottom() - 1.4 * unit),
             false => Point::new(table.x - 6.5 * unit, body.bottom() - 1.2 * unit),
@@ -200,13 +199,13 @@ impl Diagram for RegistryDiagram {
         let doing = std::mem::take(&mut drawn.nodes[count + 1].state);
         drawn.nodes[count + 1].label = Default::default();
         if pen.shows("client") {
-            let at = client.moved(1.9 * unit, -0.55 * unit);
-            pen.text("Client", at, pen.body(Tone::Ink).bold());
-            // In a low canvas the table leaves no room on the right.
+            // Beside the table, both labels stand low, where no link runs.
+            let name = client.moved(1.9 * unit, if is_high { -0.55 } else { 0.6 } * unit);
+            pen.text("Client", name, pen.body(Tone::Ink).bold());
             let style = pen.small(drawn.nodes[count + 1].tone);
             match is_high {
-                true => pen.text(&doing, at.moved(0.0, 1.2 * unit), style),
-                false => pen.text(&doing, client.moved(-1.9 * unit, 0.6 * unit), style.right()),
+                true => pen.text(&doing, name.moved(0.0, 1.2 * unit), style),
+                false => pen.text(&doing, name.moved(-3.8 * unit, 0.0), style.right()),
             };
         } else {
             drawn.nodes.pop();

@@ -14,6 +14,8 @@ use super::{NOBODY, Registry, age, entries, mechanism};
 
 /// Up to so many nodes each has a row of its own.
 const ROWS_MAX: u32 = 16;
+/// So many nodes stand side by side in a low pane.
+const BRIEF_MAX: usize = 6;
 /// How far the picture goes on beyond the time after which an entry expires, in parts of that.
 const BEYOND: f64 = 1.4;
 /// From this part of that time on, words at the end of a bar have no room before the limit.
@@ -50,8 +52,10 @@ pub(super) fn view(run: &Scene<Registry>) -> View {
 fn headline(run: &Scene<Registry>) -> Block {
     let system = &run.system;
     if system.expected.total(run.now()) > 0.0 {
+        let count = grouped(system.expired_running.into());
         let words = "times a living machine\nwas struck off the list";
-        return figure(grouped(system.expired_running.into())).and(words);
+        let brief = text(count.clone()).strong().and(" wrongly expired");
+        return either([figure(count).and(words), brief]);
     }
     let dead = system
         .states
@@ -76,7 +80,7 @@ fn stage(run: &Scene<Registry>) -> Picture {
     let ttl = run.config().ttl.as_secs_f64();
     let end = ttl * BEYOND;
     let heard = text("Last heard of").strong().and("  heartbeat").quiet();
-    let limit = text(format!("{ttl}\u{a0}s: off the list\u{a0}"))
+    let limit = text(format!("TTL\u{a0}{ttl}\u{a0}s\u{a0}"))
         .strong()
         .across(Align::End);
     let head = [
@@ -105,7 +109,34 @@ fn stage(run: &Scene<Registry>) -> Picture {
     let more = (all > shown.len()).then(|| text(more).quiet());
     let root = column([grid(rows).gap(0.4)].into_iter().chain(more)).gap(0.5);
     let limit = band(along, space().line(Line::Thick)).span(ttl, ttl);
-    Picture::new(root).band(limit)
+    // Without room for a row each, the nodes stand side by side.
+    let brief = |with_words| {
+        row(shown
+            .iter()
+            .take(BRIEF_MAX)
+            .map(|node| chip(run, *node, with_words)))
+        .gap(0.4)
+    };
+    Picture::new(either([root, brief(true), brief(false)])).band(limit)
+}
+
+/// A node's number, which is filled while the node is listed.
+fn chip(run: &Scene<Registry>, node: NodeId, with_words: bool) -> Block {
+    let (state, _) = run.system.states.current()[node.index() - 1];
+    let number = text(node.0.to_string()).strong().centred();
+    let tone = if state.runs == state.listed {
+        Tone::Muted
+    } else {
+        Tone::Bad
+    };
+    let (number, words) = match (state.listed, state.runs) {
+        (true, true) => (number.filled(Tone::Series(1)), "listed"),
+        (true, false) => (number.filled(tone), "listed"),
+        (false, true) => (number.outlined(tone).line(Line::Dashed), "missing"),
+        (false, false) => (number.outlined(tone).line(Line::Dashed), "gone"),
+    };
+    let words = with_words.then(|| text(words).tone(tone).centred());
+    column([number.node(run.name(node))].into_iter().chain(words)).gap(0.2)
 }
 
 fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64) -> [Block; 3] {
@@ -158,7 +189,7 @@ fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64) -> [Block; 3] {
     }
     let ago = either([
         text(format!("\u{a0}{silent:.1}\u{a0}s\u{a0}ago")).strong(),
-        text(format!("\u{a0}{silent:.1}\u{a0}s")).strong(),
+        text(format!("{silent:.1}\u{a0}s")).strong(),
     ]);
     // The limit's line does not run through the words: they end before it or begin after it.
     let (from, to) = match silent < ttl * NEAR_LIMIT {

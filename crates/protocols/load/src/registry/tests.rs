@@ -198,3 +198,27 @@ fn an_entry_is_never_handed_out_after_its_ttl() {
         );
     }
 }
+
+#[test]
+fn the_mechanism_lists_a_dead_node_until_its_entry_expires() {
+    let mut lab = run::<Registry>(&[], &[("10s", "crash node1")], "12s", 1);
+    let described = |lab: &Lab| lab.view().mechanism.describe().join(" ");
+    let before = described(&lab);
+    assert!(before.contains("Node 1 is silent, but listed"), "{before}");
+    assert!(before.contains("entry of node1 expires in"), "{before}");
+    seek(&mut lab, "17s");
+    let after = described(&lab);
+    assert!(
+        after.contains("lists 1 of 2") && !after.contains("node1"),
+        "{after}"
+    );
+}
+
+#[test]
+fn the_cluster_marks_a_running_node_that_is_not_listed() {
+    let view = run::<Registry>(&[("unknown_heartbeat", "200")], &[], "40s", 1).view();
+    let nodes = view.cluster.nodes[1..3].iter();
+    let shown: Vec<_> = nodes.map(|node| (node.filled, &*node.state)).collect();
+    assert_eq!(shown, [(true, ""), (false, "unlisted")]);
+    assert!(view.mechanism.describe()[0].starts_with("Node 2 is running, but"));
+}

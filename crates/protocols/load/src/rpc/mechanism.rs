@@ -10,9 +10,9 @@ use faultline_view::mechanism::{
 };
 use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
-use super::Rpc;
 use super::picture::colour;
 use super::process::{Line, Message, Node, Order, SERVER, Timer};
+use super::{Letter, Rpc};
 use storage::Storage;
 
 /// Up to this many clients have their timers and their losses spelt out.
@@ -75,6 +75,15 @@ fn style(run: &Scene<Rpc>, flight: &Flight<'_, Message>) -> MessageStyle {
     style.tone(colour(client))
 }
 
+/// A request and its reply.
+struct Exchange {
+    request: String,
+    /// None if the request was lost.
+    reply: Option<&'static str>,
+    /// How far the last of the two got, if it was lost.
+    lost_at: Option<f32>,
+}
+
 /// A client and its latest request.
 struct Caller {
     /// E.g. "A1, attempt 2".
@@ -82,9 +91,8 @@ struct Caller {
     has_failed: bool,
     /// E.g. "timeout in 0.6 s".
     countdown: String,
-    /// Whether its latest message to be lost was a reply, and how far that got. None once a newer
-    /// message is sent.
-    loss: Option<(bool, f32)>,
+    /// What became of its latest attempt; none while a message of it is in flight.
+    exchange: Option<Exchange>,
     sentence: String,
 }
 
@@ -96,9 +104,10 @@ impl Caller {
             number: disk.last,
         };
         let fate = system.orders.get(&order).copied().unwrap_or_default();
-        let past = system.letters.iter().rev().map(|(_, letter)| letter);
-        let mut letters = system.under_way.iter().chain(past);
-        let letter = letters.find(|letter| letter.client == client);
+        let mut past = system.letters.iter().rev().map(|(_, letter)| letter);
+        let is_own = |letter: &&Letter| letter.client == client;
+        let is_in_flight = system.under_way.iter().any(|letter| is_own(&letter));
+        let letter = past.find(is_own).filter(|_| !is_in_flight);
         let loss = letter.filter(|letter| letter.is_lost && fate.answered.is_none());
         let loss = loss.map(|letter| {
             let known = run.losses().find(|loss| loss.id == letter.id);
@@ -130,6 +139,20 @@ impl Caller {
             (_, 1, _) => format!("The server executed {order} once."),
             (_, times, _) => format!("The server executed {order} {times} times."),
         };
+        let kind = if tries(run, client) > 1 {
+            "Retry"
+        } else {
+            "Request"
+        };
+        let exchange = letter.filter(|letter| letter.is_answer || loss.is_some());
+        let exchange = exchange.map(|letter| Exchange {
+            request: format!("{kind} {order}"),
+            reply: letter.is_answer.then_some(match is_cached {
+                Some(true) => "Cached reply",
+                _ => "Reply",
+            }),
+            lost_at: loss.map(|(_, way)| way),
+        });
         let timer = run.pending_timers().find(|timer| timer.node == client);
         let countdown = timer.and_then(|timer| {
             let what = match timer.timer {
@@ -146,7 +169,7 @@ impl Caller {
             doing,
             has_failed: !disk.waits && fate.answered != Some(true),
             countdown: countdown.unwrap_or_default(),
-            loss,
+            exchange,
             sentence,
         }
     }
@@ -228,56 +251,82 @@ impl RpcDiagram {
         if is_detailed {
             // A loss stays on the link until the next attempt, instead of fading.
             drawn.losses.retain(|loss| {
-                let is_kept = self.callers[loss.from.max(loss.to) as usize - 1]
-                    .loss
-                    .is_some();
+                let caller = &self.callers[loss.from.max(loss.to) as usize - 1];
+                let is_kept = caller
+                    .exchange
+                    .as_ref()
+                    .is_some_and(|one| one.lost_at.is_some());
                 !is_kept || loss.at_send && loss.age < TRAVEL
             });
         }
-        layout.paint(&drawn, pen);
         for (client, caller) in (1..).zip(&self.callers).filter(|_| is_detailed) {
+            let Some((start, end)) = layout.route(client, 0) else {
+                continue;
+            };
+            let start = start.along(start.direction_to(end), ring * 0.45);
             let is_travelling = drawn
                 .losses
                 .iter()
                 .any(|loss| loss.from.max(loss.to) == client);
-            if let (Some(loss), Some(link)) = (caller.loss, layout.route(client, 0))
-                && !is_travelling
-            {
-                let start = link.0.along(link.0.direction_to(link.1), ring * 0.45);
-                lost((start, link.1), loss, colour(NodeId(client)), pen);
+            match caller.exchange.as_ref().filter(|_| !is_travelling) {
+                Some(exchange) => {
+                    exchange.paint((start, end), colour(NodeId(client)), count == 1, pen)
+                }
+                None => pen.line(start, end, Stroke::new(Tone::Muted, 0.09 * unit).faded(0.3)),
             }
+            // The link ends at the timer's ring, so the cluster draws it only where it is cut.
+            drawn.links.retain(|link| link.cut || link.b != client);
         }
+        layout.paint(&drawn, pen);
         server
     }
 }
 
-/// The way that a lost message went, ending in a cross. A lost reply also shows its request.
-fn lost(link: (Point, Point), (is_reply, way): (bool, f32), tone: Tone, pen: &mut Pen) {
-    let (unit, stroke) = (pen.unit, Stroke::new(tone, 0.15 * pen.unit));
-    let across = link.0.direction_to(link.1).perpendicular();
-    let lane = |side: f32| [link.0, link.1].map(|end| end.along(across, side * 0.7 * unit));
-    let (request, [client, server]) = (lane(-1.0), lane(1.0));
-    let ([from, to], words, side) = match is_reply {
-        true => ([server, client], "Reply lost", Side::Below),
-        false => (request, "Request lost", Side::Above),
-    };
-    if is_reply {
-        pen.arrow(&request, stroke);
+impl Exchange {
+    /// The request's way above the reply's. The one that was lost ends in a cross.
+    fn paint(&self, link: (Point, Point), tone: Tone, is_alone: bool, pen: &mut Pen) {
+        let (unit, stroke) = (pen.unit, Stroke::new(tone, 0.12 * pen.unit));
+        let across = link.0.direction_to(link.1).perpendicular();
+        let reach = if is_alone { 0.75 } else { 0.35 } * unit;
+        let lane = |side: f32| [link.0, link.1].map(|end| end.along(across, side * reach));
+        let [client, server] = lane(1.0);
+        let request = (lane(-1.0), &*self.request, Side::Above);
+        let reply = self
+            .reply
+            .map(|words| ([server, client], words, Side::Below));
+        for ([from, to], words, side) in [request].into_iter().chain(reply) {
+            let is_last = side == Side::Below || reply.is_none();
+            let label = match self.lost_at.filter(|_| is_last) {
+                Some(way) => {
+                    let cross = from.toward(to, way.clamp(0.15, 0.92));
+                    pen.line(from, cross, stroke);
+                    pen.badge(cross, 0.65 * unit, Badge::Cross, Tone::Bad);
+                    let around = Rect::around(cross, 0.65 * unit, 0.65 * unit);
+                    pen.reserve(around);
+                    let words = if reply.is_some() {
+                        "Reply lost"
+                    } else {
+                        "Request lost"
+                    };
+                    Callout::new(around, side).line(words, pen.body(Tone::Bad).bold())
+                }
+                None => {
+                    pen.arrow(&[from, to], stroke);
+                    let around = Rect::around(from.toward(to, 0.5), 0.1 * unit, 0.1 * unit);
+                    let words = if is_alone { words } else { "" };
+                    Callout::new(around, side).line(words, pen.small(tone).bold())
+                }
+            };
+            pen.callout(label);
+        }
     }
-    let cross = from.toward(to, way.clamp(0.15, 0.92));
-    pen.line(from, cross, stroke);
-    pen.badge(cross, 0.65 * unit, Badge::Cross, Tone::Bad);
-    let around = Rect::around(cross, 0.65 * unit, 0.65 * unit);
-    pen.reserve(around);
-    pen.callout(Callout::new(around, side).line(words, pen.body(Tone::Bad).bold()));
 }
 
 impl Diagram for RpcDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
-        pen.unit = pen
-            .unit
-            .max((pen.area.width / 48.0).min(pen.area.height / 25.0));
+        let fitting = (pen.area.width / 42.0).min(pen.area.height / 22.5);
+        pen.unit = pen.unit.max(fitting.min(24.0));
         let (unit, is_narrow) = (pen.unit, pen.is_narrow());
         let area = pen
             .area
@@ -290,13 +339,14 @@ impl Diagram for RpcDiagram {
             style,
             caption.width,
         );
-        let is_stacked = body.height > 20.0 * unit && body.width < 56.0 * unit;
+        let is_stacked = body.height > 19.0 * unit && body.width < 56.0 * unit;
         let (network, panel) = match is_stacked {
             _ if !pen.shows("executions") => {
                 self.network(cluster, body, pen);
                 return;
             }
-            true => body.split_bottom(11.0 * unit),
+            true if !pen.shows("table") => body.split_bottom(6.4 * unit),
+            true => body.split_bottom(if is_narrow { 11.0 } else { 8.8 } * unit),
             false => body.split_right((body.width * 0.38).max(14.5 * unit)),
         };
         let server = self.network(cluster, network.inset(0.0, 0.2 * unit), pen);

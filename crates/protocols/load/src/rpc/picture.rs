@@ -15,7 +15,7 @@ const SHOWN_TIMEOUTS: f64 = 3.0;
 /// So many clients have a lane of their own: two above the server's, two beneath.
 const LANES_MAX: u32 = 4;
 /// So many of the latest orders on the list are shown, where there is room.
-const LIST_SHOWN: [usize; 4] = [16, 10, 7, 4];
+const LIST_SHOWN: [usize; 7] = [16, 10, 7, 4, 3, 2, 1];
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
 
@@ -44,7 +44,8 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
 fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
     if let (1, Some((order, fate))) = (system.orders.len(), system.orders.iter().next()) {
-        return figure(format!("{}×", fate.times)).and(format!("the server did\norder {order}"));
+        return figure(format!("{}×", fate.times))
+            .and(format!("the server did order\u{a0}{order}"));
     }
     let once = system.count(|fate| fate.times == 1);
     let twice = system.count(|fate| fate.times > 1);
@@ -57,10 +58,13 @@ fn headline(run: &Scene<Rpc>) -> Block {
         (0, never) => format!("{never} never"),
         (twice, never) => format!("{twice} more often, {never} never"),
     };
-    figure(format!("{once} of {}", grouped(all)))
+    let share = format!("{once} of {}", grouped(all));
+    let brief = text(share.clone()).strong().and(" done once");
+    let full = figure(share)
         .and("orders were done once,\n")
         .and(others)
-        .strong()
+        .strong();
+    either([full, brief])
 }
 
 pub(super) fn colour(client: NodeId) -> Tone {
@@ -88,7 +92,14 @@ fn stage(run: &Scene<Rpc>) -> Picture {
     let server = row_of(run, SERVER, track(from, to, done(run, from)));
     let rows = above.iter().map(client).chain([server]);
     let rows: Vec<_> = rows.chain(beneath.iter().map(client)).collect();
-    let picture = Picture::new(column([grid(rows).gap(0.6).high(1.0), lists(run)]).gap(0.8));
+    let lanes = |gap: f32| grid(rows.clone()).gap(gap).high(1.0);
+    let [list, kept, count] = lists(run);
+    let both = grid([list, kept]).gap(0.4);
+    let picture = Picture::new(either([
+        column([lanes(0.6), both.clone()]).gap(0.8),
+        column([lanes(0.6), row(count).gap(0.4)]).gap(0.1),
+        both,
+    ]));
     let letters = run
         .system
         .letters
@@ -207,8 +218,9 @@ fn entry(run: &Scene<Rpc>, order: Order, place: u32) -> Block {
     }
 }
 
-/// The latest orders on the server's list, and the latest answers that it keeps.
-fn lists(run: &Scene<Rpc>) -> Block {
+/// Rows for the latest orders on the server's list, the latest answers that it keeps, and the
+/// number of those alone.
+fn lists(run: &Scene<Rpc>) -> [[Block; 2]; 3] {
     let store = &run.disk(SERVER).store;
     let list = store.list.iter().zip(1..);
     let list = list.skip(store.list.len().saturating_sub(LIST_SHOWN[0]));
@@ -219,17 +231,14 @@ fn lists(run: &Scene<Rpc>) -> Block {
         1 => "1 answer".to_owned(),
         count => format!("{count} answers"),
     };
-    let kept = kept
-        .iter()
-        .map(|one| text(one.order.to_string()).line(Line::Dashed));
-    grid([
+    let kept = kept.iter().skip(kept.len().saturating_sub(LIST_SHOWN[0]));
+    let kept = kept.map(|one| text(one.order.to_string()).line(Line::Dashed));
+    let (keeps, count) = (text("it\u{a0}keeps").quiet(), text(count).strong());
+    [
         [text("its\u{a0}list").quiet(), latest(list.collect())],
-        [
-            text("it\u{a0}keeps").quiet(),
-            row([text(count).strong(), latest(kept.collect())]),
-        ],
-    ])
-    .gap(0.4)
+        [keeps.clone(), row([count.clone(), latest(kept.collect())])],
+        [keeps, count],
+    ]
 }
 
 /// As many as there is room for.

@@ -95,3 +95,44 @@ fn the_cache_holds_an_answer_for_each_client_or_for_each_order() {
         assert!((0.0..10.0).contains(&done), "{}", replay(&lab));
     }
 }
+
+/// The mechanism's text alternative for a single request, of which one message is dropped.
+fn described(semantics: &str, drop: &str, until: &str) -> String {
+    let set = "clients=1 loss_percent=0 timeout=1s latency=200ms every=60s";
+    let lab = faultline_runtime::testing::play::<Rpc>(
+        &format!("{set} semantics={semantics}"),
+        drop,
+        until,
+        1,
+    );
+    lab.view().mechanism.describe().join(" ")
+}
+
+#[test]
+fn the_mechanism_tells_a_lost_request_from_a_lost_reply() {
+    for (drop, expected) in [
+        ("50ms drop Ann.1", "Request A1 was lost"),
+        ("300ms drop server.1", "executed A1, but its reply was lost"),
+    ] {
+        let described = described("at-least-once", drop, "700ms");
+        assert!(described.contains(expected), "{described}");
+        assert!(described.contains("timeout in 0.3 s"), "{described}");
+    }
+}
+
+#[test]
+fn the_mechanism_shows_whether_a_retry_is_executed_or_deduplicated() {
+    for (semantics, expected) in [
+        (
+            "at-least-once",
+            ["executed A1 2 times", "no deduplication table"],
+        ),
+        ("exactly-once", ["resent its reply", "holds 1 entry"]),
+    ] {
+        let described = described(semantics, "300ms drop server.1", "2s");
+        assert!(
+            expected.iter().all(|words| described.contains(words)),
+            "{described}"
+        );
+    }
+}

@@ -116,9 +116,8 @@ struct StampedeDiagram {
 impl Diagram for StampedeDiagram {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         // There are few things to draw, so they grow to fill a large canvas.
-        pen.unit = pen
-            .unit
-            .max((pen.area.width / 48.0).min(pen.area.height / 26.0));
+        let fitting = (pen.area.width / 48.0).min(pen.area.height / 26.0);
+        pen.unit = pen.unit.max(fitting.min(24.0));
         let (unit, is_narrow) = (pen.unit, pen.is_narrow());
         let area = pen
             .area
@@ -127,8 +126,8 @@ impl Diagram for StampedeDiagram {
         let style = pen.scaled(if is_narrow { 1.0 } else { 1.2 }, Tone::Ink);
         pen.text_within(&[self.caption], caption.at(0.0, 0.4), style, caption.width);
         let rest = rest.inset(0.0, (rest.height - 23.0 * unit).max(0.0) / 2.0);
-        let (names, rest) = rest.split_top(1.7 * unit);
-        let (body, figures) = rest.split_bottom(3.0 * unit);
+        // Each column has its name above it and a figure below it.
+        let body = rest.split_top(1.7 * unit).1.split_bottom(3.0 * unit).0;
 
         let span = |from: f32, to: f32| {
             Rect::new(
@@ -140,11 +139,12 @@ impl Diagram for StampedeDiagram {
         };
         let [clients, app, tray, store] = match is_narrow {
             true => [(0.0, 0.13), (0.225, 0.545), (0.65, 0.81), (0.82, 1.0)],
-            false => [(0.0, 0.1), (0.24, 0.5), (0.63, 0.835), (0.85, 1.0)],
+            false => [(0.0, 0.1), (0.24, 0.5), (0.63, 0.835), (0.85, 0.995)],
         }
         .map(|(from, to)| span(from, to));
-        let tray = tray.inset(0.0, (tray.height - 10.0 * unit).max(0.0) / 2.0);
-        let store = store.inset(0.0, (store.height - store.width * 1.3).max(0.0) / 2.0);
+        let within = |rect: Rect, most: f32| rect.inset(0.0, (rect.height - most).max(0.0) / 2.0);
+        let app = within(app, self.cache.height() * unit);
+        let (tray, store) = (within(tray, 11.0 * unit), within(store, store.width * 1.35));
         let laptops = self.clients.min(LAPTOPS_MAX);
         let pitch = body.height / LAPTOPS_MAX as f32;
         let laptop = |index: u32| {
@@ -194,8 +194,8 @@ impl Diagram for StampedeDiagram {
             }
             let x = column.center().x;
             let style = pen.body(Tone::Ink).bold().centered();
-            pen.text(name, Point::new(x, names.center().y), style);
-            let at = Point::new(x, figures.y + 1.0 * unit);
+            pen.text(name, Point::new(x, column.y - 0.85 * unit), style);
+            let at = Point::new(x, column.bottom() + unit);
             let large = pen.scaled(if is_narrow { 1.0 } else { 1.3 }, Tone::Ink);
             pen.text_within(
                 &[&figure[0], &figure[1]],
@@ -263,7 +263,10 @@ fn places(rect: Rect, slots: usize) -> (f32, impl Fn(usize) -> Point) {
     let rows = (slots as f32 * rect.height / rect.width.max(1.0))
         .sqrt()
         .round();
-    let rows = (rows as usize).clamp(1, slots.max(1));
+    let mut rows = (rows as usize).clamp(1, slots.max(1));
+    if rows > 2 && !slots.is_multiple_of(rows) && slots.is_multiple_of(rows - 1) {
+        rows -= 1;
+    }
     let across = rect.width / slots.div_ceil(rows).max(1) as f32;
     let down = rect.height / rows as f32;
     let center = move |index: usize| {

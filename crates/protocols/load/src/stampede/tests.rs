@@ -247,3 +247,36 @@ fn a_lost_answer_makes_no_later_query_a_duplicate() {
         assert!(under_way <= 1, "{under_way}: {}", replay(&lab));
     }
 }
+
+fn described(lab: &Lab) -> String {
+    lab.view().mechanism.describe().join(" ")
+}
+
+#[test]
+fn the_mechanism_shows_where_the_herd_waits() {
+    for (protection, expected) in [
+        ("none", "10 of 10 connections, with 90 queued"),
+        (
+            "single-flight",
+            "sharing a query: 99. The database uses 1 of 10",
+        ),
+        (
+            "stale-lock",
+            "stale value. Requests waiting for a response: 0.",
+        ),
+    ] {
+        let set = [("clients", "100"), ("protection", protection)];
+        let described = described(&run::<Stampede>(&set, &[], "2500ms", 1));
+        assert!(described.contains(expected), "{described}");
+        assert!(described.contains("user_42 has expired"), "{described}");
+    }
+}
+
+#[test]
+fn the_mechanism_shows_a_lost_query_and_a_renewed_key() {
+    let crash = [("2s", "crash db"), ("3s", "restart db")];
+    let lost = described(&run::<Stampede>(&[], &crash, "4s", 1));
+    assert!(lost.contains("a query that was lost"), "{lost}");
+    let renewed = described(&run::<Stampede>(&[], &[], "5500ms", 1));
+    assert!(renewed.contains("user_42 expires in 8.0 s"), "{renewed}");
+}

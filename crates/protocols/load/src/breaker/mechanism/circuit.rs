@@ -143,7 +143,12 @@ impl Circuit {
         pen.line(start, exit, wire);
         pen.line(exit, end, network);
         if let Some(breaker) = breaker {
-            pen.text("Circuit breaker", case.center().moved(0.0, names), name);
+            let title = if is_narrow {
+                "Breaker"
+            } else {
+                "Circuit breaker"
+            };
+            pen.text(title, case.center().moved(0.0, names), name);
             paint_case(case, breaker.current, panel, pen);
         }
         let middle = exit.toward(end, 0.5);
@@ -151,7 +156,12 @@ impl Circuit {
             partition(middle, radius, pen);
         } else if is_open && cluster.messages.is_empty() {
             let (at, style) = (middle.moved(0.0, -unit), pen.small(Tone::Muted).centered());
-            pen.text_within(&["No traffic", ""], at, style, end.x - exit.x - 6.0);
+            pen.text_within(
+                &["No traffic", ""],
+                at,
+                style,
+                (end.x - exit.x - 6.0).max(0.0),
+            );
         }
         self.latest(start.moved(unit * 0.2, 0.0), entry, pen);
 
@@ -295,7 +305,8 @@ fn paint_case(case: Rect, state: Option<State>, panel: Option<Rect>, pen: &mut P
         .rect(case, 0.6 * unit, Some(Tone::Paper.into()), Some(edge));
     pen.reserve(case);
     if let Some(state) = state {
-        let contacts = (case.at(0.26, 0.5), case.at(0.74, 0.5));
+        let contact = |side: f32| case.center().moved(side * case.height * 0.36, 0.0);
+        let contacts = (contact(-1.0), contact(1.0));
         let leads = [
             (case.at(0.0, 0.5), contacts.0),
             (contacts.1, case.at(1.0, 0.5)),

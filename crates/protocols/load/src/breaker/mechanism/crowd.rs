@@ -68,12 +68,19 @@ impl Crowd {
         let (block, _) = body.split_left(body.width * 0.32);
         let pitch = |rows: usize| {
             let across = block.width / count.div_ceil(rows) as f32;
-            across.min(block.height * 1.2 / rows as f32).min(4.0 * unit)
+            across.min(block.height * 1.2 / rows as f32)
         };
-        let rows = (1..=count)
-            .max_by_key(|rows| pitch(*rows) as u32)
-            .unwrap_or(1);
-        let (pitch, middle) = (pitch(rows), body.center().y);
+        // Full columns are worth slightly smaller clients.
+        let merit = |rows: &usize| {
+            let bonus = if count.is_multiple_of(*rows) {
+                1.15
+            } else {
+                1.0
+            };
+            (pitch(*rows).min(3.2 * unit) * bonus) as u32
+        };
+        let rows = (1..=count).max_by_key(merit).unwrap_or(1);
+        let (pitch, middle) = (pitch(rows).min(3.2 * unit), body.center().y);
         let client = |index: usize| {
             let down = (index % rows) as f32 - (rows - 1) as f32 / 2.0;
             let across = (index / rows) as f32 + 0.5;
@@ -86,7 +93,7 @@ impl Crowd {
         drawn
             .links
             .retain(|link| link.cut || count <= LINKED_CLIENTS);
-        let (radius, has_screens) = (pitch * 0.43, pitch > 1.45 * unit);
+        let (radius, has_screens) = (pitch * 0.41, pitch > 1.45 * unit);
         drawn.nodes[0].queue = None;
         for node in &mut drawn.nodes[1..] {
             node.timer = None;
@@ -100,7 +107,7 @@ impl Crowd {
         let mut layout = ClusterLayout::at(&drawn, pen, body, &places, size);
         // Messages keep a legible size, however small the clients are.
         layout.radius = 0.9 * unit;
-        let (left, right) = (body.at(0.56, 0.0).x, server.x - 2.4 * unit);
+        let (left, right) = (body.at(0.56, 0.0).x, server.x - 2.6 * unit);
         let height = body.height.min(9.0 * unit) - 0.6 * unit;
         let tray = Rect::new(left, middle - height / 2.0, right - left, height);
         (layout.spots[0].half, layout.spots[0].tray) = ((1.9 * unit, 1.9 * unit), Some(tray));
@@ -125,7 +132,11 @@ impl Crowd {
         );
         let [length, capacity] = [self.queue.len(), self.capacity].map(|n| grouped(n as u64));
         let fill = format!("{length} of {capacity}");
-        let wordings = [&*format!("Queue: {fill}"), &fill, &length];
+        let wordings = [
+            &*format!("Queue: {fill}"),
+            &format!("Queue: {length}"),
+            &length,
+        ];
         pen.text_within(&wordings, Point::new(tray.x, above), name, tray.width);
         self.legend(
             Point::new(legend.right(), tray.bottom() + 1.1 * unit),

@@ -3,8 +3,9 @@
 use faultline_runtime::Scene;
 use faultline_sim::{Span, Time};
 use faultline_view::Tone;
-use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::display::{Bounds, Point, Rect, Stroke, TargetKind};
 use faultline_view::mechanism::{Badge, Pen, TextStyle};
+use faultline_view::number::push_moment;
 
 use super::tone;
 use crate::breaker::circuit_breaker::Rules;
@@ -14,6 +15,9 @@ use crate::breaker::{Breaker, breaker};
 const STATES: [State; 3] = [Closed, Open, HalfOpen];
 /// Up to this many failures each have a badge.
 const BADGES_MAX: u32 = 6;
+const DOWN: Point = Point::new(0.0, 1.0);
+const LEFT: Point = Point::new(-1.0, 0.0);
+const UP: Point = Point::new(0.0, -1.0);
 
 pub(super) struct Machine {
     rules: Rules,
@@ -62,9 +66,11 @@ impl Machine {
         self.counts[state as usize]
     }
 
-    /// What a single breaker is doing, and why.
-    pub fn caption(&self) -> &'static str {
+    /// What a single breaker is doing and, once its states have been introduced, why.
+    pub fn caption(&self, has_states: bool) -> &'static str {
         match (self.current, self.transition) {
+            (Some(Closed), _) if !has_states => "The breaker is closed, so requests pass.",
+            (Some(Open), _) if !has_states => "The breaker is open, so requests are rejected.",
             (None, _) => "The client is down, and its breaker with it.",
             (Some(Closed), _) if self.failures > 0 => "The breaker is closed and counts failures.",
             (Some(Closed), Some(_)) => "The probe succeeded, so the breaker closed again.",
@@ -103,7 +109,13 @@ impl Machine {
         let is_roomy = panel.height > 13.0 * unit && panel.width > 40.0 * unit;
         let margin = if is_roomy { 1.2 } else { 0.6 } * unit;
         let inner = panel.inset(margin, margin * 0.5);
-        let (header, body) = inner.split_top(if self.clients == 1 { 2.3 } else { 1.7 } * unit);
+        let (header, body) = inner.split_top(
+            if self.clients == 1 || is_roomy {
+                2.3
+            } else {
+                1.7
+            } * unit,
+        );
         if self.clients > 1 {
             let style = pen.small(Tone::Ink).bold();
             pen.text(
@@ -114,14 +126,9 @@ impl Machine {
         } else if pen.shows("failures") {
             self.failures(header, pen);
         }
-        let Rules {
-            threshold,
-            recovery,
-            ..
-        } = self.rules;
-        let rules = format!("Threshold {threshold}, reset timeout {recovery}");
-        let (style, room) = (pen.small(Tone::Muted).right(), header.width - 21.0 * unit);
-        pen.text_within(&[&rules, ""], header.at(1.0, 0.48), style, room);
+        if header.width > 44.0 * unit {
+            self.settings(header, pen);
+        }
         let boxes = match panel.width < 34.0 * unit {
             true => self.triangle(body.split_bottom(0.3 * unit).0, pen),
             false => self.row(body, pen),
@@ -129,6 +136,28 @@ impl Machine {
         for (state, rect) in STATES.into_iter().zip(boxes) {
             self.state(state, rect, pen);
         }
+    }
+
+    /// The threshold and the reset timeout, with buttons that change them.
+    fn settings(&self, row: Rect, pen: &mut Pen) {
+        let Rules {
+            threshold,
+            recovery,
+            ..
+        } = self.rules;
+        let whole = recovery.as_nanos().div_ceil(Span::from_secs(1).as_nanos());
+        let timeouts =
+            [whole - 1, whole + 1].map(|next| format!("recovery={}s", next.clamp(1, 60)));
+        let thresholds =
+            [threshold - 1, threshold + 1].map(|next| format!("threshold={}", next.clamp(1, 20)));
+        let end = row.at(1.0, 0.45);
+        let start = stepper(end, ("Reset timeout", &exactly(recovery)), timeouts, pen);
+        stepper(
+            start.moved(-pen.unit, 0.0),
+            ("Threshold", &threshold.to_string()),
+            thresholds,
+            pen,
+        );
     }
 
     /// One badge for each failure in a row, and an empty place for each that is still allowed.
@@ -169,7 +198,7 @@ impl Machine {
     /// Draws the transitions between states that stand side by side, and returns their boxes.
     fn row(&self, body: Rect, pen: &mut Pen) -> [Rect; 3] {
         let unit = pen.unit;
-        let lane = (body.height * 0.24).min(2.8 * unit);
+        let lane = (body.height * 0.24).clamp(2.2 * unit, 2.8 * unit);
         let height = (body.height - lane - 0.4 * unit).min(6.6 * unit);
         let top = body.y + (body.height - height - lane) / 2.0;
         let [closed, open, half_open] = [(0.0, 0.2), (0.34, 0.28), (0.79, 0.21)]
@@ -196,20 +225,12 @@ impl Machine {
         let label = from.toward(to, 0.5).moved(0.0, drop);
         let (stroke, style) = self.look((HalfOpen, Closed), pen);
         let gap = 4.6 * unit;
-        let first = [
-            from.moved(0.0, 3.0),
-            from.moved(0.0, drop),
-            label.moved(gap, 0.0),
-        ];
-        pen.list.polyline(first, false, None, Some(stroke));
-        pen.arrow(
-            &[
-                label.moved(-gap, 0.0),
-                to.moved(0.0, drop),
-                to.moved(0.0, 3.0),
-            ],
-            stroke,
-        );
+        let down = bend(from.moved(0.0, drop), (DOWN, LEFT), 0.5 * unit);
+        let first = [&[from.moved(0.0, 3.0)], &down[..], &[label.moved(gap, 0.0)]];
+        pen.list.polyline(first.concat(), false, None, Some(stroke));
+        let up = bend(to.moved(0.0, drop), (LEFT, UP), 0.5 * unit);
+        let second = [&[label.moved(-gap, 0.0)], &up[..], &[to.moved(0.0, 2.0)]];
+        pen.arrow(&second.concat(), stroke);
         self.label((HalfOpen, Closed), label, style.centered(), 2.0 * gap, pen);
         [closed, open, half_open]
     }
@@ -241,7 +262,9 @@ impl Machine {
         let (from, to) = (half_open.at(0.0, 0.5), closed.at(0.3, 1.0));
         let corner = Point::new(to.x, from.y);
         let (stroke, style) = self.look((HalfOpen, Closed), pen);
-        pen.arrow(&[from.moved(-3.0, 0.0), corner, to.moved(0.0, 3.0)], stroke);
+        let up = bend(corner, (LEFT, UP), 0.7 * unit);
+        let path = [&[from.moved(-3.0, 0.0)], &up[..], &[to.moved(0.0, 3.0)]];
+        pen.arrow(&path.concat(), stroke);
         let at = from.toward(corner, 0.5).moved(0.0, unit);
         self.label((HalfOpen, Closed), at, style.centered(), from.x - to.x, pen);
         [closed, open, half_open]
@@ -283,7 +306,7 @@ impl Machine {
         let (words, short) = match of {
             (Closed, _) if threshold == 1 => ("1 failure".into(), "fails"),
             (Closed, _) => (format!("{threshold} failures"), "failures"),
-            (Open, _) => (format!("after {recovery}"), "timeout"),
+            (Open, _) => (format!("after {}", exactly(recovery)), "timeout"),
             (_, Open) => ("probe fails".into(), "fails"),
             _ if probes == 1 => ("probe succeeds".into(), "succeeds"),
             _ => (format!("{probes} probes succeed"), "all succeed"),
@@ -311,7 +334,7 @@ impl Machine {
         let probes = format!("{} probes pass", self.rules.probes);
         let (name, meaning) = match state {
             Closed => ("Closed", ["Requests pass", ""]),
-            Open => ("Open", ["Requests fail fast", "Fails fast"]),
+            Open => ("Open", ["Fails fast", ""]),
             HalfOpen if self.rules.probes == 1 => ("Half-open", ["One probe passes", "One probe"]),
             HalfOpen => ("Half-open", [&*probes, "Probes pass"]),
         };
@@ -358,6 +381,52 @@ impl Machine {
             style.centered(),
         );
     }
+}
+
+/// A value between a minus and a plus that apply these settings. Returns its left end.
+fn stepper(
+    end: Point,
+    (title, value): (&str, &str),
+    settings: [String; 2],
+    pen: &mut Pen,
+) -> Point {
+    let (unit, style) = (pen.unit, pen.small(Tone::Ink).bold().centered());
+    let width = style.width(value) + 3.0 * unit;
+    let frame = Rect::new(end.x - width, end.y - 0.75 * unit, width, 1.5 * unit);
+    let edge = Stroke::new(Tone::Muted, 1.2).faded(0.7);
+    pen.list
+        .rect(frame, 0.4 * unit, Some(Tone::Paper.into()), Some(edge));
+    pen.text(value, frame.center(), style);
+    let buttons = [
+        (frame.split_left(1.5 * unit).0, "−", ": decrease"),
+        (frame.split_right(1.5 * unit).1, "+", ": increase"),
+    ];
+    for ((button, sign, verb), setting) in buttons.into_iter().zip(settings) {
+        pen.text(sign, button.center(), pen.body(Tone::Muted).centered());
+        pen.list
+            .add_target(TargetKind::Setting, Bounds::Rect(button), &setting, |out| {
+                out.extend([title, verb])
+            });
+    }
+    let at = frame.at(0.0, 0.5).moved(-0.4 * unit, 0.0);
+    pen.text(title, at, pen.small(Tone::Muted).right());
+    at.moved(-pen.small(Tone::Muted).width(title), 0.0)
+}
+
+/// A path that runs through a corner on a quarter circle; `from` and `to` are unit directions.
+fn bend(corner: Point, (from, to): (Point, Point), radius: f32) -> [Point; 6] {
+    std::array::from_fn(|step| {
+        let circle = Point::default().at_turn(1.0, step as f32 / 20.0);
+        corner
+            .along(from, radius * (circle.x - 1.0))
+            .along(to, radius * (1.0 + circle.y))
+    })
+}
+
+fn exactly(span: Span) -> String {
+    let mut text = String::new();
+    push_moment(&mut text, span.as_nanos(), 2);
+    text
 }
 
 fn seconds(span: Span) -> String {

@@ -97,7 +97,7 @@ impl Entries {
         let header = header.inset(0.4 * unit, 0.0);
         pen.text("Registry", header.at(0.0, 0.45), pen.body(Tone::Ink).bold());
         if pen.shows("ttl") {
-            let long = format!("TTL {}, expires in", self.ttl);
+            let long = format!("expires in (TTL {})", self.ttl);
             let (style, room) = (pen.small(Tone::Muted).right(), header.width - 4.8 * unit);
             pen.text_within(&[&long, "expires in"], header.at(1.0, 0.45), style, room);
         }
@@ -137,7 +137,7 @@ impl Entries {
             &wordings,
             start.moved(4.2 * unit, 0.0),
             words,
-            inner.width - 9.6 * unit,
+            (inner.width - 9.6 * unit).max(0.0),
         );
         if pen.shows("ttl") {
             let radius = (rect.height * 0.33).min(0.7 * unit);

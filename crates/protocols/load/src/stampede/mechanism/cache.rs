@@ -81,11 +81,24 @@ impl Cache {
         }
     }
 
+    /// The height that it likes, in units.
+    pub fn height(&self) -> f32 {
+        match self.protection {
+            Protection::SingleFlight => 19.0,
+            _ => 12.0,
+        }
+    }
+
     pub fn paint(&self, within: Rect, pen: &mut Pen) {
         if self.is_down {
             return;
         }
-        let (card, rest) = within.split_top((within.height * 0.42).max(4.3 * pen.unit));
+        let (card, rest) = match self.protection {
+            Protection::SingleFlight => {
+                within.split_top((within.height * 0.36).max(4.3 * pen.unit))
+            }
+            _ => within.split_bottom(3.3 * pen.unit),
+        };
         let tone = if self.fresh > 0 { FRESH } else { Tone::Muted };
         pen.list
             .rect(card, 0.4 * pen.unit, Some(Paint::new(tone, 0.1)), None);

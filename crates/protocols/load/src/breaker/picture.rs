@@ -70,6 +70,9 @@ fn headline(run: &Scene<Breaker>) -> Block {
     let spared = grouped(run.counter("spared"));
     if !run.system.alone {
         let failed = figure(format!("{:.1}%", 100.0 - ok_percent(run)));
+        if !run.config().breaker {
+            return failed.and("of calls failed");
+        }
         return failed
             .and("of calls failed,\n")
             .and(spared)

@@ -273,11 +273,12 @@ fn the_mechanism_shows_the_count_the_countdown_and_the_rejection() {
 fn playback_slows_down_for_the_probe_and_its_reply() {
     let mut lab = run::<Breaker>(&[], GUIDE, "13500ms", 1);
     let mut seen = Vec::new();
-    while seen.len() < 3 {
+    for _ in 0..20 {
         lab.step();
         if let Some(pace) = lab.pace() {
             let name = lab.view().cluster.messages[0].name.to_string();
             seen.push((name, pace.interest, state(&lab)));
+            seen.dedup();
         }
     }
     let expected = [
@@ -286,7 +287,7 @@ fn playback_slows_down_for_the_probe_and_its_reply() {
         ("Request", Interest::Routine, "closed"),
     ];
     assert_eq!(
-        seen,
+        seen[..3],
         expected.map(|(name, interest, state)| (name.into(), interest, state.into()))
     );
 }

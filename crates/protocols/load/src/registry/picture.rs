@@ -147,7 +147,7 @@ fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64) -> [Block; 3] {
         .size(TextSize::Large)
         .node(run.name(node));
     let says = match (state.listed, state.is_dead()) {
-        (false, _) => text("not there").quiet(),
+        (false, _) => text("not\u{a0}listed").quiet(),
         (true, false) => text("✓\u{a0}alive"),
         (true, true) => text("✓")
             .strong()

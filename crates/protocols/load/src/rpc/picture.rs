@@ -92,14 +92,13 @@ fn stage(run: &Scene<Rpc>) -> Picture {
     let server = row_of(run, SERVER, track(from, to, done(run, from)));
     let rows = above.iter().map(client).chain([server]);
     let rows: Vec<_> = rows.chain(beneath.iter().map(client)).collect();
-    let lanes = |gap: f32| grid(rows.clone()).gap(gap).high(1.0);
+    let lanes = grid(rows).gap(0.6).high(1.0);
     let [list, kept, count] = lists(run);
     let both = grid([list, kept]).gap(0.4);
-    let picture = Picture::new(either([
-        column([lanes(0.6), both.clone()]).gap(0.8),
-        column([lanes(0.6), row(count).gap(0.4)]).gap(0.1),
-        both,
-    ]));
+    let full = column([lanes.clone(), both.clone()]).gap(0.8);
+    // In a low pane, the lanes tell the story of one order best, and the lists that of many.
+    let low = (run.system.orders.len() <= 1).then(|| column([lanes, row(count).gap(0.4)]).gap(0.1));
+    let picture = Picture::new(either([full].into_iter().chain(low).chain([both])));
     let letters = run
         .system
         .letters
@@ -196,7 +195,12 @@ fn done(run: &Scene<Rpc>, from: f64) -> Vec<(f64, f64, Block)> {
         };
         Some((at.as_secs_f64(), at.as_secs_f64(), block))
     });
-    shown.collect()
+    let shown: Vec<_> = shown.collect();
+    // A name that would overlap its neighbour is left out, and the dot beneath it remains.
+    let dots = shown
+        .iter()
+        .map(|(at, ..)| (*at, *at, sign(Sign::Dot, Tone::Muted)));
+    dots.chain(shown.iter().cloned()).collect()
 }
 
 /// Whether the order at an index of the server's list stands there earlier too.

@@ -99,12 +99,7 @@ fn the_cache_holds_an_answer_for_each_client_or_for_each_order() {
 /// The mechanism's text alternative for a single request, of which one message is dropped.
 fn described(semantics: &str, drop: &str, until: &str) -> String {
     let set = "clients=1 loss_percent=0 timeout=1s latency=200ms every=60s";
-    let lab = faultline_runtime::testing::play::<Rpc>(
-        &format!("{set} semantics={semantics}"),
-        drop,
-        until,
-        1,
-    );
+    let lab = play::<Rpc>(&format!("{set} semantics={semantics}"), drop, until, 1);
     lab.view().mechanism.describe().join(" ")
 }
 

@@ -276,7 +276,7 @@ fn places(rect: Rect, slots: usize) -> (f32, impl Fn(usize) -> Point) {
     (across.min(down) * 0.4, center)
 }
 
-/// One dot for each waiting request. There are places for all clients; more overflow unseen.
+/// One dot for each waiting request, as far as the places go.
 fn waiting_room(rect: Rect, (count, slots): (usize, usize), tone: Tone, pen: &mut Pen) {
     let (radius, center) = places(rect, slots);
     let (radius, count) = (radius.min(0.55 * pen.unit), count.min(slots));

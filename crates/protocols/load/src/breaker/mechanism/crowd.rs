@@ -49,9 +49,9 @@ impl Crowd {
                 "The server is up, but serves timed-out requests."
             }
             (true, true) => "The server is up, but open breakers reject requests.",
-            (true, false) => "The server is up and responds in time.",
+            (true, false) => "The server is up and serves requests in order.",
             (false, true) => "Open breakers keep requests off the failed server.",
-            (false, false) => "Every client still sends requests to the failed server.",
+            (false, false) => "Clients keep sending requests to the failed server.",
         }
     }
 
@@ -63,7 +63,7 @@ impl Crowd {
 
     pub fn paint(&self, cluster: &Topology, area: Rect, pen: &mut Pen) {
         let (unit, count) = (pen.unit, self.states.len());
-        let (names, body) = area.split_top(1.5 * unit);
+        let body = area.split_top(1.5 * unit).1;
         let (body, legend) = body.split_bottom(1.9 * unit);
         let (block, _) = body.split_left(body.width * 0.32);
         let pitch = |rows: usize| {
@@ -123,7 +123,12 @@ impl Crowd {
         }
 
         let name = pen.body(Tone::Ink).bold();
-        pen.text(&format!("{count} clients"), names.at(0.0, 0.45), name);
+        let top = middle - rows as f32 * pitch / 2.4;
+        pen.text(
+            &format!("{count} clients"),
+            Point::new(body.x, top - 0.85 * unit),
+            name,
+        );
         let above = tray.y - 0.9 * unit;
         pen.text(
             "Server",

@@ -190,7 +190,8 @@ impl Cache {
             _ => (rest, rest.split_top(1.3 * unit).0),
         };
         if self.protection == Protection::SingleFlight {
-            let slots = self.clients * self.sharing.div_ceil(self.clients).clamp(1, 4);
+            let herd = self.clients.max(20);
+            let slots = herd * self.sharing.div_ceil(herd).clamp(1, 4);
             waiting_room(room.inset(0.0, 2.0), (self.sharing, slots), SHARED, pen);
         }
         let words = format!("{} {words}", grouped(count));

@@ -8,7 +8,7 @@ use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
-use faultline_view::{NodeKind, Tone, Topology, TopologyLink, TopologyNode};
+use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyLink, TopologyNode};
 
 use super::process::{APP, Asks, CLIENTS, DATABASE, Message, Source};
 use super::{Stampede, nodes};
@@ -145,8 +145,12 @@ impl Diagram for StampedeDiagram {
         let within = |rect: Rect, most: f32| rect.inset(0.0, (rect.height - most).max(0.0) / 2.0);
         let app = within(app, self.cache.height() * unit);
         let (tray, store) = (within(tray, 11.0 * unit), within(store, store.width * 1.35));
-        let laptops = self.clients.min(LAPTOPS_MAX);
+        let laptops = match cluster.nodes[CLIENTS.index()].status {
+            NodeStatus::Up => self.clients.min(LAPTOPS_MAX),
+            _ => 1,
+        };
         let pitch = body.height / LAPTOPS_MAX as f32;
+        let clients = within(clients, laptops as f32 * pitch);
         let laptop = |index: u32| {
             let down = index as f32 - (laptops - 1) as f32 / 2.0;
             clients.center().moved(0.0, down * pitch)
@@ -230,6 +234,8 @@ impl Diagram for StampedeDiagram {
 /// The cluster without labels, and with the clients' node repeated so that their messages spread.
 fn fanned_out(cluster: &Topology, laptops: u32) -> Topology {
     let mut drawn = cluster.clone();
+    // A line halfway between two nodes would cross the queue, so each cut link gets its own.
+    drawn.sides.clear();
     for node in &mut drawn.nodes {
         node.label = Default::default();
     }
@@ -242,7 +248,7 @@ fn fanned_out(cluster: &Topology, laptops: u32) -> Topology {
     };
     for a in (1..laptops).map(laptop) {
         drawn.nodes.push(drawn.nodes[0].clone());
-        drawn.sides.extend(cluster.sides.first());
+
         let link = cluster.links.first();
         drawn
             .links

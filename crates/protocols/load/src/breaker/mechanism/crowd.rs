@@ -79,7 +79,7 @@ impl Crowd {
             };
             (pitch(*rows).min(3.2 * unit) * bonus) as u32
         };
-        let rows = (1..=count).max_by_key(merit).unwrap_or(1);
+        let rows = (count.min(3)..=count).max_by_key(merit).unwrap_or(1);
         let (pitch, middle) = (pitch(rows).min(3.2 * unit), body.center().y);
         let client = |index: usize| {
             let down = (index % rows) as f32 - (rows - 1) as f32 / 2.0;
@@ -104,7 +104,9 @@ impl Crowd {
             };
         }
         let size = if has_screens { radius } else { pitch * 0.3 };
-        let mut layout = ClusterLayout::at(&drawn, pen, body, &places, size);
+        let top = middle - rows as f32 * pitch / 2.4;
+        let below_name = body.split_top(top - body.y).1;
+        let mut layout = ClusterLayout::at(&drawn, pen, below_name, &places, size);
         // Messages keep a legible size, however small the clients are.
         layout.radius = 0.9 * unit;
         let (left, right) = (body.at(0.56, 0.0).x, server.x - 2.6 * unit);
@@ -123,7 +125,7 @@ impl Crowd {
         }
 
         let name = pen.body(Tone::Ink).bold();
-        let top = middle - rows as f32 * pitch / 2.4;
+
         pen.text(
             &format!("{count} clients"),
             Point::new(body.x, top - 0.85 * unit),

@@ -145,9 +145,10 @@ impl Machine {
             recovery,
             ..
         } = self.rules;
-        let whole = recovery.as_nanos().div_ceil(Span::from_secs(1).as_nanos());
+        let millis = recovery.as_millis_f64() as u64;
+        let neighbours = [millis.div_ceil(1_000) - 1, millis / 1_000 + 1];
         let timeouts =
-            [whole - 1, whole + 1].map(|next| format!("recovery={}s", next.clamp(1, 60)));
+            neighbours.map(|next| format!("recovery={}ms", (next * 1_000).clamp(100, 60_000)));
         let thresholds =
             [threshold - 1, threshold + 1].map(|next| format!("threshold={}", next.clamp(1, 20)));
         let end = row.at(1.0, 0.45);

@@ -148,10 +148,8 @@ impl Entries {
 
     /// Too many entries for rows: a dial each, in the order of the nodes.
     fn dials(&self, body: Rect, pen: &mut Pen) {
-        let rows = (self.len() as f32 * body.height / body.width)
-            .sqrt()
-            .ceil()
-            .max(1.0) as usize;
+        let rows = (self.len() as f32 * body.height / body.width.max(1.0)).sqrt();
+        let rows = (rows.ceil() as usize).max(1);
         let columns = self.len().div_ceil(rows) as f32;
         let radius = (body.width / columns).min(body.height / rows as f32) * 0.38;
         for (index, row) in self.rows.iter().enumerate() {

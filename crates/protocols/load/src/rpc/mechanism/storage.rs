@@ -91,7 +91,7 @@ impl Storage {
                 let (left, right) = inner.split_left(inner.width * 0.48);
                 (left, right.split_left(1.5 * unit).1)
             }
-            false => inner.split_top((inner.height * 0.4).max(3.7 * unit)),
+            false => inner.split_top((inner.height * 0.36).max(3.7 * unit)),
         };
         self.executions(executions, pen);
         self.table(table, pen);

@@ -177,7 +177,16 @@ impl Cache {
         let (title, rest) = rect.split_top(1.5 * unit);
         let shift = if has_lock { 0.55 * unit } else { 0.0 };
         let style = pen.small(Tone::Ink).bold().centered();
-        let name = pen.text(name, title.center().moved(shift, 0.0), style);
+        let words = format!("{} {words}", grouped(count));
+        let is_sharing = self.protection == Protection::SingleFlight;
+        // In a low box, the count moves into the title to leave room for the waiting requests.
+        let is_low = is_sharing && rect.height < 6.0 * unit;
+        let name = if is_low {
+            format!("Lock: {words}")
+        } else {
+            name.into()
+        };
+        let name = pen.text(&name, title.center().moved(shift, 0.0), style);
         if has_lock {
             padlock(
                 name.at(0.0, 0.5).moved(-0.7 * unit, 0.0),
@@ -185,17 +194,18 @@ impl Cache {
                 pen,
             );
         }
-        let (room, foot) = match self.protection {
-            Protection::SingleFlight => rest.split_bottom(1.3 * unit),
-            _ => (rest, rest.split_top(1.3 * unit).0),
+        let (room, foot) = match is_sharing {
+            true => rest.split_bottom(if is_low { 0.0 } else { 1.3 * unit }),
+            false => (rest, rest.split_top(1.3 * unit).0),
         };
-        if self.protection == Protection::SingleFlight {
+        if is_sharing {
             let herd = self.clients.max(20);
             let slots = herd * self.sharing.div_ceil(herd).clamp(1, 4);
             waiting_room(room.inset(0.0, 2.0), (self.sharing, slots), SHARED, pen);
         }
-        let words = format!("{} {words}", grouped(count));
-        pen.text(&words, foot.center(), pen.small(tone).centered());
+        if !is_low {
+            pen.text(&words, foot.center(), pen.small(tone).centered());
+        }
     }
 }
 

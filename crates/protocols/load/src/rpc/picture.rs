@@ -44,8 +44,7 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
 fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
     if let (1, Some((order, fate))) = (system.orders.len(), system.orders.iter().next()) {
-        return figure(format!("{}×", fate.times))
-            .and(format!("the server did order\u{a0}{order}"));
+        return figure(format!("{}×", fate.times)).and(format!("the server did order {order}"));
     }
     let once = system.count(|fate| fate.times == 1);
     let twice = system.count(|fate| fate.times > 1);
@@ -60,11 +59,12 @@ fn headline(run: &Scene<Rpc>) -> Block {
     };
     let share = format!("{once} of {}", grouped(all));
     let brief = text(share.clone()).strong().and(" done once");
+    let longer = brief.clone().and(format!(",\n{others}"));
     let full = figure(share)
         .and("orders were done once,\n")
         .and(others)
         .strong();
-    either([full, brief])
+    either([full, longer, brief])
 }
 
 pub(super) fn colour(client: NodeId) -> Tone {

@@ -7,7 +7,7 @@ use faultline_view::mechanism::{Badge, ClusterLayout, Pen};
 use faultline_view::{Tone, Topology};
 
 use super::machine::Machine;
-use super::{REQUEST, decorate_server, status_line, switch, unlabelled};
+use super::{PROBE, REQUEST, decorate_server, status_line, switch, unlabelled};
 use crate::breaker::Breaker;
 use crate::breaker::circuit_breaker::State;
 use crate::breaker::process::{End, Line, SHOWN, Timer};
@@ -21,6 +21,7 @@ const RETURN: Span = Span::from_millis(400);
 #[derive(Clone, Copy, PartialEq)]
 enum Latest {
     Waiting,
+    Probing,
     BackingOff,
     Over(End),
 }
@@ -50,6 +51,7 @@ impl Circuit {
             (Some((_, sent, _)), Some((at, End::FastFail))) if at > sent => {
                 Some(Latest::Over(End::FastFail))
             }
+            (Some((.., attempt)), _) if attempt.is_probe() => Some(Latest::Probing),
             (Some(_), _) => Some(Latest::Waiting),
             _ if timers.any(|one| matches!(one.timer, Timer::Retry(_))) => Some(Latest::BackingOff),
             _ => last.map(|(_, end)| Latest::Over(end)),
@@ -68,6 +70,7 @@ impl Circuit {
         let fate = match self.latest {
             None => return "The client has no request under way.".into(),
             Some(Latest::Waiting) => "is waiting for a response",
+            Some(Latest::Probing) => "is probing the server",
             Some(Latest::BackingOff) => "failed and will be retried",
             Some(Latest::Over(End::FastFail)) => "was rejected without reaching the server",
             Some(Latest::Over(End::TimedOut)) => "timed out",
@@ -171,7 +174,10 @@ impl Circuit {
             let way = (middle.x - start.x) / (end.x - start.x);
             loss.way = if loss.to == 0 { way } else { 1.0 - way };
         }
-        (drawn.nodes[1].tone, drawn.nodes[1].filled) = (Tone::Ink, false);
+        let client = &mut drawn.nodes[1];
+        (client.tone, client.filled) = (Tone::Ink, false);
+        // The timeout would otherwise flash up for every prompt response.
+        client.timer = client.timer.filter(|left| *left < 0.85);
         layout.paint(&drawn, pen);
         decorate_server(cluster, &layout, pen);
     }
@@ -183,6 +189,7 @@ impl Circuit {
         let lane = 0.9 * unit;
         let (words, tone) = match latest {
             Latest::Waiting => ("Waiting", Tone::Muted),
+            Latest::Probing => ("Probing", PROBE),
             Latest::BackingOff => ("Backing off", Tone::Muted),
             Latest::Over(end) => (outcome(end), look(end).1),
         };

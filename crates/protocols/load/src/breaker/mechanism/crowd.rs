@@ -93,6 +93,10 @@ impl Crowd {
         drawn
             .links
             .retain(|link| link.cut || count <= LINKED_CLIENTS);
+        if !drawn.links.is_empty() {
+            // A line between the sides would cross the queue, so each cut link gets its own.
+            drawn.sides.clear();
+        }
         let (radius, has_screens) = (pitch * 0.41, pitch > 1.45 * unit);
         drawn.nodes[0].queue = None;
         for node in &mut drawn.nodes[1..] {
@@ -142,7 +146,7 @@ impl Crowd {
         let wordings = [
             &*format!("Queue: {fill}"),
             &format!("Queue: {length}"),
-            &length,
+            "Queue",
         ];
         pen.text_within(&wordings, Point::new(tray.x, above), name, tray.width);
         self.legend(

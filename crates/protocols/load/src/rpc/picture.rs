@@ -1,21 +1,21 @@
 //! What there is to see: who asked whom when, what was lost on the way, and the server's list.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Tone, View};
 
-use super::process::{Line as Happened, Message, Order, SERVER};
-use super::{Letter, Rpc};
+use super::process::{Line as Happened, Order, SERVER};
+use super::{Letter, Rpc, mechanism};
 
 /// So many time-outs of the past are shown.
 const SHOWN_TIMEOUTS: f64 = 3.0;
 /// So many clients have a lane of their own: two above the server's, two beneath.
 const LANES_MAX: u32 = 4;
 /// So many of the latest orders on the list are shown, where there is room.
-const LIST_SHOWN: [usize; 4] = [16, 10, 7, 4];
+const LIST_SHOWN: [usize; 7] = [16, 10, 7, 4, 3, 2, 1];
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
 
@@ -29,7 +29,8 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
     View {
         headline: headline(run),
         stage: stage(run),
-        cluster: cluster(run),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         panels: vec![table(
             "What happened",
             columns,
@@ -43,7 +44,7 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
 fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
     if let (1, Some((order, fate))) = (system.orders.len(), system.orders.iter().next()) {
-        return figure(format!("{}×", fate.times)).and(format!("the server did\norder {order}"));
+        return figure(format!("{}×", fate.times)).and(format!("the server did order {order}"));
     }
     let once = system.count(|fate| fate.times == 1);
     let twice = system.count(|fate| fate.times > 1);
@@ -56,13 +57,17 @@ fn headline(run: &Scene<Rpc>) -> Block {
         (0, never) => format!("{never} never"),
         (twice, never) => format!("{twice} more often, {never} never"),
     };
-    figure(format!("{once} of {}", grouped(all)))
+    let share = format!("{once} of {}", grouped(all));
+    let brief = text(share.clone()).strong().and(" done once");
+    let longer = brief.clone().and(format!(",\n{others}"));
+    let full = figure(share)
         .and("orders were done once,\n")
         .and(others)
-        .strong()
+        .strong();
+    either([full, longer, brief])
 }
 
-fn colour(client: NodeId) -> Tone {
+pub(super) fn colour(client: NodeId) -> Tone {
     Tone::Series((client.0 - 1) as u8 % 6)
 }
 
@@ -87,7 +92,13 @@ fn stage(run: &Scene<Rpc>) -> Picture {
     let server = row_of(run, SERVER, track(from, to, done(run, from)));
     let rows = above.iter().map(client).chain([server]);
     let rows: Vec<_> = rows.chain(beneath.iter().map(client)).collect();
-    let picture = Picture::new(column([grid(rows).gap(0.6).high(1.0), lists(run)]).gap(0.8));
+    let lanes = grid(rows).gap(0.6).high(1.0);
+    let [list, kept, count] = lists(run);
+    let both = grid([list, kept]).gap(0.4);
+    let full = column([lanes.clone(), both.clone()]).gap(0.8);
+    // In a low pane, the lanes tell the story of one order best, and the lists that of many.
+    let low = (run.system.orders.len() <= 1).then(|| column([lanes, row(count).gap(0.4)]).gap(0.1));
+    let picture = Picture::new(either([full].into_iter().chain(low).chain([both])));
     let letters = run
         .system
         .letters
@@ -184,27 +195,39 @@ fn done(run: &Scene<Rpc>, from: f64) -> Vec<(f64, f64, Block)> {
         };
         Some((at.as_secs_f64(), at.as_secs_f64(), block))
     });
-    shown.collect()
+    let shown: Vec<_> = shown.collect();
+    // A name that would overlap its neighbour is left out, and the dot beneath it remains.
+    let dots = shown
+        .iter()
+        .map(|(at, ..)| (*at, *at, sign(Sign::Dot, Tone::Muted)));
+    dots.chain(shown.iter().cloned()).collect()
+}
+
+/// Whether the order at an index of the server's list stands there earlier too.
+pub(super) fn is_duplicate(run: &Scene<Rpc>, index: usize) -> bool {
+    let list = &run.disk(SERVER).store.list;
+    let Some(order) = list.get(index) else {
+        return false;
+    };
+    let fate = run.system.orders.get(order);
+    fate.is_some_and(|fate| fate.times > 1) && list[..index].iter().rev().any(|one| one == order)
 }
 
 /// An order on the list at a place; one that stands there already is wrong.
 fn entry(run: &Scene<Rpc>, order: Order, place: u32) -> Block {
-    let list = &run.disk(SERVER).store.list;
-    let is_again = list
-        .iter()
-        .take(place as usize - 1)
-        .any(|one| *one == order);
     let words = text(order.to_string()).strong();
-    match is_again {
+    match is_duplicate(run, place as usize - 1) {
         true => words.filled(Tone::Bad),
         false => words.filled(colour(order.client)),
     }
 }
 
-/// The latest orders on the server's list, and the latest answers that it keeps.
-fn lists(run: &Scene<Rpc>) -> Block {
+/// Rows for the latest orders on the server's list, the latest answers that it keeps, and the
+/// number of those alone.
+fn lists(run: &Scene<Rpc>) -> [[Block; 2]; 3] {
     let store = &run.disk(SERVER).store;
     let list = store.list.iter().zip(1..);
+    let list = list.skip(store.list.len().saturating_sub(LIST_SHOWN[0]));
     let list = list.map(|(order, place)| entry(run, *order, place));
     let mut kept: Vec<_> = store.kept.values().flatten().collect();
     kept.sort_by_key(|receipt| receipt.place);
@@ -212,42 +235,18 @@ fn lists(run: &Scene<Rpc>) -> Block {
         1 => "1 answer".to_owned(),
         count => format!("{count} answers"),
     };
-    let kept = kept
-        .iter()
-        .map(|one| text(one.order.to_string()).line(Line::Dashed));
-    grid([
+    let kept = kept.iter().skip(kept.len().saturating_sub(LIST_SHOWN[0]));
+    let kept = kept.map(|one| text(one.order.to_string()).line(Line::Dashed));
+    let (keeps, count) = (text("it\u{a0}keeps").quiet(), text(count).strong());
+    [
         [text("its\u{a0}list").quiet(), latest(list.collect())],
-        [
-            text("it\u{a0}keeps").quiet(),
-            row([text(count).strong(), latest(kept.collect())]),
-        ],
-    ])
-    .gap(0.4)
+        [keeps.clone(), row([count.clone(), latest(kept.collect())])],
+        [keeps, count],
+    ]
 }
 
 /// As many as there is room for.
 fn latest(all: Vec<Block>) -> Block {
     let last = |count: usize| row(all[all.len().saturating_sub(count)..].iter().cloned()).gap(0.3);
     either(LIST_SHOWN.map(last)).wide(1.0)
-}
-
-fn cluster(run: &Scene<Rpc>) -> Topology {
-    let node = |id: NodeId| {
-        let caption = match (id, run.disk(id).waits) {
-            (SERVER, _) => format!("{} done", run.disk(id).store.list.len()),
-            (_, true) => "waits".into(),
-            (_, false) => "has its answer".into(),
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            caption: caption.into(),
-            tone: if id == SERVER { Tone::Ink } else { colour(id) },
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Append { .. } => colour(flight.from),
-        Message::Appended { .. } => colour(flight.to),
-    };
-    topology(run, &run.names, Label::default(), node, message)
 }

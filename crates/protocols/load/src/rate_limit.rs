@@ -5,7 +5,9 @@ mod client;
 mod console;
 mod history;
 mod limiter;
+mod mechanism;
 mod picture;
+mod playground;
 mod process;
 mod server;
 
@@ -18,15 +20,15 @@ use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::{grouped, listed};
 use faultline_runtime::traffic::{Latencies, Percentiles};
 use faultline_runtime::{
-    CommandError, CommandSpec, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
-    System, SystemInfo, Values, metrics,
+    CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
+    Scene, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, World};
+use faultline_sim::{Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, World};
 use faultline_view::{Label, View};
 
 use history::History;
 use limiter::{Algorithm, Gate};
-use process::{Burst, CLIENTS, Key, Line, Node, Response, SERVER, Settings};
+use process::{Burst, CLIENTS, Key, Line, Message, Node, Response, SERVER, Settings};
 use server::{ALLOW, Server};
 
 /// The registry's entry.
@@ -59,6 +61,7 @@ pub static INFO: SystemInfo = SystemInfo {
         start: Lab::start_with::<RateLimit>,
     }),
     guide: console::GUIDE,
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<RateLimit>()
 };
 
@@ -101,6 +104,11 @@ fn server(world: &World<Node>) -> &Server {
 /// The clients with their names.
 fn clients(run: &Scene<RateLimit>) -> impl Iterator<Item = (Label, NodeId)> {
     run.ids().skip(1).map(move |id| (run.name(id), id))
+}
+
+/// What the stage calls a client.
+fn client_title(client: NodeId) -> &'static str {
+    ["Good user", "Greedy user", "Bursty user"][client.index() - 1]
 }
 
 fn count(run: &Scene<RateLimit>, client: &str, what: &str) -> u64 {
@@ -261,6 +269,16 @@ impl System for RateLimit {
         }
     }
 
+    /// A restart resets every gate, and the level lines show it at once.
+    fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
+        if let Fault::Restart { node: SERVER, .. } = fault {
+            let (now, server) = (run.world.clock_of(SERVER), server(&run.world));
+            for (id, history) in (1..).map(NodeId).zip(&mut run.system.histories) {
+                history.follow(now, server.gate(id));
+            }
+        }
+    }
+
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "good_user_served",
@@ -290,6 +308,10 @@ impl System for RateLimit {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

@@ -8,7 +8,9 @@ mod balancer;
 mod client;
 mod commands;
 mod console;
+mod mechanism;
 mod picture;
+mod playground;
 mod policy;
 mod process;
 mod server;
@@ -16,6 +18,7 @@ mod settings;
 mod theory;
 
 use std::cmp::Reverse;
+use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::fmt::Write;
 use std::rc::Rc;
@@ -25,10 +28,11 @@ use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::{Latencies, Percentiles, Shares};
 use faultline_runtime::{
-    Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo, Values, metrics,
+    Interest, Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo,
+    Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{Monitor, Network, NodeId, Span, Status, Summary, Time, World};
+use faultline_sim::{Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
@@ -37,7 +41,7 @@ use client::Client;
 use commands::{COMMANDS, SERVERS_MAX};
 use console::url;
 use policy::{PICK, Policy};
-use process::{BALANCER, Body, CLIENT, Ended, Node, Reply};
+use process::{BALANCER, Body, CLIENT, Ended, Message, Node, Reply};
 use server::Server;
 use settings::{Pace, Phase, Settings};
 
@@ -69,11 +73,14 @@ pub static INFO: SystemInfo = SystemInfo {
         start: Lab::start_with::<Service>,
     }),
     guide: console::GUIDE,
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<Service>()
 };
 
 /// The most keys whose puts are remembered.
 const KEYS_MAX: usize = 64;
+/// How many of the balancer's latest picks are remembered.
+const PICKS_MAX: usize = 30;
 /// From one look at the latest latencies to the next.
 const LATENCIES_EVERY: Span = Span::from_millis(250);
 /// So many of a balancer's nodes, and of a server's keys, are listed by the inspector.
@@ -96,6 +103,8 @@ pub struct Service {
     /// How many requests each server was given in the moving window, up to which number.
     given: Shares,
     last_given: u32,
+    /// The servers that were given the latest requests, oldest first.
+    picks: VecDeque<usize>,
     /// How long each server's answers took, milliseconds.
     of_server: Vec<Summary>,
     /// The most requests in progress at a server that an answer told of.
@@ -201,6 +210,7 @@ impl Service {
             answers: Shares::new(window),
             given: Shares::new(window),
             last_given: 0,
+            picks: VecDeque::new(),
             of_server: Vec::new(),
             active_max: 0,
             puts: LiteMap::new(),
@@ -448,9 +458,14 @@ impl System for Service {
                 calls.map(|(number, call)| (number, call.to)).collect()
             }
         };
-        for (number, node) in new {
+        for (number, node) in new.into_iter().rev() {
             self.last_given = self.last_given.max(number);
-            self.given.record(now, self.index(node));
+            let index = self.index(node);
+            self.given.record(now, index);
+            if self.picks.len() == PICKS_MAX {
+                self.picks.pop_front();
+            }
+            self.picks.push_back(index);
         }
         let latencies = &self.latencies;
         self.latest.record(now, || latencies.recent(now));
@@ -486,6 +501,10 @@ impl System for Service {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

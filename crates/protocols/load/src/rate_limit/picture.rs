@@ -1,16 +1,17 @@
-//! What there is to see: each client's requests as coins in the moment in which they got through,
-//! over the level of its gate.
+//! The result: each client's totals, and its requests as coins at the moment they got through.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{bars, table};
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Span, Time};
+use faultline_sim::{NodeId, Span};
+use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::*;
-use faultline_view::{Label, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Tone, View};
 
 use super::limiter::Decision;
-use super::process::{Message, Node, SERVER};
-use super::{RateLimit, clients, level, tally};
+use super::mechanism::{self, PASSED};
+use super::process::{Node, SERVER};
+use super::{RateLimit, client_title, clients, tally};
 
 /// So many windows are shown, in so many moments.
 const SHOWN_WINDOWS: f64 = 1.5;
@@ -18,8 +19,6 @@ const MOMENTS: u32 = 22;
 /// So many rows of dots need room at most, each this part of it.
 const ROWS_MAX: u32 = 10;
 const ROW: f32 = 0.3;
-/// Refusals are counted over so many moments together.
-const REFUSED_TOGETHER: u32 = 2;
 
 pub(super) fn view(run: &Scene<RateLimit>) -> View {
     let answers = clients(run).flat_map(|(name, _)| {
@@ -44,17 +43,13 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
         ("429", true),
         ("last answer", false),
     ];
-    let coin = queue(1, [group(1, Tone::Series(1))]);
+    let (cluster, limiter) = mechanism::build(run);
     View {
         headline: headline(run),
-        legend: row([
-            coin,
-            text("let through"),
-            text("✕").strong().tone(Tone::Bad),
-            text("refused"),
-        ]),
+        legend: row([queue(1, [group(1, PASSED)]), text("a request that passed")]),
         stage: stage(run),
-        cluster: cluster_of(run),
+        cluster,
+        mechanism: Mechanism::new(limiter),
         panels: vec![
             bars("Answers", "requests", answers),
             table("Clients", columns, clients(run).map(row_of)),
@@ -105,126 +100,57 @@ fn highest(run: &Scene<RateLimit>, client: Option<NodeId>, together: usize) -> u
     shown.map(|(_, id)| of_client(id)).max().unwrap_or_default()
 }
 
+/// A row of coins for each client or, where that does not fit, only its totals.
 fn stage(run: &Scene<RateLimit>) -> Picture {
-    // Whom the limit is for comes first.
-    let mut shown: Vec<_> = clients(run).collect();
-    shown.reverse();
-    let greedy = shown
-        .first()
-        .map(|(name, _)| name.clone())
-        .unwrap_or_default();
-    let rows = shown.into_iter().enumerate();
-    let rows = rows.flat_map(|(row, (name, id))| client_rows(run, &name, id, row == 0));
-    let capacity = run.config().capacity;
-    let limit = format!("limit: {capacity} at once");
-    Picture::new(grid(rows.collect::<Vec<_>>()).gap(0.35)).level(level_line(
-        [format!("coins {greedy}")],
-        capacity,
-        limit,
-    ))
+    let rows = clients(run).map(|(name, id)| {
+        let [_, allowed, rejected] = tally(run, &name);
+        let title = text(client_title(id)).strong().node(name);
+        let passed = text(format!("{}\u{a0}passed", grouped(allowed))).tone(PASSED);
+        let counts = match rejected {
+            0 => passed,
+            many => passed
+                .and(", ")
+                .and(format!("{}\u{a0}rejected", grouped(many)))
+                .tone(Tone::Bad),
+        };
+        (title, counts, id)
+    });
+    let rows: Vec<_> = rows.collect();
+    let full = rows.iter().flat_map(|(title, counts, id)| {
+        let heading = row([title.clone(), counts.clone()]).gap(0.6);
+        [heading, coins(run, *id)]
+    });
+    let totals = || {
+        rows.iter()
+            .map(|(title, counts, _)| [title.clone(), counts.clone()])
+    };
+    Picture::new(either([
+        column(full).gap(0.3),
+        grid(totals()).gap(0.4),
+        column(totals().flatten()).gap(0.0),
+    ]))
 }
 
-/// What got through, what was refused, and the gate's level. The first client has the most room.
-fn client_rows(
-    run: &Scene<RateLimit>,
-    name: &Label,
-    client: NodeId,
-    is_first: bool,
-) -> Vec<[Block; 2]> {
+/// A client's requests that passed, stacked at the moment they did. Those that had to wait are
+/// hollow.
+fn coins(run: &Scene<RateLimit>, client: NodeId) -> Block {
     let (from, length) = moments(run);
-    let to = from + length * f64::from(MOMENTS);
-    let history = run.system.history(client);
-    let tone = Tone::Series(client.0 as u8 - 1);
-    let place = |at: Time| ((at.as_secs_f64() - from) / length) as i64;
-    let count = |which: &dyn Fn(&Decision) -> bool, moment: u32, width: u32| {
-        let within = i64::from(moment)..i64::from(moment + width);
-        let decisions = history.decisions.iter();
-        let counted = decisions.filter(|(at, one)| which(one) && within.contains(&place(*at)));
-        counted.count() as u32
-    };
+    let mut counts = [[0; 2]; MOMENTS as usize];
+    for (at, decision) in &run.system.history(client).decisions {
+        let place = (at.as_secs_f64() - from) / length;
+        if let (Decision::Pass { wait }, 0.0..) = (decision, place) {
+            let place = (place as usize).min(counts.len() - 1);
+            counts[place][usize::from(*wait > Span::ZERO)] += 1;
+        }
+    }
     let at = |moment: u32| from + length * f64::from(moment);
-    let coins = (0..MOMENTS).filter_map(|moment| {
-        let at_once = |one: &Decision| matches!(one, Decision::Pass { wait: Span::ZERO });
-        let waited = |one: &Decision| matches!(one, Decision::Pass { wait } if *wait > Span::ZERO);
-        let groups = [
-            group(count(&at_once, moment, 1), tone),
-            group(count(&waited, moment, 1), tone).hollow(),
-        ];
-        let any = groups.iter().any(|group| group.count > 0);
-        any.then(|| (at(moment), at(moment + 1), dots(groups)))
+    let stacks = (0..).zip(counts).filter(|(_, counts)| *counts != [0; 2]);
+    let stacks = stacks.map(|(moment, [at_once, waited])| {
+        let groups = [group(at_once, PASSED), group(waited, PASSED).hollow()];
+        (at(moment), at(moment + 1), dots(groups))
     });
-    let refused = (0..MOMENTS)
-        .step_by(REFUSED_TOGETHER as usize)
-        .filter_map(|moment| {
-            let refused = |one: &Decision| matches!(one, Decision::Refuse { .. });
-            let words = match count(&refused, moment, REFUSED_TOGETHER) {
-                0 => return None,
-                1 => "✕".to_owned(),
-                many => format!("✕{many}"),
-            };
-            let middle = at(moment) + length * f64::from(REFUSED_TOGETHER) / 2.0;
-            Some((middle, middle, text(words).strong().tone(Tone::Bad)))
-        });
-    let capacity = f64::from(run.config().capacity.max(1));
-    let line = history.line(from, run.clock_of(SERVER));
-    let filled = (0..MOMENTS).filter_map(|moment| {
-        let middle = at(moment) + length / 2.0;
-        let known = line.iter().rev().find(|(at, _)| *at <= middle)?;
-        let part = (known.1 / capacity) as f32;
-        let bar = space().level(part.clamp(0.0, 1.0), Tone::Hair);
-        (middle <= run.clock_of(SERVER).as_secs_f64()).then_some((at(moment), at(moment + 1), bar))
-    });
-    // The first has the line of the limit, too.
-    let limit = if is_first { run.config().capacity } else { 1 };
-    let height = highest(run, Some(client), 1).max(limit).min(ROWS_MAX) as f32;
-    let title = match &**name {
-        "good" => "good user",
-        "bad" => "greedy user",
-        _ => "one burst",
-    };
-    let [_, _, rejected] = tally(run, name);
-    let refusals = match rejected {
-        0 => text(""),
-        many => text(format!("{} refused", grouped(many))).tone(Tone::Bad),
-    };
-    let coins = track(from, to, coins.collect::<Vec<_>>());
-    let filled = track(from, to, filled.collect::<Vec<_>>());
-    vec![
-        [
-            text(title)
-                .strong()
-                .tone(tone)
-                .down(Align::End)
-                .node(name.clone()),
-            coins
-                .underlined(Tone::Muted, Line::Thin)
-                .high(height * ROW + 0.2)
-                .named(format!("coins {name}")),
-        ],
-        [refusals, track(from, to, refused.collect::<Vec<_>>())],
-        [
-            text(level(run, client)).quiet().optional(),
-            filled.high(0.4).optional(),
-        ],
-    ]
-}
-
-fn cluster_of(run: &Scene<RateLimit>) -> Topology {
-    let tone = |id: NodeId| match id {
-        SERVER => Tone::Ink,
-        client => Tone::Series(client.0 as u8 - 1),
-    };
-    let node = |id: NodeId| {
-        Some(TopologyNode {
-            label: run.name(id),
-            tone: tone(id),
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Request { .. } => tone(flight.from),
-        Message::OK { .. } => Tone::Ok,
-        Message::TooManyRequests { .. } => Tone::Bad,
-    };
-    topology(run, &run.names, Label::default(), node, message)
+    let height = highest(run, Some(client), 1).clamp(1, ROWS_MAX) as f32;
+    track(from, at(MOMENTS), stacks.collect::<Vec<_>>())
+        .underlined(Tone::Muted, Line::Thin)
+        .high(height * ROW + 0.2)
 }

@@ -29,7 +29,7 @@ pub struct Forwarded {
 
 #[derive(Clone, Debug)]
 pub struct Balancer {
-    picker: Picker,
+    pub picker: Picker,
     /// The nodes that take requests, in the order of ids.
     pub workers: Vec<Worker>,
     /// Of every node: health checks in a row that had no answer.
@@ -84,6 +84,12 @@ impl Balancer {
     /// Whether a node takes requests.
     pub fn is_in(&self, node: NodeId) -> bool {
         self.place(node).is_ok()
+    }
+
+    /// How many health checks in a row a node has left unanswered.
+    pub fn missed(&self, node: NodeId) -> u32 {
+        let missed = self.missed.get((node.0 - FIRST) as usize);
+        missed.copied().unwrap_or(0)
     }
 
     fn take_in(&mut self, node: NodeId, settings: &Settings) {

@@ -13,7 +13,7 @@ const KEYS: u32 = 10;
 /// A request as the client keeps it.
 #[derive(Clone, Debug)]
 pub struct Asked {
-    rpc: Rpc,
+    pub rpc: Rpc,
     pub to: NodeId,
     /// Whether a user asked, and not the client by itself.
     pub by_hand: bool,

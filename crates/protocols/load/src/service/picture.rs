@@ -3,22 +3,23 @@
 
 use std::cmp::Reverse;
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{line, seconds, series, table};
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::Percentiles;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Span, Time};
+use faultline_sim::{NodeId, Span, Time};
+use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::*;
-use faultline_view::{Label, Panel, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Panel, Tone, View};
 
-use super::process::{BALANCER, Body, CLIENT, Ended, Message, Rpc};
+use super::process::{Body, Ended, Rpc};
 use super::settings::Pace;
-use super::{Member, Service, client, members};
+use super::{Member, Service, client, mechanism, members};
 
 /// Up to so many servers each has a row or a box of its own.
 const ROWS_MAX: usize = 12;
-/// Of no more servers, each has words beside its number.
-const FEW: usize = 6;
+/// Of more servers than that, so many of the longest queues are shown.
+const LONGEST_SHOWN: usize = 8;
 /// So many of the last answers are listed.
 const ANSWERS_MAX: usize = 8;
 /// Requests of a batch that are drawn.
@@ -26,7 +27,7 @@ const BARS_MAX: usize = 40;
 /// Of machines that take turns, so much time is shown.
 const TURNS_SHOWN: Span = Span::from_millis(4_700);
 /// An answer that takes so many times as long as messages do is missed.
-const SILENT_LATENCIES: f64 = 2.6;
+pub(super) const SILENT_LATENCIES: f64 = 2.6;
 /// Questions to one server that are looked at for those of the same moment.
 const AT_ONCE_MAX: usize = 10;
 
@@ -40,12 +41,13 @@ pub(super) fn view(run: &Scene<Service>) -> View {
         (_, 2..) if in_batches => turns(run, &members),
         _ => lines(run, &members),
     };
+    let (cluster, flow) = mechanism::build(run, &members);
+    (view.cluster, view.mechanism) = (cluster, Mechanism::new(flow));
     if by_hand {
         view.panels.push(answers(run));
     } else {
         view.panels.extend([latencies(run), nodes(run, members)]);
     }
-    view.cluster = cluster_of(run);
     view
 }
 
@@ -62,17 +64,22 @@ fn ms(span: Span) -> String {
 }
 
 /// What a user asked a server.
-struct Question {
-    asked: Time,
+pub(super) struct Question {
+    pub rpc: Rpc,
+    pub asked: Time,
     /// How long it took, and the answer; none of that if the client still waits.
-    over: Option<(Span, Option<Body>)>,
+    pub over: Option<(Span, Option<Body>)>,
 }
 
 /// What a user asked a server last, with what was asked at the same moment.
-fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Question> {
+pub(super) fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Question> {
     let open = client(run).calls.iter();
     let open = open.filter(|(.., call)| call.to == member.id);
-    let open = open.map(|(_, asked, _)| Question { asked, over: None });
+    let open = open.map(|(_, asked, call)| Question {
+        rpc: call.rpc.clone(),
+        asked,
+        over: None,
+    });
     let number = run.config().number(member.id);
     let over = run
         .log()
@@ -81,6 +88,7 @@ fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Question> {
     let over = over.map(|(at, _, ended)| {
         let body = ended.reply.as_ref().map(|reply| reply.body.clone());
         Question {
+            rpc: ended.rpc.clone(),
             asked: Time(at.0 - ended.latency.as_nanos()),
             over: Some((ended.latency, body)),
         }
@@ -95,7 +103,7 @@ fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Question> {
 }
 
 /// The answer that came when the client had given up on this question, if it did.
-fn late_answer(run: &Scene<Service>, question: &Question) -> Option<(Span, Body)> {
+pub(super) fn late_answer(run: &Scene<Service>, question: &Question) -> Option<(Span, Body)> {
     let (at, took, reply) = client(run).late.as_ref()?;
     let asked = Time(at.0 - took.as_nanos());
     (asked == question.asked).then(|| (*took, reply.body.clone()))
@@ -127,7 +135,11 @@ fn asked(run: &Scene<Service>, members: &[Member]) -> View {
     let lines: Vec<_> = lines
         .map(|(index, (one, asked))| rows.row(index, one, asked))
         .collect();
-    rows.picture.root = grid(lines).gap(1.4);
+    let key = either([
+        text("Time runs to the right. A request goes down, and its reply comes up.").quiet(),
+        text("Down: request. Up: reply.").quiet(),
+    ]);
+    rows.picture.root = column([grid(lines).gap(1.0).high(1.0), key]).gap(0.5);
     View {
         stage: rows.picture,
         ..View::default()
@@ -143,89 +155,80 @@ struct Rows<'a> {
 }
 
 impl Rows<'_> {
-    fn row(&mut self, index: usize, one: &Member, questions: &[Question]) -> [Block; 2] {
+    fn row(&mut self, index: usize, one: &Member, questions: &[Question]) -> [Block; 3] {
         let way = self.run.config().latency.as_secs_f64();
         let (tone, name) = (tone(index), &one.name);
         let (you, there) = (format!("you {name}"), format!("at {name}"));
         let machine = text(name.clone()).strong().round();
         let machine = match one.down {
-            true => machine.line(Line::Dashed).quiet(),
+            true => machine.filled(Tone::Paper).line(Line::Dashed),
             false => machine.filled(tone),
         };
         let machine = machine.node(name.clone());
         let mut above = Vec::new();
         let mut said: Vec<(String, u32)> = Vec::new();
-        let mut value = ("–".to_owned(), "not asked yet");
+        let mut value = ("–".to_owned(), "not called yet");
         let mut answered = Span::ZERO;
-        for (number, question) in questions.iter().enumerate() {
-            // One of several lines that lie close together says what they are.
-            let named = |words| if number == 0 { words } else { "" };
+        for question in questions {
             let (lasted, is_open) = match &question.over {
                 Some((took, _)) => (*took, false),
                 None => (self.run.now().since(question.asked), true),
             };
             let ends = lasted.as_secs_f64();
             let sent = link((you.clone(), 0.0), (there.clone(), way));
-            let sent = sent.line(Line::Thick).label(named("question"));
+            let sent = sent.line(Line::Thick);
             self.link(match ends < way {
                 true => sent.message("", (ends / way) as f32),
                 false => sent,
             });
             if let Some((_, Some(body))) = &question.over {
                 let answer = link((there.clone(), way), (you.clone(), ends));
-                self.link(answer.line(Line::Thick).tone(tone).label(named("answer")));
-                let words = in_words(body);
+                self.link(answer.line(Line::Thick).tone(tone));
+                let words = status(body).join(" ");
                 match said.iter_mut().find(|(other, _)| *other == words) {
                     Some((_, times)) => *times += 1,
                     None => said.push((words, 1)),
                 }
                 answered = answered.max(lasted);
-                value = (seconds(answered), "until it answered");
+                value = (seconds(answered), "");
                 continue;
             }
             if ends > way * SILENT_LATENCIES {
-                let silence = text("silence").strong().size(TextSize::Huge).centred();
-                let silence = band([you.clone(), there.clone()], silence.hatched(Tone::Muted));
+                let silence = text("silence").strong().size(TextSize::Large).centred();
+                let silence = band([you.clone(), there.clone()], silence.soft());
                 self.picture.bands.push(silence.span(way, ends));
             }
             value = match is_open {
-                true => (seconds(lasted), "and it goes on"),
-                false => (seconds(lasted), "and no answer"),
+                true => (seconds(lasted), "no reply yet"),
+                false => (seconds(lasted), "timed out"),
             };
-            if let Some((took, body)) = late_answer(self.run, question) {
+            if let Some((took, _)) = late_answer(self.run, question) {
                 let came = took.as_secs_f64();
                 let answer = link((there.clone(), came - way), (you.clone(), came));
-                self.link(answer.line(Line::Dashed).tone(tone).label("too late"));
-                let words = text(format!("“{}”", in_words(&body)))
-                    .strong()
-                    .size(TextSize::Large);
-                above.push((came, came, words.tone(tone)));
+                self.link(answer.line(Line::Dashed).tone(tone));
+                value.1 = "late reply";
             } else if !is_open {
                 above.push((ends, ends, sign(Sign::Cross, Tone::Bad)));
             }
         }
-        if !said.is_empty() {
-            let times = |(words, times): &(String, u32)| match times {
-                1 => format!("“{words}”"),
-                times => format!("{times} × “{words}”"),
-            };
-            let words: Vec<_> = said.iter().map(times).collect();
-            let words = text(words.join(", "))
-                .strong()
-                .size(TextSize::Large)
-                .tone(tone);
-            let at = answered.as_secs_f64();
-            above.push((at, self.to.max(at + way), words));
-        }
-        let title = text(format!("Machine {name}")).strong();
+        let times = |(words, times): &(String, u32)| match times {
+            1 => words.clone(),
+            times => format!("{times} × {words}"),
+        };
+        let said: Vec<_> = said.iter().map(times).collect();
+        let outcome = match value.1 {
+            "" => text(said.join("\n")).tone(tone),
+            words => text(words),
+        };
+        let title = text(format!("Server {name}")).strong();
         let lanes = [
             track(0.0, self.to, above).named(you).high(1.0),
             track(0.0, self.to, [(way, way, machine)])
                 .named(there)
                 .high(1.0),
         ];
-        let head = column([title, figure(value.0), text(value.1)]).gap(0.2);
-        [head, column(lanes).gap(0.0).wide(1.0)]
+        let head = column([title, figure(value.0)]).gap(0.1);
+        [head, column(lanes).gap(0.0).wide(1.0), outcome]
     }
 
     fn link(&mut self, link: Link) {
@@ -233,15 +236,14 @@ impl Rows<'_> {
     }
 }
 
-/// What a server says, in a few words.
-fn in_words(body: &Body) -> String {
+/// A reply's status code, and what it says.
+pub(super) fn status(body: &Body) -> [&str; 2] {
     match body {
-        Body::Health => "Fine.".into(),
-        Body::Stats { .. } => "Here are my figures.".into(),
-        Body::Stored { .. } => "Stored.".into(),
-        Body::Data { value, .. } => value.to_string(),
-        Body::Missing { .. } => "404: not here".into(),
-        Body::Refused => "503: too busy".into(),
+        Body::Health | Body::Stats { .. } => ["200", "OK"],
+        Body::Stored { .. } => ["200", "stored"],
+        Body::Data { value, .. } => ["200", value],
+        Body::Missing { .. } => ["404", "Not Found"],
+        Body::Refused => ["503", "Unavailable"],
     }
 }
 
@@ -358,10 +360,10 @@ fn turns(run: &Scene<Service>, members: &[Member]) -> View {
                 seconds(Span::from_millis(1).scaled(ms))
             });
             let title = match one.down {
-                true => text(format!("Machine {} is down", one.name))
+                true => text(format!("Server {} is down", one.name))
                     .strong()
                     .tone(Tone::Bad),
-                false => text(format!("Machine {}", one.name)).strong(),
+                false => text(format!("Server {}", one.name)).strong(),
             };
             [
                 column([title.node(one.name.clone()), figure(took)]).gap(0.2),
@@ -381,7 +383,7 @@ fn turns(run: &Scene<Service>, members: &[Member]) -> View {
 }
 
 /// How many of a server's requests nobody waits for any more.
-fn given_up(run: &Scene<Service>, member: &Member) -> u32 {
+pub(super) fn given_up(run: &Scene<Service>, member: &Member) -> u32 {
     let (station, now) = (&member.server.station, run.own_time(member.id));
     let workers = 0..station.plan().workers;
     let served = workers.flat_map(|worker| station.serving(worker, now).map(|(job, _)| job));
@@ -395,7 +397,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
     let mut shown: Vec<(usize, &Member)> = members.iter().enumerate().collect();
     if all > ROWS_MAX {
         shown.sort_by_key(|(_, one)| (Reverse(one.active()), one.id));
-        shown.truncate(ROWS_MAX);
+        shown.truncate(LONGEST_SHOWN);
     }
     let home = |(index, one): &(usize, &Member)| {
         let (tone, active) = (tone(*index), one.active());
@@ -410,56 +412,41 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
                 dots(people).boxed()
             }
         };
-        let words = match (one.down, one.out) {
-            (true, _) => " is down".to_owned(),
-            (_, true) => " gets none".to_owned(),
-            _ => format!(
-                " {}",
-                grouped(u64::from(active - given_up(run, one).min(active)))
-            ),
+        let waiting = match one.down {
+            true => text("down").tone(Tone::Bad),
+            false => text(grouped(u64::from(active - given_up(run, one).min(active)))),
         };
-        let name = text(one.name.clone()).strong().size(TextSize::Large);
-        let in_line = if one.down || one.out || all > FEW {
-            ""
-        } else {
-            " in line"
-        };
-        let name = name.and(words).strong().and(in_line).quiet();
-        let part = text(format!("gets {:.0} %", one.share * 100.0));
-        let bar = space().filled(tone);
-        let track = track(0.0, 1.0, [(0.0, one.share, bar)]).high(0.0);
         [
+            waiting.centred(),
             people.node(one.name.clone()).high(1.0).wide(1.0),
-            name.centred(),
-            column([track, part.centred()]).gap(0.1).optional(),
+            text(one.name.clone()).strong().tone(tone).centred(),
         ]
     };
     let more = (all > shown.len()).then(|| {
-        let more = grouped((all - shown.len()) as u64);
-        text(format!("and {more} more machines with fewer in line")).quiet()
+        let peaks = members.iter().map(|one| one.server.peak);
+        text(format!(
+            "Longest queue so far: {}",
+            peaks.max().unwrap_or(0)
+        ))
+        .strong()
     });
-    let homes: Vec<[Block; 3]> = shown.iter().map(home).collect();
-    let rows = if run.config().is_balanced() && all <= FEW {
-        3
-    } else {
-        2
-    };
-    let rows = (0..rows).map(|row| homes.iter().map(move |home| home[row].clone()));
-    let boxes = grid(rows).gap(0.6).high(1.0);
+    let heads = ["waiting", "", "server"].map(|words| text(words).size(TextSize::Small).quiet());
+    let homes: Vec<[Block; 3]> = [heads].into_iter().chain(shown.iter().map(home)).collect();
+    let rows = (0..3).map(|row| homes.iter().map(move |home| home[row].clone()));
+    let boxes = grid(rows).gap(0.3).high(1.0);
     let latencies = run.system.latencies.percentiles();
     let headline = latencies.map(|latencies| {
         figure(seconds(latencies.p95))
-            .and("for the unlucky ")
-            .and("1 in 20")
+            .and("p95 latency")
             .strong()
-            .and(format!("\nhalf wait {} or less", seconds(latencies.p50)))
+            .and(format!("\nmedian {}", seconds(latencies.p50)))
     });
     View {
         headline: headline.unwrap_or_default(),
         legend: row([
             sign(Sign::Person, tone(0)),
             text("waiting"),
-            text("✕").strong().tone(Tone::Bad),
+            text("×").strong().tone(Tone::Bad),
             text("has given up"),
         ]),
         stage: Picture::new(column([boxes].into_iter().chain(more)).gap(0.4)),
@@ -467,35 +454,8 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
     }
 }
 
-/// The client, the balancer and the servers, and what they say to each other.
-fn cluster_of(run: &Scene<Service>) -> Topology {
-    let first = run.config().first_server();
-    let node = |id: NodeId| {
-        let (label, tone): (Label, Tone) = match id {
-            CLIENT => ("?".into(), Tone::Ink),
-            BALANCER if run.config().is_balanced() => ("⇉".into(), Tone::Ink),
-            server => (run.name(server), tone((server.0 - first.0) as usize)),
-        };
-        Some(TopologyNode {
-            label,
-            tone,
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Request(_) => Tone::Accent,
-        Message::Reply(reply) if reply.status() != 200 => Tone::Bad,
-        Message::Reply(_) => Tone::Ok,
-        Message::Check { .. } | Message::Alive { .. } => Tone::Muted,
-    };
-    let mut picture = topology(run, &run.names, Label::default(), node, message);
-    // Servers do not speak to each other.
-    picture.links.retain(|link| link.a < first.0);
-    picture
-}
-
 /// What is asked, in a few words: "GET user_7".
-fn request(rpc: &Rpc) -> String {
+pub(super) fn request(rpc: &Rpc) -> String {
     match rpc {
         Rpc::Health => "GET /health".into(),
         Rpc::Stats => "GET /stats".into(),

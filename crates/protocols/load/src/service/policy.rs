@@ -54,17 +54,46 @@ pub struct Worker {
 /// Milliseconds that a request under way counts for in [`Policy::Adaptive`].
 const ACTIVE_COST_MS: f64 = 100.0;
 
+impl Worker {
+    /// What [`Policy::Adaptive`] minimises.
+    pub fn cost_ms(&self) -> f64 {
+        self.average_ms + ACTIVE_COST_MS * f64::from(self.active)
+    }
+}
+
 /// Chooses by a policy.
 #[derive(Clone, Debug)]
 pub struct Picker {
     policy: Policy,
     /// Where the next search among the workers begins, so that equals take turns.
     next: usize,
+    /// The two nodes that [`Policy::PowerOfTwo`] compared last.
+    pub compared: [Option<NodeId>; 2],
 }
 
 impl Picker {
     pub fn new(policy: Policy) -> Self {
-        Self { policy, next: 0 }
+        Self {
+            policy,
+            next: 0,
+            compared: [None; 2],
+        }
+    }
+
+    /// The node that would get a request now, if the policy leaves nothing to chance.
+    pub fn peek(&self, workers: &[Worker]) -> Option<NodeId> {
+        let cost = self.cost().filter(|_| !workers.is_empty())?;
+        Some(workers[self.clone().cheapest(workers, cost)].node)
+    }
+
+    /// What a deterministic policy minimises.
+    fn cost(&self) -> Option<fn(&Worker) -> f64> {
+        match self.policy {
+            Policy::RoundRobin => Some(|_| 0.0),
+            Policy::LeastConnections => Some(|one| f64::from(one.active)),
+            Policy::Adaptive => Some(Worker::cost_ms),
+            _ => None,
+        }
     }
 
     /// Which of the workers gets a request, as a position in the list; none if there are none.
@@ -72,15 +101,16 @@ impl Picker {
         if workers.is_empty() {
             return None;
         }
-        let active = |one: &Worker| f64::from(one.active);
         Some(match self.policy {
             Policy::Random => random.index(workers.len()),
-            Policy::RoundRobin => self.cheapest(workers, |_| 0.0),
-            Policy::LeastConnections => self.cheapest(workers, active),
-            Policy::Adaptive => {
-                self.cheapest(workers, |one| one.average_ms + ACTIVE_COST_MS * active(one))
+            Policy::RoundRobin | Policy::LeastConnections | Policy::Adaptive => {
+                self.cheapest(workers, self.cost()?)
             }
-            Policy::PowerOfTwo => better_of_two(workers, random),
+            Policy::PowerOfTwo => {
+                let two = better_of_two(workers, random);
+                self.compared = two.map(|place| Some(workers[place].node));
+                two[0]
+            }
             Policy::Weighted => by_weight(workers, random),
             Policy::Custom | Policy::None => return None,
         })
@@ -106,18 +136,19 @@ impl Picker {
     }
 }
 
-fn better_of_two(workers: &[Worker], random: &mut Stream) -> usize {
+/// Two workers at random, the less busy one first.
+fn better_of_two(workers: &[Worker], random: &mut Stream) -> [usize; 2] {
     let count = workers.len();
     let one = random.index(count);
     if count == 1 {
-        return one;
+        return [one; 2];
     }
     // Another, as if the first were not there.
     let other = random.index(count - 1);
     let other = other + usize::from(other >= one);
     match workers[other].active < workers[one].active {
-        true => other,
-        false => one,
+        true => [other, one],
+        false => [one, other],
     }
 }
 

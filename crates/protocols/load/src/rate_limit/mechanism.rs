@@ -1,0 +1,258 @@
+//! The rate limiter at work: clients, the server with a bucket or window for each of them, and a
+//! trace of its responses over time.
+
+mod gauge;
+mod trace;
+
+use faultline_runtime::panels::seconds;
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId, Span};
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{ClusterLayout, Diagram, Pen, Side};
+use faultline_view::{Label, NodeKind, NodeStatus, Tone, Topology, TopologyNode};
+
+use super::limiter::Algorithm;
+use super::process::{Key, Message, Node, SERVER, Settings};
+use super::{RateLimit, client_title, clients};
+use gauge::Gauge;
+use trace::{Axis, Trace};
+
+/// The colour of requests that passed. Rejected ones are vermillion.
+pub(super) const PASSED: Tone = Tone::Series(0);
+/// The colour of tokens.
+const TOKEN: Tone = Tone::Series(2);
+
+/// The mechanism at one moment.
+pub(super) struct Limiter {
+    /// The algorithm's name, and its quota in full and in short.
+    title: [String; 3],
+    /// One for each client, or one for all; none while the server is down.
+    gauges: Vec<Gauge>,
+    traces: Vec<Trace>,
+    axis: Axis,
+}
+
+pub(super) fn build(run: &Scene<RateLimit>) -> (Topology, Limiter) {
+    let settings = run.config();
+    let axis = Axis::of(run);
+    let gates = match settings.key {
+        _ if run.is_down(SERVER) => 0,
+        Key::User => usize::MAX,
+        Key::Address => 1,
+    };
+    let ids = || clients(run).map(|(_, id)| id);
+    let limiter = Limiter {
+        title: title(settings),
+        gauges: ids().take(gates).map(|id| Gauge::of(run, id)).collect(),
+        traces: ids().map(|id| Trace::of(run, id, &axis)).collect(),
+        axis,
+    };
+    let cluster = ClusterView::of(run)
+        .nodes(|id| Some(node(run, id)))
+        .messages(style)
+        .links(|one, _| one == SERVER);
+    (cluster.build(), limiter)
+}
+
+pub(super) fn interest(run: &Scene<RateLimit>, flight: &Flight<'_, Message>) -> Interest {
+    let Node::Client(client) = run.node(flight.from.max(flight.to)) else {
+        return Interest::None;
+    };
+    // A burst is several requests that were sent at the same instant.
+    let mut sent = client.calls.iter().map(|(_, sent, _)| sent);
+    let first = sent.next();
+    let is_burst = first.is_some() && sent.next() == first;
+    // Replies that trickle out of a leaky bucket are steady traffic again.
+    let round_trip = run.config().latency * 3;
+    match is_burst && first.is_some_and(|sent| run.now().since(sent) <= round_trip) {
+        true => Interest::Notable,
+        false => Interest::Routine,
+    }
+}
+
+fn title(settings: &Settings) -> [String; 3] {
+    let (capacity, rate) = (settings.capacity, settings.refill);
+    let window = settings.quota.window();
+    let bucket = |verb| {
+        let full = format!("capacity {capacity}, {verb} {rate} per second");
+        [full, format!("holds {capacity}, {verb} {rate}/s")]
+    };
+    let [full, short] = match settings.algorithm {
+        Algorithm::TokenBucket => bucket("refills"),
+        Algorithm::LeakyBucket => bucket("drains"),
+        Algorithm::Custom => ["allow(client, now) decides", "decides"].map(str::to_owned),
+        _ => [
+            format!("{capacity} requests per window of {}", seconds(window)),
+            format!("{capacity} per {}", seconds(window)),
+        ],
+    };
+    let name = match settings.algorithm {
+        Algorithm::Custom => "Your program",
+        algorithm => algorithm.label(),
+    };
+    [name.to_owned(), full, short]
+}
+
+fn node(run: &Scene<RateLimit>, id: NodeId) -> TopologyNode {
+    let Node::Client(client) = run.node(id) else {
+        return TopologyNode {
+            label: "Server".into(),
+            kind: NodeKind::Box,
+            ..TopologyNode::default()
+        };
+    };
+    let hold = client.held_until.map(|until| until.since(run.clock_of(id)));
+    let hold = hold.filter(|left| *left > Span::ZERO && run.is_up(id));
+    let state = hold.map(|left| format!("waits {:.1} s", left.as_secs_f64()));
+    TopologyNode {
+        label: client_title(id).into(),
+        kind: NodeKind::Client,
+        state: state.unwrap_or_default().into(),
+        ..TopologyNode::default()
+    }
+}
+
+fn style(flight: &Flight<'_, Message>) -> MessageStyle {
+    match flight.message {
+        Message::Request { .. } => MessageStyle::request("request").tone(Tone::Muted),
+        Message::OK { .. } => MessageStyle::reply("200 OK").tone(PASSED),
+        Message::TooManyRequests { retry_after, .. } => MessageStyle::reply("429")
+            .tone(Tone::Bad)
+            .detail(format!("Retry-After: {retry_after}")),
+    }
+}
+
+/// One of equally high rows.
+fn row(within: Rect, index: usize, count: usize) -> Rect {
+    let height = within.height / count as f32;
+    Rect::new(
+        within.x,
+        within.y + index as f32 * height,
+        within.width,
+        height,
+    )
+}
+
+impl Diagram for Limiter {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        let (unit, count) = (pen.unit, self.traces.len());
+        let (title, area) = pen.area.split_top(unit * 1.6);
+        let [name, full, short] = &self.title;
+        let name = pen.text(name, title.at(0.0, 0.45), pen.body(Tone::Ink).bold());
+        let at = Point::new(name.right() + unit * 0.5, title.at(0.0, 0.45).y);
+        pen.text_within(
+            &[full, short, ""],
+            at,
+            pen.small(Tone::Muted),
+            title.right() - at.x,
+        );
+
+        // The traces stand beside their clients where there is the width, and else beneath.
+        let is_beside = area.width >= 33.0 * unit;
+        let (nodes, traces) = match (pen.shows("trace"), is_beside) {
+            (false, _) => (
+                area.inset((area.width - 48.0 * unit).max(0.0) / 2.0, 0.0),
+                None,
+            ),
+            (true, true) => {
+                let width = (area.width * 0.5).max((area.width * 0.6).min(unit * 24.0));
+                let (nodes, traces) = area.split_left(width);
+                (
+                    nodes.split_bottom(unit * 0.3).0,
+                    Some(traces.split_left(unit * 0.7).1),
+                )
+            }
+            (true, false) => {
+                let (nodes, traces) = area.split_bottom(unit * (2.8 + count as f32 * 2.5).max(9.4));
+                (nodes.split_bottom(2.0).0, Some(traces))
+            }
+        };
+        self.paint_nodes(cluster, nodes, is_beside, pen);
+        if let Some(area) = traces {
+            trace::paint(&self.traces, &self.axis, area, !is_beside, pen);
+        }
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let mut said = vec![format!("{}: {}.", self.title[0], self.title[1])];
+        let is_shared = self.gauges.len() == 1;
+        for (gauge, trace) in self.gauges.iter().zip(&self.traces) {
+            let whose = if is_shared {
+                "all clients together"
+            } else {
+                trace.client
+            };
+            said.push(format!(
+                "For {}: {}.",
+                whose.to_lowercase(),
+                gauge.describe()
+            ));
+        }
+        said.extend(self.traces.iter().map(|trace| trace.describe(&self.axis)));
+        said
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["trace", "level"]
+    }
+}
+
+impl Limiter {
+    /// The clients in a column, and the server as a box with their gauges in it.
+    fn paint_nodes(&self, cluster: &Topology, area: Rect, is_beside: bool, pen: &mut Pen) {
+        let (unit, count) = (pen.unit, self.traces.len());
+        let width = (area.width * 0.44).max(unit * 11.6);
+        let server = area.split_right(width).1.inset(1.0, 1.0);
+        let (heading, rows) = server.split_top(unit * 1.4);
+        // The rows end where the traces' do, above the time axis.
+        let rows = rows.split_bottom(if is_beside { unit } else { 2.0 }).0;
+        let lanes = if is_beside { rows } else { area };
+        let pitch = lanes.height / count as f32;
+        let radius = (pitch * 0.2).clamp(unit * 0.95, unit * 2.0);
+        let (x, lift) = (area.x + (unit * 3.1).max(radius * 1.8), unit * 0.65);
+        let place = |index| Point::new(x, row(lanes, index, count).center().y - lift);
+        let places: Vec<_> = [server.center()]
+            .into_iter()
+            .chain((0..count).map(place))
+            .collect();
+
+        let mut cluster = cluster.clone();
+        let mut layout = ClusterLayout::at(&cluster, pen, area, &places, radius);
+        layout.spots[0].fill(server);
+        layout.spots[0].side = Side::Left;
+        cluster.nodes[0].label = Label::default();
+        for (node, spot) in cluster.nodes.iter_mut().zip(&layout.spots).skip(1) {
+            // Free labels would wander among the links; these stand still.
+            let (name, state) = (
+                std::mem::take(&mut node.label),
+                std::mem::take(&mut node.state),
+            );
+            let below = spot.rect().at(0.5, 1.0).moved(0.0, unit * 0.75);
+            pen.text(&name, below, pen.small(Tone::Ink).bold().centered());
+            let quiet = pen.small(Tone::Muted);
+            if pitch >= radius * 1.5 + unit * 3.0 {
+                pen.text(&state, below.moved(0.0, unit * 1.1), quiet.centered());
+            } else if !state.is_empty() {
+                node.state = state;
+            }
+        }
+        layout.paint(&cluster, pen);
+
+        let names: &[&str] = match self.gauges.len() {
+            1 => &["Server: one limit for all", "Server"],
+            _ => &["Server: a limit per client", "Server"],
+        };
+        let is_down = cluster.nodes[0].status == NodeStatus::Down;
+        let style = pen.small(Tone::Ink).bold().centered();
+        let names = &names[usize::from(is_down)..];
+        pen.text_within(names, heading.at(0.5, 0.6), style, heading.width - 6.0);
+        for (index, gauge) in self.gauges.iter().enumerate() {
+            let cell = row(rows, index, self.gauges.len()).inset(unit * 0.4, 0.0);
+            if index > 0 {
+                let rule = (cell.at(0.0, 0.0), cell.at(1.0, 0.0));
+                pen.list.segments([rule], Stroke::new(Tone::Hair, 1.0));
+            }
+            gauge.paint(cell.inset(0.0, (cell.height * 0.05).max(2.5)), pen);
+        }
+    }
+}

@@ -1,0 +1,301 @@
+//! The state of one limiter: a bucket with its tokens or queue, or a window with its count.
+
+use faultline_runtime::Scene;
+use faultline_sim::{NodeId, Span, Time};
+use faultline_view::Tone;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, Pen};
+
+use super::{PASSED, TOKEN};
+use crate::rate_limit::limiter::{Algorithm, Decision};
+use crate::rate_limit::process::SERVER;
+use crate::rate_limit::{RateLimit, server};
+
+/// A larger capacity is drawn as a fill level rather than as slots.
+const SLOTS_MAX: u32 = 30;
+
+pub struct Gauge {
+    algorithm: Algorithm,
+    capacity: u32,
+    /// Tokens that are left, or requests that wait or count.
+    level: f32,
+    /// Of a sliding log, the share of its time that each entry has left.
+    lives: Vec<f32>,
+    /// Of a sliding counter, the part of the level that stands for the previous window.
+    carried: f32,
+    /// Whether the client's latest request passed.
+    verdict: Option<bool>,
+    /// The level in words.
+    count: String,
+    /// What happens next, in full and in short, and the share of that wait which is left.
+    next: [String; 2],
+    timer: Option<f32>,
+}
+
+impl Gauge {
+    pub fn of(run: &Scene<RateLimit>, client: NodeId) -> Self {
+        let (settings, now) = (run.config(), run.clock_of(SERVER));
+        let (capacity, gate) = (settings.capacity, server(run).gate(client));
+        let (level, window) = (gate.level(now), settings.quota.window());
+        let (length, interval) = (window.as_secs_f64(), 1.0 / f64::from(settings.refill));
+        let to_boundary = Span(window.0 - now.0 % window.0);
+        let latest = run.system.history(client).decisions.back();
+        let mut gauge = Self {
+            algorithm: settings.algorithm,
+            capacity,
+            level: level as f32,
+            lives: Vec::new(),
+            carried: 0.0,
+            verdict: latest.map(|(_, one)| matches!(one, Decision::Pass { .. })),
+            count: format!("{level:.0} of {capacity} used"),
+            next: Default::default(),
+            timer: None,
+        };
+        match settings.algorithm {
+            Algorithm::TokenBucket => {
+                gauge.count = format!("{} of {capacity} tokens", level as u32);
+                gauge.next = ["bucket is full", "full"].map(str::to_owned);
+                if level < f64::from(capacity) {
+                    gauge.wait(
+                        ["next token", "+1"],
+                        (1.0 - level % 1.0) * interval,
+                        interval,
+                    );
+                }
+            }
+            Algorithm::LeakyBucket => {
+                // The request that left last holds its slot until the next one may leave.
+                let waiting = (libm::ceil(level) - 1.0).max(0.0);
+                gauge.count = format!("{waiting} waiting");
+                gauge.next = ["nothing to drain", "idle"].map(str::to_owned);
+                if level > 0.0 {
+                    gauge.wait(
+                        ["next slot", "slot"],
+                        (level - waiting) * interval,
+                        interval,
+                    );
+                }
+            }
+            Algorithm::FixedWindow => {
+                gauge.wait(
+                    ["window resets", "reset"],
+                    to_boundary.as_secs_f64(),
+                    length,
+                );
+            }
+            Algorithm::SlidingLog => {
+                let expiries = gate.bends(now + Span(1), Time::MAX);
+                let left = expiries.iter().map(|at| at.since(now).as_secs_f64());
+                gauge.lives = left.map(|left| (left / length) as f32).collect();
+                gauge.count = format!("{level:.0} of {capacity} logged");
+                gauge.next = ["log is empty", "empty"].map(str::to_owned);
+                if let Some(life) = gauge.lives.first() {
+                    gauge.wait(["oldest expires", "−1"], f64::from(*life) * length, length);
+                }
+            }
+            Algorithm::SlidingCounter => {
+                // At the next boundary, only this window's count is left.
+                let current = gate.level(now + to_boundary);
+                let overlap = to_boundary.as_secs_f64() / length;
+                let sum = format!(
+                    "{:.0} × {:.0}%",
+                    (level - current) / overlap,
+                    overlap * 100.0
+                );
+                gauge.carried = (level - current) as f32;
+                gauge.count = format!("{level:.1} of {capacity} used");
+                gauge.next = [
+                    format!("previous {sum} + current {current:.0}"),
+                    format!("{sum} + {current:.0}"),
+                ];
+            }
+            Algorithm::Custom => {
+                gauge.count = format!("{level:.0} passed");
+                gauge.next = [format!("in the last {window}"), format!("in {window}")];
+            }
+        }
+        gauge
+    }
+
+    fn wait(&mut self, what: [&str; 2], left: f64, whole: f64) {
+        let decimals = if whole < 1.0 { 2 } else { 1 };
+        self.next = what.map(|what| format!("{what} in {left:.decimals$} s"));
+        self.timer = Some((left / whole) as f32);
+    }
+
+    pub fn describe(&self) -> String {
+        format!("{}, {}", self.count, self.next[0])
+    }
+
+    /// The vessel between its timer and its count, or in a low cell beside them.
+    pub fn paint(&self, cell: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let is_tall = cell.height >= unit * 6.6;
+        let (vessel, count, next) = if is_tall {
+            let height = (cell.height - unit * 3.2)
+                .min(cell.width * 0.56)
+                .min(unit * 9.0);
+            let vessel = Rect::around(cell.center(), height * 0.7, height / 2.0);
+            let line = |y: f32| Rect::new(cell.x, y, cell.width, unit * 1.4);
+            (
+                vessel,
+                line(vessel.bottom() + unit * 0.3),
+                line(vessel.y - unit * 1.6),
+            )
+        } else {
+            let width = (cell.height * 1.3).min(cell.width - unit * 7.3);
+            let (vessel, words) = cell.split_left(width);
+            let vessel = Rect::around(
+                vessel.center(),
+                width / 2.0,
+                (cell.height / 2.0).min(width * 0.42),
+            );
+            let (x, y, width) = (
+                words.x + unit * 0.4,
+                cell.center().y,
+                words.width - unit * 0.2,
+            );
+            let line = |y: f32| Rect::new(x, y, width, unit * 1.15);
+            (vessel, line(y - unit * 1.15), line(y))
+        };
+        self.paint_vessel(vessel, pen);
+
+        let style = pen
+            .scaled(if is_tall { 1.05 } else { 0.0 }, Tone::Ink)
+            .bold();
+        let (at, style) = match is_tall {
+            true => (count.center(), style.centered()),
+            false => (count.at(0.0, 0.5), style),
+        };
+        let bare = self.count.rsplit_once(' ').map_or("", |(bare, _)| bare);
+        pen.text_within(&[&self.count, bare], at, style, count.width);
+
+        let quiet = pen.small(Tone::Muted);
+        let indent = if self.timer.is_some() {
+            unit * 1.25
+        } else {
+            0.0
+        };
+        let mut wordings = self
+            .next
+            .iter()
+            .map(|words| (words, quiet.width(words) + indent));
+        let Some((words, width)) = wordings.find(|(_, width)| *width <= next.width) else {
+            return;
+        };
+        let margin = if is_tall {
+            (next.width - width) / 2.0
+        } else {
+            0.0
+        };
+        let at = next.at(0.0, 0.5).moved(margin, 0.0);
+        if let Some(left) = self.timer {
+            let center = at.moved(unit * 0.5, 0.0);
+            pen.timer(center, unit * 0.42, left, Tone::Muted);
+            if self.algorithm == Algorithm::TokenBucket {
+                pen.list
+                    .circles([center], unit * 0.22, Some(TOKEN.area().into()), None);
+            }
+        }
+        pen.text(words, at.moved(indent, 0.0), quiet);
+    }
+
+    fn paint_vessel(&self, rect: Rect, pen: &mut Pen) {
+        let edge = pen.outline(Tone::Ink);
+        let inside = match self.algorithm {
+            Algorithm::Custom => return self.paint_verdict(rect, pen),
+            Algorithm::TokenBucket => {
+                let corners = [(0.0, 0.0), (0.1, 1.0), (0.9, 1.0), (1.0, 0.0)];
+                pen.list
+                    .polyline(corners.map(|(x, y)| rect.at(x, y)), false, None, Some(edge));
+                rect.inset(rect.width * 0.12, rect.height * 0.04)
+            }
+            Algorithm::LeakyBucket => {
+                for side in [-1.0, 1.0] {
+                    let corners = [(0.5, 0.0), (0.42, 0.84), (0.07, 0.84), (0.07, 1.0)];
+                    let wall = corners.map(|(x, y)| rect.at(0.5 + side * x, y));
+                    pen.list.polyline(wall, false, None, Some(edge));
+                }
+                rect.split_bottom(rect.height * 0.19)
+                    .0
+                    .inset(rect.width * 0.12, 0.0)
+            }
+            _ => {
+                pen.list.rect(rect, rect.height * 0.1, None, Some(edge));
+                rect.inset(rect.width * 0.06, rect.height * 0.07)
+            }
+        };
+        let tone = match self.algorithm {
+            Algorithm::TokenBucket => TOKEN.area(),
+            _ => PASSED,
+        };
+        if self.capacity > SLOTS_MAX {
+            let height = inside.height * (self.level / self.capacity as f32).min(1.0);
+            let filled = inside.split_bottom(height).1;
+            return pen.list.rect(filled, 2.0, Some(tone.into()), None);
+        }
+        let (centers, radius) = slots(self.capacity, inside);
+        let empty = Stroke::new(Tone::Muted, 1.0)
+            .dashed(Dash::Dashed)
+            .faded(0.6);
+        for (index, center) in centers.into_iter().enumerate() {
+            let mut fill = |amount: f32, paint: Paint| match amount - index as f32 {
+                1.0.. => pen.list.circles([center], radius, Some(paint), None),
+                part @ 0.001.. => pen.list.sectors(center, 0.0, radius, [(0.0, part)], paint),
+                _ => {}
+            };
+            // Faint is what only partly counts: a token in the making, or the previous window.
+            let whole = match self.algorithm {
+                Algorithm::SlidingCounter => libm::roundf(self.level - self.carried),
+                Algorithm::SlidingLog => 0.0,
+                _ => libm::floorf(self.level),
+            };
+            fill(self.level, Paint::new(tone, 0.35));
+            fill(whole, tone.into());
+            if let Some(life) = self.lives.get(index) {
+                pen.list
+                    .sectors(center, 0.0, radius, [(0.0, *life)], tone.into());
+            } else if self.level < index as f32 + 1.0 {
+                pen.list.circles([center], radius - 0.5, None, Some(empty));
+            } else if self.algorithm == Algorithm::FixedWindow {
+                pen.badge(center, radius, Badge::Check, tone);
+            }
+        }
+    }
+
+    /// A program's state is its own, so all that shows is its latest answer.
+    fn paint_verdict(&self, rect: Rect, pen: &mut Pen) {
+        let (words, tone) = match self.verdict {
+            Some(true) => ("allow", PASSED),
+            Some(false) => ("reject", Tone::Bad),
+            None => ("idle", Tone::Muted),
+        };
+        let rect = rect.inset(0.0, rect.height * 0.12);
+        let (fill, edge) = (Paint::new(tone, 0.14), pen.outline(tone));
+        pen.list.rect(rect, pen.unit * 0.4, Some(fill), Some(edge));
+        let style = pen
+            .scaled(rect.width / pen.unit * 0.2, tone)
+            .bold()
+            .centered();
+        pen.text_within(&[words], rect.center(), style, rect.width);
+    }
+}
+
+/// The centres and the radius of the largest discs that fit, row by row from the bottom.
+fn slots(count: u32, within: Rect) -> (Vec<Point>, f32) {
+    let pitch_of = |columns: u32| {
+        (within.width / columns as f32).min(within.height / count.div_ceil(columns) as f32)
+    };
+    let columns = (1..=count).max_by(|a, b| pitch_of(*a).total_cmp(&pitch_of(*b)));
+    let columns = columns.unwrap_or(1);
+    let pitch = pitch_of(columns);
+    let center = |index: u32| {
+        let (row, column) = (index / columns, index % columns);
+        let in_row = columns.min(count - row * columns);
+        let dx = column as f32 + 0.5 - in_row as f32 / 2.0;
+        within
+            .at(0.5, 1.0)
+            .moved(dx * pitch, -(row as f32 + 0.5) * pitch)
+    };
+    ((0..count).map(center).collect(), pitch * 0.44)
+}

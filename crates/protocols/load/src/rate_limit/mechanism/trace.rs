@@ -1,0 +1,291 @@
+//! Each client's 200s and 429s on a time axis, beneath the level of its limiter.
+
+use faultline_runtime::Scene;
+use faultline_sim::NodeId;
+use faultline_view::Tone;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, Pen};
+use faultline_view::number::next_round;
+
+use super::{PASSED, TOKEN, row};
+use crate::rate_limit::limiter::{Algorithm, Decision};
+use crate::rate_limit::process::SERVER;
+use crate::rate_limit::{RateLimit, client_title};
+
+/// The axis spans this many windows, within these bounds in seconds.
+const WINDOWS: f64 = 2.4;
+const SPAN: (f64, f64) = (0.5, 30.0);
+/// It never spans more steady requests than this, which the history is sure to hold.
+const REQUESTS_MAX: f64 = 150.0;
+/// The share of the axis that lies ahead of the present.
+const AHEAD: f64 = 0.1;
+
+/// The stretch of time that is shown, in seconds on the server's clock.
+pub struct Axis {
+    from: f64,
+    span: f64,
+    now: f64,
+    window: f64,
+    capacity: f64,
+    algorithm: Algorithm,
+}
+
+impl Axis {
+    pub fn of(run: &Scene<RateLimit>) -> Self {
+        let settings = run.config();
+        let (now, window) = (run.clock_of(SERVER).as_secs_f64(), settings.quota.window());
+        let gap = settings.good_every.min(settings.bad_every).as_secs_f64();
+        let span = (window.as_secs_f64() * WINDOWS).clamp(SPAN.0, SPAN.1);
+        let span = span.min(gap * REQUESTS_MAX);
+        Self {
+            from: (now - span * (1.0 - AHEAD)).max(0.0),
+            span,
+            now,
+            window: window.as_secs_f64(),
+            capacity: settings.capacity.into(),
+            algorithm: settings.algorithm,
+        }
+    }
+
+    fn x(&self, at: f64, plot: Rect) -> f32 {
+        plot.x + plot.width * ((at - self.from) / self.span).clamp(0.0, 1.0) as f32
+    }
+
+    fn pixels(&self, seconds: f64, plot: Rect) -> f32 {
+        plot.width * (seconds / self.span) as f32
+    }
+
+    /// The multiples of a step that are on the axis.
+    fn multiples(&self, step: f64) -> impl Iterator<Item = f64> {
+        let (first, last) = (libm::ceil(self.from / step), (self.from + self.span) / step);
+        (first as u64..=last as u64).map(move |index| index as f64 * step)
+    }
+
+    /// Draws the ticks beneath a plot, the present, and the windows that the algorithm counts in.
+    fn paint(&self, plot: Rect, pen: &mut Pen) {
+        let (unit, quiet) = (pen.unit, pen.small(Tone::Muted));
+        let upright = |x: f32| (Point::new(x, plot.y), Point::new(x, plot.bottom()));
+        let now = self.x(self.now, plot);
+        let has_room = self.pixels(self.window, plot) >= unit * 0.5;
+        let mut heading = "";
+        if let Algorithm::SlidingLog | Algorithm::SlidingCounter = self.algorithm {
+            let x = self.x(self.now - self.window, plot);
+            let window = Rect::new(x, plot.y, now - x, plot.height);
+            pen.list
+                .rect(window, 3.0, Some(Paint::new(PASSED, 0.1)), None);
+            heading = "sliding window";
+            let style = pen.small(PASSED).right();
+            let right = now.max(plot.x + style.width(heading));
+            pen.text(heading, Point::new(right, plot.y - unit * 0.6), style);
+        }
+        if has_room
+            && matches!(
+                self.algorithm,
+                Algorithm::FixedWindow | Algorithm::SlidingCounter
+            )
+        {
+            let places: Vec<_> = self
+                .multiples(self.window)
+                .map(|at| self.x(at, plot))
+                .collect();
+            let stroke = Stroke::new(Tone::Ink, 1.3).dashed(Dash::Dashed);
+            pen.list
+                .segments(places.iter().map(|x| upright(*x)), stroke);
+            let (style, pitch) = (
+                pen.small(Tone::Ink).centered(),
+                self.pixels(self.window, plot),
+            );
+            let mut wordings = ["window boundary", "boundary", "reset"].into_iter();
+            let words = wordings.find(|words| style.width(words) + unit * 0.4 <= pitch);
+            let words = words.filter(|_| heading.is_empty()).unwrap_or_default();
+            let reach = style.width(words) / 2.0;
+            for x in places.into_iter().filter(|x| x + reach <= plot.right()) {
+                pen.text(words, Point::new(x, plot.y - unit * 0.6), style);
+            }
+        }
+        pen.list
+            .segments([upright(now)], Stroke::new(Tone::Muted, 1.2).faded(0.28));
+        let base = (plot.at(0.0, 1.0), plot.at(1.0, 1.0));
+        pen.list.segments([base], Stroke::new(Tone::Muted, 1.0));
+        let step = next_round(self.span * f64::from(unit * 4.0 / plot.width));
+        for at in self.multiples(step) {
+            let foot = Point::new(self.x(at, plot), plot.bottom());
+            pen.list.segments(
+                [(foot, foot.moved(0.0, 3.0))],
+                Stroke::new(Tone::Muted, 1.0),
+            );
+            let words = format!("{} s", libm::round(at * 1e3) / 1e3);
+            if foot.x + quiet.width(&words) / 2.0 <= plot.right() {
+                pen.text(&words, foot.moved(0.0, unit * 0.8), quiet.centered());
+            }
+        }
+    }
+}
+
+pub struct Trace {
+    pub client: &'static str,
+    /// When requests passed, and when they were rejected.
+    responses: [Vec<f64>; 2],
+    /// The corners of the level's line.
+    level: Vec<(f64, f64)>,
+}
+
+impl Trace {
+    pub fn of(run: &Scene<RateLimit>, client: NodeId, axis: &Axis) -> Self {
+        let history = run.system.history(client);
+        let mut responses = [Vec::new(), Vec::new()];
+        for (at, decision) in &history.decisions {
+            if at.as_secs_f64() >= axis.from {
+                let is_rejected = matches!(decision, Decision::Refuse { .. });
+                responses[usize::from(is_rejected)].push(at.as_secs_f64());
+            }
+        }
+        let mut level = history.line(axis.from, run.clock_of(SERVER));
+        if let [(start, low), (end, high), ..] = level[..]
+            && start < axis.from
+            && end > start
+        {
+            level[0] = (
+                axis.from,
+                low + (high - low) * (axis.from - start) / (end - start),
+            );
+        }
+        Self {
+            client: client_title(client),
+            responses,
+            level,
+        }
+    }
+
+    pub fn describe(&self, axis: &Axis) -> String {
+        let [passed, rejected] = [0, 1].map(|kind| self.responses[kind].len());
+        let (client, span) = (self.client, axis.now - axis.from);
+        format!("{client}: in the last {span:.1} s, {passed} passed and {rejected} got a 429.")
+    }
+
+    fn paint_level(&self, axis: &Axis, plot: Rect, pen: &mut Pen) {
+        let tone = match axis.algorithm {
+            Algorithm::TokenBucket => TOKEN,
+            _ => PASSED,
+        };
+        // A program can pass more than the limit.
+        let top = axis.capacity
+            * if axis.algorithm == Algorithm::Custom {
+                2.2
+            } else {
+                1.0
+            };
+        let y = |level: f64| plot.bottom() - plot.height * (level / top).min(1.0) as f32;
+        let corner = |&(at, level): &(f64, f64)| Point::new(axis.x(at, plot), y(level));
+        let line = || self.level.iter().map(corner);
+        let start = self.level.first().map_or(axis.now, |(at, _)| *at);
+        let feet = [(axis.now, 0.0), (start, 0.0)].map(|foot| corner(&foot));
+        pen.list.polyline(
+            line().chain(feet),
+            true,
+            Some(Paint::new(tone.area(), 0.18)),
+            None,
+        );
+        pen.list
+            .polyline(line(), false, None, Some(Stroke::new(tone, 1.6)));
+        let limit = [plot.x, plot.right()].map(|x| Point::new(x, y(axis.capacity)));
+        let dotted = Stroke::new(Tone::Muted, 1.0)
+            .dashed(Dash::Dotted)
+            .faded(0.7);
+        pen.list.segments([limit.into()], dotted);
+    }
+}
+
+/// Draws all traces over one axis. `is_named` is for traces that do not stand beside their clients.
+pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mut Pen) {
+    let unit = pen.unit;
+    let area = area.split_top(unit * 1.4).1.split_bottom(unit * 1.4).0;
+    let (margin, plot) = area.split_left(unit * if is_named { 5.9 } else { 3.4 });
+    let plot = plot.split_right(unit * 0.3).0;
+    axis.paint(plot, pen);
+    for (index, trace) in traces.iter().enumerate() {
+        let lane = row(plot, index, traces.len());
+        let line = (lane.height * 0.19).clamp(unit * 1.15, unit * 2.0);
+        let spare = lane.height - 2.0 * line;
+        let has_level = pen.shows("level") && spare >= unit * 1.5;
+        let below = if has_level { spare * 0.1 } else { spare / 2.0 };
+        let (level, responses) = lane.split_bottom(below).0.split_bottom(2.0 * line);
+        let label = |y: f32| Point::new(margin.right() - unit * 0.55, y);
+        if has_level {
+            let level = level.inset(0.0, level.height * 0.1);
+            trace.paint_level(axis, level, pen);
+            let words = match axis.algorithm {
+                Algorithm::TokenBucket => "tokens",
+                Algorithm::LeakyBucket => "queue",
+                _ => "count",
+            };
+            pen.text(
+                words,
+                label(level.center().y),
+                pen.small(Tone::Muted).right(),
+            );
+        }
+        if index > 0 {
+            let rule = (Point::new(margin.x, lane.y), lane.at(1.0, 0.0));
+            pen.list.segments([rule], Stroke::new(Tone::Hair, 1.0));
+        }
+        if is_named {
+            let name = trace.client.split(' ').next().unwrap_or_default();
+            let at = Point::new(margin.x, responses.center().y);
+            pen.text(name, at, pen.small(Tone::Ink).bold());
+        }
+        let kinds = [
+            ("200", PASSED, Badge::Check),
+            ("429", Tone::Bad, Badge::Cross),
+        ];
+        for (kind, (status, tone, badge)) in kinds.into_iter().enumerate() {
+            let track = row(responses, kind, 2);
+            pen.text(
+                status,
+                label(track.center().y),
+                pen.small(tone).bold().right(),
+            );
+            paint_responses(&trace.responses[kind], axis, track, (tone, badge), pen);
+        }
+    }
+    pen.reserve(area);
+}
+
+/// A badge for each response; those too close to tell apart are counted together. The bins divide
+/// the windows evenly, so that no count straddles a boundary or changes as the axis scrolls.
+fn paint_responses(times: &[f64], axis: &Axis, track: Rect, look: (Tone, Badge), pen: &mut Pen) {
+    let ((tone, badge), y) = (look, track.center().y);
+    let style = pen.small(tone).bold().centered().on(tone);
+    let least = style.width("×12") + 5.0;
+    let bin = match axis.pixels(axis.window, track) / least {
+        bins @ 1.0.. => axis.window / f64::from(libm::floorf(bins)),
+        bins => axis.window * f64::from(libm::ceilf(1.0 / bins)),
+    };
+    let radius = (track.height * 0.38)
+        .min(axis.pixels(bin, track) * 0.26)
+        .max(5.0);
+    let rule = (track.at(0.0, 0.5), track.at(1.0, 0.5));
+    pen.list
+        .segments([rule], Stroke::new(Tone::Muted, 1.0).faded(0.2));
+    let mut counts = Vec::new();
+    for group in times.chunk_by(|a, b| (a / bin) as u64 == (b / bin) as u64) {
+        let spread = axis.pixels(group[group.len() - 1] - group[0], track);
+        if spread >= (group.len() - 1) as f32 * radius * 0.9 {
+            for at in group {
+                pen.badge(Point::new(axis.x(*at, track), y), radius, badge, tone);
+            }
+        } else {
+            counts.push(((libm::floor(group[0] / bin) + 0.5) * bin, group.len()));
+        }
+    }
+    let on_axis = axis.from + bin * 0.3..axis.from + axis.span + bin * 0.5;
+    for (middle, count) in counts.into_iter().filter(|(at, _)| on_axis.contains(at)) {
+        let words = format!("{}{count}", if count < 100 { "×" } else { "" });
+        let half = style.width(&words) / 2.0 + 2.0;
+        let x = axis.x(middle, track).min(track.right() - half * 0.7);
+        let pill = Rect::around(Point::new(x, y), half, style.size * 0.58);
+        pen.list
+            .rect(pill, style.size * 0.45, Some(tone.into()), None);
+        pen.text(&words, pill.center(), style);
+    }
+}

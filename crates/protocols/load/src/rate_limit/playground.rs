@@ -1,0 +1,44 @@
+//! The rate limiter's playground. The quota is small and messages are slow, so that each request
+//! can be followed.
+
+use faultline_runtime::{Playground, Scenario};
+
+/// Parameters, after those that make the traffic watchable.
+macro_rules! watchable {
+    ($($more:expr),*) => {
+        &[("refill", "1"), ("latency", "250ms"), ("good_every", "2s"), $($more),*]
+    };
+}
+
+pub const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: watchable![("bad_every", "600ms")],
+            ..Scenario::titled("A greedy client drains its bucket")
+        },
+        Scenario {
+            params: watchable![
+                ("algorithm", "fixed-window"),
+                ("bad_every", "2s"),
+                ("burst", "10"),
+                ("burst_timing", "boundary")
+            ],
+            ..Scenario::titled("A burst at the window boundary")
+        },
+        Scenario {
+            params: watchable![("algorithm", "leaky-bucket"), ("bad_every", "600ms")],
+            ..Scenario::titled("A leaky bucket smooths traffic")
+        },
+        Scenario {
+            params: watchable![("key", "address"), ("bad_every", "450ms")],
+            ..Scenario::titled("Two clients share one bucket")
+        },
+        Scenario {
+            params: watchable![("honour_retry_after", "true"), ("bad_every", "600ms")],
+            ..Scenario::titled("Clients honour Retry-After")
+        },
+    ],
+    params: &["algorithm", "capacity"],
+    actions: &[("Send a burst", "burst good")],
+    speed: 1.0,
+};

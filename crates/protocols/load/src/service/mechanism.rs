@@ -1,0 +1,256 @@
+//! The service at work: requests flow from the client, through the balancer, into each server's
+//! queue and on to its workers.
+
+mod balancer;
+mod calls;
+mod crowd;
+mod lanes;
+mod queue;
+mod workers;
+
+use faultline_runtime::panels::seconds;
+use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::Discipline;
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::display::Point;
+use faultline_view::mechanism::{Diagram, Pen, TextStyle};
+use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
+
+use super::picture::{given_up, request};
+use super::process::{CLIENT, Message};
+use super::settings::Pace;
+use super::{Member, Service, client};
+use balancer::Routing;
+use calls::Exchange;
+use workers::Workers;
+
+/// Up to this many servers each have a colour and, where they fit, a lane.
+const LANES_MAX: usize = 12;
+/// Of a larger cluster, only the first servers are drawn.
+const DRAWN_MAX: usize = 100;
+
+/// One server.
+struct Lane {
+    name: Label,
+    tone: Tone,
+    /// The requests in its queue. Under processor sharing, that is every request that it has.
+    queued: u32,
+    /// Those of them whose caller has timed out.
+    abandoned: u32,
+    share: f32,
+    /// None where the queue tells the whole story.
+    workers: Option<Workers>,
+    exchange: Option<Exchange>,
+}
+
+/// The mechanism at one moment.
+pub(super) struct Flow {
+    lanes: Vec<Lane>,
+    /// How many servers there are, drawn or not.
+    servers: usize,
+    routing: Option<Routing>,
+    is_fifo: bool,
+    /// The client only makes the calls that a user asks for.
+    by_hand: bool,
+}
+
+pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow) {
+    let settings = run.config();
+    let drawn = &members[..members.len().min(DRAWN_MAX)];
+    let is_few = drawn.len() <= LANES_MAX;
+    let is_fifo = settings.discipline == Discipline::Fifo;
+    let by_hand = settings.arrivals == Pace::None;
+    let has_pool = |one: &Member| one.server.station.plan().workers > 1;
+    let shows_workers = is_few && (by_hand || drawn.len() == 1 || drawn.iter().any(has_pool));
+    let lane = |(index, one): (usize, &Member)| {
+        let queued = match is_fifo && !one.down {
+            true => one.server.station.waiting() as u32,
+            false => one.active(),
+        };
+        let abandoned = match is_few && queued > 0 {
+            // The oldest time out first, and those are the ones being served.
+            true => given_up(run, one).saturating_sub(one.active() - queued),
+            false => 0,
+        };
+        Lane {
+            name: one.name.clone(),
+            tone: Tone::Series(if is_few { index as u8 % 6 } else { 0 }),
+            queued,
+            abandoned,
+            share: one.share as f32,
+            workers: shows_workers.then(|| Workers::of(run, one)),
+            exchange: (by_hand && is_few).then(|| Exchange::with(run, one)),
+        }
+    };
+    let flow = Flow {
+        lanes: drawn.iter().enumerate().map(lane).collect(),
+        servers: members.len(),
+        routing: Routing::of(run, drawn),
+        is_fifo,
+        by_hand,
+    };
+    (cluster(run, drawn, &flow.lanes), flow)
+}
+
+pub(super) fn interest(run: &Scene<Service>, flight: &Flight<'_, Message>) -> Interest {
+    let settings = run.config();
+    let drawn = settings.first_server().index() + DRAWN_MAX;
+    let is_by_hand = |number| client(run).calls.get(number).is_some_and(|one| one.by_hand);
+    match flight.message {
+        _ if flight.from.max(flight.to).index() >= drawn => Interest::None,
+        Message::Check { .. } | Message::Alive { .. } => Interest::Routine,
+        _ if settings.arrivals == Pace::None => Interest::Notable,
+        Message::Request(one) if flight.from == CLIENT && is_by_hand(one.number) => {
+            Interest::Notable
+        }
+        Message::Reply(one) if flight.to == CLIENT && is_by_hand(one.number) => Interest::Notable,
+        _ => Interest::Routine,
+    }
+}
+
+fn cluster(run: &Scene<Service>, members: &[Member], lanes: &[Lane]) -> Topology {
+    let first = run.config().first_server();
+    let node = |id: NodeId| match id.index().checked_sub(first.index()) {
+        Some(index) => Some(server_node(run, members.get(index)?, &lanes[index])),
+        None if id == CLIENT => Some(client_node(run)),
+        None => Some(TopologyNode {
+            label: "Balancer".into(),
+            kind: NodeKind::Box,
+            ..TopologyNode::default()
+        }),
+    };
+    // A message has the colour of the server that handles it, once that is decided.
+    let tone = |id: NodeId| {
+        let index = id.index().checked_sub(first.index());
+        let lane = index.and_then(|index| lanes.get(index));
+        lane.map_or(Tone::Ink, |lane| lane.tone)
+    };
+    let style = |flight: &Flight<'_, Message>| match flight.message {
+        Message::Request(one) => MessageStyle::request(request(&one.rpc)).tone(tone(flight.to)),
+        Message::Reply(reply) => match reply.status() {
+            200 => MessageStyle::reply("200 OK").tone(tone(reply.node)),
+            404 => MessageStyle::reply("404 Not Found").tone(tone(reply.node)),
+            _ => MessageStyle::reply("503 Unavailable").tone(Tone::Bad),
+        },
+        Message::Check { .. } => MessageStyle::request("health check").tone(Tone::Muted),
+        Message::Alive { .. } => MessageStyle::reply("healthy").tone(Tone::Muted),
+    };
+    let hub = NodeId(first.0 - 1);
+    let view = ClusterView::of(run).nodes(node).messages(style);
+    // A call by hand can go past the balancer; it flies without a link.
+    let is_linked = |a, _| a == hub;
+    view.links(is_linked).build()
+}
+
+fn client_node(run: &Scene<Service>) -> TopologyNode {
+    let (settings, calls) = (run.config(), &client(run).calls);
+    let deadline = calls.deadline().filter(|_| !run.is_down(CLIENT));
+    let left = deadline.map(|deadline| deadline.since(run.clock_of(CLIENT)));
+    let left = left.filter(|_| settings.arrivals == Pace::None);
+    let state = match (settings.arrivals, left) {
+        (_, Some(left)) => format!("timeout in {:.1} s", left.as_secs_f64()),
+        (Pace::None, None) => format!("timeout: {}", seconds(settings.timeout)),
+        _ => settings.traffic().replace(" requests", ""),
+    };
+    let caption = match run.counter("timeouts") {
+        0 => String::new(),
+        count => format!("{} timed out", grouped(count)),
+    };
+    TopologyNode {
+        label: "Client".into(),
+        kind: NodeKind::Client,
+        state: state.into(),
+        caption: caption.into(),
+        timer: left.map(|left| (left.as_secs_f64() / settings.timeout.as_secs_f64()) as f32),
+        ..TopologyNode::default()
+    }
+}
+
+fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNode {
+    let (settings, id) = (run.config(), member.id);
+    let own = settings.slowness(member.server.load_factor(id, settings));
+    let state = match own * run.network().slowness(id) {
+        _ if !run.is_up(id) => String::new(),
+        factor @ 9.95.. => format!("{factor:.0}× slower"),
+        factor @ 1.05.. => format!("{}× slower", libm::round(factor * 10.0) / 10.0),
+        factor @ ..0.95 => format!("{:.1}× faster", 1.0 / factor),
+        _ => String::new(),
+    };
+    let station = &member.server.station;
+    let first = station.serving(0, run.own_time(id)).next();
+    let first = first.filter(|_| !member.down && lane.workers.is_none());
+    TopologyNode {
+        tone: lane.tone,
+        state: state.into(),
+        filled: member.active() > 0,
+        timer: first.map(|(_, done)| 1.0 - done as f32),
+        queue: Some(lane.queued),
+        ..TopologyNode::default()
+    }
+}
+
+impl Diagram for Flow {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        // The queues here also show which requests have timed out, so they replace the plain ones.
+        let mut cluster = cluster.clone();
+        cluster.nodes.iter_mut().for_each(|node| node.queue = None);
+        if lanes::fit(self, pen) {
+            lanes::paint(self, cluster, pen);
+        } else {
+            crowd::paint(self, cluster, pen);
+        }
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let routing = self.routing.as_ref();
+        let mut said = routing.map_or_else(Vec::new, |routing| routing.describe(&self.lanes));
+        if self.servers > LANES_MAX {
+            let (drawn, longest) = (self.lanes.len(), self.longest_queue());
+            said.push(format!("The longest of {drawn} queues holds {longest}."));
+            return said;
+        }
+        for lane in &self.lanes {
+            let (name, waiting) = (&lane.name, lane.queued - lane.abandoned);
+            let mut sentence = format!("Server {name} has {} waiting", requests(waiting));
+            if lane.abandoned > 0 {
+                sentence += &format!(" and {} timed out", lane.abandoned);
+            }
+            if routing.is_some() {
+                sentence += &format!(", and gets {:.0}% of the traffic", lane.share * 100.0);
+            }
+            said.push(sentence + ".");
+            said.extend(
+                lane.workers
+                    .iter()
+                    .flat_map(|one| one.describe(self.by_hand)),
+            );
+            said.extend(lane.exchange.as_ref().and_then(Exchange::describe));
+        }
+        said
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["memory", "workers", "policy", "picks", "shares"]
+    }
+}
+
+impl Flow {
+    fn longest_queue(&self) -> u32 {
+        self.lanes.iter().map(|lane| lane.queued).max().unwrap_or(0)
+    }
+}
+
+fn requests(count: u32) -> String {
+    let plural = if count == 1 { "" } else { "s" };
+    format!("{} request{plural}", grouped(count.into()))
+}
+
+/// Sets the pieces of a line one after another, so that the narration can highlight one of them.
+/// Returns where the next piece would start.
+fn phrase(pen: &mut Pen, pieces: &[(&str, TextStyle)], mut at: Point) -> Point {
+    for (words, style) in pieces.iter().filter(|(words, _)| !words.is_empty()) {
+        at.x = pen.text(words, at, *style).right() + style.size * 0.3;
+    }
+    at
+}

@@ -1,0 +1,181 @@
+//! Inside the balancer: what its policy knows of each server, and which one it picks.
+
+use faultline_runtime::Scene;
+use faultline_view::Tone;
+use faultline_view::display::{Paint, Point, Rect};
+use faultline_view::mechanism::Pen;
+
+use super::Lane;
+use crate::service::policy::{Policy, Worker};
+use crate::service::process::BALANCER;
+use crate::service::{Member, Service, balancer};
+
+/// The balancer's entry for one server.
+pub struct Entry {
+    /// The figure that the policy goes by, if it has one.
+    reading: String,
+    /// The policy is looking at it: it is next, was picked last, or is one of two compared.
+    pub is_candidate: bool,
+    /// What the health checks have found, if it is bad news: in full, and in short.
+    pub health: Option<[&'static str; 2]>,
+    is_out: bool,
+}
+
+pub struct Routing {
+    policy: Policy,
+    /// One for each lane; none while the balancer is down.
+    pub entries: Vec<Entry>,
+    /// The lane that the arrow points at.
+    chosen: Option<usize>,
+    /// Whether that is the next pick. Where chance or a program decides, it is the last.
+    is_next: bool,
+    /// The lanes of the latest requests, oldest first.
+    picks: Vec<usize>,
+}
+
+impl Routing {
+    pub fn of(run: &Scene<Service>, members: &[Member]) -> Option<Self> {
+        let (balancer, policy) = (balancer(run)?, run.config().policy);
+        let (picker, workers) = (&balancer.picker, &balancer.workers);
+        let picks = run.system.picks.iter().copied();
+        let next = picker.peek(workers).map(|node| run.system.index(node));
+        let chosen = next.or(picks.clone().next_back());
+        let weights: f64 = workers.iter().map(|one| one.weight).sum();
+        let entry = |(index, member): (usize, &Member)| {
+            let is_chosen = chosen == Some(index);
+            let reading = |worker: &Worker| match policy {
+                Policy::RoundRobin if is_chosen => "next".to_owned(),
+                Policy::RoundRobin | Policy::None => String::new(),
+                Policy::Random => format!("1 in {}", workers.len()),
+                Policy::Weighted => format!("{:.0}%", worker.weight / weights * 100.0),
+                Policy::Adaptive if worker.cost_ms() < 1e3 => format!("{:.0} ms", worker.cost_ms()),
+                Policy::Adaptive => format!("{:.1} s", worker.cost_ms() / 1e3),
+                _ => format!("{} open", worker.active),
+            };
+            let worker = workers.iter().find(|one| one.node == member.id);
+            Entry {
+                reading: worker.map_or_else(|| "removed".to_owned(), reading),
+                is_candidate: is_chosen || picker.compared.contains(&Some(member.id)),
+                health: match balancer.missed(member.id) {
+                    0 => None,
+                    1 => Some(["missed a health check", "missed a check"]),
+                    _ => Some(["failed its health checks", "unhealthy"]),
+                },
+                is_out: worker.is_none(),
+            }
+        };
+        let known = if run.is_down(BALANCER) { &[] } else { members };
+        Some(Self {
+            policy,
+            entries: known.iter().enumerate().map(entry).collect(),
+            chosen: chosen.filter(|lane| *lane < known.len()),
+            is_next: next.is_some(),
+            picks: picks.collect(),
+        })
+    }
+
+    /// The policy's name, whom it picks, and the heading of its readings.
+    fn wording(&self) -> [&'static str; 3] {
+        match self.policy {
+            Policy::RoundRobin | Policy::None => ["Round robin", "each server in turn", "turn"],
+            Policy::Random => ["Random", "any server, with equal odds", "odds"],
+            Policy::Weighted => ["Weighted", "faster servers more often", "odds"],
+            Policy::LeastConnections => {
+                ["Least connections", "the least busy server", "connections"]
+            }
+            Policy::PowerOfTwo => [
+                "Power of two choices",
+                "the less busy of two",
+                "connections",
+            ],
+            Policy::Adaptive => ["Adaptive", "the lowest cost in latency and load", "cost"],
+            Policy::Custom => [
+                "Your program",
+                "the server that pick() returns",
+                "connections",
+            ],
+        }
+    }
+
+    /// The latest decision, such as "picked server 7 over 31".
+    pub fn decision(&self, lanes: &[Lane]) -> Option<String> {
+        let chosen = self.chosen?;
+        let mut entries = self.entries.iter().enumerate();
+        let rival = entries.position(|(lane, entry)| entry.is_candidate && lane != chosen);
+        let name = &lanes[chosen].name;
+        Some(match rival {
+            _ if self.is_next => format!("will pick server {name}"),
+            Some(rival) => format!("picked server {name} over {}", lanes[rival].name),
+            None => format!("picked server {name}"),
+        })
+    }
+
+    pub fn describe(&self, lanes: &[Lane]) -> Vec<String> {
+        let [name, rule, _] = self.wording();
+        let mut said = vec![format!("{name}: the load balancer picks {rule}.")];
+        said.extend(self.decision(lanes).map(|what| format!("It {what}.")));
+        for (entry, lane) in self.entries.iter().zip(lanes) {
+            if let Some([health, _]) = entry.health {
+                let removed = if entry.is_out { " and was removed" } else { "" };
+                said.push(format!("Server {} {health}{removed}.", lane.name));
+            }
+        }
+        said
+    }
+
+    /// Names the policy, and gives its rule where there is room.
+    pub fn paint_title(&self, row: Rect, pen: &mut Pen) {
+        let [name, rule, _] = self.wording();
+        let name = pen.text(name, row.at(0.0, 0.5), pen.body(Tone::Ink).bold());
+        let at = Point::new(name.right() + pen.unit * 0.5, row.center().y);
+        let wordings = [&format!("picks {rule}"), rule, ""];
+        pen.text_within(&wordings, at, pen.small(Tone::Muted), row.right() - at.x);
+    }
+
+    /// Fills the balancer's box with a row for each server.
+    pub fn paint_table(&self, lanes: &[Lane], within: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let title = pen.small(Tone::Ink).bold().centered();
+        let (head, rows) = within.inset(3.0, unit * 0.3).split_top(unit * 2.4);
+        let names = ["Load balancer", "Balancer"];
+        if !pen.shows("policy") || self.entries.is_empty() {
+            return pen.text_within(&names, within.center(), title, head.width);
+        }
+        pen.text_within(&names, head.at(0.5, 0.27), title, head.width);
+        let heading = pen.small(Tone::Muted).centered();
+        pen.text(self.wording()[2], head.at(0.5, 0.72), heading);
+        let pitch = rows.height / lanes.len() as f32;
+        for (index, (entry, lane)) in self.entries.iter().zip(lanes).enumerate() {
+            let row = Rect::new(rows.x, rows.y + index as f32 * pitch, rows.width, pitch);
+            if entry.is_candidate && !entry.is_out {
+                let tint = Some(Paint::new(lane.tone, 0.18));
+                pen.list.rect(row.inset(1.0, 0.5), unit * 0.3, tint, None);
+            }
+            let (left, right) = (row.at(0.0, 0.5), row.at(1.0, 0.5));
+            if self.chosen == Some(index) && !entry.is_out {
+                let tip = (right.moved(-unit * 0.25, 0.0), Point::new(1.0, 0.0));
+                pen.list.arrows([tip], unit * 0.6, lane.tone.into());
+            }
+            let name = pen.small(lane.tone).bold();
+            pen.text(&lane.name, left.moved(unit * 0.35, 0.0), name);
+            let style = pen.small(if entry.is_out { Tone::Bad } else { Tone::Ink });
+            pen.text(&entry.reading, right.moved(-unit * 1.1, 0.0), style.right());
+        }
+    }
+
+    /// The servers that got the latest requests, in order: this is where a policy's pattern shows.
+    pub fn paint_picks(&self, lanes: &[Lane], row: Rect, pen: &mut Pen) {
+        let label = pen.text("Latest picks", row.at(0.0, 0.5), pen.small(Tone::Muted));
+        let (left, pitch) = (label.right() + pen.unit * 0.5, pen.unit * 1.45);
+        let room = ((row.right() - left) / pitch) as usize;
+        let latest = &self.picks[self.picks.len().saturating_sub(room)..];
+        for (place, lane) in latest.iter().map(|pick| &lanes[*pick]).enumerate() {
+            let at = Point::new(left + (place as f32 + 0.5) * pitch, row.center().y);
+            let tint = Some(Paint::new(lane.tone, 0.2));
+            pen.list.circles([at], pitch * 0.46, tint, None);
+            let style = pen.scaled(0.0, lane.tone).bold().centered();
+            pen.text(&lane.name, at, style);
+        }
+        pen.reserve(row);
+    }
+}

@@ -1,0 +1,144 @@
+//! Remote procedure calls made by hand: the client's timeout, and how each call ended.
+
+use faultline_runtime::Scene;
+use faultline_runtime::panels::seconds;
+use faultline_view::display::{Point, Rect};
+use faultline_view::mechanism::{Callout, Pen, Side, Spot};
+use faultline_view::{Label, NodeStatus, Tone, TopologyNode};
+
+use super::phrase;
+use crate::service::picture::{
+    Question, SILENT_LATENCIES, last_questions, late_answer, request, status,
+};
+use crate::service::process::Body;
+use crate::service::{Member, Service};
+
+/// The latest call to a server, with any that were made at the same moment.
+#[derive(Default)]
+pub struct Exchange {
+    request: String,
+    /// The status, its meaning and what there is to add, such as "200", "OK", "in 0.6 s".
+    outcome: [String; 3],
+    has_failed: bool,
+}
+
+impl Exchange {
+    pub fn with(run: &Scene<Service>, member: &Member) -> Self {
+        let questions = last_questions(run, member);
+        let Some(first) = questions.first() else {
+            return Self::default();
+        };
+        let silent = run.config().latency.scaled(SILENT_LATENCIES);
+        let waited = run.now().since(first.asked);
+        let words = |words: [&str; 3]| words.map(str::to_owned);
+        let outcome = match &first.over {
+            _ if questions.len() > 1 => tally(&questions),
+            None if waited > silent => words(["silence", &format!("for {}", seconds(waited)), ""]),
+            None => words(["", "waiting", ""]),
+            Some((_, None)) => match late_answer(run, first) {
+                Some(_) => words(["silence", "→ late reply", ""]),
+                None => words(["silence", "→ timeout", ""]),
+            },
+            Some((took, Some(body))) => {
+                let [code, meaning] = status(body);
+                words([code, meaning, &format!("in {}", seconds(*took))])
+            }
+        };
+        let request = match questions.len() {
+            1 => request(&first.rpc),
+            many if questions.iter().all(|one| one.rpc == first.rpc) => {
+                format!("{many} × {}", request(&first.rpc))
+            }
+            many => format!("{many} calls at once"),
+        };
+        let has_failed = |one: &Question| matches!(one.over, Some((_, None | Some(Body::Refused))));
+        Self {
+            request,
+            outcome,
+            has_failed: questions.iter().any(has_failed),
+        }
+    }
+
+    pub fn describe(&self) -> Option<String> {
+        let (request, outcome) = (&self.request, self.outcome.join(" "));
+        let outcome = outcome.replace(" →", ", then a");
+        (!request.is_empty()).then(|| format!("The latest call, {request}: {}.", outcome.trim()))
+    }
+
+    /// Writes the call and its outcome on one or two lines.
+    pub fn paint(&self, within: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let style = pen.small(if self.has_failed {
+            Tone::Bad
+        } else {
+            Tone::Ink
+        });
+        let (quiet, bold) = (pen.small(Tone::Muted), style.bold());
+        let [code, meaning, more] = &self.outcome;
+        let needed = bold.width(code) + bold.width(meaning) + unit * 0.6;
+        let mut at = Point::new(within.x, within.y + unit * 0.65);
+        let is_stacked = within.height >= unit * 2.4;
+        let room = within.width - if is_stacked { 0.0 } else { needed + unit * 0.5 };
+        let verb = self.request.split(' ').next().unwrap_or_default();
+        let request = [&self.request, verb]
+            .into_iter()
+            .find(|words| quiet.width(words) <= room);
+        let asked = pen.text(request.unwrap_or_default(), at, quiet);
+        match is_stacked {
+            true => at.y += unit * 1.2,
+            false => at.x = asked.right() + unit * 0.5,
+        }
+        // A long value is left to the memory beneath.
+        let meaning = if needed <= within.width { meaning } else { "" };
+        let at = phrase(pen, &[(code, bold), (meaning, bold)], at);
+        pen.text_within(&[more, ""], at, quiet, within.right() - at.x);
+    }
+}
+
+/// How several calls ended, such as "1 × 200," and "2 × 404".
+fn tally(questions: &[Question]) -> [String; 3] {
+    let mut counts = [
+        ("200", 0),
+        ("404", 0),
+        ("503", 0),
+        ("timeout", 0),
+        ("open", 0),
+    ];
+    for question in questions {
+        let ending = match &question.over {
+            Some((_, Some(body))) => status(body)[0],
+            Some((_, None)) => "timeout",
+            None => "open",
+        };
+        for (name, count) in &mut counts {
+            *count += u32::from(*name == ending);
+        }
+    }
+    let counts = counts.iter().filter(|(_, count)| *count > 0);
+    let words: Vec<_> = counts
+        .map(|(name, count)| format!("{count} × {name}"))
+        .collect();
+    [String::new(), words.join(", "), String::new()]
+}
+
+/// Draws the timeout as a ring around the client, and takes its label over to keep it outside.
+pub fn paint_timeout(node: &mut TopologyNode, spot: &Spot, pen: &mut Pen) {
+    if node.status != NodeStatus::Up {
+        return;
+    }
+    let radius = spot.half.0 * 1.6;
+    let paper = Some(Tone::Paper.into());
+    pen.list.circles([spot.center], radius, paper, None);
+    pen.timer(
+        spot.center,
+        radius,
+        node.timer.take().unwrap_or(0.0),
+        Tone::Muted,
+    );
+    let take = std::mem::take::<Label>;
+    let label = Callout::new(Rect::around(spot.center, radius, radius), Side::Below)
+        .line(take(&mut node.label), pen.body(Tone::Ink).bold())
+        .line(take(&mut node.state), pen.small(Tone::Muted))
+        .line(take(&mut node.caption), pen.small(Tone::Bad));
+    pen.callout(label);
+}

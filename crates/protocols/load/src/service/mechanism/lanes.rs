@@ -1,0 +1,244 @@
+//! A small cluster: the client and the balancer on the left, and a lane for each server.
+
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+use faultline_view::{Label, Tone, Topology};
+
+use super::{Flow, LANES_MAX, Lane, calls, queue};
+
+/// The least height of a lane, and the height from which it has room for captions, in units.
+const LOWEST: f32 = 1.5;
+const CAPTIONED: f32 = 4.2;
+/// The height of a row of headings, in units.
+const HEADING: f32 = 1.5;
+
+pub fn fit(flow: &Flow, pen: &Pen) -> bool {
+    let count = flow.lanes.len();
+    count <= LANES_MAX && pen.area.height >= (count as f32 * LOWEST + HEADING) * pen.unit
+}
+
+/// Where the columns stand. It depends on the canvas and the parameters, never on the traffic.
+struct Columns {
+    client: f32,
+    /// Each of these is a left edge and a width; the width of one that is not shown is 0.
+    balancer: (f32, f32),
+    tray: (f32, f32),
+    inside: (f32, f32),
+    share: (f32, f32),
+    server: f32,
+    /// The client stands above the balancer rather than beside it.
+    is_stacked: bool,
+}
+
+impl Columns {
+    fn new(flow: &Flow, area: Rect, (radius, pitch): (f32, f32), pen: &Pen) -> Self {
+        let unit = pen.unit;
+        let width = |is_shown: bool, units: f32| if is_shown { units * unit } else { 0.0 };
+        let is_balanced = flow.routing.is_some();
+        let is_stacked = is_balanced && area.width < 31.0 * unit;
+        let client = width(!is_stacked, if flow.by_hand { 7.0 } else { 5.6 });
+        let balancer = width(is_balanced, if pen.is_narrow() { 7.0 } else { 7.8 });
+        // The status stands beneath the server, or beside it in a low lane.
+        let beside = match pitch >= CAPTIONED * unit {
+            true => (radius + unit * 0.9).max(unit * 2.9),
+            false => radius + unit * 6.0,
+        };
+        let free = area.width - client - balancer - radius - beside;
+        let least = width(flow.is_fifo, 6.0) + 13.0 * unit;
+        let has_inside = flow.lanes[0].workers.is_some() && pitch >= 3.4 * unit && free >= least;
+        let has_tray = flow.is_fifo || !has_inside;
+        let has_share = is_balanced && pen.shows("shares");
+        let has_share = has_share && (!has_inside || free >= least + 9.0 * unit);
+        let hops = if is_balanced && !is_stacked { 1.6 } else { 1.0 };
+        let weights = [
+            (true, if flow.by_hand { 3.0 } else { 1.5 } * hops),
+            (has_tray, 3.4),
+            (has_inside, if flow.by_hand { 3.6 } else { 4.4 }),
+            (has_share, if pitch < 2.6 * unit { 2.2 } else { 1.6 }),
+        ]
+        .map(|(is_shown, weight)| if is_shown { weight } else { 0.0 });
+        let mut widths = weights.map(|weight| free * weight / weights.iter().sum::<f32>());
+        // Text needs its room; on a narrow canvas the links give way.
+        let lack = (width(has_inside, 10.5) - widths[2]).max(0.0);
+        (widths[0], widths[2]) = (widths[0] - lack, widths[2] + lack);
+        let [links, tray, inside, share] = widths;
+        let first_hop = links * (hops - 1.0) / hops;
+        let server = area.x + client + balancer + links + tray + radius;
+        let gap = width(has_inside && has_share, 0.8);
+        Self {
+            client: area.x + if is_stacked { unit * 1.9 } else { client / 2.0 },
+            balancer: (area.x + client + first_hop, balancer),
+            tray: (server - radius - tray, (tray - unit * 0.55).max(0.0)),
+            inside: (server + beside, inside - gap),
+            share: (area.right() - share, share),
+            server,
+            is_stacked,
+        }
+    }
+}
+
+pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
+    let (unit, count) = (pen.unit, flow.lanes.len() as f32);
+    let mut area = pen.area;
+    let is_roomy = |area: Rect| area.height >= (count * (CAPTIONED + 0.2) + 2.0 * HEADING) * unit;
+    let mut title = None;
+    if let Some(routing) = &flow.routing {
+        if is_roomy(area) && pen.shows("picks") {
+            let (rest, row) = area.split_bottom(unit * HEADING);
+            routing.paint_picks(&flow.lanes, row, pen);
+            area = rest;
+        }
+        title = Some(area.split_top(unit * HEADING).0);
+        if is_roomy(area) || pen.is_narrow() && area.height >= (count + 2.0) * LOWEST * unit {
+            area = area.split_top(unit * HEADING).1;
+        }
+    }
+    let heading = if flow.by_hand && flow.routing.is_none() && !flow.is_fifo {
+        0.0
+    } else {
+        HEADING
+    };
+    let (headings, area) = area.split_top(unit * heading);
+    let pitch = area.height / count;
+    let is_captioned = pitch >= CAPTIONED * unit;
+    let radius = match is_captioned {
+        true => (pitch * 0.24).min(unit * 2.3).min(area.width * 0.05),
+        false => (pitch * 0.36).clamp(unit * 0.66, unit * 1.2),
+    };
+    let columns = Columns::new(flow, area, (radius, pitch), pen);
+    let row = |index: usize| Rect::new(area.x, area.y + index as f32 * pitch, area.width, pitch);
+    let lift = if is_captioned && count > 1.0 {
+        unit * 0.6
+    } else {
+        0.0
+    };
+    let middle = area.center().y - lift;
+
+    let first = cluster.nodes.len() - flow.lanes.len();
+    let mut places = vec![Point::new(columns.client, middle); first];
+    places.extend(
+        (0..flow.lanes.len()).map(|at| Point::new(columns.server, row(at).center().y - lift)),
+    );
+    let mut layout = ClusterLayout::at(&cluster, pen, area, &places, radius.max(unit * 0.8));
+    let half = radius.clamp(unit * 1.4, unit * 1.9);
+    layout.spots[0].half = (half, half * 0.75);
+    let mut table = area;
+    if flow.routing.is_some() {
+        let room = area.height - if columns.is_stacked { unit * 4.5 } else { 0.0 };
+        let rows = if pen.shows("policy") { count } else { 0.0 };
+        let height = (unit * 3.0 + rows * (pitch * 0.3).clamp(unit * 1.5, unit * 2.2)).min(room);
+        let (x, width) = columns.balancer;
+        let drop = if columns.is_stacked { unit * 2.0 } else { 0.0 };
+        table = Rect::new(x, middle + drop - height / 2.0, width, height).kept_within(area);
+        layout.spots[1].fill(table);
+        cluster.nodes[1].label = Label::default();
+    }
+    if columns.is_stacked {
+        let spot = &mut layout.spots[0];
+        spot.center = Point::new(table.center().x, headings.y + unit * 3.6);
+        spot.side = Side::Above;
+        let node = &mut cluster.nodes[0];
+        node.label = format!("Client, {}", node.state).into();
+        node.state = Label::default();
+    } else if flow.by_hand {
+        calls::paint_timeout(&mut cluster.nodes[0], &layout.spots[0], pen);
+    }
+    for (index, lane) in flow.lanes.iter().enumerate() {
+        let spot = &mut layout.spots[first + index];
+        spot.half = (radius, radius);
+        spot.side = if is_captioned {
+            Side::Below
+        } else {
+            Side::Right
+        };
+        let (x, width) = columns.tray;
+        let height = (radius * 1.1).max(unit * 1.25);
+        let tray = Rect::new(x, spot.center.y - height / 2.0, width, height);
+        spot.tray = (width > 0.0).then_some(tray);
+        if radius < unit {
+            // Neighbouring arcs would run into each other.
+            cluster.nodes[first + index].timer = None;
+        }
+        if columns.share.1 > 0.0 && lane.share > 0.0 {
+            let route = layout.route(1, (first + index) as u32);
+            let stream = Stroke::new(lane.tone, lane.share * unit * 1.3).faded(0.16);
+            pen.list.segments(route, stream);
+        }
+    }
+    layout.paint(&cluster, pen);
+
+    for (index, lane) in flow.lanes.iter().enumerate() {
+        let (spot, row) = (layout.spots[first + index], row(index));
+        if let Some(tray) = spot.tray {
+            queue::paint_tray(lane, tray, pen);
+            let entry = flow.routing.as_ref().and_then(|one| one.entries.get(index));
+            let (width, height) = (tray.width - unit * 0.7, row.bottom() - tray.bottom());
+            if height >= unit * 1.35 {
+                let caption = Rect::new(tray.x, tray.bottom(), width, height);
+                queue::paint_caption(lane, entry.and_then(|entry| entry.health), caption, pen);
+            }
+        }
+        if let (x, width @ 1.0..) = columns.share {
+            let place = Rect::new(x, spot.center.y - pitch / 2.0, width, pitch);
+            queue::paint_share(lane, place, pen);
+        }
+        if let (x, width @ 1.0..) = columns.inside {
+            let height = (pitch - unit * 0.4).min(unit * if count > 1.0 { 11.0 } else { 24.0 });
+            let place = Rect::new(x, row.center().y - height / 2.0, width, height);
+            paint_inside(lane, place, pen);
+        }
+    }
+    let queue = if flow.is_fifo { "Queue" } else { "In progress" };
+    let workers = if flow.by_hand { "" } else { "Workers" };
+    for (words, (x, width)) in [
+        (queue, columns.tray),
+        (workers, columns.inside),
+        ("Share", columns.share),
+    ] {
+        if width > 0.0 && headings.height > 0.0 {
+            let at = Point::new(x, headings.center().y);
+            pen.text(words, at, pen.small(Tone::Muted));
+        }
+    }
+    if let (Some(routing), Some(mut title)) = (&flow.routing, title) {
+        if title.y == headings.y {
+            let end = if columns.tray.1 > 0.0 {
+                columns.tray.0
+            } else {
+                columns.inside.0
+            };
+            title.width = end - title.x - unit * 0.5;
+        }
+        routing.paint_title(title, pen);
+        routing.paint_table(&flow.lanes, table, pen);
+    }
+}
+
+/// A panel beside the server, with its workers and either its latest call or its cores.
+fn paint_inside(lane: &Lane, panel: Rect, pen: &mut Pen) {
+    let (unit, Some(workers)) = (pen.unit, &lane.workers) else {
+        return;
+    };
+    pen.panel(panel);
+    pen.reserve(panel);
+    let margin = (panel.height * 0.04).clamp(2.0, unit * 0.6);
+    let inner = panel.inset(unit * 0.4, margin);
+    let Some(exchange) = &lane.exchange else {
+        let (line, rest) = inner.split_top((inner.height * 0.14).clamp(unit * 1.3, unit * 2.2));
+        workers.paint_cores(line.inset(2.0, 0.0), lane.tone, pen);
+        return workers.paint(rest, lane.tone, false, pen);
+    };
+    let is_narrow = inner.width < 17.0 * unit && inner.height >= 4.4 * unit;
+    let lines = if is_narrow || !pen.shows("memory") {
+        2.6
+    } else {
+        1.4
+    };
+    let (mut head, rest) = inner.split_top(unit * lines);
+    if pen.shows("memory") {
+        workers.paint(rest, lane.tone, true, pen);
+    } else {
+        head.y = inner.center().y - head.height / 2.0;
+    }
+    exchange.paint(head.inset(2.0, 0.0), pen);
+}

@@ -1,0 +1,56 @@
+//! The service's playground. Requests are heavy and messages slow, so that each can be followed.
+
+use faultline_runtime::{Playground, Scenario};
+
+/// Parameters, after those that make the traffic watchable.
+macro_rules! watchable {
+    ($($more:expr),*) => {
+        &[("latency", "200ms"), ("load_factor", "34"), ("discipline", "fifo"), $($more),*]
+    };
+}
+
+pub const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: watchable![
+                ("policy", "round-robin"),
+                ("rate", "4"),
+                ("demand", "exponential")
+            ],
+            ..Scenario::titled("Three equal servers")
+        },
+        Scenario {
+            params: watchable![
+                ("policy", "round-robin"),
+                ("rate", "3"),
+                ("slow_node", "3"),
+                ("slow_load_factor", "37")
+            ],
+            ..Scenario::titled("One slow server")
+        },
+        Scenario {
+            params: watchable![("policy", "least-connections"), ("rate", "3")],
+            commands: &[(4_000, "crash 2"), (14_000, "restart 2")],
+            ..Scenario::titled("A server crashes and returns")
+        },
+        Scenario {
+            params: watchable![
+                ("policy", "power-of-two"),
+                ("nodes", "40"),
+                ("rate", "60"),
+                ("demand", "exponential")
+            ],
+            ..Scenario::titled("Power of two choices, 40 servers")
+        },
+        Scenario {
+            params: &[("phase", "3"), ("latency", "200ms")],
+            ..Scenario::titled("More workers than cores")
+        },
+    ],
+    params: &["policy", "rate"],
+    actions: &[
+        ("Add a server", "add"),
+        ("Send a request", "put user_1 Alice"),
+    ],
+    speed: 1.0,
+};

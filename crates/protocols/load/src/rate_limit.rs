@@ -269,11 +269,12 @@ impl System for RateLimit {
         }
     }
 
-    /// A restart resets every gate, and the level lines show it at once.
+    /// Keeps the traces true: a crash loses what waits, and a restart resets every gate.
     fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
-        if let Fault::Restart { node: SERVER, .. } = fault {
+        if let Fault::Crash { node: SERVER } | Fault::Restart { node: SERVER, .. } = fault {
             let (now, server) = (run.world.clock_of(SERVER), server(&run.world));
             for (id, history) in (1..).map(NodeId).zip(&mut run.system.histories) {
+                history.drop_waiting(now);
                 history.follow(now, server.gate(id));
             }
         }

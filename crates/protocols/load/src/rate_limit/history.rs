@@ -58,6 +58,12 @@ impl History {
         }
     }
 
+    /// The server has crashed, so the requests that still waited will never be served.
+    pub fn drop_waiting(&mut self, now: Time) {
+        self.decisions
+            .retain(|(at, one)| !matches!(one, Decision::Pass { wait } if *at + *wait > now));
+    }
+
     /// The level from the last request up to a moment.
     fn corners(&self, to: Time) -> Vec<(Time, f64)> {
         let bends = self.gate.bends(self.at, to).into_iter();

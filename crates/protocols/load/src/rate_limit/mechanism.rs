@@ -30,6 +30,7 @@ pub(super) struct Limiter {
     gauges: Vec<Gauge>,
     traces: Vec<Trace>,
     axis: Axis,
+    is_custom: bool,
 }
 
 pub(super) fn build(run: &Scene<RateLimit>) -> (Topology, Limiter) {
@@ -46,6 +47,7 @@ pub(super) fn build(run: &Scene<RateLimit>) -> (Topology, Limiter) {
         gauges: ids().take(gates).map(|id| Gauge::of(run, id)).collect(),
         traces: ids().map(|id| Trace::of(run, id, &axis)).collect(),
         axis,
+        is_custom: settings.algorithm == Algorithm::Custom,
     };
     let cluster = ClusterView::of(run)
         .nodes(|id| Some(node(run, id)))
@@ -70,9 +72,14 @@ pub(super) fn interest(run: &Scene<RateLimit>, flight: &Flight<'_, Message>) -> 
     }
 }
 
+/// A window's length, such as "1 s".
+fn window_words(settings: &Settings) -> String {
+    seconds(settings.quota.window()).replace(".0 ", " ")
+}
+
 fn title(settings: &Settings) -> [String; 3] {
     let (capacity, rate) = (settings.capacity, settings.refill);
-    let window = settings.quota.window();
+    let window = window_words(settings);
     let bucket = |verb| {
         let full = format!("capacity {capacity}, {verb} {rate} per second");
         [full, format!("holds {capacity}, {verb} {rate}/s")]
@@ -80,10 +87,10 @@ fn title(settings: &Settings) -> [String; 3] {
     let [full, short] = match settings.algorithm {
         Algorithm::TokenBucket => bucket("refills"),
         Algorithm::LeakyBucket => bucket("drains"),
-        Algorithm::Custom => ["allow(client, now) decides", "decides"].map(str::to_owned),
+        Algorithm::Custom => ["decides on each request", "decides"].map(str::to_owned),
         _ => [
-            format!("{capacity} requests per window of {}", seconds(window)),
-            format!("{capacity} per {}", seconds(window)),
+            format!("{capacity} requests per window of {window}"),
+            format!("{capacity} per {window}"),
         ],
     };
     let name = match settings.algorithm {
@@ -138,8 +145,12 @@ impl Diagram for Limiter {
         let (unit, count) = (pen.unit, self.traces.len());
         let (title, area) = pen.area.split_top(unit * 1.6);
         let [name, full, short] = &self.title;
-        let name = pen.text(name, title.at(0.0, 0.45), pen.body(Tone::Ink).bold());
-        let at = Point::new(name.right() + unit * 0.5, title.at(0.0, 0.45).y);
+        let mut at = title.at(0.0, 0.45);
+        // Word by word, so that the narration can highlight one.
+        for word in name.split(' ') {
+            at.x = pen.text(word, at, pen.body(Tone::Ink).bold()).right() + unit * 0.28;
+        }
+        at.x += unit * 0.2;
         pen.text_within(
             &[full, short, ""],
             at,
@@ -155,7 +166,7 @@ impl Diagram for Limiter {
                 None,
             ),
             (true, true) => {
-                let width = (area.width * 0.5).max((area.width * 0.6).min(unit * 24.0));
+                let width = (area.width * 0.5).max((area.width * 0.58).min(unit * 26.0));
                 let (nodes, traces) = area.split_left(width);
                 (
                     nodes.split_bottom(unit * 0.3).0,
@@ -178,12 +189,12 @@ impl Diagram for Limiter {
         let is_shared = self.gauges.len() == 1;
         for (gauge, trace) in self.gauges.iter().zip(&self.traces) {
             let whose = if is_shared {
-                "all clients together"
+                "clients together"
             } else {
                 trace.client
             };
             said.push(format!(
-                "For {}: {}.",
+                "For the {}: {}.",
                 whose.to_lowercase(),
                 gauge.describe()
             ));
@@ -201,7 +212,7 @@ impl Limiter {
     /// The clients in a column, and the server as a box with their gauges in it.
     fn paint_nodes(&self, cluster: &Topology, area: Rect, is_beside: bool, pen: &mut Pen) {
         let (unit, count) = (pen.unit, self.traces.len());
-        let width = (area.width * 0.44).max(unit * 11.6);
+        let width = (area.width * 0.44).max((area.width * 0.55).clamp(unit * 11.6, unit * 13.6));
         let server = area.split_right(width).1.inset(1.0, 1.0);
         let (heading, rows) = server.split_top(unit * 1.4);
         // The rows end where the traces' do, above the time axis.
@@ -239,13 +250,14 @@ impl Limiter {
         layout.paint(&cluster, pen);
 
         let names: &[&str] = match self.gauges.len() {
+            _ if self.is_custom => &["Server: calls allow()", "Server"],
             1 => &["Server: one limit for all", "Server"],
             _ => &["Server: a limit per client", "Server"],
         };
         let is_down = cluster.nodes[0].status == NodeStatus::Down;
         let style = pen.small(Tone::Ink).bold().centered();
         let names = &names[usize::from(is_down)..];
-        pen.text_within(names, heading.at(0.5, 0.6), style, heading.width - 6.0);
+        pen.text_within(names, heading.at(0.5, 0.6), style, heading.width - 10.0);
         for (index, gauge) in self.gauges.iter().enumerate() {
             let cell = row(rows, index, self.gauges.len()).inset(unit * 0.4, 0.0);
             if index > 0 {

@@ -8,7 +8,7 @@ use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::*;
 use faultline_view::{Label, Tone, View};
 
-use super::limiter::Decision;
+use super::limiter::{Algorithm, Decision};
 use super::mechanism::{self, PASSED};
 use super::process::{Node, SERVER};
 use super::{RateLimit, client_title, clients, tally};
@@ -16,6 +16,8 @@ use super::{RateLimit, client_title, clients, tally};
 /// So many windows are shown, in so many moments.
 const SHOWN_WINDOWS: f64 = 1.5;
 const MOMENTS: u32 = 22;
+/// Coins are stacked in so many columns, which divide a window evenly.
+const STACKS: u32 = 12;
 /// So many rows of dots need room at most, each this part of it.
 const ROWS_MAX: u32 = 10;
 const ROW: f32 = 0.3;
@@ -63,11 +65,11 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
 fn headline(run: &Scene<RateLimit>) -> Block {
     let most = highest(run, None, 2);
     if most >= run.config().capacity {
-        return figure(most.to_string()).and("got through\nat once");
+        return figure(most.to_string()).and("passed\nat once");
     }
     let tallies = clients(run).map(|(name, _)| tally(run, &name));
     let [sent, allowed, _] = tallies.max_by_key(|[sent, ..]| *sent).unwrap_or_default();
-    figure(grouped(allowed)).and(format!("of {} requests\ngot through", grouped(sent)))
+    figure(grouped(allowed)).and(format!("of {}\npassed", grouped(sent)))
 }
 
 /// The moments shown, of equal length, the last of which is now: when the first begins and how long
@@ -117,7 +119,7 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
     });
     let rows: Vec<_> = rows.collect();
     let full = rows.iter().flat_map(|(title, counts, id)| {
-        let heading = row([title.clone(), counts.clone()]).gap(0.6);
+        let heading = row([title.clone(), counts.clone()]).gap(0.6).wraps();
         [heading, coins(run, *id)]
     });
     let totals = || {
@@ -134,23 +136,32 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
 /// A client's requests that passed, stacked at the moment they did. Those that had to wait are
 /// hollow.
 fn coins(run: &Scene<RateLimit>, client: NodeId) -> Block {
-    let (from, length) = moments(run);
-    let mut counts = [[0; 2]; MOMENTS as usize];
+    let window = run.config().quota.window().as_secs_f64();
+    let length = window * SHOWN_WINDOWS / f64::from(STACKS);
+    let stack_of = |seconds: f64| (seconds / length) as u64;
+    let first = stack_of(run.clock_of(SERVER).as_secs_f64()).saturating_sub(u64::from(STACKS) - 1);
+    let mut counts = [[0; 2]; STACKS as usize];
     for (at, decision) in &run.system.history(client).decisions {
-        let place = (at.as_secs_f64() - from) / length;
-        if let (Decision::Pass { wait }, 0.0..) = (decision, place) {
-            let place = (place as usize).min(counts.len() - 1);
-            counts[place][usize::from(*wait > Span::ZERO)] += 1;
+        if let Decision::Pass { wait } = decision
+            && let Some(place) = stack_of(at.as_secs_f64()).checked_sub(first)
+            && let Some(stack) = counts.get_mut(place as usize)
+        {
+            stack[usize::from(*wait > Span::ZERO)] += 1;
         }
     }
-    let at = |moment: u32| from + length * f64::from(moment);
-    let stacks = (0..).zip(counts).filter(|(_, counts)| *counts != [0; 2]);
-    let stacks = stacks.map(|(moment, [at_once, waited])| {
+    let has_boundaries = run.config().algorithm == Algorithm::FixedWindow;
+    let per_window = (f64::from(STACKS) / SHOWN_WINDOWS) as u64;
+    let mut spans = Vec::new();
+    for (place, [at_once, waited]) in (0..).zip(counts) {
+        let at = place as f64;
+        if has_boundaries && (first + place).is_multiple_of(per_window) {
+            spans.push((at - 0.04, at + 0.04, space().filled(Tone::Muted)));
+        }
         let groups = [group(at_once, PASSED), group(waited, PASSED).hollow()];
-        (at(moment), at(moment + 1), dots(groups))
-    });
+        spans.push((at, at + 1.0, dots(groups)));
+    }
     let height = highest(run, Some(client), 1).clamp(1, ROWS_MAX) as f32;
-    track(from, at(MOMENTS), stacks.collect::<Vec<_>>())
+    track(0.0, STACKS.into(), spans)
         .underlined(Tone::Muted, Line::Thin)
         .high(height * ROW + 0.2)
 }

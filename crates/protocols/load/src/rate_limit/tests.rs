@@ -7,6 +7,8 @@ use faultline_testing::seeds;
 
 use super::RateLimit;
 
+mod mechanism;
+
 const ALGORITHMS: [&str; 5] = [
     "token-bucket",
     "leaky-bucket",
@@ -74,7 +76,7 @@ fn a_leaky_bucket_makes_what_passes_wait() {
     let leaky = run("algorithm=leaky-bucket", "", "20s");
     assert!(number(&leaky, "latency_ms_p95") > 750.0);
     assert!(number(&run("", "", "20s"), "latency_ms_p95") < 31.0);
-    expect_said(&leaky, &["4.3 of 5 queued"]);
+    expect_said(&leaky, &["For the greedy user: 4 waiting"]);
 }
 
 #[test]

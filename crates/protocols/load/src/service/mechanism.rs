@@ -20,7 +20,7 @@ use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 use super::picture::{given_up, request};
 use super::process::{CLIENT, Message};
 use super::settings::Pace;
-use super::{Member, Service, client};
+use super::{Member, Service, balancer as balancer_of, client};
 use balancer::Routing;
 use calls::Exchange;
 use workers::Workers;
@@ -30,6 +30,9 @@ const LANES_MAX: usize = 12;
 /// Of a larger cluster, only the first servers are drawn.
 const DRAWN_MAX: usize = 100;
 
+/// A health check, and its reply.
+const HEALTH: [&str; 2] = ["health check", "healthy"];
+
 /// One server.
 struct Lane {
     name: Label,
@@ -38,6 +41,8 @@ struct Lane {
     queued: u32,
     /// Those of them whose caller has timed out.
     abandoned: u32,
+    /// All of its requests, served or waiting.
+    active: u32,
     share: f32,
     /// None where the queue tells the whole story.
     workers: Option<Workers>,
@@ -78,6 +83,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
             tone: Tone::Series(if is_few { index as u8 % 6 } else { 0 }),
             queued,
             abandoned,
+            active: one.active(),
             share: one.share as f32,
             workers: shows_workers.then(|| Workers::of(run, one)),
             exchange: (by_hand && is_few).then(|| Exchange::with(run, one)),
@@ -99,7 +105,10 @@ pub(super) fn interest(run: &Scene<Service>, flight: &Flight<'_, Message>) -> In
     let is_by_hand = |number| client(run).calls.get(number).is_some_and(|one| one.by_hand);
     match flight.message {
         _ if flight.from.max(flight.to).index() >= drawn => Interest::None,
-        Message::Check { .. } | Message::Alive { .. } => Interest::Routine,
+        Message::Check { .. } | Message::Alive { .. } => match balancer_of(run) {
+            Some(one) if one.workers.len() > LANES_MAX => Interest::None,
+            _ => Interest::Routine,
+        },
         _ if settings.arrivals == Pace::None => Interest::Notable,
         Message::Request(one) if flight.from == CLIENT && is_by_hand(one.number) => {
             Interest::Notable
@@ -133,8 +142,8 @@ fn cluster(run: &Scene<Service>, members: &[Member], lanes: &[Lane]) -> Topology
             404 => MessageStyle::reply("404 Not Found").tone(tone(reply.node)),
             _ => MessageStyle::reply("503 Unavailable").tone(Tone::Bad),
         },
-        Message::Check { .. } => MessageStyle::request("health check").tone(Tone::Muted),
-        Message::Alive { .. } => MessageStyle::reply("healthy").tone(Tone::Muted),
+        Message::Check { .. } => MessageStyle::request(HEALTH[0]).tone(Tone::Muted),
+        Message::Alive { .. } => MessageStyle::reply(HEALTH[1]).tone(Tone::Muted),
     };
     let hub = NodeId(first.0 - 1);
     let view = ClusterView::of(run).nodes(node).messages(style);
@@ -151,7 +160,7 @@ fn client_node(run: &Scene<Service>) -> TopologyNode {
     let state = match (settings.arrivals, left) {
         (_, Some(left)) => format!("timeout in {:.1} s", left.as_secs_f64()),
         (Pace::None, None) => format!("timeout: {}", seconds(settings.timeout)),
-        _ => settings.traffic().replace(" requests", ""),
+        _ => settings.traffic().replace("requests/", "req/"),
     };
     let caption = match run.counter("timeouts") {
         0 => String::new(),
@@ -179,8 +188,12 @@ fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNo
     };
     let station = &member.server.station;
     let first = station.serving(0, run.own_time(id)).next();
-    let first = first.filter(|_| !member.down && lane.workers.is_none());
+    // The arc shows the work that is left, if the worker is serving just one request.
+    let is_alone = !member.down && station.load(0) == 1;
+    let first = first.filter(|_| is_alone && lane.workers.is_none());
+    let is_only = run.node_count() == settings.first_server().0 + 1;
     TopologyNode {
+        role: if is_only { "Server" } else { "" }.into(),
         tone: lane.tone,
         state: state.into(),
         filled: member.active() > 0,
@@ -195,6 +208,11 @@ impl Diagram for Flow {
         // The queues here also show which requests have timed out, so they replace the plain ones.
         let mut cluster = cluster.clone();
         cluster.nodes.iter_mut().for_each(|node| node.queue = None);
+        // Health checks leave all at once, so they only show once they have fanned out.
+        let shows_health = pen.shows("health") && self.servers <= LANES_MAX;
+        cluster
+            .messages
+            .retain(|one| !HEALTH.contains(&&*one.name) || shows_health && one.progress > 0.0);
         if lanes::fit(self, pen) {
             lanes::paint(self, cluster, pen);
         } else {
@@ -206,8 +224,11 @@ impl Diagram for Flow {
         let routing = self.routing.as_ref();
         let mut said = routing.map_or_else(Vec::new, |routing| routing.describe(&self.lanes));
         if self.servers > LANES_MAX {
-            let (drawn, longest) = (self.lanes.len(), self.longest_queue());
-            said.push(format!("The longest of {drawn} queues holds {longest}."));
+            let (drawn, longest) = (self.lanes.len(), self.most_active());
+            said.push(format!(
+                "The busiest of {drawn} servers has {}.",
+                requests(longest)
+            ));
             return said;
         }
         for lane in &self.lanes {
@@ -231,13 +252,13 @@ impl Diagram for Flow {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        &["memory", "workers", "policy", "picks", "shares"]
+        &["memory", "workers", "policy", "picks", "shares", "health"]
     }
 }
 
 impl Flow {
-    fn longest_queue(&self) -> u32 {
-        self.lanes.iter().map(|lane| lane.queued).max().unwrap_or(0)
+    fn most_active(&self) -> u32 {
+        self.lanes.iter().map(|lane| lane.active).max().unwrap_or(0)
     }
 }
 

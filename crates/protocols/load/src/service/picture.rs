@@ -155,7 +155,7 @@ struct Rows<'a> {
 }
 
 impl Rows<'_> {
-    fn row(&mut self, index: usize, one: &Member, questions: &[Question]) -> [Block; 3] {
+    fn row(&mut self, index: usize, one: &Member, questions: &[Question]) -> [Block; 2] {
         let way = self.run.config().latency.as_secs_f64();
         let (tone, name) = (tone(index), &one.name);
         let (you, there) = (format!("you {name}"), format!("at {name}"));
@@ -184,7 +184,10 @@ impl Rows<'_> {
             if let Some((_, Some(body))) = &question.over {
                 let answer = link((there.clone(), way), (you.clone(), ends));
                 self.link(answer.line(Line::Thick).tone(tone));
-                let words = status(body).join(" ");
+                let words = match status(body) {
+                    ["200", words] => words.to_owned(),
+                    [code, _] => code.to_owned(),
+                };
                 match said.iter_mut().find(|(other, _)| *other == words) {
                     Some((_, times)) => *times += 1,
                     None => said.push((words, 1)),
@@ -217,10 +220,11 @@ impl Rows<'_> {
         };
         let said: Vec<_> = said.iter().map(times).collect();
         let outcome = match value.1 {
-            "" => text(said.join("\n")).tone(tone),
-            words => text(words),
+            "" => said.join(", "),
+            words => words.to_owned(),
         };
-        let title = text(format!("Server {name}")).strong();
+        let title = text(format!("Server {name}:")).strong();
+        let title = title.and(format!(" {outcome}"));
         let lanes = [
             track(0.0, self.to, above).named(you).high(1.0),
             track(0.0, self.to, [(way, way, machine)])
@@ -228,7 +232,7 @@ impl Rows<'_> {
                 .high(1.0),
         ];
         let head = column([title, figure(value.0)]).gap(0.1);
-        [head, column(lanes).gap(0.0).wide(1.0), outcome]
+        [head.wide(0.6), column(lanes).gap(0.0).wide(1.0)]
     }
 
     fn link(&mut self, link: Link) {
@@ -303,15 +307,12 @@ fn batch(run: &Scene<Service>) -> View {
         _ => text(words).high(idle as f32).soft().wide(1.0),
     };
     let bars = column(bars).gap(0.08).high(busy.max(1) as f32);
-    let until = if batch.len() == 1 {
-        "until it is answered"
-    } else {
-        "until each is answered"
-    };
+    let latency = column([figure(seconds(median)), text("latency")]).gap(0.0);
     View {
-        headline: figure(seconds(median)).and(until),
         legend: text("Each bar is a request; its height is its share of the machine."),
-        stage: Picture::new(column([bars, words]).gap(0.2)),
+        stage: Picture::new(
+            row([latency.wide(0.3), column([bars, words]).gap(0.2).wide(1.0)]).gap(0.5),
+        ),
         ..View::default()
     }
 }
@@ -400,7 +401,8 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
         shown.truncate(LONGEST_SHOWN);
     }
     let home = |(index, one): &(usize, &Member)| {
-        let (tone, active) = (tone(*index), one.active());
+        let tone = tone(if all > ROWS_MAX { 0 } else { *index });
+        let active = one.active();
         let people = match one.down {
             true => dots([]).hatched(Tone::Bad).outlined(Tone::Bad),
             false => {
@@ -422,24 +424,26 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
             text(one.name.clone()).strong().tone(tone).centred(),
         ]
     };
-    let more = (all > shown.len()).then(|| {
-        let peaks = members.iter().map(|one| one.server.peak);
-        text(format!(
-            "Longest queue so far: {}",
-            peaks.max().unwrap_or(0)
-        ))
-        .strong()
-    });
     let heads = ["waiting", "", "server"].map(|words| text(words).size(TextSize::Small).quiet());
     let homes: Vec<[Block; 3]> = [heads].into_iter().chain(shown.iter().map(home)).collect();
     let rows = (0..3).map(|row| homes.iter().map(move |home| home[row].clone()));
     let boxes = grid(rows).gap(0.3).high(1.0);
     let latencies = run.system.latencies.percentiles();
     let headline = latencies.map(|latencies| {
-        figure(seconds(latencies.p95))
-            .and("p95 latency")
-            .strong()
-            .and(format!("\nmedian {}", seconds(latencies.p50)))
+        let p95 = seconds(latencies.p95);
+        if all > shown.len() {
+            let peak = members.iter().map(|one| one.server.peak).max();
+            let peak = figure(grouped(peak.unwrap_or(0).into()));
+            return peak
+                .and("longest queue")
+                .strong()
+                .and(format!("\np95 latency {p95}"));
+        }
+        let rest = match run.counter("timeouts") {
+            0 => format!("\nmedian {}", seconds(latencies.p50)),
+            count => format!("\n{} timed out", grouped(count)),
+        };
+        figure(p95).and("p95 latency").strong().and(rest)
     });
     View {
         headline: headline.unwrap_or_default(),
@@ -449,7 +453,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
             text("×").strong().tone(Tone::Bad),
             text("has given up"),
         ]),
-        stage: Picture::new(column([boxes].into_iter().chain(more)).gap(0.4)),
+        stage: Picture::new(boxes),
         ..View::default()
     }
 }

@@ -7,6 +7,8 @@ use faultline_sim::Time;
 
 use super::{Service, members};
 
+mod mechanism;
+
 fn run(set: &str, commands: &str, until: &str) -> Lab {
     testing::play::<Service>(set, commands, until, 42)
 }
@@ -159,7 +161,13 @@ fn a_killed_node_is_taken_out_and_comes_in_again() {
     let mut lab = run("", "5s crash 2; 22s restart 2", "20s");
     let gone = numbers(&lab, ["nodes_in", "node.2.share_percent"]);
     assert_eq!(gone, [2.0, 0.0], "{}", replay(&lab));
-    expect_said(&lab, &["2 is down.", "gets 52 %.\ngets 0 %.\ngets 48 %."]);
+    expect_said(
+        &lab,
+        &[
+            "Server 2 failed its health checks and was removed.",
+            "gets 52% of the traffic",
+        ],
+    );
     // Until then requests went there and had no answer.
     let lost = number(&lab, "timeouts");
     assert!((20.0..=80.0).contains(&lost), "{lost}");
@@ -182,7 +190,10 @@ fn an_added_node_takes_its_share() {
     let lab = run("", "5s add; 6s add", "30s");
     let [nodes, share] = numbers(&lab, ["nodes_in", "node.5.share_percent"]);
     assert!(nodes == 5.0 && (share - 20.0).abs() < 6.0, "{share}");
-    expect_said(&lab, &["5 1 in line.", "gets 20 %.\ngets 19 %."]);
+    expect_said(
+        &lab,
+        &["Server 5 has 1 request waiting, and gets 19% of the traffic."],
+    );
     // The journey's one node is 2; those that follow are 1 and 3.
     let names = run("phase=1", "1s add; 2s add", "3s").node_names();
     assert_eq!(names.join(" "), "client 2 1 3");
@@ -260,5 +271,5 @@ fn a_thousand_nodes_bear_ten_thousand_requests_a_second() {
     assert_eq!(numbers(&lab, ["refused", "timeouts"]), [0.0; 2]);
     let (count, bytes) = lab.checkpoint_size();
     assert!(bytes / count.max(1) < 3_000_000, "{bytes}");
-    expect_said(&lab, &["and 988 more machines with fewer in line"]);
+    expect_said(&lab, &["longest queue"]);
 }

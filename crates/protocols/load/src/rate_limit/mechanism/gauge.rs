@@ -6,7 +6,7 @@ use faultline_view::Tone;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 
-use super::{PASSED, TOKEN};
+use super::{PASSED, TOKEN, window_words};
 use crate::rate_limit::limiter::{Algorithm, Decision};
 use crate::rate_limit::process::SERVER;
 use crate::rate_limit::{RateLimit, server};
@@ -67,10 +67,10 @@ impl Gauge {
                 // The request that left last holds its slot until the next one may leave.
                 let waiting = (libm::ceil(level) - 1.0).max(0.0);
                 gauge.count = format!("{waiting} waiting");
-                gauge.next = ["nothing to drain", "idle"].map(str::to_owned);
-                if level > 0.0 {
+                gauge.next = ["nothing to drain", "empty"].map(str::to_owned);
+                if waiting > 0.0 {
                     gauge.wait(
-                        ["next slot", "slot"],
+                        ["next leaves", "next"],
                         (level - waiting) * interval,
                         interval,
                     );
@@ -111,6 +111,7 @@ impl Gauge {
             }
             Algorithm::Custom => {
                 gauge.count = format!("{level:.0} passed");
+                let window = window_words(settings);
                 gauge.next = [format!("in the last {window}"), format!("in {window}")];
             }
         }
@@ -135,7 +136,7 @@ impl Gauge {
             let height = (cell.height - unit * 3.2)
                 .min(cell.width * 0.56)
                 .min(unit * 9.0);
-            let vessel = Rect::around(cell.center(), height * 0.7, height / 2.0);
+            let vessel = Rect::around(cell.center(), height * 0.75, height / 2.0);
             let line = |y: f32| Rect::new(cell.x, y, cell.width, unit * 1.4);
             (
                 vessel,
@@ -143,12 +144,12 @@ impl Gauge {
                 line(vessel.y - unit * 1.6),
             )
         } else {
-            let width = (cell.height * 1.3).min(cell.width - unit * 7.3);
+            let width = (cell.height * 1.4).min(cell.width - unit * 7.3);
             let (vessel, words) = cell.split_left(width);
             let vessel = Rect::around(
                 vessel.center(),
                 width / 2.0,
-                (cell.height / 2.0).min(width * 0.42),
+                (cell.height / 2.0).min(width * 0.36),
             );
             let (x, y, width) = (
                 words.x + unit * 0.4,

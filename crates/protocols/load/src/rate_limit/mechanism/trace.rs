@@ -18,7 +18,7 @@ const SPAN: (f64, f64) = (0.5, 30.0);
 /// It never spans more steady requests than this, which the history is sure to hold.
 const REQUESTS_MAX: f64 = 150.0;
 /// The share of the axis that lies ahead of the present.
-const AHEAD: f64 = 0.1;
+const AHEAD: f64 = 0.12;
 
 /// The stretch of time that is shown, in seconds on the server's clock.
 pub struct Axis {
@@ -26,6 +26,8 @@ pub struct Axis {
     span: f64,
     now: f64,
     window: f64,
+    /// The time between two requests of the busiest client.
+    gap: f64,
     capacity: f64,
     algorithm: Algorithm,
 }
@@ -41,6 +43,7 @@ impl Axis {
             from: (now - span * (1.0 - AHEAD)).max(0.0),
             span,
             now,
+            gap,
             window: window.as_secs_f64(),
             capacity: settings.capacity.into(),
             algorithm: settings.algorithm,
@@ -96,7 +99,7 @@ impl Axis {
                 self.pixels(self.window, plot),
             );
             let mut wordings = ["window boundary", "boundary", "reset"].into_iter();
-            let words = wordings.find(|words| style.width(words) + unit * 0.4 <= pitch);
+            let words = wordings.find(|words| style.width(words) + unit * 1.6 <= pitch);
             let words = words.filter(|_| heading.is_empty()).unwrap_or_default();
             let reach = style.width(words) / 2.0;
             for x in places.into_iter().filter(|x| x + reach <= plot.right()) {
@@ -135,9 +138,13 @@ impl Trace {
         let history = run.system.history(client);
         let mut responses = [Vec::new(), Vec::new()];
         for (at, decision) in &history.decisions {
-            if at.as_secs_f64() >= axis.from {
-                let is_rejected = matches!(decision, Decision::Refuse { .. });
-                responses[usize::from(is_rejected)].push(at.as_secs_f64());
+            // A leaky bucket answers a request when it leaves the queue.
+            let (kind, answered) = match decision {
+                Decision::Pass { wait } => (0, (*at + *wait).as_secs_f64()),
+                Decision::Refuse { .. } => (1, at.as_secs_f64()),
+            };
+            if (axis.from..=axis.now).contains(&answered) {
+                responses[kind].push(answered);
             }
         }
         let mut level = history.line(axis.from, run.clock_of(SERVER));
@@ -200,7 +207,7 @@ impl Trace {
 pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mut Pen) {
     let unit = pen.unit;
     let area = area.split_top(unit * 1.4).1.split_bottom(unit * 1.4).0;
-    let (margin, plot) = area.split_left(unit * if is_named { 5.9 } else { 3.4 });
+    let (margin, plot) = area.split_left(unit * if is_named { 6.3 } else { 3.6 });
     let plot = plot.split_right(unit * 0.3).0;
     axis.paint(plot, pen);
     for (index, trace) in traces.iter().enumerate() {
@@ -208,9 +215,9 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
         let line = (lane.height * 0.19).clamp(unit * 1.15, unit * 2.0);
         let spare = lane.height - 2.0 * line;
         let has_level = pen.shows("level") && spare >= unit * 1.5;
-        let below = if has_level { spare * 0.1 } else { spare / 2.0 };
+        let below = spare * 0.1;
         let (level, responses) = lane.split_bottom(below).0.split_bottom(2.0 * line);
-        let label = |y: f32| Point::new(margin.right() - unit * 0.55, y);
+        let label = |y: f32| Point::new(margin.right() - unit * 0.75, y);
         if has_level {
             let level = level.inset(0.0, level.height * 0.1);
             trace.paint_level(axis, level, pen);
@@ -245,16 +252,34 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
                 label(track.center().y),
                 pen.small(tone).bold().right(),
             );
-            paint_responses(&trace.responses[kind], axis, track, (tone, badge), pen);
+            let headroom = if has_level || kind > 0 {
+                0.0
+            } else {
+                level.height
+            };
+            paint_responses(
+                &trace.responses[kind],
+                axis,
+                (track, headroom),
+                (tone, badge),
+                pen,
+            );
         }
     }
     pen.reserve(area);
 }
 
-/// A badge for each response; those too close to tell apart are counted together. The bins divide
-/// the windows evenly, so that no count straddles a boundary or changes as the axis scrolls.
-fn paint_responses(times: &[f64], axis: &Axis, track: Rect, look: (Tone, Badge), pen: &mut Pen) {
-    let ((tone, badge), y) = (look, track.center().y);
+/// A badge for each response; those too close to tell apart are counted together, and stacked up
+/// if there is headroom. The bins divide the windows evenly, so that no count straddles a boundary
+/// or changes as the axis scrolls.
+fn paint_responses(
+    times: &[f64],
+    axis: &Axis,
+    (track, headroom): (Rect, f32),
+    (tone, badge): (Tone, Badge),
+    pen: &mut Pen,
+) {
+    let y = track.center().y;
     let style = pen.small(tone).bold().centered().on(tone);
     let least = style.width("×12") + 5.0;
     let bin = match axis.pixels(axis.window, track) / least {
@@ -262,30 +287,44 @@ fn paint_responses(times: &[f64], axis: &Axis, track: Rect, look: (Tone, Badge),
         bins => axis.window * f64::from(libm::ceilf(1.0 / bins)),
     };
     let radius = (track.height * 0.38)
-        .min(axis.pixels(bin, track) * 0.26)
-        .max(5.0);
+        .min(axis.pixels(axis.gap, track) * 0.56)
+        .max(4.0);
     let rule = (track.at(0.0, 0.5), track.at(1.0, 0.5));
     pen.list
         .segments([rule], Stroke::new(Tone::Muted, 1.0).faded(0.2));
-    let mut counts = Vec::new();
+    let (mut singles, mut counts) = (Vec::new(), Vec::new());
     for group in times.chunk_by(|a, b| (a / bin) as u64 == (b / bin) as u64) {
         let spread = axis.pixels(group[group.len() - 1] - group[0], track);
-        if spread >= (group.len() - 1) as f32 * radius * 0.9 {
-            for at in group {
-                pen.badge(Point::new(axis.x(*at, track), y), radius, badge, tone);
-            }
-        } else {
-            counts.push(((libm::floor(group[0] / bin) + 0.5) * bin, group.len()));
+        let middle = (libm::floor(group[0] / bin) + 0.5) * bin;
+        if spread >= (group.len() - 1) as f32 * radius {
+            singles.extend(group.iter().map(|at| axis.x(*at, track)));
+        } else if middle >= axis.from {
+            let x = track.x + axis.pixels(middle - axis.from, track);
+            counts.push((x, group.len()));
         }
     }
-    let on_axis = axis.from + bin * 0.3..axis.from + axis.span + bin * 0.5;
-    for (middle, count) in counts.into_iter().filter(|(at, _)| on_axis.contains(at)) {
+    counts.retain(|(x, _)| x + least * 0.3 <= track.right());
+    for mut x in singles {
+        let reach = least / 2.0 + radius;
+        if let Some((pill, _)) = counts.iter().find(|(pill, _)| (x - pill).abs() < reach) {
+            x = pill + reach.copysign(x - pill);
+        }
+        pen.badge(Point::new(x, y), radius, badge, tone);
+    }
+    for (x, count) in counts {
         let words = format!("{}{count}", if count < 100 { "×" } else { "" });
-        let half = style.width(&words) / 2.0 + 2.0;
-        let x = axis.x(middle, track).min(track.right() - half * 0.7);
-        let pill = Rect::around(Point::new(x, y), half, style.size * 0.58);
+        let pill = Rect::around(
+            Point::new(x, y),
+            style.width(&words) / 2.0 + 2.0,
+            style.size * 0.58,
+        );
         pen.list
             .rect(pill, style.size * 0.45, Some(tone.into()), None);
         pen.text(&words, pill.center(), style);
+        let pitch = (headroom / (count as f32).max(axis.capacity as f32)).min(radius * 2.4);
+        for place in (0..count).filter(|_| pitch >= 7.0) {
+            let at = Point::new(x, pill.y - 1.0 - (place as f32 + 0.5) * pitch);
+            pen.badge(at, pitch * 0.46, badge, tone);
+        }
     }
 }

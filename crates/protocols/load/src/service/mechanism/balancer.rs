@@ -38,18 +38,26 @@ impl Routing {
         let (balancer, policy) = (balancer(run)?, run.config().policy);
         let (picker, workers) = (&balancer.picker, &balancer.workers);
         let picks = run.system.picks.iter().copied();
-        let next = picker.peek(workers).map(|node| run.system.index(node));
+        let next = picker.peek(workers);
+        let place = |node| workers.partition_point(|one| Some(one.node) < node);
+        let turn = |node| (place(Some(node)) + workers.len() - place(next)) % workers.len() + 1;
+        let next = next.map(|node| run.system.index(node));
         let chosen = next.or(picks.clone().next_back());
         let weights: f64 = workers.iter().map(|one| one.weight).sum();
         let entry = |(index, member): (usize, &Member)| {
             let is_chosen = chosen == Some(index);
             let reading = |worker: &Worker| match policy {
-                Policy::RoundRobin if is_chosen => "next".to_owned(),
-                Policy::RoundRobin | Policy::None => String::new(),
+                Policy::RoundRobin => match turn(worker.node) {
+                    1 => "next".to_owned(),
+                    2 => "2nd".to_owned(),
+                    3 => "3rd".to_owned(),
+                    later => format!("{later}th"),
+                },
                 Policy::Random => format!("1 in {}", workers.len()),
                 Policy::Weighted => format!("{:.0}%", worker.weight / weights * 100.0),
                 Policy::Adaptive if worker.cost_ms() < 1e3 => format!("{:.0} ms", worker.cost_ms()),
                 Policy::Adaptive => format!("{:.1} s", worker.cost_ms() / 1e3),
+                _ if worker.active > 99 => worker.active.to_string(),
                 _ => format!("{} open", worker.active),
             };
             let worker = workers.iter().find(|one| one.node == member.id);
@@ -77,7 +85,7 @@ impl Routing {
     /// The policy's name, whom it picks, and the heading of its readings.
     fn wording(&self) -> [&'static str; 3] {
         match self.policy {
-            Policy::RoundRobin | Policy::None => ["Round robin", "each server in turn", "turn"],
+            Policy::RoundRobin | Policy::None => ["Round robin", "each server in turn", "order"],
             Policy::Random => ["Random", "any server, with equal odds", "odds"],
             Policy::Weighted => ["Weighted", "faster servers more often", "odds"],
             Policy::LeastConnections => {
@@ -89,11 +97,7 @@ impl Routing {
                 "connections",
             ],
             Policy::Adaptive => ["Adaptive", "the lowest cost in latency and load", "cost"],
-            Policy::Custom => [
-                "Your program",
-                "the server that pick() returns",
-                "connections",
-            ],
+            Policy::Custom => ["Your program", "any server it likes", "connections"],
         }
     }
 
@@ -139,9 +143,9 @@ impl Routing {
         let (head, rows) = within.inset(3.0, unit * 0.3).split_top(unit * 2.4);
         let names = ["Load balancer", "Balancer"];
         if !pen.shows("policy") || self.entries.is_empty() {
-            return pen.text_within(&names, within.center(), title, head.width);
+            return pen.text_within(&names, within.center(), title, head.width - 4.0);
         }
-        pen.text_within(&names, head.at(0.5, 0.27), title, head.width);
+        pen.text_within(&names, head.at(0.5, 0.27), title, head.width - 4.0);
         let heading = pen.small(Tone::Muted).centered();
         pen.text(self.wording()[2], head.at(0.5, 0.72), heading);
         let pitch = rows.height / lanes.len() as f32;
@@ -159,7 +163,8 @@ impl Routing {
             let name = pen.small(lane.tone).bold();
             pen.text(&lane.name, left.moved(unit * 0.35, 0.0), name);
             let style = pen.small(if entry.is_out { Tone::Bad } else { Tone::Ink });
-            pen.text(&entry.reading, right.moved(-unit * 1.1, 0.0), style.right());
+            let arrow = unit * if entry.is_out { 0.3 } else { 1.1 };
+            pen.text(&entry.reading, right.moved(-arrow, 0.0), style.right());
         }
     }
 

@@ -65,15 +65,18 @@ impl Exchange {
         (!request.is_empty()).then(|| format!("The latest call, {request}: {}.", outcome.trim()))
     }
 
-    /// Writes the call and its outcome on one or two lines.
-    pub fn paint(&self, within: Rect, pen: &mut Pen) {
+    /// Writes the call and its outcome on one or two lines, at a multiple of the ordinary size.
+    pub fn paint(&self, within: Rect, scale: f32, pen: &mut Pen) {
         let unit = pen.unit;
-        let style = pen.small(if self.has_failed {
+        let tone = if self.has_failed {
             Tone::Bad
         } else {
             Tone::Ink
-        });
-        let (quiet, bold) = (pen.small(Tone::Muted), style.bold());
+        };
+        let (quiet, bold) = (
+            pen.scaled(scale, Tone::Muted),
+            pen.scaled(scale, tone).bold(),
+        );
         let [code, meaning, more] = &self.outcome;
         let needed = bold.width(code) + bold.width(meaning) + unit * 0.6;
         let mut at = Point::new(within.x, within.y + unit * 0.65);
@@ -85,7 +88,7 @@ impl Exchange {
             .find(|words| quiet.width(words) <= room);
         let asked = pen.text(request.unwrap_or_default(), at, quiet);
         match is_stacked {
-            true => at.y += unit * 1.2,
+            true => at.y += bold.size * 1.3,
             false => at.x = asked.right() + unit * 0.5,
         }
         // A long value is left to the memory beneath.
@@ -95,7 +98,7 @@ impl Exchange {
     }
 }
 
-/// How several calls ended, such as "1 × 200," and "2 × 404".
+/// How several calls ended, such as "1 × 200, 2 × 404".
 fn tally(questions: &[Question]) -> [String; 3] {
     let mut counts = [
         ("200", 0),

@@ -2,19 +2,19 @@
 
 use faultline_runtime::text::grouped;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
-use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+use faultline_view::mechanism::{ClusterLayout, Pen};
 use faultline_view::{Label, Tone, Topology};
 
 use super::Flow;
 
 /// The columns have room for this many requests, or for the next power of two that is needed.
-const SCALE_MIN: u32 = 8;
+const SCALE_MIN: u32 = 16;
 
 pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let (unit, count) = (pen.unit, flow.lanes.len());
     let (title, area) = pen.area.split_top(unit * 1.5);
     let (heading, area) = area.split_top(unit * 1.5);
-    let (chart, below) = area.split_top(area.height * 0.55);
+    let (chart, below) = area.split_top(area.height * 0.6);
     let pitch = chart.width / count as f32;
     let radius = (pitch * 0.38).min(unit);
     let x = |index: usize| chart.x + (index as f32 + 0.5) * pitch;
@@ -25,9 +25,8 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     places.extend((0..count).map(|index| Point::new(x(index), chart.bottom() + radius + 2.0)));
     let mut layout = ClusterLayout::at(&cluster, pen, area, &places, unit * 0.8);
     layout.spots[0].half = (unit * 1.4, unit * 1.05);
-    layout.spots[0].side = Side::Left;
-    cluster.nodes[0].state = Label::default();
-    cluster.nodes[0].caption = Label::default();
+    let client = &mut cluster.nodes[0];
+    [client.label, client.state, client.caption] = Default::default();
     if flow.routing.is_some() {
         layout.spots[0].center.x = (hub.x - unit * 14.0).max(below.x + unit * 5.2);
         layout.spots[1].half = (unit * 2.7, unit * 1.2);
@@ -40,7 +39,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         }
     }
 
-    let longest = flow.longest_queue();
+    let longest = flow.most_active();
     let step = chart.height / longest.max(SCALE_MIN).next_power_of_two() as f32;
     let entries = flow.routing.as_ref().map_or(&[][..], |one| &one.entries);
     for (index, lane) in flow.lanes.iter().enumerate() {
@@ -52,17 +51,19 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         let tray = Rect::new(x(index) - radius, chart.y, 2.0 * radius, chart.height);
         pen.list.rect(tray, radius.min(4.0), Some(ground), None);
         let at = |place: f32| Point::new(x(index), chart.bottom() - place * step);
-        if step >= 4.0 && radius >= 4.0 {
-            let dots = (0..lane.queued).map(|place| at(place as f32 + 0.5));
+        if step >= 5.0 && radius >= 4.0 {
+            let dots = (0..lane.active).map(|place| at(place as f32 + 0.5));
             let fill = Some(lane.tone.area().into());
             pen.list
                 .circles(dots, radius.min(step * 0.5) * 0.85, fill, None);
-        } else if lane.queued > 0 {
+        } else if lane.active > 0 {
             let bar = Stroke::new(lane.tone.area(), 2.0 * radius);
-            pen.list.segments([(at(0.0), at(lane.queued as f32))], bar);
+            pen.list.segments([(at(0.0), at(lane.active as f32))], bar);
         }
     }
     pen.reserve(chart);
+    let beside = layout.spots[0].rect().at(0.0, 0.5).moved(-unit * 0.3, 0.0);
+    pen.text("Client", beside, pen.small(Tone::Ink).bold().right());
     layout.paint(&cluster, pen);
 
     let servers = match flow.servers {
@@ -71,11 +72,11 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     };
     let (quiet, bold) = (pen.small(Tone::Muted), pen.small(Tone::Ink).bold());
     pen.text(
-        &format!("Queues of {servers} servers"),
+        &format!("Requests at {servers} servers"),
         heading.at(0.0, 0.5),
         quiet,
     );
-    let longest = format!("longest now: {longest}");
+    let longest = format!("most: {longest}");
     pen.text(&longest, heading.at(1.0, 0.5), bold.right());
     if let Some(routing) = &flow.routing {
         routing.paint_title(title, pen);

@@ -41,7 +41,7 @@ impl Columns {
         // The status stands beneath the server, or beside it in a low lane.
         let beside = match pitch >= CAPTIONED * unit {
             true => (radius + unit * 0.9).max(unit * 2.9),
-            false => radius + unit * 6.0,
+            false => radius + unit * if is_stacked { 4.9 } else { 6.0 },
         };
         let free = area.width - client - balancer - radius - beside;
         let least = width(flow.is_fifo, 6.0) + 13.0 * unit;
@@ -52,14 +52,14 @@ impl Columns {
         let hops = if is_balanced && !is_stacked { 1.6 } else { 1.0 };
         let weights = [
             (true, if flow.by_hand { 3.0 } else { 1.5 } * hops),
-            (has_tray, 3.4),
+            (has_tray, 4.0),
             (has_inside, if flow.by_hand { 3.6 } else { 4.4 }),
-            (has_share, if pitch < 2.6 * unit { 2.2 } else { 1.6 }),
+            (has_share, if pitch < 2.6 * unit { 2.8 } else { 1.6 }),
         ]
         .map(|(is_shown, weight)| if is_shown { weight } else { 0.0 });
         let mut widths = weights.map(|weight| free * weight / weights.iter().sum::<f32>());
         // Text needs its room; on a narrow canvas the links give way.
-        let lack = (width(has_inside, 10.5) - widths[2]).max(0.0);
+        let lack = (width(has_inside, if flow.by_hand { 11.2 } else { 10.5 }) - widths[2]).max(0.0);
         (widths[0], widths[2]) = (widths[0] - lack, widths[2] + lack);
         let [links, tray, inside, share] = widths;
         let first_hop = links * (hops - 1.0) / hops;
@@ -124,7 +124,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     layout.spots[0].half = (half, half * 0.75);
     let mut table = area;
     if flow.routing.is_some() {
-        let room = area.height - if columns.is_stacked { unit * 4.5 } else { 0.0 };
+        let room = area.height - if columns.is_stacked { unit * 5.2 } else { 0.0 };
         let rows = if pen.shows("policy") { count } else { 0.0 };
         let height = (unit * 3.0 + rows * (pitch * 0.3).clamp(unit * 1.5, unit * 2.2)).min(room);
         let (x, width) = columns.balancer;
@@ -135,11 +135,12 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     }
     if columns.is_stacked {
         let spot = &mut layout.spots[0];
-        spot.center = Point::new(table.center().x, headings.y + unit * 3.6);
+        spot.center = Point::new(table.center().x, headings.y + unit * 4.0);
         spot.side = Side::Above;
         let node = &mut cluster.nodes[0];
-        node.label = format!("Client, {}", node.state).into();
-        node.state = Label::default();
+        if !node.caption.is_empty() {
+            node.state = Label::default();
+        }
     } else if flow.by_hand {
         calls::paint_timeout(&mut cluster.nodes[0], &layout.spots[0], pen);
     }
@@ -152,9 +153,13 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             Side::Right
         };
         let (x, width) = columns.tray;
-        let height = (radius * 1.1).max(unit * 1.25);
+        let height = (width * 0.085).min(radius * 1.3).max(unit * 1.2);
         let tray = Rect::new(x, spot.center.y - height / 2.0, width, height);
         spot.tray = (width > 0.0).then_some(tray);
+        if columns.is_stacked && !is_captioned {
+            let state = &mut cluster.nodes[first + index].state;
+            *state = state.trim_end_matches("er").into();
+        }
         if radius < unit {
             // Neighbouring arcs would run into each other.
             cluster.nodes[first + index].timer = None;
@@ -180,16 +185,26 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         }
         if let (x, width @ 1.0..) = columns.share {
             let place = Rect::new(x, spot.center.y - pitch / 2.0, width, pitch);
-            queue::paint_share(lane, place, pen);
+            queue::paint_share(lane, count, place, pen);
         }
         if let (x, width @ 1.0..) = columns.inside {
             let height = (pitch - unit * 0.4).min(unit * if count > 1.0 { 11.0 } else { 24.0 });
             let place = Rect::new(x, row.center().y - height / 2.0, width, height);
-            paint_inside(lane, place, pen);
+            match &lane.exchange {
+                Some(exchange) if !pen.shows("memory") => {
+                    let line = Rect::new(x, spot.center.y - unit * 1.4, width, unit * 2.8);
+                    exchange.paint(line, if pen.is_narrow() { 0.0 } else { 1.1 }, pen);
+                }
+                _ => paint_inside(lane, place, pen),
+            }
         }
     }
     let queue = if flow.is_fifo { "Queue" } else { "In progress" };
-    let workers = if flow.by_hand { "" } else { "Workers" };
+    let workers = match columns.inside.1 {
+        _ if flow.by_hand => "",
+        width if width < 19.0 * unit => "Workers and requests",
+        _ => "Workers: a request fills up as it is served",
+    };
     for (words, (x, width)) in [
         (queue, columns.tray),
         (workers, columns.inside),
@@ -229,16 +244,7 @@ fn paint_inside(lane: &Lane, panel: Rect, pen: &mut Pen) {
         return workers.paint(rest, lane.tone, false, pen);
     };
     let is_narrow = inner.width < 17.0 * unit && inner.height >= 4.4 * unit;
-    let lines = if is_narrow || !pen.shows("memory") {
-        2.6
-    } else {
-        1.4
-    };
-    let (mut head, rest) = inner.split_top(unit * lines);
-    if pen.shows("memory") {
-        workers.paint(rest, lane.tone, true, pen);
-    } else {
-        head.y = inner.center().y - head.height / 2.0;
-    }
-    exchange.paint(head.inset(2.0, 0.0), pen);
+    let (head, rest) = inner.split_top(unit * if is_narrow { 2.6 } else { 1.4 });
+    workers.paint(rest, lane.tone, true, pen);
+    exchange.paint(head.inset(2.0, 0.0), 0.0, pen);
 }

@@ -61,7 +61,7 @@ pub fn paint_caption(lane: &Lane, health: Option<[&str; 2]>, within: Rect, pen: 
 }
 
 /// The share as a figure and a bar: one above the other if there is the height, else in a line.
-pub fn paint_share(lane: &Lane, within: Rect, pen: &mut Pen) {
+pub fn paint_share(lane: &Lane, servers: f32, within: Rect, pen: &mut Pen) {
     let (unit, left) = (pen.unit, within.at(0.0, 0.5));
     let percent = format!("{:.0}%", lane.share * 100.0);
     let bar = if within.height >= unit * 2.6 {
@@ -74,5 +74,6 @@ pub fn paint_share(lane: &Lane, within: Rect, pen: &mut Pen) {
         let (x, y) = (left.x + figure + 4.0, left.y - unit * 0.3);
         Rect::new(x, y, within.right() - x, unit * 0.6)
     };
-    pen.bar(bar, lane.share, lane.tone);
+    // A full bar is three fair shares, so that the bars of many servers can still be compared.
+    pen.bar(bar, lane.share * (servers / 3.0).max(1.0), lane.tone);
 }

@@ -1,12 +1,11 @@
 //! Inside a server: its workers, the requests that each is serving, its cores and its memory.
 
 use faultline_runtime::Scene;
-use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
+use faultline_view::{Label, Tone};
 
 use super::{phrase, requests};
-use crate::service::server::Store;
 use crate::service::{Member, Service};
 
 /// At most this many of a worker's requests are drawn.
@@ -18,8 +17,9 @@ struct Worker {
     /// How far each request has come, and whether its caller has timed out.
     jobs: Vec<(f32, bool)>,
     load: u32,
-    /// What it has in memory, from the fullest wording to the shortest.
-    memory: [String; 3],
+    /// How many keys it has in memory and, if they are few, each with its value.
+    keys: usize,
+    memory: Vec<(Label, Label)>,
 }
 
 pub struct Workers {
@@ -36,10 +36,15 @@ impl Workers {
         let worker = |index: u32| {
             let jobs = station.serving(index, now).take(JOBS_MAX);
             let jobs = jobs.map(|(job, done)| (done as f32, job.about.is_given_up(run)));
+            let store = &stores[(index as usize).min(stores.len() - 1)];
+            let entries = store.iter().filter(|_| store.len() <= ENTRIES_MAX);
             Worker {
                 jobs: jobs.collect(),
                 load: station.load(index) as u32,
-                memory: contents(&stores[(index as usize).min(stores.len() - 1)]),
+                keys: store.len(),
+                memory: entries
+                    .map(|(key, value)| (key.clone(), value.clone()))
+                    .collect(),
             }
         };
         let alive = if member.down { 0 } else { plan.workers };
@@ -61,7 +66,9 @@ impl Workers {
             )],
         };
         for (number, worker) in (1..).zip(&self.each).filter(|_| with_memory) {
-            said.push(format!("Worker {number}'s memory: {}.", worker.memory[0]));
+            let entries = Some(worker.entries().join(", ")).filter(|all| !all.is_empty());
+            let held = entries.unwrap_or_else(|| worker.amount());
+            said.push(format!("Worker {number}'s memory: {held}."));
         }
         said
     }
@@ -121,35 +128,22 @@ impl Workers {
             let paper = Some(Tone::Paper.into());
             pen.list
                 .rect(card, (gap * 2.5).min(unit * 0.4), paper, Some(edge));
-            card = card.inset(gap, gap);
-            if memory && card.height >= unit && card.width >= unit * 2.4 {
-                let (rest, line) = card.split_bottom(unit * 1.2);
-                let is_shared_line = rest.height < unit * 0.9;
-                if !is_shared_line || worker.load == 0 {
-                    let is_empty = worker.memory[2] == "empty";
-                    let style = pen.small(if is_empty { Tone::Muted } else { Tone::Ink });
-                    let [full, values, count] = &worker.memory;
-                    let at = if is_shared_line {
-                        card.center()
-                    } else {
-                        line.center()
-                    };
-                    pen.text_within(&[full, values, count, ""], at, style.centered(), line.width);
-                    card = rest;
-                }
+            card = card.inset(gap.min(1.5), gap.min(1.5));
+            let line = unit * 1.1;
+            // What a worker holds matters more than its name, and its requests more than either.
+            let free = card.height - if worker.load > 0 { line } else { 0.0 };
+            let mut lines = (free / line) as usize;
+            if memory && lines > 0 {
+                let most = if worker.load > 0 { 1 } else { lines };
+                let stored = worker.paint_memory(card, most, pen);
+                card = card.split_bottom(stored as f32 * line).0;
+                lines -= stored;
             }
-            let has_heading = card.height >= unit * 2.8;
-            if pen.shows("workers") && (has_heading || worker.load == 0 && card.height >= unit) {
-                let (line, rest) =
-                    card.split_top(if has_heading { unit * 1.3 } else { card.height });
-                let names = [format!("Worker {}", index + 1), format!("w{}", index + 1)];
-                let style = pen.small(Tone::Muted).centered();
-                pen.text_within(
-                    &[&names[0], &names[1], ""],
-                    line.center(),
-                    style,
-                    line.width,
-                );
+            let (name, quiet) = (format!("Worker {}", index + 1), pen.small(Tone::Muted));
+            let has_room = lines > 0 && (memory || card.height >= unit * 2.8);
+            if pen.shows("workers") && has_room && quiet.width(&name) <= card.width {
+                let (heading, rest) = card.split_top((card.height * 0.2).clamp(line, unit * 1.6));
+                pen.text(&name, heading.center(), quiet.centered());
                 card = rest;
             }
             paint_jobs(worker, card, tone, pen);
@@ -157,22 +151,51 @@ impl Workers {
     }
 }
 
-/// A store in words: its entries, their values, and how many there are.
-fn contents(store: &Store) -> [String; 3] {
-    let count = match store.len() {
-        0 => return ["nothing stored", "empty", "empty"].map(str::to_owned),
-        1 => "1 key".to_owned(),
-        many => format!("{many} keys"),
-    };
-    if store.len() > ENTRIES_MAX {
-        return [count.clone(), count.clone(), count];
+impl Worker {
+    /// Its entries in words.
+    fn entries(&self) -> Vec<String> {
+        let entry = |(key, value): &(Label, Label)| format!("{key} = {value}");
+        self.memory.iter().map(entry).collect()
     }
-    let entries: Vec<_> = store
-        .iter()
-        .map(|(key, value)| format!("{key} = {value}"))
-        .collect();
-    let values: Vec<&str> = store.values().map(|value| &**value).collect();
-    [entries.join(", "), values.join(", "), count]
+
+    /// How much it holds, in words.
+    fn amount(&self) -> String {
+        match self.keys {
+            0 => "empty".to_owned(),
+            1 => "1 key".to_owned(),
+            many => format!("{many} keys"),
+        }
+    }
+
+    /// Lists its memory along the bottom of its card, and returns how many lines that took.
+    fn paint_memory(&self, card: Rect, lines: usize, pen: &mut Pen) -> usize {
+        let tone = if self.keys == 0 {
+            Tone::Muted
+        } else {
+            Tone::Ink
+        };
+        let (style, pitch) = (pen.small(tone).centered(), pen.unit * 1.1);
+        let at = |line: usize| card.at(0.5, 1.0).moved(0.0, -(line as f32 + 0.5) * pitch);
+        let (entries, amount) = (self.entries(), self.amount());
+        let values: Vec<&str> = self.memory.iter().map(|(_, value)| &**value).collect();
+        if entries.is_empty() {
+            let words = if self.keys == 0 {
+                "memory is empty"
+            } else {
+                &amount
+            };
+            pen.text_within(&[words, &amount, ""], at(0), style, card.width);
+        } else if style.width(&entries.join(", ")) <= card.width || entries.len() > lines {
+            let wordings = [&*entries.join(", "), &values.join(", "), &amount, ""];
+            pen.text_within(&wordings, at(0), style, card.width);
+        } else {
+            for (line, (entry, value)) in entries.iter().zip(values).rev().enumerate() {
+                pen.text_within(&[entry, value, "…"], at(line), style, card.width);
+            }
+            return entries.len();
+        }
+        1
+    }
 }
 
 /// The number of columns that gives the largest cells of an aspect ratio.

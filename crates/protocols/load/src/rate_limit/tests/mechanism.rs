@@ -1,0 +1,121 @@
+//! What the mechanism view shows at known moments.
+
+use faultline_runtime::testing::{self, seek};
+use faultline_sim::Time;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::legibility;
+use faultline_view::mechanism::{self, Focus};
+
+use super::run;
+use crate::rate_limit::RateLimit;
+use crate::rate_limit::playground::PLAYGROUND;
+
+const CANVASES: [(f32, f32); 6] = [
+    (358.0, 340.0),
+    (495.0, 239.0),
+    (703.0, 239.0),
+    (740.0, 390.0),
+    (1_278.0, 280.0),
+    (1_640.0, 660.0),
+];
+
+fn expect_described(lab: &faultline_runtime::Lab, words: &str) {
+    let said = lab.view().mechanism.describe().join(" ");
+    assert!(said.contains(words), "no {words:?} in {said}");
+}
+
+/// Parameters and commands.
+const STATES: [(&str, &str); 9] = [
+    ("burst=10", "5s crash server"),
+    ("algorithm=leaky-bucket burst=200", "5s pause server"),
+    (
+        "algorithm=fixed-window burst=10 burst_timing=sweep",
+        "5s crash good",
+    ),
+    (
+        "algorithm=sliding-log key=address",
+        "2s partition server,good|bad",
+    ),
+    (
+        "algorithm=sliding-counter burst=10 honour_retry_after=true",
+        "",
+    ),
+    ("capacity=1000 refill=1 algorithm=fixed-window", ""),
+    ("capacity=1000 refill=20 bad_every=2ms", ""),
+    (
+        "capacity=1 refill=1000 algorithm=fixed-window",
+        "3s burst bad",
+    ),
+    (
+        "capacity=200 refill=100 algorithm=sliding-counter bad_every=5ms",
+        "",
+    ),
+];
+const QUIET: &str = "good_every=60s bad_every=60s";
+
+#[test]
+fn a_burst_empties_the_bucket_and_it_refills() {
+    let mut lab = run(QUIET, "1s burst bad", "1001ms");
+    assert_eq!(lab.view().cluster.messages.len(), 12);
+    expect_described(&lab, "For the greedy user: 5 of 5 tokens, bucket is full.");
+    seek(&mut lab, "1100ms");
+    expect_described(
+        &lab,
+        "For the greedy user: 0 of 5 tokens, next token in 0.1",
+    );
+    expect_described(&lab, "5 passed and 7 got a 429.");
+    seek(&mut lab, "1500ms");
+    expect_described(&lab, "For the greedy user: 2 of 5 tokens");
+}
+
+#[test]
+fn each_algorithm_shows_its_own_state() {
+    for (algorithm, words) in [
+        ("fixed-window", "0 of 5 used, window resets in 0.8 s"),
+        ("sliding-log", "5 of 5 logged, oldest expires in 0.3 s"),
+        (
+            "sliding-counter",
+            "4.0 of 5 used, previous 5 × 80% + current 0",
+        ),
+        ("leaky-bucket", "1 waiting"),
+        // The fifth request has yet to leave the queue.
+        ("leaky-bucket", "4 passed and 7 got a 429"),
+    ] {
+        let set = format!("{QUIET} algorithm={algorithm}");
+        expect_described(&run(&set, "1500ms burst bad", "2200ms"), words);
+    }
+}
+
+#[test]
+fn the_mechanism_is_legible_in_every_state() {
+    let mut faults = Vec::new();
+    for (set, commands) in STATES {
+        let mut lab = run(set, commands, "0s");
+        for at in ["0s", "1003ms", "3051ms", "7777ms"] {
+            seek(&mut lab, at);
+            let (view, mut list) = (lab.view(), DisplayList::new());
+            for size in CANVASES.map(|(width, height)| Size::new(width, height)) {
+                mechanism::paint(&view, size, &Focus::default(), &mut list);
+                let found = legibility::faults(&list, size).into_iter();
+                faults.extend(found.map(|fault| format!("{set}, {at}, {}: {fault}", size.width)));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn no_command_of_the_playground_is_refused() {
+    for scenario in PLAYGROUND.scenarios {
+        let mut lab = testing::run::<RateLimit>(scenario.params, &[], "0s", scenario.seed);
+        let actions = PLAYGROUND
+            .actions
+            .iter()
+            .map(|(_, command)| (1_000, *command));
+        for (at, command) in scenario.commands.iter().copied().chain(actions) {
+            lab.insert(Time::from_millis(at), command).unwrap();
+        }
+        seek(&mut lab, "20s");
+        assert!(lab.next_time().is_some(), "{}", scenario.title);
+    }
+}

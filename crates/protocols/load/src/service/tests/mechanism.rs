@@ -1,0 +1,122 @@
+//! What the mechanism view shows at known moments.
+
+use faultline_runtime::testing::{self, seek};
+use faultline_sim::Time;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::legibility;
+use faultline_view::mechanism::{self, Focus};
+
+use super::run;
+use crate::service::Service;
+use crate::service::playground::PLAYGROUND;
+
+const CANVASES: [(f32, f32); 6] = [
+    (358.0, 340.0),
+    (495.0, 239.0),
+    (703.0, 239.0),
+    (740.0, 390.0),
+    (1_278.0, 280.0),
+    (1_640.0, 660.0),
+];
+
+fn expect_described(lab: &faultline_runtime::Lab, words: &str) {
+    let said = lab.view().mechanism.describe().join(" ");
+    assert!(said.contains(words), "no {words:?} in {said}");
+}
+
+/// Parameters and commands.
+const STATES: [(&str, &str); 14] = [
+    ("policy=round-robin", "1s slow 3 10; 2s crash 1; 2s pause 2"),
+    ("policy=adaptive nodes=5", "1s slow 3 10; 5s crash balancer"),
+    (
+        "policy=weighted nodes=7 slow_node=2",
+        "2s partition client,balancer|1,2,3,4,5,6,7",
+    ),
+    (
+        "policy=least-connections nodes=10 rate=400",
+        "1s crash 10; 5s crash client",
+    ),
+    ("policy=power-of-two nodes=12", "1s crash 3"),
+    ("nodes=20", "1s crash 3"),
+    ("nodes=150 health_check=0s", ""),
+    ("policy=none nodes=1 discipline=fifo", ""),
+    ("workers=4 discipline=fifo rate=200", "2s crash 2"),
+    ("phase=3 workers=64 concurrency=200", "5s crash 2"),
+    ("phase=4", "2s add; 2s add"),
+    (
+        "policy=none arrivals=none nodes=5",
+        "1s pause 3; 1s health 3; 5s crash client",
+    ),
+    ("arrivals=none", "1s put user_1 Alice; 2s health 2"),
+    ("policy=none arrivals=none nodes=30", "1s health 3"),
+];
+
+#[test]
+fn round_robin_queues_requests_at_the_slow_server() {
+    let set = "policy=round-robin arrivals=even rate=30 discipline=fifo";
+    let lab = run(set, "0s slow 3 10", "3020ms");
+    let nodes = lab.view().cluster.nodes;
+    let queues: Vec<_> = nodes.iter().filter_map(|node| node.queue).collect();
+    assert!(queues[..2] == [0, 0] && queues[2] > 15, "{queues:?}");
+    assert_eq!(&*nodes[4].state, "10× slower");
+    expect_described(&lab, "gets 33% of the traffic");
+}
+
+#[test]
+fn the_balancer_picks_the_server_that_it_announces() {
+    for policy in ["round-robin", "least-connections"] {
+        let set = format!("policy={policy} arrivals=none load_factor=35");
+        let mut lab = run(&set, "1s put a 1; 1100ms put b 2", "1050ms");
+        expect_described(&lab, "It will pick server 2.");
+        seek(&mut lab, "1150ms");
+        expect_described(&lab, "Server 2 has 1 request waiting");
+    }
+}
+
+#[test]
+fn the_timeout_runs_down_while_a_server_is_silent() {
+    let set = "policy=none arrivals=none timeout=4s";
+    let mut lab = run(set, "0s crash 1; 1s health 1", "4s");
+    let client = lab.view().cluster.nodes.remove(0);
+    assert_eq!(
+        (client.timer, &*client.state),
+        (Some(0.25), "timeout in 1.0 s")
+    );
+    expect_described(&lab, "GET /health: silence for 3.0 s.");
+    seek(&mut lab, "6s");
+    expect_described(&lab, "silence, then a timeout.");
+}
+
+#[test]
+fn the_mechanism_is_legible_in_every_state() {
+    let mut faults = Vec::new();
+    for (set, commands) in STATES {
+        let mut lab = run(set, commands, "0s");
+        for at in ["0s", "1003ms", "3051ms", "7777ms"] {
+            seek(&mut lab, at);
+            let (view, mut list) = (lab.view(), DisplayList::new());
+            for size in CANVASES.map(|(width, height)| Size::new(width, height)) {
+                mechanism::paint(&view, size, &Focus::default(), &mut list);
+                let found = legibility::faults(&list, size).into_iter();
+                faults.extend(found.map(|fault| format!("{set}, {at}, {}: {fault}", size.width)));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn no_command_of_the_playground_is_refused() {
+    for scenario in PLAYGROUND.scenarios {
+        let mut lab = testing::run::<Service>(scenario.params, &[], "0s", scenario.seed);
+        let actions = PLAYGROUND
+            .actions
+            .iter()
+            .map(|(_, command)| (1_000, *command));
+        for (at, command) in scenario.commands.iter().copied().chain(actions) {
+            lab.insert(Time::from_millis(at), command).unwrap();
+        }
+        seek(&mut lab, "20s");
+        assert!(lab.next_time().is_some(), "{}", scenario.title);
+    }
+}

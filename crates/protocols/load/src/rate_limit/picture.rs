@@ -104,33 +104,23 @@ fn highest(run: &Scene<RateLimit>, client: Option<NodeId>, together: usize) -> u
 
 /// A row of coins for each client or, where that does not fit, only its totals.
 fn stage(run: &Scene<RateLimit>) -> Picture {
-    let rows = clients(run).map(|(name, id)| {
+    let totals = |(name, id): (Label, NodeId)| {
         let [_, allowed, rejected] = tally(run, &name);
-        let title = text(client_title(id)).strong().node(name);
-        let passed = text(format!("{}\u{a0}passed", grouped(allowed))).tone(PASSED);
-        let counts = match rejected {
+        let title = text(client_title(id)).strong().node(name).and(": ");
+        let passed = title
+            .and(format!("{}\u{a0}passed", grouped(allowed)))
+            .tone(PASSED);
+        match rejected {
             0 => passed,
             many => passed
                 .and(", ")
                 .and(format!("{}\u{a0}rejected", grouped(many)))
                 .tone(Tone::Bad),
-        };
-        (title, counts, id)
-    });
-    let rows: Vec<_> = rows.collect();
-    let full = rows.iter().flat_map(|(title, counts, id)| {
-        let heading = row([title.clone(), counts.clone()]).gap(0.6).wraps();
-        [heading, coins(run, *id)]
-    });
-    let totals = || {
-        rows.iter()
-            .map(|(title, counts, _)| [title.clone(), counts.clone()])
+        }
     };
-    Picture::new(either([
-        column(full).gap(0.3),
-        grid(totals()).gap(0.4),
-        column(totals().flatten()).gap(0.0),
-    ]))
+    let full = clients(run).flat_map(|(name, id)| [totals((name, id)), coins(run, id)]);
+    let brief = clients(run).map(totals);
+    Picture::new(either([column(full).gap(0.3), column(brief).gap(0.3)]))
 }
 
 /// A client's requests that passed, stacked at the moment they did. Those that had to wait are
@@ -155,10 +145,15 @@ fn coins(run: &Scene<RateLimit>, client: NodeId) -> Block {
     for (place, [at_once, waited]) in (0..).zip(counts) {
         let at = place as f64;
         if has_boundaries && (first + place).is_multiple_of(per_window) {
-            spans.push((at - 0.04, at + 0.04, space().filled(Tone::Muted)));
+            spans.push((at - 0.03, at + 0.03, space().filled(Tone::Muted)));
         }
         let groups = [group(at_once, PASSED), group(waited, PASSED).hollow()];
-        spans.push((at, at + 1.0, dots(groups)));
+        let mut stack = dots(groups);
+        if let Content::Dots(heap) = &mut stack.content {
+            // Sizing every stack for a burst keeps the coins one size, and small enough for a low row.
+            heap.room = 5;
+        }
+        spans.push((at, at + 1.0, stack));
     }
     let height = highest(run, Some(client), 1).clamp(1, ROWS_MAX) as f32;
     track(0.0, STACKS.into(), spans)

@@ -233,7 +233,11 @@ impl Diagram for Flow {
         }
         for lane in &self.lanes {
             let (name, waiting) = (&lane.name, lane.queued - lane.abandoned);
-            let mut sentence = format!("Server {name} has {} waiting", requests(waiting));
+            let mut sentence = format!(
+                "Server {name} has {} {}",
+                requests(waiting),
+                self.queued_as()
+            );
             if lane.abandoned > 0 {
                 sentence += &format!(" and {} timed out", lane.abandoned);
             }
@@ -257,6 +261,11 @@ impl Diagram for Flow {
 }
 
 impl Flow {
+    /// What the requests in a queue are doing. Under processor sharing, none of them waits.
+    fn queued_as(&self) -> &'static str {
+        if self.is_fifo { "waiting" } else { "active" }
+    }
+
     fn most_active(&self) -> u32 {
         self.lanes.iter().map(|lane| lane.active).max().unwrap_or(0)
     }
@@ -271,7 +280,7 @@ fn requests(count: u32) -> String {
 /// Returns where the next piece would start.
 fn phrase(pen: &mut Pen, pieces: &[(&str, TextStyle)], mut at: Point) -> Point {
     for (words, style) in pieces.iter().filter(|(words, _)| !words.is_empty()) {
-        at.x = pen.text(words, at, *style).right() + style.size * 0.3;
+        at.x = pen.text(words, at, *style).right() + style.size * 0.34;
     }
     at
 }

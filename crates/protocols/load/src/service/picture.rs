@@ -411,7 +411,12 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
                     group(given_up, Tone::Bad).sign(Sign::Cross).hollow(),
                     group(active - given_up.min(active), tone).sign(Sign::Person),
                 ];
-                dots(people).boxed()
+                let mut heap = dots(people).boxed();
+                if let Content::Dots(dots) = &mut heap.content {
+                    // Sized for a few more, a lone request still fits a low box.
+                    dots.room = if all <= 4 { 10 } else { 4 };
+                }
+                heap
             }
         };
         let waiting = match one.down {
@@ -424,7 +429,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
             text(one.name.clone()).strong().tone(tone).centred(),
         ]
     };
-    let heads = ["waiting", "", "server"].map(|words| text(words).size(TextSize::Small).quiet());
+    let heads = ["active", "", "server"].map(|words| text(words).size(TextSize::Small).quiet());
     let homes: Vec<[Block; 3]> = [heads].into_iter().chain(shown.iter().map(home)).collect();
     let rows = (0..3).map(|row| homes.iter().map(move |home| home[row].clone()));
     let boxes = grid(rows).gap(0.3).high(1.0);
@@ -435,7 +440,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
             let peak = members.iter().map(|one| one.server.peak).max();
             let peak = figure(grouped(peak.unwrap_or(0).into()));
             return peak
-                .and("longest queue")
+                .and("longest queue yet")
                 .strong()
                 .and(format!("\np95 latency {p95}"));
         }

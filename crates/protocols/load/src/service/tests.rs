@@ -192,7 +192,7 @@ fn an_added_node_takes_its_share() {
     assert!(nodes == 5.0 && (share - 20.0).abs() < 6.0, "{share}");
     expect_said(
         &lab,
-        &["Server 5 has 1 request waiting, and gets 19% of the traffic."],
+        &["Server 5 has 1 request active, and gets 19% of the traffic."],
     );
     // The journey's one node is 2; those that follow are 1 and 3.
     let names = run("phase=1", "1s add; 2s add", "3s").node_names();

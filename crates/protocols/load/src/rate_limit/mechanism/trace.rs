@@ -98,8 +98,8 @@ impl Axis {
                 pen.small(Tone::Ink).centered(),
                 self.pixels(self.window, plot),
             );
-            let mut wordings = ["window boundary", "boundary", "reset"].into_iter();
-            let words = wordings.find(|words| style.width(words) + unit * 1.6 <= pitch);
+            let mut wordings = ["window boundary", "boundary"].into_iter();
+            let words = wordings.find(|words| style.width(words) + unit * 1.0 <= pitch);
             let words = words.filter(|_| heading.is_empty()).unwrap_or_default();
             let reach = style.width(words) / 2.0;
             for x in places.into_iter().filter(|x| x + reach <= plot.right()) {
@@ -287,6 +287,7 @@ fn paint_responses(
         bins => axis.window * f64::from(libm::ceilf(1.0 / bins)),
     };
     let radius = (track.height * 0.38)
+        .min(least * 0.3)
         .min(axis.pixels(axis.gap, track) * 0.56)
         .max(4.0);
     let rule = (track.at(0.0, 0.5), track.at(1.0, 0.5));

@@ -94,6 +94,7 @@ fn the_mechanism_is_legible_in_every_state() {
         for at in ["0s", "1003ms", "3051ms", "7777ms"] {
             seek(&mut lab, at);
             let (view, mut list) = (lab.view(), DisplayList::new());
+            assert!(!view.cluster.nodes.is_empty());
             for size in CANVASES.map(|(width, height)| Size::new(width, height)) {
                 mechanism::paint(&view, size, &Focus::default(), &mut list);
                 let found = legibility::faults(&list, size).into_iter();
@@ -116,6 +117,7 @@ fn no_command_of_the_playground_is_refused() {
             lab.insert(Time::from_millis(at), command).unwrap();
         }
         seek(&mut lab, "20s");
+        assert!(lab.commands().iter().all(|one| one.refused.is_none()));
         assert!(lab.next_time().is_some(), "{}", scenario.title);
     }
 }

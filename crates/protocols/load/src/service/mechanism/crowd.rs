@@ -76,7 +76,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         heading.at(0.0, 0.5),
         quiet,
     );
-    let longest = format!("most: {longest}");
+    let longest = format!("busiest has {longest}");
     pen.text(&longest, heading.at(1.0, 0.5), bold.right());
     if let Some(routing) = &flow.routing {
         routing.paint_title(title, pen);

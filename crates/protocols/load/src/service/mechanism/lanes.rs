@@ -180,7 +180,13 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             let (width, height) = (tray.width - unit * 0.7, row.bottom() - tray.bottom());
             if height >= unit * 1.35 {
                 let caption = Rect::new(tray.x, tray.bottom(), width, height);
-                queue::paint_caption(lane, entry.and_then(|entry| entry.health), caption, pen);
+                queue::paint_caption(
+                    lane,
+                    flow.queued_as(),
+                    entry.and_then(|entry| entry.health),
+                    caption,
+                    pen,
+                );
             }
         }
         if let (x, width @ 1.0..) = columns.share {

@@ -35,7 +35,13 @@ pub fn paint_tray(lane: &Lane, tray: Rect, pen: &mut Pen) {
 }
 
 /// Counts the queue beneath its tray, or says what the health checks have found.
-pub fn paint_caption(lane: &Lane, health: Option<[&str; 2]>, within: Rect, pen: &mut Pen) {
+pub fn paint_caption(
+    lane: &Lane,
+    state: &str,
+    health: Option<[&str; 2]>,
+    within: Rect,
+    pen: &mut Pen,
+) {
     let (bad, line) = (pen.small(Tone::Bad), pen.unit * 1.2);
     let start = Point::new(within.x, within.y + pen.unit * 0.85);
     if let Some([long, short]) = health {
@@ -46,8 +52,8 @@ pub fn paint_caption(lane: &Lane, health: Option<[&str; 2]>, within: Rect, pen: 
     let mut at = match waiting as usize {
         0 => start,
         // On its own, a small count would be highlighted along with the server of that name.
-        1..=LANES_MAX => phrase(pen, &[(&format!("{count} waiting"), bold)], start),
-        _ => phrase(pen, &[(&count, bold), ("waiting", bold)], start),
+        1..=LANES_MAX => phrase(pen, &[(&format!("{count} {state}"), bold)], start),
+        _ => phrase(pen, &[(&count, bold), (state, bold)], start),
     };
     if lane.abandoned > 0 {
         let words = format!("{} timed out", grouped(lane.abandoned.into()));

@@ -69,7 +69,7 @@ fn the_balancer_picks_the_server_that_it_announces() {
         let mut lab = run(&set, "1s put a 1; 1100ms put b 2", "1050ms");
         expect_described(&lab, "It will pick server 2.");
         seek(&mut lab, "1150ms");
-        expect_described(&lab, "Server 2 has 1 request waiting");
+        expect_described(&lab, "Server 2 has 1 request active");
     }
 }
 
@@ -95,6 +95,7 @@ fn the_mechanism_is_legible_in_every_state() {
         for at in ["0s", "1003ms", "3051ms", "7777ms"] {
             seek(&mut lab, at);
             let (view, mut list) = (lab.view(), DisplayList::new());
+            assert!(!view.cluster.nodes.is_empty());
             for size in CANVASES.map(|(width, height)| Size::new(width, height)) {
                 mechanism::paint(&view, size, &Focus::default(), &mut list);
                 let found = legibility::faults(&list, size).into_iter();
@@ -117,6 +118,7 @@ fn no_command_of_the_playground_is_refused() {
             lab.insert(Time::from_millis(at), command).unwrap();
         }
         seek(&mut lab, "20s");
+        assert!(lab.commands().iter().all(|one| one.refused.is_none()));
         assert!(lab.next_time().is_some(), "{}", scenario.title);
     }
 }

@@ -9,7 +9,7 @@ use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId, Span};
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Diagram, Pen, Side};
-use faultline_view::{Label, NodeKind, NodeStatus, Tone, Topology, TopologyNode};
+use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
 use super::limiter::Algorithm;
 use super::process::{Key, Message, Node, SERVER, Settings};
@@ -166,7 +166,9 @@ impl Diagram for Limiter {
                 None,
             ),
             (true, true) => {
-                let width = (area.width * 0.5).max((area.width * 0.58).min(unit * 26.0));
+                let width = (area.width * 0.5)
+                    .min(unit * 38.0)
+                    .max((area.width * 0.58).min(unit * 26.0));
                 let (nodes, traces) = area.split_left(width);
                 (
                     nodes.split_bottom(unit * 0.3).0,
@@ -208,6 +210,36 @@ impl Diagram for Limiter {
     }
 }
 
+/// Gives each client a point of its own on the server, so that its link ends at its own gauge.
+fn add_ports(cluster: &mut Topology) {
+    let clients = cluster.nodes.len() - 1;
+    let reroute = |a: &mut u32, b: &mut u32| {
+        let port = *a + *b + clients as u32;
+        *(if *a == SERVER.0 { a } else { b }) = port;
+    };
+    cluster
+        .links
+        .iter_mut()
+        .for_each(|one| reroute(&mut one.a, &mut one.b));
+    cluster
+        .messages
+        .iter_mut()
+        .for_each(|one| reroute(&mut one.from, &mut one.to));
+    cluster
+        .losses
+        .iter_mut()
+        .for_each(|one| reroute(&mut one.from, &mut one.to));
+    let port = TopologyNode {
+        name: cluster.nodes[0].name.clone(),
+        kind: NodeKind::Box,
+        ..TopologyNode::default()
+    };
+    cluster.nodes.extend(vec![port; clients]);
+    if let Some(&side) = cluster.sides.first() {
+        cluster.sides.extend(vec![side; clients]);
+    }
+}
+
 impl Limiter {
     /// The clients in a column, and the server as a box with their gauges in it.
     fn paint_nodes(&self, cluster: &Topology, area: Rect, is_beside: bool, pen: &mut Pen) {
@@ -222,32 +254,46 @@ impl Limiter {
         let radius = (pitch * 0.2).clamp(unit * 0.95, unit * 2.0);
         let (x, lift) = (area.x + (unit * 3.1).max(radius * 1.8), unit * 0.65);
         let place = |index| Point::new(x, row(lanes, index, count).center().y - lift);
-        let places: Vec<_> = [server.center()]
-            .into_iter()
-            .chain((0..count).map(place))
-            .collect();
+        let mut places = vec![server.center()];
+        places.extend((0..count).map(place));
 
         let mut cluster = cluster.clone();
+        if self.gauges.len() > 1 {
+            let level_with = |index| match is_beside {
+                true => place(index).y,
+                false => row(rows, index, count).center().y,
+            };
+            places.extend((0..count).map(|index| Point::new(server.x, level_with(index))));
+            add_ports(&mut cluster);
+        }
         let mut layout = ClusterLayout::at(&cluster, pen, area, &places, radius);
         layout.spots[0].fill(server);
         layout.spots[0].side = Side::Left;
-        cluster.nodes[0].label = Label::default();
-        for (node, spot) in cluster.nodes.iter_mut().zip(&layout.spots).skip(1) {
-            // Free labels would wander among the links; these stand still.
-            let (name, state) = (
-                std::mem::take(&mut node.label),
-                std::mem::take(&mut node.state),
-            );
-            let below = spot.rect().at(0.5, 1.0).moved(0.0, unit * 0.75);
-            pen.text(&name, below, pen.small(Tone::Ink).bold().centered());
-            let quiet = pen.small(Tone::Muted);
-            if pitch >= radius * 1.5 + unit * 3.0 {
-                pen.text(&state, below.moved(0.0, unit * 1.1), quiet.centered());
-            } else if !state.is_empty() {
-                node.state = state;
-            }
+        for port in &mut layout.spots[1 + count..] {
+            port.half = (0.0, 0.0);
+        }
+        // Free labels would wander among the links, so the clients' are set here.
+        let has_two_lines = pitch >= radius * 1.5 + unit * 3.0;
+        let mut labels = Vec::new();
+        for node in &mut cluster.nodes {
+            let state = has_two_lines.then(|| std::mem::take(&mut node.state));
+            labels.push([std::mem::take(&mut node.label), state.unwrap_or_default()]);
         }
         layout.paint(&cluster, pen);
+        let styles = [pen.small(Tone::Ink).bold(), pen.small(Tone::Muted)];
+        for (lines, spot) in labels.iter().zip(&layout.spots).skip(1) {
+            let mut at = spot.rect().at(0.5, 1.0).moved(0.0, unit * 0.75);
+            for (words, style) in lines
+                .iter()
+                .zip(styles)
+                .filter(|(words, _)| !words.is_empty())
+            {
+                let ground = Rect::around(at, style.width(words) / 2.0, style.size * 0.55);
+                pen.list.rect(ground, 2.0, Some(Tone::Paper.into()), None);
+                pen.text(words, at, style.centered());
+                at.y += unit * 1.1;
+            }
+        }
 
         let names: &[&str] = match self.gauges.len() {
             _ if self.is_custom => &["Server: calls allow()", "Server"],

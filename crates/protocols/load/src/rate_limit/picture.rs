@@ -148,12 +148,7 @@ fn coins(run: &Scene<RateLimit>, client: NodeId) -> Block {
             spans.push((at - 0.03, at + 0.03, space().filled(Tone::Muted)));
         }
         let groups = [group(at_once, PASSED), group(waited, PASSED).hollow()];
-        let mut stack = dots(groups);
-        if let Content::Dots(heap) = &mut stack.content {
-            // Sizing every stack for a burst keeps the coins one size, and small enough for a low row.
-            heap.room = 5;
-        }
-        spans.push((at, at + 1.0, stack));
+        spans.push((at, at + 1.0, dots(groups)));
     }
     let height = highest(run, Some(client), 1).clamp(1, ROWS_MAX) as f32;
     track(0.0, STACKS.into(), spans)

@@ -13,7 +13,7 @@ macro_rules! watchable {
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            params: watchable![("bad_every", "600ms")],
+            params: watchable![("bad_every", "400ms")],
             ..Scenario::titled("A greedy client drains its bucket")
         },
         Scenario {

@@ -1,7 +1,7 @@
 //! Who passes and who does not, whom a shared bucket hurts, and bursts around a boundary.
 
 use faultline_runtime::Lab;
-use faultline_runtime::testing::{self, expect_said, is_violated, number, numbers, replay};
+use faultline_runtime::testing::{self, is_violated, number, numbers, replay};
 use faultline_sim::Time;
 use faultline_testing::seeds;
 
@@ -76,7 +76,7 @@ fn a_leaky_bucket_makes_what_passes_wait() {
     let leaky = run("algorithm=leaky-bucket", "", "20s");
     assert!(number(&leaky, "latency_ms_p95") > 750.0);
     assert!(number(&run("", "", "20s"), "latency_ms_p95") < 31.0);
-    expect_said(&leaky, &["For the greedy user: 4 waiting"]);
+    mechanism::expect_described(&leaky, "For the greedy user: 4 waiting");
 }
 
 #[test]

@@ -28,7 +28,7 @@ use workers::Workers;
 /// Up to this many servers each have a colour and, where they fit, a lane.
 const LANES_MAX: usize = 12;
 /// Of a larger cluster, only the first servers are drawn.
-const DRAWN_MAX: usize = 100;
+const DRAWN_MAX: usize = 64;
 
 /// A health check, and its reply.
 const HEALTH: [&str; 2] = ["health check", "healthy"];

@@ -411,25 +411,25 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
                     group(given_up, Tone::Bad).sign(Sign::Cross).hollow(),
                     group(active - given_up.min(active), tone).sign(Sign::Person),
                 ];
-                let mut heap = dots(people).boxed();
-                if let Content::Dots(dots) = &mut heap.content {
-                    // Sized for a few more, a lone request still fits a low box.
-                    dots.room = if all <= 4 { 10 } else { 4 };
-                }
-                heap
+                dots(people).boxed()
             }
         };
-        let waiting = match one.down {
-            true => text("down").tone(Tone::Bad),
-            false => text(grouped(u64::from(active - given_up(run, one).min(active)))),
+        let (count, said) = match one.down {
+            true => (text("down").tone(Tone::Bad), "is down".to_owned()),
+            false => {
+                let count = grouped(u64::from(active - given_up(run, one).min(active)));
+                (text(count.clone()), format!("has {count} active"))
+            }
         };
+        let name = text(one.name.clone()).strong().tone(tone).centred();
         [
-            waiting.centred(),
+            count.centred().says(""),
             people.node(one.name.clone()).high(1.0).wide(1.0),
-            text(one.name.clone()).strong().tone(tone).centred(),
+            name.says(format!("Server {} {said}", one.name)),
         ]
     };
-    let heads = ["active", "", "server"].map(|words| text(words).size(TextSize::Small).quiet());
+    let heads =
+        ["active", "", "server"].map(|words| text(words).size(TextSize::Small).quiet().says(""));
     let homes: Vec<[Block; 3]> = [heads].into_iter().chain(shown.iter().map(home)).collect();
     let rows = (0..3).map(|row| homes.iter().map(move |home| home[row].clone()));
     let boxes = grid(rows).gap(0.3).high(1.0);

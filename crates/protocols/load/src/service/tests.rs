@@ -161,13 +161,9 @@ fn a_killed_node_is_taken_out_and_comes_in_again() {
     let mut lab = run("", "5s crash 2; 22s restart 2", "20s");
     let gone = numbers(&lab, ["nodes_in", "node.2.share_percent"]);
     assert_eq!(gone, [2.0, 0.0], "{}", replay(&lab));
-    expect_said(
-        &lab,
-        &[
-            "Server 2 failed its health checks and was removed.",
-            "gets 52% of the traffic",
-        ],
-    );
+    expect_said(&lab, &["Server 2 is down."]);
+    mechanism::expect_described(&lab, "Server 2 failed its health checks and was removed.");
+    mechanism::expect_described(&lab, "gets 52% of the traffic");
     // Until then requests went there and had no answer.
     let lost = number(&lab, "timeouts");
     assert!((20.0..=80.0).contains(&lost), "{lost}");
@@ -190,10 +186,8 @@ fn an_added_node_takes_its_share() {
     let lab = run("", "5s add; 6s add", "30s");
     let [nodes, share] = numbers(&lab, ["nodes_in", "node.5.share_percent"]);
     assert!(nodes == 5.0 && (share - 20.0).abs() < 6.0, "{share}");
-    expect_said(
-        &lab,
-        &["Server 5 has 1 request active, and gets 19% of the traffic."],
-    );
+    expect_said(&lab, &["Server 5 has 1 active."]);
+    mechanism::expect_described(&lab, "1 request active, and gets 19% of the traffic.");
     // The journey's one node is 2; those that follow are 1 and 3.
     let names = run("phase=1", "1s add; 2s add", "3s").node_names();
     assert_eq!(names.join(" "), "client 2 1 3");

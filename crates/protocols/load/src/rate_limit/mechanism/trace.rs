@@ -157,6 +157,9 @@ impl Trace {
                 low + (high - low) * (axis.from - start) / (end - start),
             );
         }
+        if run.is_down(SERVER) {
+            level.clear();
+        }
         Self {
             client: client_title(client),
             responses,

@@ -2,7 +2,7 @@
 
 use faultline_runtime::text::grouped;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
-use faultline_view::mechanism::{ClusterLayout, Pen};
+use faultline_view::mechanism::{Callout, ClusterLayout, Pen, Side};
 use faultline_view::{Label, Tone, Topology};
 
 use super::Flow;
@@ -62,8 +62,8 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         }
     }
     pen.reserve(chart);
-    let beside = layout.spots[0].rect().at(0.0, 0.5).moved(-unit * 0.3, 0.0);
-    pen.text("Client", beside, pen.small(Tone::Ink).bold().right());
+    let name = Callout::new(layout.spots[0].rect(), Side::Left);
+    pen.callout(name.line("Client", pen.small(Tone::Ink).bold()));
     layout.paint(&cluster, pen);
 
     let servers = match flow.servers {

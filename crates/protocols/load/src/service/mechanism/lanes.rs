@@ -2,7 +2,7 @@
 
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side};
-use faultline_view::{Label, Tone, Topology};
+use faultline_view::{Label, NodeStatus, Tone, Topology};
 
 use super::{Flow, LANES_MAX, Lane, calls, queue};
 
@@ -40,7 +40,7 @@ impl Columns {
         let balancer = width(is_balanced, if pen.is_narrow() { 7.0 } else { 7.8 });
         // The status stands beneath the server, or beside it in a low lane.
         let beside = match pitch >= CAPTIONED * unit {
-            true => (radius + unit * 0.9).max(unit * 2.9),
+            true => (radius * 1.2 + unit * 0.8).max(unit * 2.9),
             false => radius + unit * if is_stacked { 4.9 } else { 6.0 },
         };
         let free = area.width - client - balancer - radius - beside;
@@ -138,7 +138,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         spot.center = Point::new(table.center().x, headings.y + unit * 4.0);
         spot.side = Side::Above;
         let node = &mut cluster.nodes[0];
-        if !node.caption.is_empty() {
+        if !node.caption.is_empty() || node.status != NodeStatus::Up {
             node.state = Label::default();
         }
     } else if flow.by_hand {
@@ -169,6 +169,10 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             let stream = Stroke::new(lane.tone, lane.share * unit * 1.3).faded(0.16);
             pen.list.segments(route, stream);
         }
+    }
+    if columns.tray.1 > 0.0 {
+        // One long zigzag would run through the queues, so each cut link gets its own.
+        cluster.sides.clear();
     }
     layout.paint(&cluster, pen);
 

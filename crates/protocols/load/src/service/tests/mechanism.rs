@@ -1,5 +1,6 @@
 //! What the mechanism view shows at known moments.
 
+use faultline_runtime::Lab;
 use faultline_runtime::testing::{self, seek};
 use faultline_sim::Time;
 use faultline_view::display::{DisplayList, Size};
@@ -19,7 +20,7 @@ const CANVASES: [(f32, f32); 6] = [
     (1_640.0, 660.0),
 ];
 
-fn expect_described(lab: &faultline_runtime::Lab, words: &str) {
+pub fn expect_described(lab: &Lab, words: &str) {
     let said = lab.view().mechanism.describe().join(" ");
     assert!(said.contains(words), "no {words:?} in {said}");
 }

@@ -106,15 +106,15 @@ fn highest(run: &Scene<RateLimit>, client: Option<NodeId>, together: usize) -> u
 fn stage(run: &Scene<RateLimit>) -> Picture {
     let totals = |(name, id): (Label, NodeId)| {
         let [_, allowed, rejected] = tally(run, &name);
-        let title = text(client_title(id)).strong().node(name).and(": ");
+        let title = text(client_title(id)).strong().node(name).and(":");
         let passed = title
-            .and(format!("{}\u{a0}passed", grouped(allowed)))
+            .and(format!(" {}\u{a0}passed", grouped(allowed)))
             .tone(PASSED);
         match rejected {
             0 => passed,
             many => passed
-                .and(", ")
-                .and(format!("{}\u{a0}rejected", grouped(many)))
+                .and(",")
+                .and(format!(" {}\u{a0}rejected", grouped(many)))
                 .tone(Tone::Bad),
         }
     };

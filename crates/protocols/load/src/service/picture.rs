@@ -415,7 +415,14 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
             }
         };
         let (count, said) = match one.down {
-            true => (text("down").tone(Tone::Bad), "is down".to_owned()),
+            true => {
+                // Until the health checks notice, it still gets its share.
+                let words = match one.count > 0 && all <= 3 {
+                    true => format!("down, got {:.0}%", one.share * 100.0),
+                    false => "down".to_owned(),
+                };
+                (text(words).tone(Tone::Bad), "is down".to_owned())
+            }
             false => {
                 let count = grouped(u64::from(active - given_up(run, one).min(active)));
                 (text(count.clone()), format!("has {count} active"))

@@ -71,7 +71,8 @@ pub fn paint_share(lane: &Lane, servers: f32, within: Rect, pen: &mut Pen) {
     let (unit, left) = (pen.unit, within.at(0.0, 0.5));
     let percent = format!("{:.0}%", lane.share * 100.0);
     let bar = if within.height >= unit * 2.6 {
-        let style = pen.scaled((within.height / unit * 0.2).clamp(1.0, 1.5), Tone::Ink);
+        let fitting = (within.height * 0.2).min(within.width / 2.7) / unit;
+        let style = pen.scaled(fitting.clamp(1.0, 1.5), Tone::Ink);
         pen.text(&percent, left.moved(0.0, -style.size * 0.55), style.bold());
         Rect::new(left.x, left.y + unit * 0.2, within.width, unit * 0.7)
     } else {

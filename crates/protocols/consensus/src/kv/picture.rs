@@ -4,30 +4,35 @@
 use std::sync::Arc;
 
 use faultline_linearizability::{Action, Operation};
+use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Tone, Topology, TopologyNode, View};
+use faultline_view::{Tone, View};
 
 use super::Kv;
+use super::freshness::number;
 use super::judge::{Wrong, value};
-use crate::raft::client::KEYS;
 use crate::raft::leader;
 use crate::raft::picture::who_leads;
-use crate::raft::process::{Message, Node};
 
 /// So many seconds are shown, the latest.
 const SHOWN: f64 = 4.0;
+/// A read that is quicker than this, in seconds, has its result beside its box.
+const QUICK: f64 = 0.5;
+/// Only the replicas that can be nearest to a client have a row; the mechanism shows all.
+const REPLICAS_SHOWN: usize = 5;
 /// The palette's colours without grey and black.
 const COLOURS: u32 = 6;
 
 pub(super) fn view(run: &Scene<Kv>) -> View {
+    let (cluster, mechanism) = super::mechanism::view(run);
     View {
         headline: headline(run),
         legend: text("Full box: a write. Outline: a read."),
         stage: stage(run),
-        cluster: cluster(run),
+        cluster,
+        mechanism,
         panels: vec![who_leads(run)],
         ..View::default()
     }
@@ -41,8 +46,8 @@ fn headline(run: &Scene<Kv>) -> Block {
         None if judge.is_linearizable().is_none() => {
             figure.and("answers are linearizable.\nThe rest are undecided")
         }
-        None => figure.and("answers,\nand one order explains them all"),
-        Some(Wrong { answer, .. }) => {
+        None => figure.and("answers so far,\nall linearizable"),
+        Some(Wrong { answer }) => {
             let client = run.name(NodeId(answer.client as u32));
             let held = value(answer).filter(|held| !held.is_empty());
             let held = held.unwrap_or("nothing");
@@ -55,15 +60,11 @@ fn headline(run: &Scene<Kv>) -> Block {
 }
 
 /// The colour of a value.
-fn colour(value: u32) -> Tone {
+pub(super) fn colour(value: u32) -> Tone {
     match value {
         0 => Tone::Muted,
         _ => Tone::Series((value % COLOURS) as u8),
     }
-}
-
-fn lane(node: NodeId) -> String {
-    format!("lane {node}")
 }
 
 /// Each machine with the clients that are near it; a cut cable runs between them.
@@ -73,10 +74,18 @@ fn stage(run: &Scene<Kv>) -> Picture {
     let settings = run.config();
     let mut rows = Vec::new();
     let mut above = None;
-    for id in settings.members_from_leader() {
+    for id in settings.members_from_leader().take(REPLICAS_SHOWN) {
         if above.is_some_and(|above| run.network().is_cut(above, id)) {
-            let cut = text("cable cut").strong().tone(Tone::Bad).centred();
-            rows.push([text(""), cut.hatched(Tone::Bad).wide(1.0)]);
+            let cut = text("partition").strong().tone(Tone::Bad).centred();
+            let line = || {
+                column([
+                    space().high(1.0),
+                    space().hatched(Tone::Bad).high(2.0),
+                    space().high(1.0),
+                ])
+                .gap(0.0)
+            };
+            rows.push([Block::default(), row([line(), cut, line()]).high(0.1)]);
         }
         above = Some(id);
         let near = settings
@@ -85,7 +94,7 @@ fn stage(run: &Scene<Kv>) -> Picture {
         for client in near {
             let name = text(run.name(client)).strong().node(run.name(client));
             let asked = track(span.0, span.1, asked(run, client, span.0));
-            rows.push([name, asked.named(lane(client)).high(2.0)]);
+            rows.push([name, asked.high(2.0)]);
         }
         let name = text(run.name(id)).round();
         let name = match leader(run).is_some_and(|(leader, _)| leader == id) {
@@ -95,27 +104,12 @@ fn stage(run: &Scene<Kv>) -> Picture {
         let held = track(span.0, span.1, held(run, id, span.0));
         rows.push([name.node(run.name(id)), held.high(1.0)]);
     }
-    let picture = Picture::new(grid(rows).gap(0.5));
-    match &run.system.judge.wrong {
-        Some(Wrong {
-            answer,
-            against: Some(against),
-        }) => {
-            let end = |one: &Operation, at: u64| {
-                let at = Time::from_nanos(at).as_secs_f64();
-                (lane(NodeId(one.client as u32)), at.max(span.0))
-            };
-            let from = end(against, against.end.unwrap_or_default());
-            let line = link(from, end(answer, answer.start)).tone(Tone::Bad);
-            picture.link(line.line(Line::Thick).label("later"))
-        }
-        _ => picture,
-    }
+    Picture::new(grid(rows).gap(0.3))
 }
 
 /// What a client asked and was answered.
 fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
-    let wrong = run.system.judge.wrong.as_ref();
+    let (wrong, commits) = (run.system.judge.wrong.as_ref(), &run.system.commits);
     let is_wrong =
         |one: &Arc<Operation>| wrong.is_some_and(|wrong| Arc::ptr_eq(one, &wrong.answer));
     let own = run
@@ -128,31 +122,56 @@ fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
         .skip(1)
         .map(|one| one.start)
         .chain([run.now().as_nanos()]);
-    let shown = own.zip(next).map(|(one, next)| {
-        let end = Time::from_nanos(one.end.unwrap_or(next));
-        let since = Time::from_nanos(one.start).as_secs_f64();
-        let number = value(one).and_then(|value| value.parse().ok()).unwrap_or(0);
-        let words = match (&one.action, one.end) {
-            (Action::Read { .. }, None) => format!("{}?", one.key),
-            (Action::Read { .. }, _) => format!("{} is {number}", one.key),
-            _ => format!("{} = {number}", one.key),
+    let (mut spans, mut free_from) = (Vec::new(), from);
+    for (one, next) in own.zip(next) {
+        let began = Time::from_nanos(one.start);
+        let end = Time::from_nanos(one.end.unwrap_or(next)).as_secs_f64();
+        if end <= from {
+            continue;
+        }
+        let (key, since) = (&one.key, began.as_secs_f64().max(from));
+        let number = value(one).map_or(0, number);
+        let is_read = matches!(one.action, Action::Read { .. });
+        let is_stale = is_read && one.end.is_some() && commits.is_stale(key, number, began);
+        let (long, short) = match (is_read, one.end) {
+            (true, None) => (format!("{key}?"), "?".into()),
+            (true, _) if is_stale => (format!("{key} is {number}\n(stale)"), number.to_string()),
+            (true, _) => (format!("{key} is {number}"), number.to_string()),
+            (false, _) => (format!("{key} = {number}"), number.to_string()),
         };
-        let short = text(one.end.map_or("?".to_owned(), |_| number.to_string()))
-            .strong()
-            .centred();
-        let block = either([text(words).strong().centred(), short, text("")]);
-        let block = match one.action {
-            _ if one.end.is_none() => block.outlined(Tone::Muted).line(Line::Dashed),
-            Action::Read { .. } if is_wrong(one) => block
-                .hatched(Tone::Bad)
-                .outlined(Tone::Bad)
-                .line(Line::Thick),
-            Action::Read { .. } => block.outlined(colour(number)).line(Line::Thick),
+        let framed = |block: Block| match one.end {
+            None => block.outlined(Tone::Muted).line(Line::Dashed),
+            _ if is_wrong(one) => block.outlined(Tone::Bad).line(Line::Thick),
+            _ if is_read => block.outlined(colour(number)).line(Line::Thick),
             _ => block.filled(colour(number)),
         };
-        (since.max(from), end.as_secs_f64(), block)
-    });
-    shown.filter(|(_, end, _)| *end > from).collect()
+        let tone = if is_stale || is_wrong(one) {
+            Tone::Bad
+        } else {
+            Tone::Ink
+        };
+        let wordings =
+            [long, short].map(|words| text(words.replace(' ', "\u{a0}")).strong().tone(tone));
+        let inside = |words: Block| framed(words.centred());
+        let mut boxes = Vec::new();
+        let before = std::mem::replace(&mut free_from, end);
+        if is_read && one.end.is_some() && end - began.as_secs_f64() < QUICK {
+            let (start, stop, align) = if since - before >= QUICK {
+                (before, since, Align::End)
+            } else {
+                free_from = Time::from_nanos(next).as_secs_f64();
+                (end, free_from, Align::Start)
+            };
+            let beside = wordings.map(|words| words.across(align));
+            let beside = beside.into_iter().chain([Block::default()]);
+            spans.extend((start < stop).then(|| (start, stop, either(beside))));
+        } else {
+            boxes.extend(wordings.map(inside));
+        }
+        boxes.push(framed(Block::default()));
+        spans.push((since, end, either(boxes).high(1.0)));
+    }
+    spans
 }
 
 /// What the first key held on a machine.
@@ -160,10 +179,10 @@ fn held(run: &Scene<Kv>, id: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
     let states = run.system.held.of(NodeId(id.0 - 1), run.now());
     let shown = states.map(|(held, since, until)| {
         let block = match held {
-            None => text("dead")
-                .strong()
-                .tone(Tone::Bad)
-                .underlined(Tone::Bad, Line::Dotted),
+            None => {
+                let words = text("down").strong().tone(Tone::Bad);
+                either([words, text("")]).underlined(Tone::Bad, Line::Dotted)
+            }
             Some(held) => {
                 let words = text(held.to_string()).quiet();
                 either([words, text("")]).underlined(colour(held), Line::Thick)
@@ -172,32 +191,4 @@ fn held(run: &Scene<Kv>, id: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
         (since.as_secs_f64().max(from), until.as_secs_f64(), block)
     });
     shown.filter(|(_, until, _)| *until > from).collect()
-}
-
-fn cluster(run: &Scene<Kv>) -> Topology {
-    let node = |id: NodeId| {
-        let (caption, tone) = match run.node(id) {
-            Node::Client(client) => match &client.open {
-                Some(open) => (open.ask.to_string(), Tone::Ink),
-                None => (String::new(), Tone::Ink),
-            },
-            Node::Server(server) => {
-                let held = server.chat.value(KEYS[0]);
-                let tone = colour(held.parse().unwrap_or(0));
-                (format!("{} = {held}", KEYS[0]), tone)
-            }
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            caption: caption.into(),
-            tone,
-            lead: leader(run).is_some_and(|(leader, _)| leader == id),
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Request { .. } | Message::Reply { .. } => Tone::Ink,
-        _ => Tone::Muted,
-    };
-    topology(run, &run.names, Label::default(), node, message)
 }

@@ -309,7 +309,7 @@ fn batch(run: &Scene<Service>) -> View {
     let bars = column(bars).gap(0.08).high(busy.max(1) as f32);
     let latency = column([figure(seconds(median)), text("latency")]).gap(0.0);
     View {
-        legend: text("Each bar is a request; its height is its share of the machine."),
+        legend: text("Each bar is a request. Height: its CPU share."),
         stage: Picture::new(
             row([latency.wide(0.3), column([bars, words]).gap(0.2).wide(1.0)]).gap(0.5),
         ),
@@ -461,9 +461,9 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
         headline: headline.unwrap_or_default(),
         legend: row([
             sign(Sign::Person, tone(0)),
-            text("waiting"),
+            text("active request"),
             text("×").strong().tone(Tone::Bad),
-            text("has given up"),
+            text("timed out"),
         ]),
         stage: Picture::new(boxes),
         ..View::default()

@@ -8,7 +8,8 @@ use super::letters::Letters;
 use super::sizes::Sizes;
 use super::{Align, Band, Block, Content, End, Level, Link, Picture, Sign, TextSize};
 use crate::display::{
-    Anchor, Bounds, DisplayList, Family, Paint, Point, Rect, Size, Stroke, TargetKind, Text, Weight,
+    Anchor, Bounds, DisplayList, Family, Geometry, Paint, Point, Rect, Shape, Size, Stroke,
+    TargetKind, Text, Weight,
 };
 use crate::measure;
 use crate::paint::push_node_name;
@@ -20,6 +21,19 @@ const CORNERS: u32 = 24;
 /// The part of a link after which its words stand: nearer to its start, so that of a question and
 /// its answer one is above the other.
 const LABEL_AT: f32 = 0.3;
+/// How far along its link a label may move to find room, the nearest first.
+const LABEL_SHIFTS: [f32; 9] = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4, 0.55, -0.55];
+/// What a label avoids besides text, each as bad as a shift by so much of its link.
+const COVERS_A_LINK: f32 = 0.7;
+const COVERS_A_BLOCK: f32 = 2.0;
+
+/// A link's label, which is placed once everything that it must avoid is drawn.
+struct LinkLabel<'a> {
+    link: &'a Link,
+    way: Vec<Point>,
+    /// The part of the way beside which it preferably stands.
+    part: f32,
+}
 
 /// A dot that has a name.
 struct Named<'a> {
@@ -65,6 +79,11 @@ struct Painter<'a, 'l> {
     common: Common,
     list: &'l mut DisplayList,
     named: Vec<Named<'a>>,
+    /// The segments of all links.
+    lines: Vec<(Point, Point)>,
+    /// The messages and crosses on them.
+    discs: Vec<Rect>,
+    labels: Vec<LinkLabel<'a>>,
 }
 
 /// Adds a picture within a rectangle of a list.
@@ -149,6 +168,7 @@ fn paint_laid<'a>(
     common: Common,
     list: &mut DisplayList,
 ) {
+    let first_shape = list.shapes().len();
     let mut painter = Painter {
         layout,
         place: within,
@@ -156,6 +176,9 @@ fn paint_laid<'a>(
         common,
         list,
         named: Vec::new(),
+        lines: Vec::new(),
+        discs: Vec::new(),
+        labels: Vec::new(),
     };
     painter.blocks(picture);
     for band in picture.bands.iter().filter(|band| !is_behind(band)) {
@@ -165,6 +188,7 @@ fn paint_laid<'a>(
         painter.level(level);
     }
     painter.pointers();
+    painter.link_labels(first_shape);
     painter.targets();
 }
 
@@ -227,6 +251,7 @@ impl<'a> Painter<'a, '_> {
                     self.bracket(one, text);
                 }
                 let align = (across, block.down);
+                self.clear_behind(one, text, align);
                 Letters::of(&sizes).paint(self.list, text, inner, align, one.on);
             }
             Content::Figure(value, words) => {
@@ -259,6 +284,31 @@ impl<'a> Painter<'a, '_> {
             | Content::Track(_)
             | Content::Places(_)
             | Content::Either(_) => {}
+        }
+    }
+
+    fn is_crossed(&self, rect: Rect) -> bool {
+        self.lines.iter().any(|line| rect.is_crossed_by(*line))
+    }
+
+    /// Hides the lines behind a text.
+    fn clear(&mut self, text: Rect) {
+        let paper = Some(Tone::Paper.into());
+        self.list.rect(text.inset(-2.0, -0.5), 3.0, paper, None);
+    }
+
+    /// Interrupts the links and the hatching that would strike through a block's words.
+    fn clear_behind(&mut self, one: &Placed, text: &super::Text, align: (Align, Align)) {
+        let is_hatched = matches!(one.block.frame.fill, Fill::Hatched(_));
+        if one.on.is_some() || !is_hatched && !self.is_crossed(one.inner) {
+            return;
+        }
+        let mut trial = DisplayList::new();
+        Letters::of(&self.sizes()).paint(&mut trial, text, one.inner, align, None);
+        for bounds in text_bounds(&trial, 0) {
+            if is_hatched || self.is_crossed(bounds.inset(0.5, 0.5)) {
+                self.clear(bounds);
+            }
         }
     }
 
@@ -398,7 +448,7 @@ impl<'a> Painter<'a, '_> {
         self.list.text_span(text, Paint::from(Tone::Ink));
     }
 
-    fn link(&mut self, link: &Link) {
+    fn link(&mut self, link: &'a Link) {
         let (Some(from), Some(to)) = (self.end(&link.from), self.end(&link.to)) else {
             return;
         };
@@ -411,7 +461,10 @@ impl<'a> Painter<'a, '_> {
         let progress = link
             .progress
             .map(|part| if part > 0.0 { part.min(1.0) } else { 0.0 });
-        let (label_at, label_along) = along(&way, progress.unwrap_or(LABEL_AT));
+        if !link.label.is_empty() {
+            let (way, part) = (way.clone(), progress.unwrap_or(LABEL_AT));
+            self.labels.push(LinkLabel { link, way, part });
+        }
         let (at, along) = along(&way, progress.unwrap_or(0.5));
         if link.lost {
             // What is beyond was never reached.
@@ -428,8 +481,13 @@ impl<'a> Painter<'a, '_> {
             }
             self.list.arrows([(end, heading)], head, link.tone.into());
         }
+        let segments = way.windows(2).map(|pair| (pair[0], pair[1]));
+        self.lines.extend(segments);
         self.list.polyline(way, false, None, Some(stroke));
         let radius = unit * 0.6;
+        if link.lost || progress.is_some() {
+            self.discs.push(Rect::around(at, radius, radius));
+        }
         if link.lost {
             badge(self.list, at, radius, Sign::Cross, Tone::Bad);
         } else if progress.is_some() {
@@ -448,40 +506,80 @@ impl<'a> Painter<'a, '_> {
                     out.push_str(&sentences::link(link));
                 });
         }
-        if !link.label.is_empty() {
-            let length = from.center().distance(to.center());
-            self.beside(link, label_at, label_along, length);
+    }
+
+    /// Sets each link's label where it overlaps no message and none of this picture's text.
+    fn link_labels(&mut self, first_shape: usize) {
+        if self.labels.is_empty() {
+            return;
+        }
+        let size = self.sizes().of(TextSize::Small, self.sizes().unit);
+        let mut taken = std::mem::take(&mut self.discs);
+        taken.extend(text_bounds(self.list, first_shape));
+        for label in std::mem::take(&mut self.labels) {
+            let Some(rect) = self.label_place(&label, size, &taken) else {
+                self.list.omit(&label.link.label);
+                continue;
+            };
+            taken.push(rect);
+            let text = Text {
+                content: self.list.add_str(&label.link.label),
+                at: rect.center().moved(0.0, size * 0.3),
+                anchor: Anchor::Middle,
+                size,
+                weight: Weight::Strong,
+                family: Family::Sans,
+                halo: true,
+                on: None,
+            };
+            if self.is_crossed(rect) {
+                self.clear(self.list.text_bounds(&text));
+            }
+            self.list.text_span(text, Paint::from(label.link.tone));
         }
     }
 
-    /// The words of a link, to the right of its middle or above it. Beside one that is hardly longer
-    /// than they are, they would lie over others.
-    fn beside(&mut self, link: &Link, at: Point, along: Point, length: f32) {
-        let size = self.sizes().of(TextSize::Small, self.sizes().unit);
-        let width = measure::width(&link.label, size, Weight::Strong, Family::Sans);
-        if length < width * 1.3 {
-            self.list.omit(&link.label);
-            return;
+    /// The free place beside a link that is nearest to the preferred one and covers the least.
+    fn label_place(&self, label: &LinkLabel, size: f32, taken: &[Rect]) -> Option<Rect> {
+        let width = measure::width(&label.link.label, size, Weight::Strong, Family::Sans);
+        let half = (width / 2.0 + 2.0, size * 0.56);
+        let blocks = self.layout.placed.iter().filter(|one| {
+            let is_empty = matches!(one.block.content, Content::Nothing | Content::Text(_));
+            !holds_others(one.block) && (one.block.frame.encloses() || !is_empty)
+        });
+        let mut best: Option<(f32, Rect)> = None;
+        for shift in LABEL_SHIFTS {
+            let (at, heading) = along(&label.way, (label.part + shift).clamp(0.05, 0.95));
+            // Above a level link and to the right of a steep one come first.
+            let sides = match heading.x.abs() > heading.y.abs() * 2.0 {
+                true => [(0.0, -1.0), (0.0, 1.0), (1.0, 0.0), (-1.0, 0.0)],
+                false => [(1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 1.0)],
+            };
+            for (gap, distance_cost) in [(0.65, 0.0), (1.6, 1.0)] {
+                let gap = gap * self.sizes().unit;
+                for ((dx, dy), side_cost) in sides.into_iter().zip([0.0, 0.1, 0.3, 0.3]) {
+                    let mut cost = shift.abs() + distance_cost + side_cost;
+                    let middle = at.moved(dx * (half.0 + gap), dy * (half.1 + gap));
+                    let rect = Rect::around(middle, half.0, half.1).kept_within(self.place);
+                    if best.is_some_and(|(least, _)| least <= cost)
+                        || !self.place.inset(-0.5, -0.5).contains(&rect)
+                        || taken.iter().any(|other| other.overlaps(&rect))
+                    {
+                        continue;
+                    }
+                    if self.is_crossed(rect) {
+                        cost += COVERS_A_LINK;
+                    }
+                    if blocks.clone().any(|one| one.rect.overlaps(&rect)) {
+                        cost += COVERS_A_BLOCK;
+                    }
+                    if best.is_none_or(|(least, _)| cost < least) {
+                        best = Some((cost, rect));
+                    }
+                }
+            }
         }
-        let radius = self.sizes().unit * 0.6;
-        let is_level = along.x.abs() > along.y.abs() * 2.0;
-        let (x, y) = match is_level {
-            true => (at.x - width / 2.0, at.y - radius - size * 0.3),
-            false => (at.x + radius * 1.4, at.y + size * 0.35),
-        };
-        let last = self.place.right() - width;
-        let content = self.list.add_str(&link.label);
-        let text = Text {
-            content,
-            at: Point::new(x.min(last).max(self.place.x), y),
-            anchor: Anchor::Start,
-            size,
-            weight: Weight::Strong,
-            family: Family::Sans,
-            halo: true,
-            on: None,
-        };
-        self.list.text_span(text, Paint::from(link.tone));
+        best.map(|(_, rect)| rect)
     }
 
     /// Words with a line to what they explain.
@@ -571,6 +669,15 @@ impl<'a> Painter<'a, '_> {
                 });
         }
     }
+}
+
+/// The bounds of every text in a list, from one of its shapes on.
+fn text_bounds(list: &DisplayList, first_shape: usize) -> impl Iterator<Item = Rect> {
+    let bounds = |shape: &Shape| match &shape.geometry {
+        Geometry::Text(text) => Some(list.text_bounds(text)),
+        _ => None,
+    };
+    list.shapes()[first_shape..].iter().filter_map(bounds)
 }
 
 /// The smallest rectangle that holds two.

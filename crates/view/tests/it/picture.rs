@@ -5,7 +5,7 @@ use crate::common::check::{stray_shape, text_faults, texts};
 use crate::common::sketches;
 use faultline_view::display::{DisplayList, Geometry, Size, TargetKind};
 use faultline_view::picture::*;
-use faultline_view::{Panel, Tone, View, paint, sentences};
+use faultline_view::{Panel, Tone, View, legibility, paint, sentences};
 
 /// Phone, tablet, laptop, a projector for a room, and a wall of pixels.
 const SIZES: [(f32, f32, f32); 5] = [
@@ -112,6 +112,30 @@ fn nodes_messages_and_named_dots_can_be_reached() {
         let target = list.find(kind, id).unwrap_or_else(|| panic!("no {id}"));
         assert_eq!(list.str(target.label), label);
     }
+}
+
+#[test]
+fn links_leave_all_text_legible() {
+    let lane = |name: &str| {
+        let spans = [
+            (0.2, 0.2, text("on the lane")),
+            (0.6, 1.0, text("down").centred().hatched(Tone::Bad)),
+        ];
+        track(0.0, 1.0, spans).named(name).high(1.0)
+    };
+    let mut picture = Picture::new(column([lane("A"), lane("B")]));
+    for name in ["A", "B"] {
+        picture = picture.link(link((name, 0.0), (name, 1.0)));
+    }
+    for (at, label) in [
+        (0.4, "a long request"),
+        (0.42, "a retry"),
+        (0.44, "another"),
+    ] {
+        picture = picture.link(link(("A", at), ("B", at + 0.05)).label(label));
+    }
+    let size = Size::new(358.0, 160.0);
+    assert_eq!(legibility::faults(&painted(picture, size), size), [""; 0]);
 }
 
 #[test]

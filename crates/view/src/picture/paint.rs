@@ -84,6 +84,8 @@ struct Painter<'a, 'l> {
     /// The messages and crosses on them.
     discs: Vec<Rect>,
     labels: Vec<LinkLabel<'a>>,
+    /// The frames that are hatched.
+    hatched: Vec<Rect>,
 }
 
 /// Adds a picture within a rectangle of a list.
@@ -179,6 +181,7 @@ fn paint_laid<'a>(
         lines: Vec::new(),
         discs: Vec::new(),
         labels: Vec::new(),
+        hatched: Vec::new(),
     };
     painter.blocks(picture);
     for band in picture.bands.iter().filter(|band| !is_behind(band)) {
@@ -234,6 +237,9 @@ impl<'a> Painter<'a, '_> {
         if one.block.frame.is_seen() {
             let sizes = self.sizes();
             one.block.frame.paint(self.list, one.rect, &sizes);
+        }
+        if matches!(one.block.frame.fill, Fill::Hatched(_)) {
+            self.hatched.push(one.rect);
         }
     }
 
@@ -299,7 +305,7 @@ impl<'a> Painter<'a, '_> {
 
     /// Interrupts the links and the hatching that would strike through a block's words.
     fn clear_behind(&mut self, one: &Placed, text: &super::Text, align: (Align, Align)) {
-        let is_hatched = matches!(one.block.frame.fill, Fill::Hatched(_));
+        let is_hatched = self.hatched.iter().any(|rect| rect.overlaps(&one.inner));
         if one.on.is_some() || !is_hatched && !self.is_crossed(one.inner) {
             return;
         }

@@ -3,7 +3,9 @@
 
 mod console;
 mod judge;
+mod mechanism;
 mod picture;
+mod playground;
 mod process;
 mod program;
 
@@ -13,14 +15,14 @@ use faultline_linearizability::{Action, Model};
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    CommandError, CommandSpec, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene, States,
-    System, SystemInfo, Values, metrics,
+    CommandError, CommandSpec, Interest, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene,
+    States, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::{Fault, Monitor, Network, NodeId, Purpose, Span, Time, World};
+use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Purpose, Span, Time, World};
 use faultline_view::{Label, View};
 
 use judge::{Call, Judge, Over};
-use process::{Ask, CLIENT, MACHINES, Node, Return, Settings, Versioned, name};
+use process::{Ask, CLIENT, MACHINES, Message, Node, Return, Settings, Versioned, name};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -51,6 +53,7 @@ pub static INFO: SystemInfo = SystemInfo {
     }),
     store: Some(Model::Register),
     guide: console::GUIDE,
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<Capstone>()
 };
 
@@ -65,6 +68,8 @@ pub struct Capstone {
     judge: Judge,
     /// What the program does now, or has done last.
     call: Option<Call>,
+    /// The replica that the client sent its latest request to, and when.
+    asked: Option<(NodeId, Time)>,
     /// Whether each node is up, and since when.
     up: States<bool>,
     monkey: Monkey,
@@ -87,20 +92,24 @@ impl Monkey {
 }
 
 /// The monkey crashes one of the machines that run, by chance; none once more before all others.
-fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
-    let mut alive: Vec<_> = MACHINES.into_iter().filter(|id| run.is_up(*id)).collect();
+fn victim(run: &Scene<Capstone>, visit: u32, is_up: &dyn Fn(NodeId) -> bool) -> Option<NodeId> {
+    let mut alive: Vec<_> = MACHINES.into_iter().filter(|id| is_up(*id)).collect();
     let killed = run.system.monkey.killed.iter().flatten();
     let deaths = MACHINES.map(|id| killed.clone().filter(|one| **one == id).count());
     let fewest = alive.iter().map(|id| deaths[id.index() - 1]).min();
     alive.retain(|id| Some(deaths[id.index() - 1]) == fewest);
-    let victim = match alive.len() {
+    match alive.len() {
         _ if run.system.monkey.is_off => None,
         0 => None,
         count => {
             let mut random = run.stream(Purpose::Chaos, visit.into());
             Some(alive.swap_remove(random.index(count)))
         }
-    };
+    }
+}
+
+fn kill(run: &mut Scene<Capstone>, visit: u32) -> Result<(), CommandError> {
+    let victim = victim(run, visit, &|id| run.is_up(id));
     let now = run.now();
     let monkey = &mut run.system.monkey;
     monkey.killed.push(victim);
@@ -177,6 +186,7 @@ impl System for Capstone {
         let system = Self {
             judge: Judge::default(),
             call: None,
+            asked: None,
             up: States::default(),
             monkey: Monkey::default(),
         };
@@ -245,6 +255,10 @@ impl System for Capstone {
         picture::view(run)
     }
 
+    fn interest(_: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(flight.message)
+    }
+
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         if let Node::Client(client) = run.node(id) {
             let alive = MACHINES.len() - client.down.len();
@@ -290,8 +304,10 @@ fn request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, CommandE
         let new = Versioned { version, value };
         Ask::Put { to: node, key, new }
     };
-    Ok(OwnCommand::new(text, move |run| {
-        run.ask(CLIENT, ask.clone())
+    Ok(OwnCommand::new(text, move |run: &mut Scene<Capstone>| {
+        run.ask(CLIENT, ask.clone())?;
+        run.system.asked = Some((node, run.now()));
+        Ok(())
     }))
 }
 

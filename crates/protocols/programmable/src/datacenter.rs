@@ -2,7 +2,9 @@
 //! does it survive?
 
 mod failover;
+mod mechanism;
 mod picture;
+mod playground;
 mod process;
 mod program;
 mod users;
@@ -13,14 +15,14 @@ use std::rc::Rc;
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    CommandError, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene, System, SystemInfo,
-    Values, metrics,
+    CommandError, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene, System,
+    SystemInfo, Values, metrics,
 };
-use faultline_sim::{Fault, Monitor, Network, NodeId, Purpose, Span, Status, Time, World};
+use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Purpose, Span, Status, Time, World};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use process::{CONNECTIONS, Line, Node, Order, Role, Settings, USERS};
+use process::{CONNECTIONS, Line, Message, Node, Order, Role, Settings, USERS};
 use program::Kind;
 use users::User;
 
@@ -40,6 +42,7 @@ pub static INFO: SystemInfo = SystemInfo {
         rank_by: None,
         start: Lab::start_with::<DataCenter>,
     }),
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<DataCenter>()
 };
 
@@ -365,6 +368,10 @@ impl System for DataCenter {
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
         let now = world.now();
+        if matches!(line, Line::Complete(_) | Line::Overflowed(_)) && std::env::var("ENDS").is_ok()
+        {
+            eprintln!("TEMP {now} {line:?}");
+        }
         if self.first_lines.len() < LINES {
             self.first_lines.push((node, *line));
         }
@@ -419,6 +426,10 @@ impl System for DataCenter {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(_: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(flight.message)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

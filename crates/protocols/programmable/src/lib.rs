@@ -4,5 +4,6 @@
 extern crate faultline_runtime as faultline_systems;
 
 pub mod capstone;
+mod caption;
 pub mod datacenter;
 pub mod own_nodes;

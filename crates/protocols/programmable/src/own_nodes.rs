@@ -7,8 +7,10 @@ mod client;
 mod judge;
 mod knowledge;
 mod lanes;
+mod mechanism;
 pub mod message;
 mod picture;
+mod playground;
 mod process;
 pub mod program;
 mod story;
@@ -21,10 +23,10 @@ use faultline_runtime::code::{CodeSpec, Datum, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::lab::judge::judge;
 use faultline_runtime::{
-    CommandError, CommandSpec, Lab, Latest, NodeState, OwnCommand, Programmable, ReadCommand,
-    Scene, System, SystemInfo, Values, metrics,
+    CommandError, CommandSpec, Interest, Lab, Latest, NodeState, OwnCommand, Programmable,
+    ReadCommand, Scene, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::{Fault, FaultKind, Monitor, Network, NodeId, Span, Time, World};
+use faultline_sim::{Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
 use client::STARTS;
@@ -57,6 +59,7 @@ pub static INFO: SystemInfo = SystemInfo {
         start: Lab::start_with::<OwnNodes>,
     }),
     store: Some(Model::Register),
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<OwnNodes>()
 };
 
@@ -286,6 +289,10 @@ impl System for OwnNodes {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Body>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

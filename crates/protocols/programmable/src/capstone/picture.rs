@@ -1,14 +1,14 @@
 //! What there is to see: who was dead when, which writes succeeded meanwhile, and what each machine
 //! has for the key at hand.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Panel, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Panel, Tone, View};
 
-use super::Capstone;
-use super::process::{CLIENT, MACHINES, Message, Node};
+use super::process::MACHINES;
+use super::{Capstone, mechanism};
 
 /// The picture shows so much of the past, seconds, at least and at most.
 const SHOWN: (f64, f64) = (20.0, 30.0);
@@ -25,10 +25,12 @@ pub(super) fn view(run: &Scene<Capstone>) -> View {
     };
     let columns = [("time (s)", true), ("line", false)];
     let log: Vec<_> = run.log().skip(earlier).map(row).collect();
+    let (cluster, mechanism) = mechanism::view(run);
     View {
         headline: headline(run),
         stage: stage(run),
-        cluster: cluster(run),
+        cluster,
+        mechanism,
         panels: vec![table("What the client prints", columns, log), values(run)],
         ..View::default()
     }
@@ -74,7 +76,7 @@ fn stage(run: &Scene<Capstone>) -> Picture {
         let spans = track(from, to, spans.collect::<Vec<_>>());
         [
             held(run, node, key.as_deref()).wide(1.0).high(1.0),
-            spans.wide(3.0).high(1.0),
+            spans.wide(2.0).high(1.0),
         ]
     };
     let judge = &run.system.judge;
@@ -88,7 +90,7 @@ fn stage(run: &Scene<Capstone>) -> Picture {
             (at, at, shown)
         });
         let shown = track(from, to, shown.collect::<Vec<_>>());
-        [text(name).strong(), shown.wide(3.0)]
+        [text(name).strong(), shown.wide(2.0)]
     };
     let wrong: Vec<_> = judge.wrong_reads.iter().map(|at| (*at, false)).collect();
     let wrong = (!wrong.is_empty()).then(|| marks("wrong reads", wrong));
@@ -113,19 +115,16 @@ fn held(run: &Scene<Capstone>, node: NodeId, key: Option<&str>) -> Block {
         text(format!("{name} is down")).strong().hatched(Tone::Bad)
     } else {
         let value = held.map_or("nothing", |held| &held.value);
-        let words = |space, size| {
-            let name = text(format!("{name}{space}")).strong().size(size);
-            name.and(value).size(size)
+        let words = |size| {
+            let name = text(name.clone()).strong().size(size);
+            name.and(format!("  {value}")).size(size)
         };
-        let words = either([
-            words("  ", TextSize::Large),
-            words("  ", TextSize::Body),
-            words("\n", TextSize::Body),
-        ]);
-        match held.is_some_and(|held| Some(&held.value) == newest(run)) {
+        let is_newest = held.is_some_and(|held| Some(&held.value) == newest(run));
+        let framed = |words: Block| match is_newest {
             true => words.filled(Tone::Series(0)),
             false => words.boxed(),
-        }
+        };
+        either([TextSize::Large, TextSize::Body].map(|size| framed(words(size))))
     };
     block.node(run.name(node))
 }
@@ -137,34 +136,6 @@ fn newest(run: &Scene<Capstone>) -> Option<&Label> {
         Some((value, _)) => Some(value),
         None => run.system.judge.newest(&call.key),
     }
-}
-
-fn cluster(run: &Scene<Capstone>) -> Topology {
-    let node = |id: NodeId| {
-        let caption = match run.node(id) {
-            Node::Client(_) => "your program".into(),
-            Node::Store => format!("{} keys", run.disk(id).len()),
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            caption: caption.into(),
-            tone: if run.is_down(id) {
-                Tone::Bad
-            } else {
-                Tone::Ink
-            },
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Put { .. } | Message::Stored { .. } => Tone::Accent,
-        Message::Ping | Message::Pong => Tone::Muted,
-        _ => Tone::Series(0),
-    };
-    let mut picture = topology(run, &run.names, Label::default(), node, message);
-    // Machines do not speak to each other.
-    picture.links.retain(|link| link.a == CLIENT.0);
-    picture
 }
 
 /// Every key, with what each machine has.

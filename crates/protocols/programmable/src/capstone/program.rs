@@ -14,7 +14,7 @@ const NO_ANSWER: &str = "no answer";
 /// The longest key or value, characters.
 const CHARS_MAX: usize = 80;
 /// The client writes so many keys, in turn.
-const KEYS: i64 = 10;
+pub const KEYS: i64 = 10;
 /// How long the client waits after a write that succeeded, and after one that failed.
 const PAUSE: [Span; 2] = [Span::from_secs(2), Span::from_secs(1)];
 

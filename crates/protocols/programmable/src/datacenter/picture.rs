@@ -1,16 +1,16 @@
 //! What there is to see: lines that fill, workers that work, save or wait, and the databases that
 //! they wait for.
 
+use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
 use faultline_sim::NodeId;
 use faultline_view::picture::{self, *};
-use faultline_view::{Label, Tone, Topology, TopologyNode, View};
+use faultline_view::{Label, Tone, View};
 
 use super::process::{Database, Node, QUEUE_MAX, USERS, Worker};
 use super::program::Kind;
 use super::users::User;
-use super::{Attempt, DataCenter, Overflow, complete_percent, latest, price, score};
+use super::{Attempt, DataCenter, Overflow, complete_percent, latest, mechanism, price, score};
 
 /// Up to so many machines of a kind are shown.
 const SHOWN: usize = 10;
@@ -24,7 +24,7 @@ const DATABASE: Tone = Tone::Series(0);
 
 /// What a worker does.
 #[derive(Clone, Copy, PartialEq)]
-enum Does {
+pub enum Does {
     Nothing,
     Works,
     Saves,
@@ -34,9 +34,27 @@ enum Does {
 
 impl Does {
     /// What it spends time with, in the order in which a worker counts it.
-    const ALL: [Self; 3] = [Self::Works, Self::Saves, Self::Waits];
+    pub const ALL: [Self; 3] = [Self::Works, Self::Saves, Self::Waits];
 
-    const fn word(self) -> &'static str {
+    /// What a worker does among these nodes.
+    pub fn of(nodes: &[Node], id: NodeId, is_down: &dyn Fn(NodeId) -> bool) -> Self {
+        let Node::Worker(worker) = &nodes[id.index()] else {
+            return Self::Nothing;
+        };
+        let holds_up = |database: &NodeId| match &nodes[database.index()] {
+            _ if is_down(*database) => true,
+            Node::Database(database) => database.station.line().any(|job| job.about.0 == id),
+            _ => false,
+        };
+        match worker.current.map(|current| current.unsaved) {
+            None => Self::Nothing,
+            Some(None) => Self::Works,
+            Some(_) if worker.saves_in.iter().all(holds_up) => Self::Waits,
+            Some(_) => Self::Saves,
+        }
+    }
+
+    pub const fn word(self) -> &'static str {
         match self {
             Self::Nothing => "free",
             Self::Works => "working",
@@ -45,7 +63,7 @@ impl Does {
         }
     }
 
-    const fn tone(self) -> Tone {
+    pub const fn tone(self) -> Tone {
         match self {
             Self::Nothing => Tone::Hair,
             Self::Works => Tone::Series(1),
@@ -65,10 +83,12 @@ impl Does {
 
 pub fn view(run: &Scene<DataCenter>) -> View {
     let moment = Moment::of(run);
+    let (cluster, mechanism) = mechanism::view(run);
     View {
         headline: moment.headline(),
         stage: moment.stage(),
-        cluster: cluster_of(run),
+        cluster,
+        mechanism,
         ..View::default()
     }
 }
@@ -144,23 +164,7 @@ impl<'a> Moment<'a> {
     }
 
     fn does(&self, id: NodeId) -> Does {
-        let Some(worker) = self.worker(id) else {
-            return Does::Nothing;
-        };
-        let Some(current) = &worker.current else {
-            return Does::Nothing;
-        };
-        if current.unsaved.is_none() {
-            return Does::Works;
-        }
-        let mut databases = worker.saves_in.iter();
-        let waits = databases.all(|id_of| {
-            let is_down = self.is_down(*id_of);
-            let database = self.database(*id_of);
-            let mut line = database.into_iter().flat_map(|one| one.station.line());
-            is_down || line.any(|job| job.about.0 == id)
-        });
-        if waits { Does::Waits } else { Does::Saves }
+        Does::of(self.nodes, id, &|id| self.is_down(id))
     }
 
     /// How much traffic the machines cope with; of a single simulation, how much there is.
@@ -612,22 +616,4 @@ fn in_the_middle(blocks: impl IntoIterator<Item = Block>) -> Block {
     column([above].into_iter().chain(blocks).chain([below]))
         .gap(0.3)
         .high(1.0)
-}
-
-/// The machines, and what they say to each other.
-fn cluster_of(run: &Scene<DataCenter>) -> Topology {
-    let node = |id| {
-        let name = run.name(id);
-        // What is too long for a circle stands beneath it.
-        let (label, caption) = match id {
-            USERS => (Label::default(), name),
-            _ => (name, Label::default()),
-        };
-        Some(TopologyNode {
-            label,
-            caption,
-            ..TopologyNode::default()
-        })
-    };
-    topology(run, &run.names, "".into(), node, |_| Tone::Ink)
 }

@@ -331,7 +331,7 @@ pub struct Balancer {
     /// Which of them gets whom; none: any.
     pub routes: LiteMap<User, u32>,
     /// Those that have not answered the last question whether they run.
-    silent: Vec<NodeId>,
+    pub silent: Vec<NodeId>,
     /// Those that have not answered yet.
     asked: Vec<NodeId>,
     is_checking: bool,

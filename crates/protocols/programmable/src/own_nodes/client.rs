@@ -18,7 +18,7 @@ pub struct Client {
     /// From 0.
     number: u32,
     /// Which machine it asks.
-    machine: NodeId,
+    pub machine: NodeId,
     /// Questions so far in this life, by which they are numbered.
     pub asked: i64,
     /// Questions of the workload among them.

@@ -287,6 +287,11 @@ impl Judge {
         self.told.iter().filter(|told| told.is_confirmed)
     }
 
+    /// Every value that has reached a machine, whether or not its client knows that yet.
+    pub fn taken(&self) -> &[Told] {
+        &self.told
+    }
+
     /// Looks at which machines are off, or cut off from others.
     pub fn observe(&mut self, world: &World<Node>) {
         let mut machines = (0..world.config().nodes).map(NodeId);

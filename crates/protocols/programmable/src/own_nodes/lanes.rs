@@ -168,7 +168,7 @@ impl<'a> Lanes<'a> {
         let down = self.spans(&run.system.story.up, node, false);
         let down = down
             .into_iter()
-            .map(|(_, from, to)| (from, to, text("off").quiet().centred().hatched(Tone::Muted)));
+            .map(|(_, from, to)| (from, to, outage(["crashed", "down"])));
         let values = self.values.iter().filter(|(told, _)| told.machine == node);
         let values = values.map(|(told, tone)| {
             let at = told.taken.as_secs_f64();
@@ -188,7 +188,10 @@ impl<'a> Lanes<'a> {
                 ("", ..) => sign(Sign::Cross, Tone::Bad),
                 (words, Some(_), true) => text(words).strong().round().filled(Tone::Bad),
                 (words, Some(_), false) => text(words).round().filled(Tone::Muted),
-                (words, None, _) => column([text(words).quiet(), space()]).gap(0.0),
+                (words, None, _) => {
+                    // The empty second line lifts the words off the lane.
+                    text(format!("{}\n", words.replace(' ', "\u{a0}"))).quiet()
+                }
             };
             (at, at, block)
         });
@@ -203,16 +206,9 @@ impl<'a> Lanes<'a> {
     /// Between two lanes: when their cable was cut.
     fn cable(&self, node: NodeId) -> Option<[Block; 3]> {
         let cut = self.spans(&self.run.system.story.cut, node, true);
-        let cut = cut.into_iter().map(|(_, from, to)| {
-            (
-                from,
-                to,
-                text("cable cut")
-                    .tone(Tone::Bad)
-                    .centred()
-                    .hatched(Tone::Bad),
-            )
-        });
+        let cut = cut
+            .into_iter()
+            .map(|(_, from, to)| (from, to, outage(["cable cut", "cut"])));
         let cut: Vec<_> = cut.collect();
         (!cut.is_empty()).then(|| [text(""), track(self.from, self.to, cut), text("")])
     }
@@ -269,11 +265,8 @@ impl<'a> Lanes<'a> {
                 false => Tone::Ink,
             };
             return said.map_or(text(""), |said| {
-                text("says ")
-                    .and(said.to_string())
-                    .strong()
-                    .size(TextSize::Large)
-                    .tone(tone)
+                let said = text(said.to_string()).strong().size(TextSize::Large);
+                row([text("says"), said.tone(tone)]).gap(0.3)
             });
         }
         let value = |(told, tone): &(Told, Tone)| {
@@ -312,8 +305,16 @@ impl<'a> Lanes<'a> {
     }
 }
 
+/// A stretch of time in which something was broken. A short one is hatched without words.
+fn outage(wordings: [&str; 2]) -> Block {
+    let wordings = wordings.into_iter().chain([""]);
+    let hatched = |words| text(words).tone(Tone::Bad).centred().hatched(Tone::Bad);
+    let blocks = wordings.map(|words: &str| hatched(words.replace(' ', "\u{a0}")));
+    either(blocks).high(1.0)
+}
+
 /// Whether a message has a value somewhere in it.
-fn mentions(body: &Body, value: i64) -> bool {
+pub fn mentions(body: &Body, value: i64) -> bool {
     fn holds(datum: &Datum, value: i64) -> bool {
         match datum {
             Datum::Int(number) => *number == value,

@@ -1,27 +1,28 @@
 //! What there is to see: the figure that the clients' questions are about, and the machines.
 
+use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
 use faultline_sim::NodeId;
 use faultline_view::picture::*;
-use faultline_view::{Label, Tone, Topology, TopologyLink, TopologyNode, View};
+use faultline_view::{Tone, View};
 
 use super::knowledge::Knowledge;
 use super::lanes::lanes;
-use super::process::{Cables, Node};
 use super::story::LANES_MAX;
 use super::workload::Workload;
-use super::{OwnNodes, machines};
+use super::{OwnNodes, machines, mechanism};
 
 pub(super) fn view(run: &Scene<OwnNodes>) -> View {
     let has_lanes = run.config().nodes as usize <= LANES_MAX;
+    let (cluster, mechanism) = mechanism::view(run);
     View {
         headline: headline(run),
         stage: match has_lanes {
             true => lanes(run),
-            false => Picture::new(cluster(cluster_of(run))),
+            false => Picture::new(overview(run)),
         },
-        cluster: cluster_of(run),
+        cluster,
+        mechanism,
         ..View::default()
     }
 }
@@ -71,46 +72,41 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
     }
 }
 
-fn cluster_of(run: &Scene<OwnNodes>) -> Topology {
-    let settings = run.config();
+/// A cluster that is too large for lanes: one tile for each node, with the values that it lacks.
+fn overview(run: &Scene<OwnNodes>) -> Block {
     let known = Knowledge::of(run);
     let told: Vec<_> = run.system.judge.confirmed().collect();
-    let side = settings.side();
-    let node = |id: NodeId| {
-        if !matches!(run.node(id), Node::Machine(_)) {
-            return None;
-        }
-        // It knows the latest.
-        let latest = told.last().is_some_and(|told| known.has(id, told));
-        let part = |place: u32| (place as f32 + 0.5) / side as f32;
-        Some(TopologyNode {
-            label: run.name(id),
-            tone: if latest || told.is_empty() {
-                Tone::Series(0)
-            } else {
-                Tone::Muted
-            },
-            filled: latest,
-            place: (settings.cables == Cables::Grid)
-                .then(|| (part(id.0 % side), part(id.0 / side))),
-            ..TopologyNode::default()
-        })
+    let tile = |id: NodeId| {
+        let name = text(run.name(id)).strong().centred();
+        let lacking = told.iter().filter(|told| !known.has(id, told)).count();
+        let tile = match lacking {
+            _ if run.is_down(id) => name.tone(Tone::Bad).hatched(Tone::Bad),
+            _ if told.is_empty() => name.boxed(),
+            0 => name.filled(Tone::Series(0)),
+            _ => {
+                let counted = name
+                    .clone()
+                    .and(format!("\u{a0}lacks\u{a0}{lacking}"))
+                    .quiet();
+                let tiles = [counted, name].map(|one| one.boxed().wide(1.0).high(1.0));
+                either(tiles)
+            }
+        };
+        tile.wide(1.0).high(1.0).node(run.name(id))
     };
-    let mut picture = topology(run, &run.names, Label::default(), node, |_| Tone::Series(0));
-    if settings.cables != Cables::All {
-        let cables = machines(run).flat_map(|one| {
-            let others = settings.neighbours(one).into_iter();
-            others
-                .filter(move |other| one < *other)
-                .map(move |other| (one.0, other.0))
-        });
-        picture.links = cables
-            .map(|(a, b)| TopologyLink {
-                a,
-                b,
-                cut: run.network().is_cut(NodeId(a), NodeId(b)),
-            })
-            .collect();
-    }
-    picture
+    let tiles = |columns: usize| {
+        let mut tiles: Vec<Block> = machines(run).map(tile).collect();
+        tiles.resize(tiles.len().next_multiple_of(columns), space());
+        grid(tiles.chunks(columns).map(<[Block]>::to_vec))
+            .gap(0.25)
+            .high(1.0)
+    };
+    let legend = text("■ ")
+        .tone(Tone::Area(0))
+        .and("has every value")
+        .quiet();
+    let legend = (!told.is_empty()).then_some(legend);
+    let side = run.config().side() as usize;
+    let tiles = either([tiles(side), tiles(7)]).high(1.0);
+    column([tiles].into_iter().chain(legend)).gap(0.2)
 }

@@ -100,20 +100,24 @@ impl Settings {
         (1..).find(|side| side * side >= self.nodes).unwrap_or(1)
     }
 
+    /// Whether two machines have a cable between them.
+    pub fn are_neighbours(&self, one: NodeId, other: NodeId) -> bool {
+        match self.cables {
+            Cables::All => one != other,
+            Cables::Line => one.0.abs_diff(other.0) == 1,
+            Cables::Grid => {
+                let side = self.side();
+                let across = (one.0 % side).abs_diff(other.0 % side);
+                across + (one.0 / side).abs_diff(other.0 / side) == 1
+            }
+        }
+    }
+
     /// The machines that have a cable to this one.
     pub fn neighbours(&self, node: NodeId) -> Vec<NodeId> {
-        let side = self.side();
-        let place = |node: NodeId| match self.cables {
-            Cables::Grid => (node.0 % side, node.0 / side),
-            _ => (node.0, 0),
-        };
-        let (x, y) = place(node);
-        let is_near = |other: &NodeId| {
-            let (other_x, other_y) = place(*other);
-            *other != node
-                && (self.cables == Cables::All || x.abs_diff(other_x) + y.abs_diff(other_y) == 1)
-        };
-        (0..self.nodes).map(NodeId).filter(is_near).collect()
+        let all = (0..self.nodes).map(NodeId);
+        all.filter(|other| self.are_neighbours(node, *other))
+            .collect()
     }
 
     /// The name of a machine, or of a client.
@@ -186,7 +190,7 @@ pub struct Disk(pub Rc<Entries>);
 #[derive(Clone, Debug, Default)]
 pub struct Machine {
     pub handlers: Handlers,
-    timers: Vec<(Label, TimerId)>,
+    pub timers: Vec<(Label, TimerId)>,
     /// The second that it is in, and how many messages it has sent in it.
     sent: (u64, u32),
 }

@@ -45,6 +45,8 @@ pub struct Story {
     pub up: States<bool>,
     /// Whether the cable from each machine to the next is cut.
     pub cut: States<bool>,
+    /// Whether the program has ever set a timer.
+    pub has_timers: bool,
 }
 
 impl Story {
@@ -58,6 +60,8 @@ impl Story {
         let pairs = (1..nodes).map(|next| (NodeId(next - 1), NodeId(next)));
         let is_cut = |(one, next)| world.network().is_cut(one, next);
         self.cut.record(now, pairs.map(is_cut));
+        let has_timer = |node: &Node| matches!(node, Node::Machine(one) if !one.timers.is_empty());
+        self.has_timers |= world.nodes().iter().any(has_timer);
     }
 
     pub fn hear(&mut self, now: Time, node: NodeId, line: &Line, settings: &Settings) {

@@ -1,0 +1,66 @@
+//! Text that the mechanism views of this crate share.
+
+use faultline_sim::Span;
+use faultline_view::display::{Anchor, Point, Rect};
+use faultline_view::mechanism::{Pen, TextStyle};
+use faultline_view::{Tone, Topology};
+
+/// A sentence about the whole run, above the cluster.
+#[derive(Default)]
+pub struct Caption {
+    /// The sentence, which is also its text alternative.
+    pub full: String,
+    /// The same for a phone.
+    pub short: String,
+    pub tone: Tone,
+}
+
+impl Caption {
+    pub fn new(full: String, short: String, tone: Tone) -> Self {
+        Self { full, short, tone }
+    }
+
+    /// Takes a row off the top of the pen's area.
+    pub fn paint(&self, pen: &mut Pen) {
+        let (row, rest) = pen.area.split_top(pen.unit * 1.5);
+        pen.area = rest;
+        let at = Point::new(row.x, row.y + pen.unit * 0.6);
+        let style = pen.body(self.tone);
+        pen.text_within(&[&self.full, &self.short], at, style, row.width);
+    }
+}
+
+/// Sets text on a patch of paper, where a link, a message or a partition may pass beneath it.
+pub fn opaque_text(pen: &mut Pen, words: &str, at: Point, style: TextStyle) -> Rect {
+    let half = style.width(words) / 2.0;
+    let middle = match style.anchor {
+        Anchor::Start => at.moved(half, 0.0),
+        Anchor::Middle => at,
+        Anchor::End => at.moved(-half, 0.0),
+    };
+    let patch = Rect::around(middle, half + 1.0, style.size * 0.56);
+    pen.list.rect(patch, 3.0, Some(Tone::Paper.into()), None);
+    pen.text(words, at, style)
+}
+
+/// Leaves one label for messages that a node sends to several others at once.
+pub fn label_once(cluster: &mut Topology) {
+    let mut labelled = Vec::new();
+    for message in &mut cluster.messages {
+        let kind = (message.from, message.name.clone());
+        match labelled.contains(&kind) {
+            true => (message.name, message.detail) = Default::default(),
+            false => labelled.push(kind),
+        }
+    }
+}
+
+/// "1 worker" or "5 workers".
+pub fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// A countdown, such as "4.0 s".
+pub fn seconds(span: Span) -> String {
+    format!("{:.1} s", span.as_secs_f64())
+}

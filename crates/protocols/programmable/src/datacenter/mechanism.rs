@@ -1,0 +1,250 @@
+//! The data centre at work: requests pass a load balancer, queue at a worker, and are saved over
+//! one of a database's two connections.
+
+mod diagram;
+mod layout;
+
+use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId, Span};
+use faultline_view::mechanism::Mechanism;
+use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
+
+use super::picture::Does;
+use super::process::{CONNECTIONS, Message, Node, USERS};
+use super::program::Kind;
+use super::users::User;
+use super::{DataCenter, Overflow, latest};
+use crate::caption::{Caption, counted};
+
+/// A message crosses a link too quickly to be seen at most speeds, so a request's path stays lit
+/// for this long after it was sent.
+const AFTERGLOW: Span = Span::from_millis(30);
+
+/// Everything that is drawn. Nodes are given by their place in the cluster.
+struct Site {
+    caption: Caption,
+    /// The node that users send their requests to.
+    entry: Option<usize>,
+    rate: Option<f64>,
+    balancers: Vec<usize>,
+    workers: Vec<Worker>,
+    databases: Vec<Database>,
+    /// Balancers, each with a worker that has failed its health check.
+    unhealthy: Vec<(usize, usize)>,
+}
+
+struct Worker {
+    node: usize,
+    name: Label,
+    does: Does,
+    user: Option<User>,
+    has_overflowed: bool,
+    /// How recently it was sent a request, from 1 down to 0.
+    glow: f32,
+}
+
+struct Database {
+    node: usize,
+    name: Label,
+    /// For each connection, the worker that holds it and how far its save has come.
+    connections: [Option<(usize, f32)>; CONNECTIONS as usize],
+    /// The workers that wait for a connection.
+    waiting: Vec<usize>,
+}
+
+pub(super) fn view(run: &Scene<DataCenter>) -> (Topology, Mechanism) {
+    let attempt = run.system.attempts.last();
+    let mut site = Site {
+        caption: caption(run),
+        entry: match run.node(USERS) {
+            Node::Users(users) => users.entry().map(NodeId::index),
+            _ => None,
+        },
+        rate: attempt.map(|one| one.rate),
+        balancers: Vec::new(),
+        workers: Vec::new(),
+        databases: Vec::new(),
+        unhealthy: Vec::new(),
+    };
+    for (machine, id) in run.system.machines.iter().zip(run.ids().skip(1)) {
+        match machine.kind {
+            Kind::Worker => site.workers.push(worker(run, id)),
+            Kind::Database => site.databases.push(database(run, id)),
+            Kind::Balancer => site.balancers.push(id.index()),
+        }
+        if let (Node::Balancer(balancer), false) = (run.node(id), run.is_down(id)) {
+            let silent = balancer.silent.iter();
+            site.unhealthy
+                .extend(silent.map(|to| (id.index(), to.index())));
+        }
+    }
+    let machine = |id: NodeId| run.system.machines.get(id.index().checked_sub(1)?);
+    let cluster = ClusterView::of(run)
+        .nodes(|id| Some(node(run, id, machine(id).map(|one| one.kind))))
+        .messages(style)
+        .links(|from, to| match machine(from) {
+            Some(machine) => machine.behind.contains(&to),
+            None => site.entry == Some(to.index()),
+        })
+        .build();
+    (cluster, Mechanism::new(site))
+}
+
+pub(super) fn interest(message: &Message) -> Interest {
+    match message {
+        Message::Overflow { .. } => Interest::Notable,
+        _ => Interest::Routine,
+    }
+}
+
+fn node(run: &Scene<DataCenter>, id: NodeId, kind: Option<Kind>) -> TopologyNode {
+    let waiting = match run.node(id) {
+        _ if run.is_down(id) => 0,
+        Node::Worker(worker) => worker.waiting.len(),
+        Node::Database(database) => database.station.waiting(),
+        _ => 0,
+    };
+    let (kind, queue) = match kind {
+        None => (NodeKind::Client, None),
+        Some(Kind::Balancer) => (NodeKind::Box, None),
+        Some(Kind::Worker) => (NodeKind::Server, Some(waiting as u32)),
+        Some(Kind::Database) => (NodeKind::Storage, Some(waiting as u32)),
+    };
+    TopologyNode {
+        kind,
+        queue,
+        label: if id == USERS { "Users" } else { "" }.into(),
+        ..TopologyNode::default()
+    }
+}
+
+fn worker(run: &Scene<DataCenter>, id: NodeId) -> Worker {
+    let mut shown = Worker {
+        node: id.index(),
+        name: run.name(id),
+        does: Does::Nothing,
+        user: None,
+        has_overflowed: false,
+        glow: 0.0,
+    };
+    let (Node::Worker(worker), false) = (run.node(id), run.is_down(id)) else {
+        return shown;
+    };
+    let current = worker.current.as_ref().map(|one| &one.request);
+    shown.does = Does::of(run.nodes(), id, &|id| run.is_down(id));
+    shown.user = current.map(|request| request.user);
+    shown.has_overflowed = worker.overflowed.is_some();
+    if let (Node::Users(users), Some(newest)) = (run.node(USERS), worker.waiting.back().or(current))
+        && let Some((_, sent)) = users.open.get(&newest.number)
+    {
+        let age = run.now().since(*sent).as_secs_f64() / AFTERGLOW.as_secs_f64();
+        shown.glow = (1.0 - age as f32).max(0.0);
+    }
+    shown
+}
+
+fn database(run: &Scene<DataCenter>, id: NodeId) -> Database {
+    let station = match run.node(id) {
+        Node::Database(database) if !run.is_down(id) => Some(&database.station),
+        _ => None,
+    };
+    // An overflow stops the simulation, and with it the saves in progress.
+    let ended = run.system.attempts.last().and_then(|one| one.ended);
+    let connection = |index: usize| {
+        let (job, progress) = station?
+            .serving(index as u32, ended.unwrap_or(run.now()))
+            .next()?;
+        Some((job.about.0.index(), progress as f32))
+    };
+    let line = station.into_iter().flat_map(|station| station.line());
+    Database {
+        node: id.index(),
+        name: run.name(id),
+        connections: std::array::from_fn(connection),
+        waiting: line.map(|job| job.about.0.index()).collect(),
+    }
+}
+
+fn style(flight: &Flight<'_, Message>) -> MessageStyle {
+    let saves = Does::Saves.tone();
+    match flight.message {
+        Message::Request { request } => {
+            let style = MessageStyle::request("Request").tone(Tone::Ink);
+            style.detail(request.user.to_string())
+        }
+        Message::Done { .. } => MessageStyle::reply("Response").tone(Tone::Ink),
+        Message::Save { .. } => MessageStyle::request("Save").tone(saves),
+        Message::Resend { .. } => MessageStyle::request("Save (retry)").tone(saves),
+        Message::Saved { .. } => MessageStyle::reply("Saved").tone(saves),
+        Message::Overflow { .. } => MessageStyle::reply("Overflow").tone(Tone::Bad),
+        Message::Halt => MessageStyle::request("Stop").tone(Tone::Muted),
+        Message::Check => MessageStyle::request("Health check").tone(Tone::Muted),
+        Message::Alive => MessageStyle::reply("Healthy").tone(Tone::Muted),
+    }
+}
+
+fn caption(run: &Scene<DataCenter>) -> Caption {
+    let Some(attempt) = run.system.attempts.last() else {
+        let words = "No simulation has started yet.";
+        return Caption::new(words.into(), words.into(), Tone::Ink);
+    };
+    if let Some(Overflow { worker, user, .. }) = &attempt.overflow {
+        let short = format!("{}'s queue overflowed", run.name(*worker));
+        let full = format!("{short} at a request from {user}, which ended the simulation.");
+        return Caption::new(full, format!("{short}; the simulation ended."), Tone::Bad);
+    }
+    let (_, [sent, ok]) = latest(run);
+    let open = match run.node(USERS) {
+        Node::Users(users) => users.open.len() as u64,
+        _ => 0,
+    };
+    let failed = sent.saturating_sub(ok + open);
+    let short = format!("{} answered, {} failed", grouped(ok), grouped(failed));
+    let full = match attempt.ended {
+        Some(_) => format!("The simulation is over: {short}."),
+        None => format!("Requests so far: {short}, {open} in progress."),
+    };
+    Caption::new(full, short, Tone::Ink)
+}
+
+impl Site {
+    fn name_of_worker(&self, node: usize) -> &str {
+        let worker = self.workers.iter().find(|one| one.node == node);
+        worker.map_or("", |one| &one.name)
+    }
+
+    fn sentences(&self) -> Vec<String> {
+        let mut sentences = vec![self.caption.full.clone()];
+        for does in Does::ALL {
+            let busy = self.workers.iter().filter(|one| one.does == does);
+            let names: Vec<_> = busy.map(|one| &one.name).collect();
+            let verb = match names.len() {
+                0 => continue,
+                1 => "is",
+                _ => "are",
+            };
+            let doing = match does {
+                Does::Waits => "waiting for a database",
+                Does::Saves => "saving an update",
+                _ => "handling a request",
+            };
+            sentences.push(format!("{} {verb} {doing}.", listed(names, "and")));
+        }
+        for database in &self.databases {
+            sentences.push(format!(
+                "{} has {} of its {CONNECTIONS} connections in use, and {} in its queue.",
+                database.name,
+                database.connections.iter().flatten().count(),
+                counted(database.waiting.len(), "save"),
+            ));
+        }
+        for (_, worker) in &self.unhealthy {
+            let name = self.name_of_worker(*worker);
+            sentences.push(format!(
+                "{name} has failed its health check and gets no requests."
+            ));
+        }
+        sentences
+    }
+}

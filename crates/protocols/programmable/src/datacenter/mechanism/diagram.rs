@@ -1,0 +1,331 @@
+//! Draws what the workers do, the databases' connections, and the links that are in use.
+
+use faultline_runtime::text::grouped;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, Diagram, Pen};
+use faultline_view::{Label, NodeStatus, Tone, Topology};
+
+use super::super::picture::Does;
+use super::super::process::QUEUE_MAX;
+use super::layout::{Floor, Tier};
+use super::{Database, Site, Worker};
+use crate::caption::{counted, opaque_text};
+
+impl Diagram for Site {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        self.caption.paint(pen);
+        let (head, mut area) = pen.area.split_top(pen.unit * 1.4);
+        let mut floor = Floor::new(self, cluster, area, pen);
+        if floor.workers.is_grid || !floor.workers.is_named {
+            let legend;
+            (area, legend) = area.split_bottom(pen.unit * 1.4);
+            floor = Floor::new(self, cluster, area, pen);
+            paint_legend(legend, pen);
+        }
+        let shown = self.adapted(cluster, &mut floor, pen);
+        self.trunks(&floor, pen);
+        self.traffic(&shown, &floor, pen);
+        floor.layout.paint(&shown, pen);
+        for (worker, desk) in self.workers.iter().zip(&floor.desks) {
+            if pen.shows("queues") {
+                let waiting = cluster.nodes[worker.node].queue.unwrap_or(0);
+                paint_queue(worker, desk.1, waiting, pen);
+            }
+            if cluster.nodes[worker.node].status == NodeStatus::Up && floor.workers.is_named {
+                paint_worker(worker, desk.0, pen);
+            }
+        }
+        if pen.shows("connections") {
+            for (database, pool) in self.databases.iter().zip(&floor.pools) {
+                self.paint_pool(database, *pool, pen);
+            }
+        }
+        self.headings(&floor, head, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        self.sentences()
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["queues", "connections"]
+    }
+}
+
+impl Site {
+    /// The cluster without the names, queues and links that this diagram draws in its own way.
+    fn adapted(&self, cluster: &Topology, floor: &mut Floor, pen: &Pen) -> Topology {
+        let mut shown = cluster.clone();
+        let mut in_grid = vec![false; shown.nodes.len()];
+        for (worker, (desk, _)) in self.workers.iter().zip(&floor.desks) {
+            let (node, spot) = (
+                &mut shown.nodes[worker.node],
+                &mut floor.layout.spots[worker.node],
+            );
+            (node.queue, node.tone) = (None, worker.does.tone());
+            node.filled = worker.does != Does::Nothing;
+            if !node.filled {
+                node.tone = Tone::Muted;
+            }
+            if node.status == NodeStatus::Up || !floor.workers.is_named {
+                node.label = Label::default();
+            }
+            if node.status != NodeStatus::Up {
+                // The rest of its box makes room for "Crashed" or "Paused".
+                spot.fill(desk.split_left(pen.unit * 2.7).0);
+            }
+            if !pen.shows("queues") {
+                spot.tray = None;
+            }
+            in_grid[worker.node] = floor.workers.is_grid;
+        }
+        for database in &self.databases {
+            let node = &mut shown.nodes[database.node];
+            // Its tone colours the dots in its queue, which are drawn with the connections.
+            node.queue = None;
+            node.filled = database.connections.iter().any(Option::is_some);
+            node.tone = if node.filled {
+                Does::Saves.tone()
+            } else {
+                Tone::Ink
+            };
+            if !floor.databases.is_named {
+                node.label = Label::default();
+            }
+            if !pen.shows("connections") {
+                floor.layout.spots[database.node].tray = None;
+            }
+            in_grid[database.node] = floor.databases.is_grid;
+        }
+        for node in self.balancers.iter().filter(|_| !floor.balancers.is_named) {
+            shown.nodes[*node].label = Label::default();
+        }
+        let is_drawn = |node: u32| !in_grid[node as usize];
+        shown
+            .links
+            .retain(|link| link.cut || is_drawn(link.a) && is_drawn(link.b));
+        shown
+    }
+
+    /// One wide link stands for all links into a grid of machines.
+    fn trunks(&self, floor: &Floor, pen: &mut Pen) {
+        let stroke = Stroke::new(Tone::Muted, pen.unit * 0.3).faded(0.25);
+        let side = |tier: &Tier, across: f32| tier.rect.at(across, 0.5);
+        let (workers, databases) = (&floor.workers, &floor.databases);
+        if workers.is_grid {
+            pen.panel(workers.rect.inset(-2.0, -1.0));
+            let sources = if self.balancers.is_empty() {
+                &[0][..]
+            } else {
+                &self.balancers
+            };
+            for node in sources {
+                let from = floor.layout.spots[*node].rect().at(1.0, 0.5);
+                pen.line(from, side(workers, 0.0), stroke);
+            }
+        }
+        if databases.is_grid {
+            pen.panel(databases.rect.inset(-2.0, -1.0));
+            pen.line(side(workers, 1.0), side(databases, 0.0), stroke);
+        } else if workers.is_grid {
+            for database in &self.databases {
+                let spot = &floor.layout.spots[database.node];
+                let to = spot.tray.unwrap_or(spot.rect()).at(0.0, 0.5);
+                pen.line(side(workers, 1.0), to, stroke);
+            }
+        }
+    }
+
+    /// Lights the links that a request has just crossed or on which a save is outstanding.
+    fn traffic(&self, shown: &Topology, floor: &Floor, pen: &mut Pen) {
+        let unit = pen.unit;
+        let mut light = |from: usize, to: usize, stroke: Stroke| {
+            let ends = (from.min(to) as u32, from.max(to) as u32);
+            if shown
+                .links
+                .iter()
+                .any(|link| (link.a, link.b) == ends && !link.cut)
+            {
+                pen.list
+                    .segments(floor.layout.route(from as u32, to as u32), stroke);
+            }
+        };
+        let request = |glow: f32| Stroke::new(Tone::Ink, unit * 0.16).faded(glow);
+        if let Some(entry) = self.entry {
+            let mut brightest = 0.0;
+            for worker in self.workers.iter().filter(|one| one.glow > 0.0) {
+                light(entry, worker.node, request(worker.glow));
+                brightest = worker.glow.max(brightest);
+            }
+            if brightest > 0.0 {
+                light(0, entry, request(brightest));
+            }
+        }
+        for (balancer, worker) in &self.unhealthy {
+            light(
+                *balancer,
+                *worker,
+                Stroke::new(Tone::Bad, unit * 0.13).dashed(Dash::Dotted),
+            );
+        }
+        for database in &self.databases {
+            let waits = Stroke::new(Does::Waits.tone(), unit * 0.13).dashed(Dash::Dashed);
+            for worker in &database.waiting {
+                light(*worker, database.node, waits);
+            }
+            for (worker, _) in database.connections.iter().flatten() {
+                light(
+                    *worker,
+                    database.node,
+                    Stroke::new(Does::Saves.tone(), unit * 0.2),
+                );
+            }
+        }
+        if pen.shows("connections") {
+            for database in &self.databases {
+                if let Some(tray) = floor.layout.spots[database.node].tray {
+                    pen.queue(tray, database.waiting.len() as u32, Does::Waits.tone());
+                }
+            }
+        }
+    }
+
+    /// Each connection is a bar that fills while it saves, with the worker that holds it.
+    fn paint_pool(&self, database: &Database, pool: Rect, pen: &mut Pen) {
+        let height = pool.height / database.connections.len() as f32;
+        for (index, connection) in database.connections.iter().enumerate() {
+            let slot = Rect::new(pool.x, pool.y + index as f32 * height, pool.width, height);
+            let slot = slot.inset(0.0, height * 0.06);
+            let tone = connection.map_or(Tone::Muted, |_| Does::Saves.tone());
+            let edge = Stroke::new(tone, 1.0).faded(connection.map_or(0.5, |_| 1.0));
+            pen.list
+                .rect(slot, 2.0, Some(Tone::Paper.into()), Some(edge));
+            if let Some((_, progress)) = connection {
+                let done = slot.split_left(slot.width * progress).0;
+                pen.list.rect(done, 2.0, Some(Paint::new(tone, 0.3)), None);
+            }
+            let style = pen
+                .small(connection.map_or(Tone::Muted, |_| Tone::Ink))
+                .centered();
+            if slot.height >= style.size {
+                let holder = connection.map_or("free", |(worker, _)| self.name_of_worker(worker));
+                pen.text_within(&[holder, ""], slot.center(), style, slot.width - 1.0);
+            }
+            pen.reserve(slot);
+        }
+    }
+
+    fn headings(&self, floor: &Floor, row: Rect, pen: &mut Pen) {
+        let (y, gap) = (row.center().y - 1.0, pen.unit * 0.6);
+        let (quiet, strong) = (pen.small(Tone::Muted), pen.small(Tone::Ink).bold());
+        let (workers, databases) = (floor.workers.rect, floor.databases.rect);
+        let left = floor.layout.spots[0].rect().x;
+        if let Some(rate) = self.rate {
+            let rate = grouped(rate as u64);
+            let wordings = [&*format!("{rate} requests/s"), &format!("{rate}/s")];
+            pen.text_within(
+                &wordings,
+                Point::new(left, y),
+                strong,
+                workers.x - left - gap,
+            );
+        }
+        let count = counted(self.workers.len(), "worker");
+        let start = opaque_text(pen, &count, Point::new(workers.right(), y), strong.right()).x;
+        if pen.shows("queues") {
+            let wordings = [&*format!("Queue of up to {QUEUE_MAX}"), "Queue"];
+            pen.text_within(
+                &wordings,
+                Point::new(workers.x, y),
+                quiet,
+                start - workers.x - gap,
+            );
+        }
+        let count = counted(self.databases.len(), "database");
+        let mut end = databases.right();
+        let note = "Connections";
+        if pen.shows("connections")
+            && strong.width(&count) + quiet.width(note) + gap < databases.width
+        {
+            end = pen.text(note, Point::new(end, y), quiet.right()).x - gap;
+        }
+        opaque_text(pen, &count, Point::new(end, y), strong.right());
+    }
+}
+
+/// A tray with one place for each request that may wait.
+fn paint_queue(worker: &Worker, tray: Rect, waiting: u32, pen: &mut Pen) {
+    let (edge, dot) = match worker.has_overflowed {
+        true => (pen.outline(Tone::Bad), Tone::Bad),
+        false => (Stroke::new(Tone::Muted, 1.3).faded(0.7), Tone::Ink),
+    };
+    let corners = [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)].map(|(x, y)| tray.at(x, y));
+    pen.list
+        .polyline(corners, false, Some(Tone::Paper.into()), Some(edge));
+    let pitch = (tray.width - 2.0) / QUEUE_MAX as f32;
+    let place = |index: u32| {
+        tray.at(1.0, 0.5)
+            .moved(-1.5 - (index as f32 + 0.5) * pitch, 0.0)
+    };
+    let radius = (pitch * 0.42).min(tray.height * 0.32);
+    pen.list
+        .circles((0..waiting).map(place), radius, Some(dot.into()), None);
+    let empty = (waiting..QUEUE_MAX as u32).map(place);
+    pen.list
+        .circles(empty, radius.min(1.5), Some(Tone::Hair.into()), None);
+    if worker.has_overflowed {
+        let radius = pen.unit * 0.55;
+        pen.badge(
+            tray.at(0.0, 0.5).moved(-radius, 0.0),
+            radius,
+            Badge::Cross,
+            Tone::Bad,
+        );
+    }
+    pen.reserve(tray);
+}
+
+/// A worker's name and, as far as there is room, what it does and for whom.
+fn paint_worker(worker: &Worker, desk: Rect, pen: &mut Pen) {
+    let inner = desk.inset((desk.width * 0.05).min(pen.unit * 0.5), 0.0);
+    let (strong, quiet) = (pen.small(Tone::Ink).bold(), pen.small(Tone::Muted));
+    let doing = match worker.does {
+        Does::Nothing => quiet,
+        does => pen.small(does.tone()),
+    };
+    let has_two_lines = desk.height >= pen.unit * 2.3;
+    let user = worker.user.map(|user| user.to_string()).unwrap_or_default();
+    let (word, gap) = (worker.does.word(), pen.unit * 0.35);
+    let name = strong.width(&worker.name);
+    if name + gap + doing.width(Does::Works.word()) > inner.width {
+        pen.text(&worker.name, desk.center(), strong.centered());
+        return;
+    }
+    let lift = if has_two_lines { pen.unit * 0.52 } else { 0.0 };
+    let at = inner.at(0.0, 0.5).moved(0.0, -lift);
+    pen.text(&worker.name, at, strong);
+    let end = pen.text(word, at.moved(name + gap, 0.0), doing).right() + gap;
+    let at = match has_two_lines {
+        true => at.moved(0.0, 2.0 * lift),
+        false => Point::new(end, at.y),
+    };
+    // A name that fits only some of the time would flicker.
+    if quiet.width("alexandra") <= inner.right() - at.x {
+        pen.text(&user, at, quiet);
+    }
+}
+
+/// Explains the workers' colours where their boxes are too small for words.
+fn paint_legend(row: Rect, pen: &mut Pen) {
+    let (unit, mut at) = (pen.unit, row.at(0.0, 0.6));
+    for does in Does::ALL {
+        let swatch = Rect::around(at.moved(unit * 0.6, 0.0), unit * 0.5, unit * 0.35);
+        let (fill, edge) = (Paint::new(does.tone(), 0.16), pen.outline(does.tone()));
+        pen.list.rect(swatch, 4.0, Some(fill), Some(edge));
+        let style = pen.small(Tone::Muted);
+        at.x = pen
+            .text(does.word(), at.moved(unit * 1.5, 0.0), style)
+            .right()
+            + unit;
+    }
+}

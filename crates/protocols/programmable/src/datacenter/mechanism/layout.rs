@@ -1,0 +1,157 @@
+//! Places the tiers of a data centre from left to right, for any number of machines.
+
+use faultline_view::Topology;
+use faultline_view::display::{Point, Rect};
+use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+
+use super::Site;
+
+/// The least height of a row that holds text, in units.
+const ROW: f32 = 1.36;
+
+/// The cells of one kind of machine.
+pub struct Tier {
+    pub rect: Rect,
+    pub cells: Vec<Rect>,
+    /// In several columns, which links to single machines would cross.
+    pub is_grid: bool,
+    /// The cells have room for names.
+    pub is_named: bool,
+}
+
+impl Tier {
+    /// One column if all fit with their names; else as many as it takes, of at least a width in
+    /// units; else a grid without names.
+    fn new(rect: Rect, count: usize, least_width: f32, unit: f32) -> Self {
+        let mut columns = count
+            .div_ceil(((rect.height / (ROW * unit)) as usize).max(1))
+            .max(1);
+        let is_named = columns == 1 || rect.width / columns as f32 >= least_width * unit;
+        if !is_named {
+            let fitting = (count as f32 * rect.width / rect.height / 3.5).sqrt();
+            columns = (fitting as usize).max(1);
+        }
+        let rows = count.div_ceil(columns).max(1);
+        let (width, height) = (rect.width / columns as f32, rect.height / rows as f32);
+        let cell = |index: usize| {
+            let (column, row) = ((index / rows) as f32, (index % rows) as f32);
+            let gap = if columns > 1 { width * 0.03 } else { 0.0 };
+            Rect::new(
+                rect.x + column * width,
+                rect.y + row * height,
+                width,
+                height,
+            )
+            .inset(gap, 0.0)
+        };
+        Self {
+            rect,
+            cells: (0..count).map(cell).collect(),
+            is_grid: columns > 1,
+            is_named,
+        }
+    }
+}
+
+pub struct Floor {
+    pub layout: ClusterLayout,
+    pub balancers: Tier,
+    pub workers: Tier,
+    pub databases: Tier,
+    /// For each worker, its box and its queue.
+    pub desks: Vec<(Rect, Rect)>,
+    /// For each database, the room for its connections.
+    pub pools: Vec<Rect>,
+}
+
+impl Floor {
+    pub fn new(site: &Site, cluster: &Topology, area: Rect, pen: &Pen) -> Self {
+        let unit = pen.unit;
+        let width = area.width.min(unit * 76.0);
+        let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
+        // The shares of the width at which the balancers are centred, the workers begin and end,
+        // and the databases begin.
+        let is_tight = width < unit * 42.0;
+        let [middle, from, to, last] = match (is_tight, site.balancers.is_empty()) {
+            (true, _) => [0.075, 0.2, 0.655, 0.735],
+            (false, true) => [0.05, 0.2, 0.58, 0.7],
+            (false, false) => [0.175, 0.28, 0.635, 0.725],
+        };
+        let strip = |from: f32, to: f32| {
+            Rect::new(
+                room.x + width * from,
+                room.y,
+                width * (to - from),
+                room.height,
+            )
+        };
+        let radius = (unit * 1.5).min(width * 0.05);
+        let mut users = room.at(0.05, 0.5);
+        let mut entrance = Rect::around(room.at(middle, 0.5), radius * 1.2, room.height / 2.0);
+        if is_tight {
+            users.x = entrance.center().x;
+            if !site.balancers.is_empty() {
+                users.y = room.y + radius * 0.8;
+                entrance = entrance.split_top(unit * 4.0).1;
+            }
+        }
+        let places = vec![users; cluster.nodes.len()];
+        let mut floor = Self {
+            layout: ClusterLayout::at(cluster, pen, area, &places, unit),
+            balancers: Tier::new(entrance, site.balancers.len(), 3.0, unit),
+            workers: Tier::new(strip(from, to), site.workers.len(), 5.5, unit),
+            databases: Tier::new(strip(last, 1.0), site.databases.len(), 6.5, unit),
+            desks: Vec::new(),
+            pools: Vec::new(),
+        };
+        let spots = &mut floor.layout.spots;
+        spots[0].half = (radius, radius * 0.75);
+        for (node, cell) in site.balancers.iter().zip(&floor.balancers.cells) {
+            let half_height = radius.min(cell.height * 0.42);
+            spots[*node].fill(Rect::around(cell.center(), cell.width * 0.48, half_height));
+        }
+        for (worker, cell) in site.workers.iter().zip(&floor.workers.cells) {
+            let cell = cell.inset(
+                0.0,
+                (cell.height * 0.06).max(cell.height / 2.0 - unit * 1.5),
+            );
+            let share = match floor.workers.is_named {
+                false => 0.68,
+                true if floor.workers.is_grid => (1.0 - unit * 2.9 / cell.width).min(0.6),
+                true => 0.44,
+            };
+            let (tray, desk) = cell.split_left(cell.width * share);
+            let tray = tray_in(tray, unit);
+            let spot = &mut spots[worker.node];
+            spot.fill(desk);
+            (spot.tray, spot.side) = (Some(tray), Side::Right);
+            floor.desks.push((desk, tray));
+        }
+        for (database, cell) in site.databases.iter().zip(&floor.databases.cells) {
+            let half = (cell.width * 0.18).min(unit * 1.9);
+            let half = match floor.databases.is_named {
+                true => half.max(unit * 1.4),
+                false => half,
+            };
+            let (tray, rest) = cell.split_left(cell.width * 0.24);
+            let (body, pool) = rest.split_left(2.0 * half);
+            let half_height = (half * 1.1).min(cell.height * 0.46);
+            let spot = &mut spots[database.node];
+            spot.fill(Rect::around(body.center(), half, half_height));
+            spot.tray = Some(tray_in(tray.inset(0.0, cell.height * 0.15), unit));
+            let half_height = (unit * 1.55).min(cell.height * 0.46);
+            floor.pools.push(Rect::around(
+                pool.center().moved(1.5, 0.0),
+                pool.width / 2.0 - 1.5,
+                half_height,
+            ));
+        }
+        floor
+    }
+}
+
+fn tray_in(room: Rect, unit: f32) -> Rect {
+    let half = (room.height / 2.0).min(unit * 0.68);
+    let middle = Point::new(room.center().x - 1.5, room.center().y);
+    Rect::around(middle, room.width / 2.0 - 1.5, half)
+}

@@ -1,0 +1,203 @@
+//! The learner's nodes at work: their messages, timers and state, and the clients that call them.
+
+mod layout;
+mod spread;
+mod state;
+mod table;
+
+use faultline_runtime::code::Datum;
+use faultline_runtime::text::{grouped, shortened};
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::mechanism::{Diagram, Mechanism, Pen};
+use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
+
+use super::lanes::mentions;
+use super::message::Body;
+use super::process::{Cables, Node, Settings, Timer};
+use super::story::LANES_MAX;
+use super::workload::Workload;
+use super::{OwnNodes, plain};
+use crate::caption::{Caption, counted, label_once};
+use spread::Spread;
+use state::Field;
+
+/// The value that is followed, or else all traffic between nodes.
+const BLUE: Tone = Tone::Series(0);
+/// Traffic between clients and nodes.
+const GREEN: Tone = Tone::Series(1);
+/// Up to this many requests a second, playback slows down for every message.
+const NOTABLE_RATE_MAX: u32 = 5;
+
+struct Lab {
+    nodes: usize,
+    /// The number of columns in which the wiring places the nodes; none for a full mesh.
+    columns: Option<usize>,
+    caption: Caption,
+    /// Empty in a cluster that is too large for a table.
+    fields: Vec<Field>,
+    spread: Option<Spread>,
+}
+
+pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
+    let settings = run.config();
+    let spread = (settings.workload == Workload::Broadcast).then(|| Spread::of(run));
+    let followed = spread.as_ref().and_then(Spread::followed);
+    let mut cluster = ClusterView::of(run)
+        .nodes(|id| Some(node(run, id, followed.is_some_and(|one| one.has(id)))))
+        .messages(|flight| style(settings, flight, followed.map(|one| one.value)))
+        .timers("timer", |timer| !matches!(timer, Timer::Next))
+        .links(|from, to| is_linked(run, from, to))
+        .build();
+    let nodes = settings.nodes as usize;
+    // The diagram writes a client's name on its screen, since the room beside it is needed.
+    for client in &mut cluster.nodes[nodes..] {
+        client.label = Label::default();
+    }
+    let lab = Lab {
+        nodes,
+        columns: match settings.cables {
+            Cables::Line if nodes <= LANES_MAX => Some(nodes),
+            Cables::All if nodes <= LANES_MAX => None,
+            _ => Some(settings.side() as usize),
+        }
+        .filter(|_| nodes > 2),
+        caption: spread.as_ref().map_or_else(|| totals(run), Spread::caption),
+        fields: match nodes <= LANES_MAX {
+            true => state::fields(run, spread.is_some()),
+            false => Vec::new(),
+        },
+        spread,
+    };
+    (cluster, Mechanism::new(lab))
+}
+
+pub(super) fn interest(run: &Scene<OwnNodes>, flight: &Flight<'_, Body>) -> Interest {
+    let settings = run.config();
+    match settings.workload {
+        Workload::None => Interest::Notable,
+        // The nodes of a store exchange heartbeats all the time.
+        Workload::LinKv => Interest::Routine,
+        _ if settings.rate > NOTABLE_RATE_MAX => Interest::Routine,
+        _ if matches!(flight.message.kind(), "read" | "read_ok") => Interest::Routine,
+        _ => Interest::Notable,
+    }
+}
+
+fn node(run: &Scene<OwnNodes>, id: NodeId, has_value: bool) -> TopologyNode {
+    let Node::Machine(machine) = run.node(id) else {
+        return TopologyNode {
+            kind: NodeKind::Client,
+            ..TopologyNode::default()
+        };
+    };
+    let is = |datum: &Datum, words: &str| matches!(datum, Datum::Text(text) if text == words);
+    let mut state = machine.handlers.state.iter();
+    let leads =
+        !run.is_down(id) && state.any(|(key, value)| is(key, "leader") && is(value, &run.name(id)));
+    TopologyNode {
+        tone: if leads || has_value { BLUE } else { Tone::Ink },
+        filled: has_value,
+        lead: leads,
+        role: if leads { "Leader" } else { "" }.into(),
+        ..TopologyNode::default()
+    }
+}
+
+fn is_linked(run: &Scene<OwnNodes>, from: NodeId, to: NodeId) -> bool {
+    let settings = run.config();
+    match run.node(from) {
+        Node::Client(client) => client.machine == to,
+        // A large mesh would hide everything else, so only its cuts are drawn.
+        _ if settings.cables == Cables::All && settings.nodes as usize > LANES_MAX => {
+            let network = run.network();
+            to.0 < settings.nodes && !network.is_partitioned() && network.is_cut(from, to)
+        }
+        _ => to.0 < settings.nodes && settings.are_neighbours(from, to),
+    }
+}
+
+fn style(settings: &Settings, flight: &Flight<'_, Body>, followed: Option<i64>) -> MessageStyle {
+    let body = flight.message;
+    let name = shortened(body.kind(), 20);
+    let is_reply = body.get("in_reply_to").is_some() || name.ends_with("_ok");
+    let style = match is_reply {
+        true => MessageStyle::reply(name),
+        false => MessageStyle::request(name),
+    };
+    let tone = match followed {
+        _ if body.kind() == "error" => Tone::Bad,
+        _ if flight.from.max(flight.to).0 >= settings.nodes => GREEN,
+        Some(value) if !mentions(body, value) => Tone::Muted,
+        _ => BLUE,
+    };
+    match payload(body) {
+        Some((name, value)) => style.detail(shortened(&format!("{name}: {value}"), 24)),
+        None => style,
+    }
+    .tone(tone)
+}
+
+/// The first field of a message that is not part of its envelope.
+fn payload(body: &Body) -> Option<(&str, String)> {
+    let mut fields = body.fields();
+    let (name, value) = fields.find(|(name, _)| !matches!(*name, "msg_id" | "in_reply_to"))?;
+    let value = match value {
+        Datum::List(items) if items.len() > 4 => counted(items.len(), "item"),
+        Datum::Dict(entries) => counted(entries.len(), "key"),
+        other => plain(other),
+    };
+    Some((name, value))
+}
+
+fn totals(run: &Scene<OwnNodes>) -> Caption {
+    let (judge, counts) = (&run.system.judge, run.counts());
+    let (noun, good, bad) = match run.config().workload {
+        Workload::None => (
+            "Messages",
+            format!("{} delivered", grouped(counts.delivered)),
+            format!("{} dropped", grouped(counts.dropped)),
+        ),
+        _ => (
+            "Requests",
+            format!("{} answered", grouped(judge.answered)),
+            format!("{} failed", grouped(judge.refused + judge.unanswered)),
+        ),
+    };
+    let full = format!("{noun} so far: {good}, {bad}.");
+    Caption::new(full, format!("{good}, {bad}"), Tone::Ink)
+}
+
+impl Diagram for Lab {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        self.caption.paint(pen);
+        pen.legend(cluster);
+        let has_table = self.nodes <= LANES_MAX && pen.shows("state");
+        let (layout, table) = layout::arrange(self, cluster, has_table, pen);
+        let mut shown = cluster.clone();
+        if self.nodes <= LANES_MAX {
+            label_once(&mut shown);
+        }
+        layout.paint(&shown, pen);
+        let style = pen.scaled(0.0, Tone::Ink).centered();
+        let clients = cluster.nodes.iter().zip(&layout.spots).skip(self.nodes);
+        for (client, spot) in clients.filter(|(_, spot)| spot.half.1 * 1.6 > style.size) {
+            let at = spot.center.moved(0.0, -spot.half.1 * 0.2);
+            pen.text_within(&[&client.name, ""], at, style, spot.half.0 * 1.4);
+        }
+        if let Some(table) = table {
+            table.paint(self, cluster, &layout, pen);
+        }
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let mut sentences = vec![self.caption.full.clone()];
+        sentences.extend(self.spread.iter().flat_map(Spread::describe));
+        sentences.extend((0..self.nodes).filter_map(|node| state::describe(&self.fields, node)));
+        sentences
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["state"]
+    }
+}

@@ -1,0 +1,130 @@
+//! Where nodes, clients and the table of their state stand.
+
+use faultline_view::Topology;
+use faultline_view::display::{Point, Rect};
+use faultline_view::mechanism::{ClusterLayout, Pen};
+
+use super::Lab;
+use super::table::Table;
+
+pub fn arrange(
+    lab: &Lab,
+    cluster: &Topology,
+    has_table: bool,
+    pen: &Pen,
+) -> (ClusterLayout, Option<Table>) {
+    let (whole, unit) = (pen.area, pen.unit);
+    let is_one_row = lab.nodes <= 2 || lab.columns == Some(lab.nodes);
+    let (area, table) = if !has_table {
+        (whole, None)
+    } else if is_one_row {
+        let (area, rect) = whole.split_bottom((whole.height * 0.42).min(unit * 9.0));
+        (area, Some(Table::Beneath(rect)))
+    } else if whole.width < whole.height * 1.5 {
+        let height = (lab.nodes as f32 * 1.3 + 2.3) * unit;
+        let (area, rect) = whole.split_bottom(height.min(whole.height * 0.6));
+        (area, Some(Table::Rows(rect)))
+    } else {
+        let (area, rect) = whole.split_right(whole.width * 0.44);
+        (area, Some(Table::Rows(rect.split_left(unit * 0.6).1)))
+    };
+    let layout = match lab.columns {
+        Some(_) if is_one_row => line(lab.nodes, cluster, area, pen),
+        Some(columns) => grid(lab.nodes, columns, cluster, area, pen),
+        None => ring(lab.nodes, cluster, area, pen),
+    };
+    (layout, table)
+}
+
+/// Nodes on an ellipse, each level with its client at the nearer edge.
+fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+    let unit = pen.unit;
+    let has_clients = cluster.nodes.len() > nodes;
+    let largest = area.height.min(area.width * 0.6) * if nodes <= 2 { 0.2 } else { 0.095 };
+    let radius = largest.clamp(unit * 0.95, unit * 2.0);
+    let width = area.width.min(unit * 56.0);
+    let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
+    let edge = radius + unit * 0.5;
+    let margin = match has_clients {
+        true => edge + width * 0.23,
+        false if nodes <= 2 => width * 0.25,
+        false => edge + unit * 2.0,
+    };
+    let inner = room.inset(margin, radius + unit * 0.7);
+    let inner = inner.split_bottom(unit * 0.8).0;
+    let on_circle = |index: usize| {
+        let turn = match nodes {
+            1 => 0.25,
+            // A diamond that is read from left to right.
+            4 => [0.75, 0.0, 0.5, 0.25][index],
+            _ => 0.75 + index as f32 / nodes as f32,
+        };
+        Point::default().at_turn(1.0, turn)
+    };
+    let circle: Vec<Point> = (0..nodes).map(on_circle).collect();
+    let right = circle.iter().fold(0.5, |most, at| at.x.max(most));
+    let top = circle.iter().fold(0.5, |most, at| at.y.max(most));
+    let place = |at: &Point| inner.at((at.x + 1.0) / (right + 1.0), (at.y / top + 1.0) / 2.0);
+    let mut places: Vec<Point> = circle.iter().map(place).collect();
+    for index in 0..cluster.nodes.len() - nodes {
+        let x = match circle[index].x + circle[index].y * 0.01 < 0.0 {
+            _ if nodes == 1 => room.x + margin,
+            true => room.x + edge,
+            false => room.right() - edge,
+        };
+        places.push(Point::new(x, places[index].y));
+    }
+    ClusterLayout::at(cluster, pen, area, &places, radius)
+}
+
+/// Nodes in a row, each beneath its client.
+fn line(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+    let unit = pen.unit;
+    let row = area.split_left(Table::gutter(nodes, pen)).1;
+    let pitch = row.width / nodes as f32;
+    let radius = (pitch * 0.24).min(area.height * 0.15);
+    let radius = radius.clamp(unit * 0.9, unit * 2.0);
+    let place = |index: usize| {
+        let y = match index < nodes {
+            true if cluster.nodes.len() == nodes => area.center().y,
+            true => area.bottom() - radius - unit * 1.2,
+            false => area.y + radius,
+        };
+        Point::new(row.x + ((index % nodes) as f32 + 0.5) * pitch, y)
+    };
+    let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();
+    ClusterLayout::at(cluster, pen, area, &places, radius)
+}
+
+/// Nodes in rows, each with a small client to its upper left.
+fn grid(nodes: usize, columns: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+    let wide = area.width / columns as f32;
+    let high = area.height / nodes.div_ceil(columns) as f32;
+    let radius = (high * 0.32).min(wide * 0.2).min(pen.unit * 1.6);
+    // A long line has no links between rows but at their ends, so it winds back and forth.
+    let mut links = cluster.links.iter();
+    let winds = links.any(|link| (link.a as usize + 1, link.b as usize) == (columns, columns));
+    let shift = if cluster.nodes.len() > nodes {
+        0.66
+    } else {
+        0.5
+    };
+    let place = |index: usize| {
+        let (row, mut column) = (index % nodes / columns, index % nodes % columns);
+        if winds && row % 2 == 1 {
+            column = columns - 1 - column;
+        }
+        let corner = Point::new(area.x + column as f32 * wide, area.y + row as f32 * high);
+        let node = corner.moved(wide * shift, high * 0.62);
+        match index < nodes {
+            true => node,
+            false => node.moved(-(wide * 0.46).min(radius * 4.0), -high * 0.4),
+        }
+    };
+    let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();
+    let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+    for spot in &mut layout.spots[nodes..] {
+        spot.half = (radius * 0.55, radius * 0.42);
+    }
+    layout
+}

@@ -1,0 +1,113 @@
+//! How far the values of the broadcast workload have spread.
+
+use faultline_runtime::Scene;
+use faultline_runtime::text::listed;
+use faultline_sim::NodeId;
+use faultline_view::Tone;
+use faultline_view::display::Rect;
+use faultline_view::mechanism::Pen;
+
+use super::super::knowledge::Knowledge;
+use super::super::{OwnNodes, machines};
+use super::BLUE;
+use crate::caption::{Caption, counted};
+
+/// No more values than this are shown.
+const SHOWN_MAX: usize = 12;
+
+pub struct Spread {
+    nodes: usize,
+    /// The most interesting first: the oldest that some node lacks, then the latest of the rest.
+    values: Vec<Value>,
+}
+
+#[derive(Clone, Copy)]
+pub struct Value {
+    pub value: i64,
+    /// Its place in the order of broadcasts.
+    order: usize,
+    /// One bit for each node that has it.
+    holders: u32,
+}
+
+impl Value {
+    pub fn has(&self, node: NodeId) -> bool {
+        self.holders.checked_shr(node.0).unwrap_or(0) & 1 == 1
+    }
+}
+
+impl Spread {
+    pub fn of(run: &Scene<OwnNodes>) -> Self {
+        let known = Knowledge::of(run);
+        let nodes = run.config().nodes as usize;
+        let value = |(order, told)| {
+            let holders = machines(run).filter(|id| known.has(*id, told));
+            Value {
+                value: told.value,
+                order,
+                holders: holders.fold(0, |bits, id| bits | 1 << id.0),
+            }
+        };
+        let told = run.system.judge.taken().iter().enumerate();
+        let lacking = told.clone().filter(|(_, told)| !known.is_everywhere(told));
+        let latest = told.rev().filter(|(_, told)| known.is_everywhere(told));
+        let values = lacking.chain(latest).take(SHOWN_MAX).map(value).collect();
+        Self { nodes, values }
+    }
+
+    /// The value whose holders are tinted.
+    pub fn followed(&self) -> Option<Value> {
+        self.values.first().copied()
+    }
+
+    pub fn caption(&self) -> Caption {
+        let Some(Value { value, holders, .. }) = self.followed() else {
+            let words = "No value has been broadcast yet.";
+            return Caption::new(words.into(), words.into(), Tone::Ink);
+        };
+        let reached = format!(
+            "has reached {} of {}.",
+            holders.count_ones(),
+            counted(self.nodes, "node")
+        );
+        let full = format!("Value {value}, shown in blue, {reached}");
+        Caption::new(full, format!("Value {value} {reached}"), BLUE)
+    }
+
+    pub fn describe(&self) -> Vec<String> {
+        let lacks = |node: u32| {
+            let missing = self.values.iter().filter(|one| !one.has(NodeId(node)));
+            let missing = listed(missing.map(|one| one.value), "and");
+            (!missing.is_empty()).then(|| format!("Node n{} is missing {missing}.", node + 1))
+        };
+        (0..self.nodes as u32).filter_map(lacks).collect()
+    }
+
+    /// One box for each value, in rows of a given height: solid if the node has it.
+    pub fn paint(&self, node: NodeId, cell: Rect, row: f32, centered: bool, pen: &mut Pen) {
+        let widest = self.values.iter().map(|one| one.value).max().unwrap_or(0);
+        let digits = pen.small(Tone::Ink).bold().width(&widest.to_string());
+        let pitch = (digits + 7.0).max(pen.unit * 1.6);
+        let across = ((cell.width / pitch) as usize).max(1);
+        let room = across * ((cell.height / row + 0.01) as usize).max(1);
+        let mut shown = self.values[..room.min(self.values.len())].to_vec();
+        shown.sort_unstable_by_key(|one| one.order);
+        let left = match centered {
+            true => cell.center().x - across.min(shown.len()) as f32 * pitch / 2.0 + 1.0,
+            false => cell.x,
+        };
+        let followed = self.followed().map(|one| one.order);
+        let height = (row - 2.0).min(pen.unit * 1.45);
+        for (index, one) in shown.iter().enumerate() {
+            let x = left + (index % across) as f32 * pitch;
+            let y = cell.y + (index / across) as f32 * row + (row - height) / 2.0;
+            let tone = match one.has(node) {
+                false => Tone::Bad,
+                true if followed == Some(one.order) => BLUE,
+                true => Tone::Muted,
+            };
+            let rect = Rect::new(x, y, pitch - 2.0, height);
+            pen.entry(rect, &[&one.value.to_string()], tone, one.has(node));
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! What each node keeps in `node.state` and `node.disk`, as the fields of a table.
+
+use faultline_runtime::Scene;
+use faultline_runtime::code::{Datum, Entries};
+use faultline_runtime::text::{listed, shortened};
+use faultline_sim::NodeId;
+
+use super::super::message::Body;
+use super::super::process::{Cables, Node, Timer};
+use super::super::workload::{Workload, key_name};
+use super::super::{OwnNodes, machines, plain};
+use super::payload;
+use crate::caption::{counted, seconds};
+
+/// No more of a program's own fields than this are looked at.
+const FIELDS_MAX: usize = 12;
+/// A longer list or dictionary is only counted.
+const ITEMS_MAX: usize = 10;
+
+/// Where a field comes from.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Source {
+    /// The broadcast values that a node has, wherever it keeps them.
+    Values,
+    Disk,
+    Memory,
+    Timer,
+    Network,
+}
+
+impl Source {
+    pub const fn heading(self) -> &'static str {
+        match self {
+            Self::Disk => "on disk",
+            Self::Memory => "in memory",
+            Self::Values => "dashed: missing",
+            Self::Timer => "timers",
+            Self::Network => "messages",
+        }
+    }
+}
+
+pub struct Field {
+    pub name: String,
+    pub source: Source,
+    /// For each node, its value in full and abridged; none where it has no such field.
+    pub cells: Vec<Option<[String; 2]>>,
+}
+
+/// The fields of all nodes, the most telling first.
+pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
+    let (settings, story) = (run.config(), &run.system.story);
+    let field = |name: &str, source, cell: &dyn Fn(NodeId) -> Option<[String; 2]>| Field {
+        name: name.into(),
+        source,
+        cells: machines(run).map(cell).collect(),
+    };
+    let mut fields = Vec::new();
+    if has_values {
+        fields.push(field("values", Source::Values, &|_| None));
+    }
+    for source in [Source::Disk, Source::Memory] {
+        for id in machines(run) {
+            match (source, run.node(id)) {
+                (Source::Disk, _) => add(&mut fields, run, id, source, &run.disk(id).0),
+                (_, Node::Machine(machine)) if !run.is_down(id) => {
+                    add(&mut fields, run, id, source, &machine.handlers.state);
+                }
+                _ => {}
+            }
+        }
+    }
+    // The boxes of the values already show the list that holds them.
+    fields.retain(|field| !has_values || field.name != "seen");
+    if story.has_timers {
+        fields.push(field("next timer", Source::Timer, &|id| timer(run, id)));
+    }
+    let is_simple = matches!(settings.workload, Workload::None | Workload::Echo);
+    if settings.nodes <= 2 || settings.cables == Cables::All && (is_simple || settings.nodes == 3) {
+        let latest = || story.arrows.iter().rev().map(|(_, arrow)| arrow);
+        fields.push(field("last received", Source::Network, &|id| {
+            let arrow = latest().find(|one| one.to == id && one.arrived.is_some())?;
+            Some(message(&arrow.body, "from", &run.name(arrow.from)))
+        }));
+        fields.push(field("last sent", Source::Network, &|id| {
+            let arrow = latest().find(|one| one.from == id)?;
+            Some(message(&arrow.body, "to", &run.name(arrow.to)))
+        }));
+    }
+    fields
+}
+
+fn add(fields: &mut Vec<Field>, run: &Scene<OwnNodes>, id: NodeId, source: Source, own: &Entries) {
+    for (key, value) in own.iter().take(FIELDS_MAX) {
+        let name = match (key, run.config().workload) {
+            (Datum::Int(key @ 0..=1), Workload::LinKv) => key_name(*key).into(),
+            _ => shortened(&plain(key), 14),
+        };
+        let is_it = |field: &Field| field.source == source && field.name == name;
+        let place = fields.iter().position(is_it).unwrap_or(fields.len());
+        if place == fields.len() {
+            let cells = vec![None; run.config().nodes as usize];
+            fields.push(Field {
+                name,
+                source,
+                cells,
+            });
+        }
+        fields[place].cells[id.index()] = Some(wordings(value));
+    }
+}
+
+fn wordings(value: &Datum) -> [String; 2] {
+    let is_flat = |item: &Datum| !matches!(item, Datum::List(_) | Datum::Dict(_));
+    let (count, items): (_, Option<Vec<String>>) = match value {
+        Datum::None => return ["None".into(), "None".into()],
+        Datum::List(items) => (
+            counted(items.len(), "item"),
+            (items.len() <= ITEMS_MAX && items.iter().all(is_flat))
+                .then(|| items.iter().map(plain).collect()),
+        ),
+        Datum::Dict(entries) => {
+            let entry = |(key, value): &(Datum, Datum)| format!("{}: {}", plain(key), plain(value));
+            let is_short = entries.len() <= ITEMS_MAX && entries.iter().all(|one| is_flat(&one.1));
+            let items = is_short.then(|| entries.iter().map(entry).collect());
+            (counted(entries.len(), "key"), items)
+        }
+        other => return [40, 10].map(|chars| shortened(&plain(other), chars)),
+    };
+    let full = match (value, items) {
+        (_, None) => count.clone(),
+        (Datum::List(_), Some(items)) => format!("[{}]", items.join(", ")),
+        (_, Some(items)) => format!("{{{}}}", items.join(", ")),
+    };
+    [shortened(&full, 80), count]
+}
+
+fn timer(run: &Scene<OwnNodes>, id: NodeId) -> Option<[String; 2]> {
+    let own = run.pending_timers().filter(|one| one.node == id);
+    let next = own.min_by_key(|one| one.due)?;
+    let Timer::Own { name } = next.timer else {
+        return None;
+    };
+    let left = seconds(next.due.since(run.now()));
+    Some([format!("{} in {left}", shortened(name, 14)), left])
+}
+
+fn message(body: &Body, direction: &str, other: &str) -> [String; 2] {
+    let kind = shortened(body.kind(), 12);
+    let full = match payload(body) {
+        Some((_, value)) => format!("{kind} ({}) {direction} {other}", shortened(&value, 16)),
+        None => format!("{kind} {direction} {other}"),
+    };
+    [full, kind]
+}
+
+/// Everything that the table says of one node, as a sentence.
+pub fn describe(fields: &[Field], node: usize) -> Option<String> {
+    let said = fields.iter().filter_map(|field| {
+        let ([value, _], name) = (field.cells[node].as_ref()?, &field.name);
+        Some(match field.source {
+            Source::Timer => format!("will fire its timer {value}"),
+            Source::Network => format!("{name} {value}"),
+            source => format!("has {name} = {value} {}", source.heading()),
+        })
+    });
+    let said = listed(said, "and");
+    (!said.is_empty()).then(|| format!("Node n{} {said}.", node + 1))
+}

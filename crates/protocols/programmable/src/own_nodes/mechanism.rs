@@ -46,7 +46,12 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
     let mut cluster = ClusterView::of(run)
         .nodes(|id| Some(node(run, id, followed.is_some_and(|one| one.has(id)))))
         .messages(|flight| style(settings, flight, followed.map(|one| one.value)))
-        .timers("timer", |timer| !matches!(timer, Timer::Next))
+        .timers("timer", |timer| match timer {
+            Timer::Own { .. } => true,
+            // The clients of a large cluster are too small for a timer.
+            Timer::Overdue { .. } => settings.nodes as usize <= LANES_MAX,
+            Timer::Next => false,
+        })
         .links(|from, to| is_linked(run, from, to))
         .build();
     let nodes = settings.nodes as usize;

@@ -76,26 +76,20 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
 fn overview(run: &Scene<OwnNodes>) -> Block {
     let known = Knowledge::of(run);
     let told: Vec<_> = run.system.judge.confirmed().collect();
-    let tile = |id: NodeId| {
+    let tile = |id: NodeId, is_counted: bool| {
         let name = text(run.name(id)).strong().centred();
         let lacking = told.iter().filter(|told| !known.has(id, told)).count();
         let tile = match lacking {
             _ if run.is_down(id) => name.tone(Tone::Bad).hatched(Tone::Bad),
             _ if told.is_empty() => name.boxed(),
             0 => name.filled(Tone::Series(0)),
-            _ => {
-                let counted = name
-                    .clone()
-                    .and(format!("\u{a0}lacks\u{a0}{lacking}"))
-                    .quiet();
-                let tiles = [counted, name].map(|one| one.boxed().wide(1.0).high(1.0));
-                either(tiles)
-            }
+            _ if is_counted => name.and(format!(" lacks\u{a0}{lacking}")).quiet().boxed(),
+            _ => name.boxed(),
         };
         tile.wide(1.0).high(1.0).node(run.name(id))
     };
-    let tiles = |columns: usize| {
-        let mut tiles: Vec<Block> = machines(run).map(tile).collect();
+    let tiles = |(columns, is_counted): (usize, bool)| {
+        let mut tiles: Vec<Block> = machines(run).map(|id| tile(id, is_counted)).collect();
         tiles.resize(tiles.len().next_multiple_of(columns), space());
         grid(tiles.chunks(columns).map(<[Block]>::to_vec))
             .gap(0.25)
@@ -107,6 +101,6 @@ fn overview(run: &Scene<OwnNodes>) -> Block {
         .quiet();
     let legend = (!told.is_empty()).then_some(legend);
     let side = run.config().side() as usize;
-    let tiles = either([tiles(side), tiles(7)]).high(1.0);
+    let tiles = either([(side, true), (side, false), (7, false)].map(tiles)).high(1.0);
     column([tiles].into_iter().chain(legend)).gap(0.2)
 }

@@ -57,13 +57,13 @@ impl Diagram for Store {
             (true, 0) => Point::new(stage.center().x, stage.y + radius),
             (true, _) => stage
                 .at(node as f32 * 0.3 - 0.1, 1.0)
-                .moved(0.0, -radius * 1.7),
+                .moved(0.0, -radius * 2.3),
             (false, 0) => Point::new(stage.x + unit * 2.3, middle(1)),
             (false, _) => Point::new(stage.right() - radius * 1.8, middle(node - 1)),
         };
         let places = [0, 1, 2, 3].map(place);
         let mut layout = ClusterLayout::at(cluster, pen, stage, &places, radius);
-        for spot in &mut layout.spots[usize::from(!is_stacked)..] {
+        for spot in &mut layout.spots[if is_stacked { 0..1 } else { 1..4 }] {
             spot.side = Side::Left;
         }
         let mut shown = cluster.clone();

@@ -9,20 +9,29 @@ use super::super::picture::Does;
 use super::super::process::QUEUE_MAX;
 use super::layout::{Floor, Tier};
 use super::{Database, Site, Worker};
-use crate::caption::{counted, opaque_text};
+use crate::caption::{counted, label_once, opaque_text};
 
 impl Diagram for Site {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         self.caption.paint(pen);
-        let (head, mut area) = pen.area.split_top(pen.unit * 1.4);
-        let mut floor = Floor::new(self, cluster, area, pen);
+        // A few machines stay close to their headings.
+        let rows = self
+            .workers
+            .len()
+            .max(self.databases.len())
+            .max(self.balancers.len() * 3);
+        let spare = pen.area.height - pen.unit * (2.4 + 5.5 * rows as f32);
+        let area = pen.area.inset(0.0, (spare / 2.0).max(0.0));
+        let (head, mut area) = area.split_top(pen.unit * 1.4);
+        let mut shown = cluster.clone();
+        let mut floor = Floor::new(self, &mut shown, area, pen);
         if floor.workers.is_grid || !floor.workers.is_named {
             let legend;
             (area, legend) = area.split_bottom(pen.unit * 1.4);
-            floor = Floor::new(self, cluster, area, pen);
+            floor = Floor::new(self, &mut shown, area, pen);
             paint_legend(legend, pen);
         }
-        let shown = self.adapted(cluster, &mut floor, pen);
+        self.adapt(&mut shown, &mut floor, pen);
         self.trunks(&floor, pen);
         self.traffic(&shown, &floor, pen);
         floor.layout.paint(&shown, pen);
@@ -31,13 +40,18 @@ impl Diagram for Site {
                 let waiting = cluster.nodes[worker.node].queue.unwrap_or(0);
                 paint_queue(worker, desk.1, waiting, pen);
             }
-            if cluster.nodes[worker.node].status == NodeStatus::Up && floor.workers.is_named {
-                paint_worker(worker, desk.0, pen);
+            if cluster.nodes[worker.node].status == NodeStatus::Up
+                && floor.workers.is_named
+                && !floor.workers.is_grid
+            {
+                paint_desk(worker, desk.0, pen);
             }
         }
         if pen.shows("connections") {
             for (database, pool) in self.databases.iter().zip(&floor.pools) {
-                self.paint_pool(database, *pool, pen);
+                if cluster.nodes[database.node].status != NodeStatus::Down {
+                    self.paint_pool(database, *pool, pen);
+                }
             }
         }
         self.headings(&floor, head, pen);
@@ -53,35 +67,28 @@ impl Diagram for Site {
 }
 
 impl Site {
-    /// The cluster without the names, queues and links that this diagram draws in its own way.
-    fn adapted(&self, cluster: &Topology, floor: &mut Floor, pen: &Pen) -> Topology {
-        let mut shown = cluster.clone();
+    /// Takes out of the cluster the names, queues and links that this diagram draws in its own way.
+    fn adapt(&self, shown: &mut Topology, floor: &mut Floor, pen: &Pen) {
+        label_once(shown);
         let mut in_grid = vec![false; shown.nodes.len()];
-        for (worker, (desk, _)) in self.workers.iter().zip(&floor.desks) {
-            let (node, spot) = (
-                &mut shown.nodes[worker.node],
-                &mut floor.layout.spots[worker.node],
-            );
+        for worker in &self.workers {
+            let node = &mut shown.nodes[worker.node];
             (node.queue, node.tone) = (None, worker.does.tone());
             node.filled = worker.does != Does::Nothing;
             if !node.filled {
                 node.tone = Tone::Muted;
             }
-            if node.status == NodeStatus::Up || !floor.workers.is_named {
+            if !floor.workers.is_named {
                 node.label = Label::default();
             }
-            if node.status != NodeStatus::Up {
-                // The rest of its box makes room for "Crashed" or "Paused".
-                spot.fill(desk.split_left(pen.unit * 2.7).0);
-            }
             if !pen.shows("queues") {
-                spot.tray = None;
+                floor.layout.spots[worker.node].tray = None;
             }
             in_grid[worker.node] = floor.workers.is_grid;
         }
         for database in &self.databases {
             let node = &mut shown.nodes[database.node];
-            // Its tone colours the dots in its queue, which are drawn with the connections.
+
             node.queue = None;
             node.filled = database.connections.iter().any(Option::is_some);
             node.tone = if node.filled {
@@ -104,7 +111,6 @@ impl Site {
         shown
             .links
             .retain(|link| link.cut || is_drawn(link.a) && is_drawn(link.b));
-        shown
     }
 
     /// One wide link stands for all links into a grid of machines.
@@ -285,33 +291,34 @@ fn paint_queue(worker: &Worker, tray: Rect, waiting: u32, pen: &mut Pen) {
     pen.reserve(tray);
 }
 
-/// A worker's name and, as far as there is room, what it does and for whom.
-fn paint_worker(worker: &Worker, desk: Rect, pen: &mut Pen) {
-    let inner = desk.inset((desk.width * 0.05).min(pen.unit * 0.5), 0.0);
-    let (strong, quiet) = (pen.small(Tone::Ink).bold(), pen.small(Tone::Muted));
-    let doing = match worker.does {
-        Does::Nothing => quiet,
-        does => pen.small(does.tone()),
+/// The request that a worker has in hand: what it does with it and, if there is room, whose it is.
+fn paint_desk(worker: &Worker, desk: Rect, pen: &mut Pen) {
+    let (tone, opacity) = match worker.does {
+        Does::Nothing => (Tone::Muted, 0.07),
+        does => (does.tone(), 0.16),
     };
-    let has_two_lines = desk.height >= pen.unit * 2.3;
-    let user = worker.user.map(|user| user.to_string()).unwrap_or_default();
-    let (word, gap) = (worker.does.word(), pen.unit * 0.35);
-    let name = strong.width(&worker.name);
-    if name + gap + doing.width(Does::Works.word()) > inner.width {
-        pen.text(&worker.name, desk.center(), strong.centered());
-        return;
+    for ground in [Tone::Paper.into(), Paint::new(tone, opacity)] {
+        pen.list.rect(desk, 4.0, Some(ground), None);
     }
-    let lift = if has_two_lines { pen.unit * 0.52 } else { 0.0 };
-    let at = inner.at(0.0, 0.5).moved(0.0, -lift);
-    pen.text(&worker.name, at, strong);
-    let end = pen.text(word, at.moved(name + gap, 0.0), doing).right() + gap;
-    let at = match has_two_lines {
-        true => at.moved(0.0, 2.0 * lift),
-        false => Point::new(end, at.y),
+    pen.reserve(desk);
+    let (word, doing) = (worker.does.word(), pen.small(tone).centered());
+    let quiet = pen.small(Tone::Ink).centered();
+    // The layout depends on the longest name, so that it does not flicker from user to user.
+    let longest = quiet.width("alexandra");
+    let (first, second) = match worker.user {
+        Some(_) if desk.height >= pen.unit * 2.1 && longest <= desk.width => {
+            let lift = pen.unit * 0.5;
+            (
+                desk.center().moved(0.0, -lift),
+                desk.center().moved(0.0, lift),
+            )
+        }
+        Some(_) if longest * 2.0 <= desk.width => (desk.at(0.24, 0.5), desk.at(0.72, 0.5)),
+        _ => return pen.text_within(&[word], desk.center(), doing, desk.width),
     };
-    // A name that fits only some of the time would flicker.
-    if quiet.width("alexandra") <= inner.right() - at.x {
-        pen.text(&user, at, quiet);
+    pen.text(word, first, doing);
+    if let Some(user) = worker.user {
+        pen.text(&user.to_string(), second, quiet);
     }
 }
 

@@ -1,8 +1,8 @@
 //! Places the tiers of a data centre from left to right, for any number of machines.
 
-use faultline_view::Topology;
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+use faultline_view::{NodeKind, Topology};
 
 use super::Site;
 
@@ -58,14 +58,15 @@ pub struct Floor {
     pub balancers: Tier,
     pub workers: Tier,
     pub databases: Tier,
-    /// For each worker, its box and its queue.
+    /// For each worker, the room for the request in hand, and its queue.
     pub desks: Vec<(Rect, Rect)>,
     /// For each database, the room for its connections.
     pub pools: Vec<Rect>,
 }
 
 impl Floor {
-    pub fn new(site: &Site, cluster: &Topology, area: Rect, pen: &Pen) -> Self {
+    /// Turns workers into boxes where circles would be too small for their names.
+    pub fn new(site: &Site, cluster: &mut Topology, area: Rect, pen: &Pen) -> Self {
         let unit = pen.unit;
         let width = area.width.min(unit * 76.0);
         let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
@@ -73,9 +74,9 @@ impl Floor {
         // and the databases begin.
         let is_tight = width < unit * 42.0;
         let [middle, from, to, last] = match (is_tight, site.balancers.is_empty()) {
-            (true, _) => [0.075, 0.2, 0.655, 0.735],
+            (true, _) => [0.06, 0.175, 0.66, 0.735],
             (false, true) => [0.05, 0.2, 0.58, 0.7],
-            (false, false) => [0.175, 0.28, 0.635, 0.725],
+            (false, false) => [0.175, 0.27, 0.625, 0.73],
         };
         let strip = |from: f32, to: f32| {
             Rect::new(
@@ -95,11 +96,21 @@ impl Floor {
                 entrance = entrance.split_top(unit * 4.0).1;
             }
         }
+        let workers = Tier::new(strip(from, to), site.workers.len(), 5.5, unit);
+        let pitch = workers.cells.first().map_or(0.0, |cell| cell.height);
+        let is_round = !workers.is_grid && pitch >= unit * 2.3;
+        for worker in &site.workers {
+            cluster.nodes[worker.node].kind = if is_round {
+                NodeKind::Server
+            } else {
+                NodeKind::Box
+            };
+        }
         let places = vec![users; cluster.nodes.len()];
         let mut floor = Self {
             layout: ClusterLayout::at(cluster, pen, area, &places, unit),
             balancers: Tier::new(entrance, site.balancers.len(), 3.0, unit),
-            workers: Tier::new(strip(from, to), site.workers.len(), 5.5, unit),
+            workers,
             databases: Tier::new(strip(last, 1.0), site.databases.len(), 6.5, unit),
             desks: Vec::new(),
             pools: Vec::new(),
@@ -111,20 +122,23 @@ impl Floor {
             spots[*node].fill(Rect::around(cell.center(), cell.width * 0.48, half_height));
         }
         for (worker, cell) in site.workers.iter().zip(&floor.workers.cells) {
-            let cell = cell.inset(
-                0.0,
-                (cell.height * 0.06).max(cell.height / 2.0 - unit * 1.5),
-            );
-            let share = match floor.workers.is_named {
-                false => 0.68,
-                true if floor.workers.is_grid => (1.0 - unit * 2.9 / cell.width).min(0.6),
-                true => 0.44,
+            let half = match (is_round, floor.workers.is_named) {
+                (true, _) => [(pitch * 0.44).min(unit * 1.7).min(cell.width * 0.095); 2],
+                (false, true) => [unit * 1.25, (pitch * 0.44).min(unit)],
+                (false, false) => [cell.width * 0.16, pitch * 0.4],
             };
-            let (tray, desk) = cell.split_left(cell.width * share);
-            let tray = tray_in(tray, unit);
+            let (rest, body) = cell.split_right(2.0 * half[0]);
+            let has_desk = !floor.workers.is_grid;
+            let (tray, desk) = rest.split_left(rest.width * if has_desk { 0.52 } else { 1.0 });
+            let tray = tray_in(tray.inset(0.0, pitch * 0.1), unit * 0.68);
+            let desk = Rect::around(
+                desk.center().moved(-1.0, 0.0),
+                desk.width / 2.0 - 1.0,
+                half[1].min(unit * 1.2),
+            );
             let spot = &mut spots[worker.node];
-            spot.fill(desk);
-            (spot.tray, spot.side) = (Some(tray), Side::Right);
+            spot.fill(Rect::around(body.center(), half[0], half[1]));
+            (spot.tray, spot.side) = (Some(tray), Side::Left);
             floor.desks.push((desk, tray));
         }
         for (database, cell) in site.databases.iter().zip(&floor.databases.cells) {
@@ -138,7 +152,7 @@ impl Floor {
             let half_height = (half * 1.1).min(cell.height * 0.46);
             let spot = &mut spots[database.node];
             spot.fill(Rect::around(body.center(), half, half_height));
-            spot.tray = Some(tray_in(tray.inset(0.0, cell.height * 0.15), unit));
+            spot.tray = Some(tray_in(tray.inset(0.0, cell.height * 0.15), unit * 0.55));
             let half_height = (unit * 1.55).min(cell.height * 0.46);
             floor.pools.push(Rect::around(
                 pool.center().moved(1.5, 0.0),
@@ -150,8 +164,8 @@ impl Floor {
     }
 }
 
-fn tray_in(room: Rect, unit: f32) -> Rect {
-    let half = (room.height / 2.0).min(unit * 0.68);
+fn tray_in(room: Rect, half_height: f32) -> Rect {
+    let half = (room.height / 2.0).min(half_height);
     let middle = Point::new(room.center().x - 1.5, room.center().y);
     Rect::around(middle, room.width / 2.0 - 1.5, half)
 }

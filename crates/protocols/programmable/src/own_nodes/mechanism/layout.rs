@@ -25,7 +25,8 @@ pub fn arrange(
         let (area, rect) = whole.split_bottom(height.min(whole.height * 0.6));
         (area, Some(Table::Rows(rect)))
     } else {
-        let (area, rect) = whole.split_right(whole.width * 0.44);
+        let (area, rect) =
+            whole.split_right(whole.width * if lab.spread.is_some() { 0.34 } else { 0.44 });
         (area, Some(Table::Rows(rect.split_left(unit * 0.6).1)))
     };
     let layout = match lab.columns {

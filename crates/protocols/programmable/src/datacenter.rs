@@ -368,10 +368,6 @@ impl System for DataCenter {
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
         let now = world.now();
-        if matches!(line, Line::Complete(_) | Line::Overflowed(_)) && std::env::var("ENDS").is_ok()
-        {
-            eprintln!("TEMP {now} {line:?}");
-        }
         if self.first_lines.len() < LINES {
             self.first_lines.push((node, *line));
         }
@@ -428,8 +424,8 @@ impl System for DataCenter {
         picture::view(run)
     }
 
-    fn interest(_: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
-        mechanism::interest(flight.message)
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight.message)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

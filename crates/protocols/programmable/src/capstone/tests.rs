@@ -4,6 +4,7 @@ use faultline_linearizability::Verdict;
 use faultline_runtime::testing::{expect_said, number, numbers, play};
 use faultline_runtime::typed::{CommandLine, Prints};
 use faultline_runtime::{Lab, MetricValue};
+use faultline_view::NodeStatus;
 
 use super::Capstone;
 
@@ -115,4 +116,34 @@ fn the_hand_outs_programs_show_the_monkey_and_the_client() {
         monkey.starts_with(&format!("{started}\n🔫 Killing process ")),
         "{monkey}"
     );
+}
+
+#[test]
+fn the_mechanism_tells_stale_versions_from_the_latest() {
+    let commands = format!("{STORED}; 4s write 2 k new; 4s put A 2 k new");
+    let view = play::<Capstone>("", &commands, "4500ms", 1).view();
+    let tinted: Vec<_> = view.cluster.nodes.iter().map(|node| node.filled).collect();
+    assert_eq!(tinted, [false, true, false, false]);
+    assert_eq!(
+        view.mechanism.describe()[..4],
+        [
+            "Writing k = new, which is on 1 of 3 replicas.",
+            "Replica A holds k at version 2.",
+            "Replica B holds k at version 1 (stale).",
+            "Replica C holds no keys.",
+        ]
+    );
+}
+
+#[test]
+fn the_monkey_kills_the_replica_that_the_mechanism_announced() {
+    for kill in 1..=7 {
+        // The last victim is still down at that moment, and will be back in time.
+        let before = play::<Capstone>("", "", &format!("{}s", kill * 10 - 8), 1).view();
+        let after = play::<Capstone>("", "", &format!("{}s", kill * 10 + 1), 1).view();
+        let mut nodes = after.cluster.nodes.iter();
+        let victim = nodes.find(|node| node.status == NodeStatus::Down).unwrap();
+        let announced = format!("The chaos monkey kills {} in 8.0 s.", victim.name);
+        assert_eq!(before.mechanism.describe().last(), Some(&announced));
+    }
 }

@@ -21,6 +21,11 @@ use crate::caption::{Caption, counted};
 /// for this long after it was sent.
 const AFTERGLOW: Span = Span::from_millis(30);
 
+/// With more machines than this, health checks would bury everything else.
+const CHECKED_MAX: usize = 10;
+const CHECK: &str = "Health check";
+const HEALTHY: &str = "Healthy";
+
 /// Everything that is drawn. Nodes are given by their place in the cluster.
 struct Site {
     caption: Caption,
@@ -73,14 +78,14 @@ pub(super) fn view(run: &Scene<DataCenter>) -> (Topology, Mechanism) {
             Kind::Database => site.databases.push(database(run, id)),
             Kind::Balancer => site.balancers.push(id.index()),
         }
-        if let (Node::Balancer(balancer), false) = (run.node(id), run.is_down(id)) {
+        if let (Some(Node::Balancer(balancer)), None) = (state(run, id), overflow(run)) {
             let silent = balancer.silent.iter();
             site.unhealthy
                 .extend(silent.map(|to| (id.index(), to.index())));
         }
     }
     let machine = |id: NodeId| run.system.machines.get(id.index().checked_sub(1)?);
-    let cluster = ClusterView::of(run)
+    let mut cluster = ClusterView::of(run)
         .nodes(|id| Some(node(run, id, machine(id).map(|one| one.kind))))
         .messages(style)
         .links(|from, to| match machine(from) {
@@ -88,21 +93,47 @@ pub(super) fn view(run: &Scene<DataCenter>) -> (Topology, Mechanism) {
             None => site.entry == Some(to.index()),
         })
         .build();
+    if !shows_health_checks(run) {
+        cluster
+            .messages
+            .retain(|message| !matches!(&*message.name, CHECK | HEALTHY));
+    }
     (cluster, Mechanism::new(site))
 }
 
-pub(super) fn interest(message: &Message) -> Interest {
+/// The overflow that has stopped the latest simulation.
+fn overflow(run: &Scene<DataCenter>) -> Option<&Overflow> {
+    run.system.attempts.last()?.overflow.as_ref()
+}
+
+/// The machines now or, once an overflow has stopped the simulation, as they were then: failures
+/// go on, and would wipe the full queue.
+fn nodes(run: &Scene<DataCenter>) -> &[Node] {
+    let stopped = overflow(run).filter(|one| one.nodes.len() == run.nodes().len());
+    stopped.map_or(run.nodes(), |one| &one.nodes)
+}
+
+/// None for a machine that has crashed.
+fn state(run: &Scene<DataCenter>, id: NodeId) -> Option<&Node> {
+    nodes(run).get(id.index()).filter(|_| !run.is_down(id))
+}
+
+fn shows_health_checks(run: &Scene<DataCenter>) -> bool {
+    overflow(run).is_none() && run.system.machines.len() <= CHECKED_MAX
+}
+
+pub(super) fn interest(run: &Scene<DataCenter>, message: &Message) -> Interest {
     match message {
+        Message::Check | Message::Alive if !shows_health_checks(run) => Interest::None,
         Message::Overflow { .. } => Interest::Notable,
         _ => Interest::Routine,
     }
 }
 
 fn node(run: &Scene<DataCenter>, id: NodeId, kind: Option<Kind>) -> TopologyNode {
-    let waiting = match run.node(id) {
-        _ if run.is_down(id) => 0,
-        Node::Worker(worker) => worker.waiting.len(),
-        Node::Database(database) => database.station.waiting(),
+    let waiting = match state(run, id) {
+        Some(Node::Worker(worker)) => worker.waiting.len(),
+        Some(Node::Database(database)) => database.station.waiting(),
         _ => 0,
     };
     let (kind, queue) = match kind {
@@ -128,11 +159,11 @@ fn worker(run: &Scene<DataCenter>, id: NodeId) -> Worker {
         has_overflowed: false,
         glow: 0.0,
     };
-    let (Node::Worker(worker), false) = (run.node(id), run.is_down(id)) else {
+    let Some(Node::Worker(worker)) = state(run, id) else {
         return shown;
     };
     let current = worker.current.as_ref().map(|one| &one.request);
-    shown.does = Does::of(run.nodes(), id, &|id| run.is_down(id));
+    shown.does = Does::of(nodes(run), id, &|id| run.is_down(id));
     shown.user = current.map(|request| request.user);
     shown.has_overflowed = worker.overflowed.is_some();
     if let (Node::Users(users), Some(newest)) = (run.node(USERS), worker.waiting.back().or(current))
@@ -145,8 +176,8 @@ fn worker(run: &Scene<DataCenter>, id: NodeId) -> Worker {
 }
 
 fn database(run: &Scene<DataCenter>, id: NodeId) -> Database {
-    let station = match run.node(id) {
-        Node::Database(database) if !run.is_down(id) => Some(&database.station),
+    let station = match state(run, id) {
+        Some(Node::Database(database)) => Some(&database.station),
         _ => None,
     };
     // An overflow stops the simulation, and with it the saves in progress.
@@ -179,8 +210,8 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
         Message::Saved { .. } => MessageStyle::reply("Saved").tone(saves),
         Message::Overflow { .. } => MessageStyle::reply("Overflow").tone(Tone::Bad),
         Message::Halt => MessageStyle::request("Stop").tone(Tone::Muted),
-        Message::Check => MessageStyle::request("Health check").tone(Tone::Muted),
-        Message::Alive => MessageStyle::reply("Healthy").tone(Tone::Muted),
+        Message::Check => MessageStyle::request(CHECK).tone(Tone::Muted),
+        Message::Alive => MessageStyle::reply(HEALTHY).tone(Tone::Muted),
     }
 }
 

@@ -77,3 +77,29 @@ fn a_worker_recovers_from_lost_messages_and_saves_each_update_once() {
         }
     }
 }
+
+#[test]
+fn the_mechanism_keeps_showing_the_queue_that_overflowed() {
+    let view = play::<DataCenter>("rate=40", "10s crash W1; 11s restart W1", "12s", 1).view();
+    assert_eq!(view.cluster.nodes[2].queue, Some(10));
+    assert!(view.mechanism.describe()[0].starts_with("W1's queue overflowed"));
+}
+
+#[test]
+fn the_mechanism_shows_a_worker_waiting_for_a_crashed_database() {
+    let view = play::<DataCenter>("", "1s crash DB1", "1200ms", 1).view();
+    let links: Vec<_> = view
+        .cluster
+        .links
+        .iter()
+        .map(|one| (one.a, one.b))
+        .collect();
+    assert_eq!(links, [(0, 2), (1, 2)]);
+    assert_eq!(
+        view.mechanism.describe()[1..],
+        [
+            "W1 is waiting for a database.",
+            "DB1 has 0 of its 2 connections in use, and 0 saves in its queue.",
+        ]
+    );
+}

@@ -12,7 +12,7 @@ use faultline_view::{Label, Tone};
 use super::judge::Told;
 use super::knowledge::Knowledge;
 use super::message::Body;
-use super::story::Arrow;
+use super::story::{Arrow, Mark};
 use super::workload::Workload;
 use super::{OwnNodes, machines};
 
@@ -24,6 +24,8 @@ const STORE_SHOWN: Span = Span::from_secs(6);
 const VALUES: [usize; 4] = [6, 5, 4, 3];
 /// What lasts for less than this part of the picture is not drawn.
 const SHORTEST: f64 = 0.005;
+/// The part of a lane that an answer takes on a phone.
+const WIDEST_MARK: f64 = 0.2;
 
 pub fn lanes(run: &Scene<OwnNodes>) -> Picture {
     Lanes::new(run).picture()
@@ -129,7 +131,7 @@ impl<'a> Lanes<'a> {
                 rows.extend(self.cable(*id));
             }
         }
-        let mut picture = Picture::new(grid(rows).gap(0.6));
+        let mut picture = Picture::new(grid(rows).gap(0.35));
         picture.links = links;
         if self.run.config().workload == Workload::LinKv {
             return picture;
@@ -168,7 +170,7 @@ impl<'a> Lanes<'a> {
         let down = self.spans(&run.system.story.up, node, false);
         let down = down
             .into_iter()
-            .map(|(_, from, to)| (from, to, outage(["crashed", "down"])));
+            .flat_map(|(_, from, to)| outage(from, to, ["crashed", "down"]));
         let values = self.values.iter().filter(|(told, _)| told.machine == node);
         let values = values.map(|(told, tone)| {
             let at = told.taken.as_secs_f64();
@@ -180,10 +182,20 @@ impl<'a> Lanes<'a> {
         });
         let judge = &run.system.judge;
         let marks = run.system.story.marks.iter().map(|(_, mark)| mark);
-        let marks = marks.filter(|mark| mark.node == node).map(|mark| {
+        let mut marks: Vec<_> = marks.filter(|mark| mark.node == node).collect();
+        // A track leaves out a mark that overlaps the one before it, so the wrong answer comes
+        // first, and the earlier marks follow outwards from it.
+        let is_unexplained =
+            |mark: &&Mark| mark.client.is_some() && mark.client == judge.unexplained;
+        if let Some(place) = marks.iter().position(is_unexplained) {
+            let clear_from = marks[place].at.as_secs_f64() + (self.to - self.from) * WIDEST_MARK;
+            let later = marks.split_off(place + 1).into_iter();
+            marks.reverse();
+            marks.extend(later.filter(|mark| mark.at.as_secs_f64() > clear_from));
+        }
+        let marks = marks.into_iter().map(|mark| {
             let at = mark.at.as_secs_f64();
-            let is_wrong = judge.is_given_twice(&mark.words)
-                || mark.client.is_some() && mark.client == judge.unexplained;
+            let is_wrong = judge.is_given_twice(&mark.words) || is_unexplained(&mark);
             let block = match (&*mark.words, mark.client, is_wrong) {
                 ("", ..) => sign(Sign::Cross, Tone::Bad),
                 (words, Some(_), true) => text(words).strong().round().filled(Tone::Bad),
@@ -208,9 +220,9 @@ impl<'a> Lanes<'a> {
         let cut = self.spans(&self.run.system.story.cut, node, true);
         let cut = cut
             .into_iter()
-            .map(|(_, from, to)| (from, to, outage(["cable cut", "cut"])));
+            .flat_map(|(_, from, to)| outage(from, to, ["cable\u{a0}cut", "cut"]));
         let cut: Vec<_> = cut.collect();
-        (!cut.is_empty()).then(|| [text(""), track(self.from, self.to, cut), text("")])
+        (!cut.is_empty()).then(|| [text(""), track(self.from, self.to, cut).high(0.7), text("")])
     }
 
     fn arrow(&self, sent: Time, arrow: &Arrow) -> Option<Link> {
@@ -306,11 +318,9 @@ impl<'a> Lanes<'a> {
 }
 
 /// A stretch of time in which something was broken. A short one is hatched without words.
-fn outage(wordings: [&str; 2]) -> Block {
-    let wordings = wordings.into_iter().chain([""]);
-    let hatched = |words| text(words).tone(Tone::Bad).centred().hatched(Tone::Bad);
-    let blocks = wordings.map(|words: &str| hatched(words.replace(' ', "\u{a0}")));
-    either(blocks).high(1.0)
+fn outage(from: f64, to: f64, [long, short]: [&str; 2]) -> [(f64, f64, Block); 2] {
+    let words = either([long, short, ""].map(|words| text(words).tone(Tone::Bad).centred()));
+    [space().hatched(Tone::Bad), words].map(|block| (from, to, block))
 }
 
 /// Whether a message has a value somewhere in it.

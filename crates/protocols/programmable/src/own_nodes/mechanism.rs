@@ -4,6 +4,8 @@ mod layout;
 mod spread;
 mod state;
 mod table;
+#[cfg(test)]
+mod tests;
 
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::{grouped, shortened};

@@ -7,7 +7,7 @@ use faultline_view::{NodeKind, Topology};
 use super::Site;
 
 /// The least height of a row that holds text, in units.
-const ROW: f32 = 1.36;
+const ROW: f32 = 1.45;
 
 /// The cells of one kind of machine.
 pub struct Tier {
@@ -76,7 +76,7 @@ impl Floor {
         let [middle, from, to, last] = match (is_tight, site.balancers.is_empty()) {
             (true, _) => [0.06, 0.175, 0.66, 0.735],
             (false, true) => [0.05, 0.2, 0.58, 0.7],
-            (false, false) => [0.175, 0.27, 0.625, 0.73],
+            (false, false) => [0.19, 0.29, 0.635, 0.73],
         };
         let strip = |from: f32, to: f32| {
             Rect::new(
@@ -118,13 +118,13 @@ impl Floor {
         let spots = &mut floor.layout.spots;
         spots[0].half = (radius, radius * 0.75);
         for (node, cell) in site.balancers.iter().zip(&floor.balancers.cells) {
-            let half_height = radius.min(cell.height * 0.42);
+            let half_height = (radius * 0.72).max(unit * 0.7).min(cell.height * 0.45);
             spots[*node].fill(Rect::around(cell.center(), cell.width * 0.48, half_height));
         }
         for (worker, cell) in site.workers.iter().zip(&floor.workers.cells) {
             let half = match (is_round, floor.workers.is_named) {
                 (true, _) => [(pitch * 0.44).min(unit * 1.7).min(cell.width * 0.095); 2],
-                (false, true) => [unit * 1.25, (pitch * 0.44).min(unit)],
+                (false, true) => [unit * 1.25, (pitch * 0.45).min(unit)],
                 (false, false) => [cell.width * 0.16, pitch * 0.4],
             };
             let (rest, body) = cell.split_right(2.0 * half[0]);

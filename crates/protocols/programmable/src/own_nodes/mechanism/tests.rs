@@ -1,0 +1,46 @@
+use faultline_runtime::testing::play;
+use faultline_view::{NodeKind, View};
+
+use super::OwnNodes;
+
+fn view(set: &str, commands: &str, until: &str) -> View {
+    play::<OwnNodes>(set, commands, until, 1).view()
+}
+
+#[test]
+fn only_the_wiring_and_each_clients_node_are_linked() {
+    let cluster = view("nodes=3 cables=line", "", "0s").cluster;
+    let links: Vec<_> = cluster.links.iter().map(|link| (link.a, link.b)).collect();
+    assert_eq!(links, [(0, 1), (0, 3), (1, 2), (1, 4), (2, 5)]);
+    assert_eq!(cluster.nodes[3].kind, NodeKind::Client);
+}
+
+#[test]
+fn messages_carry_their_type_and_replies_are_hollow() {
+    let set = "nodes=1 rate=1";
+    for (until, name, is_reply) in [("550ms", "echo", false), ("650ms", "echo_ok", true)] {
+        let cluster = view(set, "1ms latency 100ms", until).cluster;
+        let message = &cluster.messages[0];
+        assert_eq!((&*message.name, message.reply), (name, is_reply));
+        assert!(
+            cluster.nodes[1].timer.is_some(),
+            "the client's timeout runs"
+        );
+    }
+}
+
+#[test]
+fn a_crash_takes_a_nodes_memory_off_the_stage() {
+    let said = |commands| {
+        view("nodes=1 rate=1", commands, "2s")
+            .mechanism
+            .describe()
+            .join(" ")
+    };
+    assert!(
+        said("").contains("n1 has answers = 2 in memory"),
+        "{}",
+        said("")
+    );
+    assert!(!said("1900ms crash n1").contains("in memory"));
+}

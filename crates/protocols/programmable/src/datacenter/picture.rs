@@ -409,7 +409,7 @@ impl<'a> Moment<'a> {
         let name = self.run.name(id);
         let title = text(name.clone()).strong();
         match self.is_down(id) {
-            true => title.and("\u{a0}is\u{a0}down").tone(Tone::Bad).node(name),
+            true => title.and(" is\u{a0}down").tone(Tone::Bad).node(name),
             false => row([title, self.does(id).sign(), self.bar(id).wide(1.0)])
                 .gap(0.3)
                 .node(name),
@@ -438,28 +438,26 @@ impl<'a> Moment<'a> {
 
     /// The same of all workers together, in words, and who is busiest.
     fn time_spent(&self, workers: &[NodeId]) -> Block {
-        let busiest = self
-            .busiest
-            .map(|id| format!("Busiest:\u{a0}{}. ", self.run.name(id)));
-        let words = text(busiest.unwrap_or_default())
-            .strong()
-            .tone(Tone::Bad)
-            .and("Workers:")
-            .quiet();
-        Does::ALL
-            .iter()
-            .enumerate()
-            .fold(words, |words, (place, does)| {
-                let spent = workers
-                    .iter()
-                    .fold(0.0, |sum, id| sum + self.spent_percent(*id)[place]);
-                let percent = format!(" {:.0}\u{a0}%", spent / workers.len().max(1) as f64);
-                let words = words
-                    .and(" ■")
-                    .tone(does.tone().area())
-                    .and(format!("  {}", does.word()));
-                words.and(percent).strong()
-            })
+        let busiest = self.busiest.map(|id| {
+            let words = format!("Busiest:\u{a0}{}.", self.run.name(id));
+            text(words).strong().tone(Tone::Bad)
+        });
+        let heads: Vec<Block> = busiest
+            .into_iter()
+            .chain([text("Workers:").quiet()])
+            .collect();
+        let share = |(place, does): (usize, &Does)| {
+            let spent = workers
+                .iter()
+                .fold(0.0, |sum, id| sum + self.spent_percent(*id)[place]);
+            let percent = spent / workers.len().max(1) as f64;
+            let words = text(format!("{}\u{a0}{percent:.0}\u{a0}%", does.word()));
+            row([text("■").tone(does.tone().area()).says(""), words]).gap(0.25)
+        };
+        let shares: Vec<Block> = Does::ALL.iter().enumerate().map(share).collect();
+        let one_line = row(heads.iter().chain(&shares).cloned()).gap(0.5);
+        let two_lines = column([row(heads).gap(0.5), row(shares).gap(0.5)]).gap(0.0);
+        either([one_line, two_lines])
     }
 
     /// How busy a database is, and how many updates it saves at once.

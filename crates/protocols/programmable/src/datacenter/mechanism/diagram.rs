@@ -248,14 +248,20 @@ impl Site {
             );
         }
         let count = counted(self.databases.len(), "database");
-        let mut end = databases.right();
-        let note = "Connections";
-        if pen.shows("connections")
-            && strong.width(&count) + quiet.width(note) + gap < databases.width
-        {
-            end = pen.text(note, Point::new(end, y), quiet.right()).x - gap;
+        let half = strong.width(&count) / 2.0;
+        let middle = match self.databases.first() {
+            Some(first) if !floor.databases.is_grid => floor.layout.spots[first.node].center.x,
+            _ => databases.center().x,
+        };
+        let at = Point::new(middle.min(databases.right() - half), y);
+        let end = opaque_text(pen, &count, at, strong.centered()).right();
+        if pen.shows("connections") && end + gap <= databases.right() {
+            let (at, room) = (
+                Point::new(databases.right(), y),
+                databases.right() - end - gap,
+            );
+            pen.text_within(&["Connections", ""], at, quiet.right(), room);
         }
-        opaque_text(pen, &count, Point::new(end, y), strong.right());
     }
 }
 

@@ -41,7 +41,8 @@ pub fn arrange(
 fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
     let unit = pen.unit;
     let has_clients = cluster.nodes.len() > nodes;
-    let largest = area.height.min(area.width * 0.6) * if nodes <= 2 { 0.2 } else { 0.095 };
+    let largest =
+        area.height.min(area.width * 0.6) * if cluster.nodes.len() <= 2 { 0.2 } else { 0.095 };
     let radius = largest.clamp(unit * 0.95, unit * 2.0);
     let width = area.width.min(unit * 56.0);
     let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
@@ -69,7 +70,7 @@ fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayou
     let mut places: Vec<Point> = circle.iter().map(place).collect();
     for index in 0..cluster.nodes.len() - nodes {
         let x = match circle[index].x + circle[index].y * 0.01 < 0.0 {
-            _ if nodes == 1 => room.x + margin,
+            _ if nodes == 1 => room.x + edge.max(width * 0.14),
             true => room.x + edge,
             false => room.right() - edge,
         };

@@ -38,7 +38,7 @@ impl Does {
 
     /// What a worker does among these nodes.
     pub fn of(nodes: &[Node], id: NodeId, is_down: &dyn Fn(NodeId) -> bool) -> Self {
-        let Node::Worker(worker) = &nodes[id.index()] else {
+        let (Node::Worker(worker), false) = (&nodes[id.index()], is_down(id)) else {
             return Self::Nothing;
         };
         let holds_up = |database: &NodeId| match &nodes[database.index()] {
@@ -311,7 +311,7 @@ impl<'a> Moment<'a> {
             [self.line(*id, person).wide(1.7), worker.wide(2.0), wires]
         });
         let rows = [heads].into_iter().chain(rows);
-        let last = databases.iter().take(SHOWN);
+        let last = databases.iter().take(shown.len().max(FEW));
         let last = last.map(|id| self.shown_database(*id, databases.len()));
         let last = [bought(Kind::Database, &databases)].into_iter().chain(last);
         let gap = if is_large { 0.5 } else { 0.25 };
@@ -455,15 +455,22 @@ impl<'a> Moment<'a> {
             row([text("■").tone(does.tone().area()).says(""), words]).gap(0.25)
         };
         let shares: Vec<Block> = Does::ALL.iter().enumerate().map(share).collect();
-        let one_line = row(heads.iter().chain(&shares).cloned()).gap(0.5);
-        let two_lines = column([row(heads).gap(0.5), row(shares).gap(0.5)]).gap(0.0);
-        either([one_line, two_lines])
+        row([row(heads).gap(0.5), row(shares).gap(0.5)])
+            .gap(0.3)
+            .wraps()
     }
 
     /// How busy a database is, and how many updates it saves at once.
     fn shown_database(&self, id: NodeId, of: usize) -> Block {
         let name = self.run.name(id);
         let title = text(name.clone()).strong();
+        if self.is_down(id) && of > 2 {
+            return title
+                .and(" is\u{a0}down")
+                .tone(Tone::Bad)
+                .high(1.0)
+                .node(name);
+        }
         if self.is_down(id) {
             let words = column([title, text("is down").strong().tone(Tone::Bad)]);
             return words

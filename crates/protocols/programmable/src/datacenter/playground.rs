@@ -22,7 +22,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("The database is the bottleneck")
         },
         Scenario {
-            params: &[("rate", "60"), LONG],
+            params: &[("rate", "50"), LONG],
             code: "workers = [Worker(Database()) for i in range(4)]\n\
                    balancer = LoadBalancer(workers)\n\
                    balancer.set_hash(lambda user: len(user) % 4 + 1)\n\

@@ -188,7 +188,7 @@ impl Diagram for Lab {
         layout.paint(&shown, pen);
         let style = pen.scaled(0.0, Tone::Ink).centered();
         let clients = cluster.nodes.iter().zip(&layout.spots).skip(self.nodes);
-        for (client, spot) in clients.filter(|(_, spot)| spot.half.1 * 1.6 > style.size) {
+        for (client, spot) in clients.filter(|(_, spot)| spot.half.1 >= style.size * 0.7) {
             let at = spot.center.moved(0.0, -spot.half.1 * 0.2);
             pen.text_within(&[&client.name, ""], at, style, spot.half.0 * 1.4);
         }

@@ -29,7 +29,7 @@ impl Tier {
         let is_named = columns == 1 || rect.width / columns as f32 >= least_width * unit;
         if !is_named {
             let fitting = (count as f32 * rect.width / rect.height / 3.5).sqrt();
-            columns = (fitting as usize).max(1);
+            columns = (fitting as usize).max(2);
         }
         let rows = count.div_ceil(columns).max(1);
         let (width, height) = (rect.width / columns as f32, rect.height / rows as f32);

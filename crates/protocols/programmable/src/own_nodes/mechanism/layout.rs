@@ -37,13 +37,13 @@ pub fn arrange(
     (layout, table)
 }
 
-/// Nodes on an ellipse, each level with its client at the nearer edge.
+/// Nodes on an ellipse, each with its client on the outside.
 fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
     let unit = pen.unit;
     let has_clients = cluster.nodes.len() > nodes;
     let largest =
         area.height.min(area.width * 0.6) * if cluster.nodes.len() <= 2 { 0.2 } else { 0.095 };
-    let radius = largest.clamp(unit * 0.95, unit * 2.0);
+    let radius = (largest * (6.0 / nodes as f32).min(1.0)).clamp(unit * 0.95, unit * 2.0);
     let width = area.width.min(unit * 56.0);
     let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
     let edge = radius + unit * 0.5;
@@ -68,13 +68,21 @@ fn ring(nodes: usize, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayou
     let top = circle.iter().fold(0.5, |most, at| at.y.max(most));
     let place = |at: &Point| inner.at((at.x + 1.0) / (right + 1.0), (at.y / top + 1.0) / 2.0);
     let mut places: Vec<Point> = circle.iter().map(place).collect();
+    let is_left = |index: &usize| circle[*index].x + circle[*index].y * 0.01 < 0.0;
     for index in 0..cluster.nodes.len() - nodes {
-        let x = match circle[index].x + circle[index].y * 0.01 < 0.0 {
-            _ if nodes == 1 => room.x + edge.max(width * 0.14),
-            true => room.x + edge,
-            false => room.right() - edge,
-        };
-        places.push(Point::new(x, places[index].y));
+        let (own, side) = (places[index], if is_left(&index) { -1.0 } else { 1.0 });
+        places.push(match nodes {
+            1 => Point::new(room.x + edge.max(width * 0.14), own.y),
+            // Close to its node, so that a straight line can divide the pairs.
+            2..=6 => own.moved(side * (margin - edge), 0.0),
+            // Level with their nodes, some would touch.
+            _ => {
+                let beside = (0..nodes).filter(|other| is_left(other) == is_left(&index));
+                let above = beside.clone().filter(|other| places[*other].y < own.y);
+                let down = (above.count() as f32 + 0.5) / beside.count() as f32;
+                room.inset(edge, 0.0).at(0.5 + side / 2.0, down)
+            }
+        });
     }
     ClusterLayout::at(cluster, pen, area, &places, radius)
 }

@@ -122,7 +122,9 @@ fn wordings(value: &Datum) -> [String; 2] {
         Datum::Dict(entries) => {
             let entry = |(key, value): &(Datum, Datum)| format!("{}: {}", plain(key), plain(value));
             let is_short = entries.len() <= ITEMS_MAX && entries.iter().all(|one| is_flat(&one.1));
-            let items = is_short.then(|| entries.iter().map(entry).collect());
+            let mut items: Option<Vec<_>> = is_short.then(|| entries.iter().map(entry).collect());
+            // In one order on every node, so that they can be compared.
+            items.iter_mut().for_each(|items| items.sort_unstable());
             (counted(entries.len(), "key"), items)
         }
         other => return [40, 10].map(|chars| shortened(&plain(other), chars)),

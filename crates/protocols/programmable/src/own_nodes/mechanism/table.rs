@@ -80,7 +80,7 @@ fn rows(lab: &Lab, cluster: &Topology, rect: Rect, pen: &mut Pen) {
         let rect = Rect { y, height, ..rect }.inset(0.0, gap);
         band(lab, cluster, (fields, widths), rect, pen);
     }
-    if let count @ 1.. = left_out(rest) {
+    if let count @ 1.. = own_count(rest) {
         let corner = Point::new(rect.x, top + unit * 0.6);
         pen.text(&format!("+{count}"), corner, pen.small(Tone::Muted));
     }
@@ -92,6 +92,11 @@ fn share_width(fields: &[Field], mut spare: f32, pen: &Pen) -> Vec<f32> {
     let mut source = None;
     for field in fields {
         let mut least = column_width(field, 1, pen);
+        // A program's only field matters more than its timers and messages.
+        let full = column_width(field, 0, pen);
+        if is_own(field) && own_count(fields) == 1 && full <= spare {
+            least = full;
+        }
         if source.replace(field.source) != Some(field.source) {
             least =
                 least.max(pen.small(Tone::Muted).width(field.source.heading()) + pen.unit * 0.6);
@@ -185,16 +190,19 @@ fn beneath(lab: &Lab, layout: &ClusterLayout, rect: Rect, pen: &mut Pen) {
         }
         y += height;
     }
-    if let count @ 1.. = left_out(&lab.fields[shown..]) {
+    if let count @ 1.. = own_count(&lab.fields[shown..]) {
         let at = Point::new(names.x, y + pitch / 2.0);
         pen.text(&format!("+{count} more"), at, quiet);
     }
 }
 
-/// How many of these fields are the program's own.
-fn left_out(fields: &[Field]) -> usize {
-    let is_own = |field: &&Field| matches!(field.source, Source::Disk | Source::Memory);
-    fields.iter().filter(is_own).count()
+/// Whether the program itself keeps a field.
+fn is_own(field: &Field) -> bool {
+    matches!(field.source, Source::Disk | Source::Memory)
+}
+
+fn own_count(fields: &[Field]) -> usize {
+    fields.iter().filter(|field| is_own(field)).count()
 }
 
 fn cell(lab: &Lab, field: &Field, node: usize, place: (Rect, f32), centered: bool, pen: &mut Pen) {

@@ -292,14 +292,9 @@ impl<'a> Moment<'a> {
         (is_large, is_wide): (bool, bool),
     ) -> Block {
         let databases: Vec<NodeId> = self.of_kind(Kind::Database).collect();
-        let line = if is_wide {
-            "Waiting in line"
-        } else {
-            "In line"
-        };
         let places = if is_wide { "places each" } else { "places" };
         let person = if is_wide { Sign::Person } else { Sign::Dot };
-        let line = head(line, format!("{QUEUE_MAX} {places}"));
+        let line = head("Queue", format!("{QUEUE_MAX} {places}"));
         let heads = [line, bought(Kind::Worker, workers), space()];
         let rows = shown.iter().map(|id| {
             let worker = match is_large {

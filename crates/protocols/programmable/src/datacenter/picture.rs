@@ -446,8 +446,9 @@ impl<'a> Moment<'a> {
                 .iter()
                 .fold(0.0, |sum, id| sum + self.spent_percent(*id)[place]);
             let percent = spent / workers.len().max(1) as f64;
-            let words = text(format!("{}\u{a0}{percent:.0}\u{a0}%", does.word()));
-            row([text("■").tone(does.tone().area()).says(""), words]).gap(0.25)
+            let swatch = text("■").tone(does.tone().area()).says("");
+            let percent = text(format!("{percent:.0}%")).strong();
+            row([swatch, text(does.word()), percent]).gap(0.28)
         };
         let shares: Vec<Block> = Does::ALL.iter().enumerate().map(share).collect();
         row([row(heads).gap(0.5), row(shares).gap(0.5)])

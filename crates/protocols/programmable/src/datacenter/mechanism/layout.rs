@@ -98,7 +98,7 @@ impl Floor {
         }
         let workers = Tier::new(strip(from, to), site.workers.len(), 5.5, unit);
         let pitch = workers.cells.first().map_or(0.0, |cell| cell.height);
-        let is_round = !workers.is_grid && pitch >= unit * 2.3;
+        let is_round = site.workers.len() < 10 && !workers.is_grid && pitch >= unit * 2.3;
         for worker in &site.workers {
             cluster.nodes[worker.node].kind = if is_round {
                 NodeKind::Server

@@ -2,7 +2,9 @@
 //! does it survive?
 
 mod failover;
+mod mechanism;
 mod picture;
+mod playground;
 mod process;
 mod program;
 mod users;
@@ -13,14 +15,14 @@ use std::rc::Rc;
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    CommandError, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene, System, SystemInfo,
-    Values, metrics,
+    CommandError, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene, System,
+    SystemInfo, Values, metrics,
 };
-use faultline_sim::{Fault, Monitor, Network, NodeId, Purpose, Span, Status, Time, World};
+use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Purpose, Span, Status, Time, World};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use process::{CONNECTIONS, Line, Node, Order, Role, Settings, USERS};
+use process::{CONNECTIONS, Line, Message, Node, Order, Role, Settings, USERS};
 use program::Kind;
 use users::User;
 
@@ -40,6 +42,7 @@ pub static INFO: SystemInfo = SystemInfo {
         rank_by: None,
         start: Lab::start_with::<DataCenter>,
     }),
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<DataCenter>()
 };
 
@@ -419,6 +422,10 @@ impl System for DataCenter {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight.message)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

@@ -1,0 +1,344 @@
+//! Draws what the workers do, the databases' connections, and the links that are in use.
+
+use faultline_runtime::text::grouped;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, Diagram, Pen};
+use faultline_view::{Label, NodeStatus, Tone, Topology};
+
+use super::super::picture::Does;
+use super::super::process::QUEUE_MAX;
+use super::layout::{Floor, Tier};
+use super::{Database, Site, Worker};
+use crate::caption::{counted, label_once, opaque_text};
+
+impl Diagram for Site {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        self.caption.paint(pen);
+        // A few machines stay close to their headings.
+        let rows = self
+            .workers
+            .len()
+            .max(self.databases.len())
+            .max(self.balancers.len() * 3);
+        let spare = pen.area.height - pen.unit * (2.4 + 5.5 * rows as f32);
+        let area = pen.area.inset(0.0, (spare / 2.0).max(0.0));
+        let (head, mut area) = area.split_top(pen.unit * 1.4);
+        let mut shown = cluster.clone();
+        let mut floor = Floor::new(self, &mut shown, area, pen);
+        if floor.workers.is_grid || !floor.workers.is_named {
+            let legend;
+            (area, legend) = area.split_bottom(pen.unit * 1.4);
+            floor = Floor::new(self, &mut shown, area, pen);
+            paint_legend(legend, pen);
+        }
+        self.adapt(&mut shown, &mut floor, pen);
+        self.trunks(&floor, pen);
+        self.traffic(&shown, &floor, pen);
+        floor.layout.paint(&shown, pen);
+        for (worker, desk) in self.workers.iter().zip(&floor.desks) {
+            if pen.shows("queues") {
+                let waiting = cluster.nodes[worker.node].queue.unwrap_or(0);
+                paint_queue(worker, desk.1, waiting, pen);
+            }
+            if cluster.nodes[worker.node].status == NodeStatus::Up
+                && floor.workers.is_named
+                && !floor.workers.is_grid
+            {
+                paint_desk(worker, desk.0, pen);
+            }
+        }
+        if pen.shows("connections") {
+            for (database, pool) in self.databases.iter().zip(&floor.pools) {
+                if cluster.nodes[database.node].status != NodeStatus::Down {
+                    self.paint_pool(database, *pool, pen);
+                }
+            }
+        }
+        self.headings(&floor, head, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        self.sentences()
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["queues", "connections"]
+    }
+}
+
+impl Site {
+    /// Takes out of the cluster the names, queues and links that this diagram draws in its own way.
+    fn adapt(&self, shown: &mut Topology, floor: &mut Floor, pen: &Pen) {
+        label_once(shown);
+        let mut in_grid = vec![false; shown.nodes.len()];
+        for worker in &self.workers {
+            let node = &mut shown.nodes[worker.node];
+            (node.queue, node.tone) = (None, worker.does.tone());
+            node.filled = worker.does != Does::Nothing;
+            if !node.filled {
+                node.tone = Tone::Muted;
+            }
+            if !floor.workers.is_named {
+                node.label = Label::default();
+            }
+            if !pen.shows("queues") {
+                floor.layout.spots[worker.node].tray = None;
+            }
+            in_grid[worker.node] = floor.workers.is_grid;
+        }
+        for database in &self.databases {
+            let node = &mut shown.nodes[database.node];
+
+            node.queue = None;
+            node.filled = database.connections.iter().any(Option::is_some);
+            node.tone = if node.filled {
+                Does::Saves.tone()
+            } else {
+                Tone::Ink
+            };
+            if !floor.databases.is_named {
+                node.label = Label::default();
+            }
+            if !pen.shows("connections") {
+                floor.layout.spots[database.node].tray = None;
+            }
+            in_grid[database.node] = floor.databases.is_grid;
+        }
+        for node in self.balancers.iter().filter(|_| !floor.balancers.is_named) {
+            shown.nodes[*node].label = Label::default();
+        }
+        let is_drawn = |node: u32| !in_grid[node as usize];
+        shown
+            .links
+            .retain(|link| link.cut || is_drawn(link.a) && is_drawn(link.b));
+    }
+
+    /// One wide link stands for all links into a grid of machines.
+    fn trunks(&self, floor: &Floor, pen: &mut Pen) {
+        let stroke = Stroke::new(Tone::Muted, pen.unit * 0.3).faded(0.25);
+        let side = |tier: &Tier, across: f32| tier.rect.at(across, 0.5);
+        let (workers, databases) = (&floor.workers, &floor.databases);
+        if workers.is_grid {
+            pen.panel(workers.rect.inset(-2.0, -1.0));
+            let sources = if self.balancers.is_empty() {
+                &[0][..]
+            } else {
+                &self.balancers
+            };
+            for node in sources {
+                let from = floor.layout.spots[*node].rect().at(1.0, 0.5);
+                pen.line(from, side(workers, 0.0), stroke);
+            }
+        }
+        if databases.is_grid {
+            pen.panel(databases.rect.inset(-2.0, -1.0));
+            pen.line(side(workers, 1.0), side(databases, 0.0), stroke);
+        } else if workers.is_grid {
+            for database in &self.databases {
+                let spot = &floor.layout.spots[database.node];
+                let to = spot.tray.unwrap_or(spot.rect()).at(0.0, 0.5);
+                pen.line(side(workers, 1.0), to, stroke);
+            }
+        }
+    }
+
+    /// Lights the links that a request has just crossed or on which a save is outstanding.
+    fn traffic(&self, shown: &Topology, floor: &Floor, pen: &mut Pen) {
+        let unit = pen.unit;
+        let mut light = |from: usize, to: usize, stroke: Stroke| {
+            let ends = (from.min(to) as u32, from.max(to) as u32);
+            if shown
+                .links
+                .iter()
+                .any(|link| (link.a, link.b) == ends && !link.cut)
+            {
+                pen.list
+                    .segments(floor.layout.route(from as u32, to as u32), stroke);
+            }
+        };
+        let request = |glow: f32| Stroke::new(Tone::Ink, unit * 0.16).faded(glow);
+        if let Some(entry) = self.entry {
+            let mut brightest = 0.0;
+            for worker in self.workers.iter().filter(|one| one.glow > 0.0) {
+                light(entry, worker.node, request(worker.glow));
+                brightest = worker.glow.max(brightest);
+            }
+            if brightest > 0.0 {
+                light(0, entry, request(brightest));
+            }
+        }
+        for (balancer, worker) in &self.unhealthy {
+            light(
+                *balancer,
+                *worker,
+                Stroke::new(Tone::Bad, unit * 0.13).dashed(Dash::Dotted),
+            );
+        }
+        for database in &self.databases {
+            let waits = Stroke::new(Does::Waits.tone(), unit * 0.13).dashed(Dash::Dashed);
+            for worker in &database.waiting {
+                light(*worker, database.node, waits);
+            }
+            for (worker, _) in database.connections.iter().flatten() {
+                light(
+                    *worker,
+                    database.node,
+                    Stroke::new(Does::Saves.tone(), unit * 0.2),
+                );
+            }
+        }
+        if pen.shows("connections") {
+            for database in &self.databases {
+                if let Some(tray) = floor.layout.spots[database.node].tray {
+                    pen.queue(tray, database.waiting.len() as u32, Does::Waits.tone());
+                }
+            }
+        }
+    }
+
+    /// Each connection is a bar that fills while it saves, with the worker that holds it.
+    fn paint_pool(&self, database: &Database, pool: Rect, pen: &mut Pen) {
+        let height = pool.height / database.connections.len() as f32;
+        for (index, connection) in database.connections.iter().enumerate() {
+            let slot = Rect::new(pool.x, pool.y + index as f32 * height, pool.width, height);
+            let slot = slot.inset(0.0, height * 0.06);
+            let tone = connection.map_or(Tone::Muted, |_| Does::Saves.tone());
+            let edge = Stroke::new(tone, 1.0).faded(connection.map_or(0.5, |_| 1.0));
+            pen.list
+                .rect(slot, 2.0, Some(Tone::Paper.into()), Some(edge));
+            if let Some((_, progress)) = connection {
+                let done = slot.split_left(slot.width * progress).0;
+                pen.list.rect(done, 2.0, Some(Paint::new(tone, 0.3)), None);
+            }
+            let style = pen
+                .small(connection.map_or(Tone::Muted, |_| Tone::Ink))
+                .centered();
+            if slot.height >= style.size {
+                let holder = connection.map_or("free", |(worker, _)| self.name_of_worker(worker));
+                pen.text_within(&[holder, ""], slot.center(), style, slot.width - 1.0);
+            }
+            pen.reserve(slot);
+        }
+    }
+
+    fn headings(&self, floor: &Floor, row: Rect, pen: &mut Pen) {
+        let (y, gap) = (row.center().y - 1.0, pen.unit * 0.6);
+        let (quiet, strong) = (pen.small(Tone::Muted), pen.small(Tone::Ink).bold());
+        let (workers, databases) = (floor.workers.rect, floor.databases.rect);
+        let left = floor.layout.spots[0].rect().x;
+        if let Some(rate) = self.rate {
+            let rate = grouped(rate as u64);
+            let wordings = [&*format!("{rate} requests/s"), &format!("{rate}/s")];
+            pen.text_within(
+                &wordings,
+                Point::new(left, y),
+                strong,
+                workers.x - left - gap,
+            );
+        }
+        let count = counted(self.workers.len(), "worker");
+        let start = opaque_text(pen, &count, Point::new(workers.right(), y), strong.right()).x;
+        if pen.shows("queues") {
+            let wordings = [&*format!("Queue of up to {QUEUE_MAX}"), "Queue"];
+            pen.text_within(
+                &wordings,
+                Point::new(workers.x, y),
+                quiet,
+                start - workers.x - gap,
+            );
+        }
+        let count = counted(self.databases.len(), "database");
+        let half = strong.width(&count) / 2.0;
+        let middle = match self.databases.first() {
+            Some(first) if !floor.databases.is_grid => floor.layout.spots[first.node].center.x,
+            _ => databases.center().x,
+        };
+        let at = Point::new(middle.min(databases.right() - half), y);
+        let end = opaque_text(pen, &count, at, strong.centered()).right();
+        if pen.shows("connections") && end + gap <= databases.right() {
+            let (at, room) = (
+                Point::new(databases.right(), y),
+                databases.right() - end - gap,
+            );
+            pen.text_within(&["Connections", ""], at, quiet.right(), room);
+        }
+    }
+}
+
+/// A tray with one place for each request that may wait.
+fn paint_queue(worker: &Worker, tray: Rect, waiting: u32, pen: &mut Pen) {
+    let (edge, dot) = match worker.has_overflowed {
+        true => (pen.outline(Tone::Bad), Tone::Bad),
+        false => (Stroke::new(Tone::Muted, 1.3).faded(0.7), Tone::Ink),
+    };
+    let corners = [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)].map(|(x, y)| tray.at(x, y));
+    pen.list
+        .polyline(corners, false, Some(Tone::Paper.into()), Some(edge));
+    let pitch = (tray.width - 2.0) / QUEUE_MAX as f32;
+    let place = |index: u32| {
+        tray.at(1.0, 0.5)
+            .moved(-1.5 - (index as f32 + 0.5) * pitch, 0.0)
+    };
+    let radius = (pitch * 0.42).min(tray.height * 0.32);
+    pen.list
+        .circles((0..waiting).map(place), radius, Some(dot.into()), None);
+    let empty = (waiting..QUEUE_MAX as u32).map(place);
+    pen.list
+        .circles(empty, radius.min(1.5), Some(Tone::Hair.into()), None);
+    if worker.has_overflowed {
+        let radius = pen.unit * 0.55;
+        pen.badge(
+            tray.at(0.0, 0.5).moved(-radius, 0.0),
+            radius,
+            Badge::Cross,
+            Tone::Bad,
+        );
+    }
+    pen.reserve(tray);
+}
+
+/// The request that a worker has in hand: what it does with it and, if there is room, whose it is.
+fn paint_desk(worker: &Worker, desk: Rect, pen: &mut Pen) {
+    let (tone, opacity) = match worker.does {
+        Does::Nothing => (Tone::Muted, 0.07),
+        does => (does.tone(), 0.16),
+    };
+    for ground in [Tone::Paper.into(), Paint::new(tone, opacity)] {
+        pen.list.rect(desk, 4.0, Some(ground), None);
+    }
+    pen.reserve(desk);
+    let (word, doing) = (worker.does.word(), pen.small(tone).centered());
+    let quiet = pen.small(Tone::Ink).centered();
+    // The layout depends on the longest name, so that it does not flicker from user to user.
+    let longest = quiet.width("alexandra");
+    let (first, second) = match worker.user {
+        Some(_) if desk.height >= pen.unit * 2.1 && longest <= desk.width => {
+            let lift = pen.unit * 0.5;
+            (
+                desk.center().moved(0.0, -lift),
+                desk.center().moved(0.0, lift),
+            )
+        }
+        Some(_) if longest * 2.0 <= desk.width => (desk.at(0.24, 0.5), desk.at(0.72, 0.5)),
+        _ => return pen.text_within(&[word], desk.center(), doing, desk.width),
+    };
+    pen.text(word, first, doing);
+    if let Some(user) = worker.user {
+        pen.text(&user.to_string(), second, quiet);
+    }
+}
+
+/// Explains the workers' colours where their boxes are too small for words.
+fn paint_legend(row: Rect, pen: &mut Pen) {
+    let (unit, mut at) = (pen.unit, row.at(0.0, 0.6));
+    for does in Does::ALL {
+        let swatch = Rect::around(at.moved(unit * 0.6, 0.0), unit * 0.5, unit * 0.35);
+        let (fill, edge) = (Paint::new(does.tone(), 0.16), pen.outline(does.tone()));
+        pen.list.rect(swatch, 4.0, Some(fill), Some(edge));
+        let style = pen.small(Tone::Muted);
+        at.x = pen
+            .text(does.word(), at.moved(unit * 1.5, 0.0), style)
+            .right()
+            + unit;
+    }
+}

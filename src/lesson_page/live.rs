@@ -63,8 +63,12 @@ impl LessonPage {
             LeadIn::Playing if !player.playing() && self.popover.is_none() => {
                 self.lead_in = LeadIn::Over;
                 // A reader who has paused it is still looking at the mechanism.
-                let now = player.read(Session::now);
-                self.stage_view.is_live &= now.as_nanos() != self.lesson.0.opening.at;
+                let (now, lead_in) = player.read(|session| (session.now(), session.lead_in()));
+                let opening = Time::from_nanos(self.lesson.0.opening.at);
+                if now == opening || lead_in.is_some_and(|(_, to)| now == to) {
+                    self.stage_view.is_live = false;
+                    player.seek(opening);
+                }
             }
             LeadIn::Playing | LeadIn::Over => {}
         }

@@ -74,6 +74,9 @@ pub struct Lesson {
     /// How much of the opening plays as the page opens; text, a `Span`. Empty: three seconds' worth.
     #[serde(default)]
     pub lead_in: String,
+    /// When that ends, and the cursor jumps on to the opening; text, a `Time`. Empty: at the opening.
+    #[serde(default)]
+    pub lead_in_until: String,
     /// Programs to begin with; none for a lesson without code.
     pub code: Option<Code>,
     /// What it is about, before the first step: for who reads the whole lesson as text.

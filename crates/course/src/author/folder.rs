@@ -251,6 +251,7 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
         stacked: manifest.stacked,
         duration: text(&manifest.duration),
         lead_in: text(&manifest.lead_in),
+        lead_in_until: text(&manifest.lead_in_until),
         speed: manifest
             .speed
             .as_ref()

@@ -31,6 +31,7 @@ pub(super) struct Manifest {
     pub system: Text,
     pub duration: Option<Text>,
     pub lead_in: Option<Text>,
+    pub lead_in_until: Option<Text>,
     pub speed: Option<Spanned<f64>>,
     #[serde(default)]
     pub controls: Vec<Text>,

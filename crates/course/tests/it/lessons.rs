@@ -48,6 +48,9 @@ fn the_lessons_have_no_fault() {
         if session.is_off_script(&mut Script::default()) {
             found.push("its own run counts as changed".to_owned());
         }
+        if session.step_index() == 0 && session.lead_in().is_none() {
+            found.push("it opens on a still".to_owned());
+        }
         let step = format!(
             "{}, step {}",
             session.run().lesson,

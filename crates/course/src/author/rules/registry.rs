@@ -77,10 +77,11 @@ impl Rules<'_, '_> {
 
     /// The lesson's own duration, if it has a good one.
     fn duration(&mut self) -> Option<Span> {
-        if let Some(text) = &self.manifest.lead_in
-            && let Err(error) = text.get_ref().parse::<Span>()
-        {
-            self.at(text, error.to_string());
+        let lead_in = [&self.manifest.lead_in, &self.manifest.lead_in_until];
+        for text in lead_in.into_iter().flatten() {
+            if let Err(error) = text.get_ref().parse::<Span>() {
+                self.at(text, error.to_string());
+            }
         }
         let text = self.manifest.duration.as_ref()?;
         match text.get_ref().parse::<Span>() {

@@ -1,9 +1,11 @@
 //! A new model gets more and more of the predictions, if all machines agree: two-phase commit.
 
+pub(crate) mod ballot;
 mod commands;
 mod commit;
 mod console;
 mod log;
+mod mechanism;
 mod picture;
 mod process;
 
@@ -11,14 +13,15 @@ use std::collections::BTreeMap;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    NodeState, ReadCommand, Scene, States, Stopwatch, System, SystemInfo, Values, metrics,
+    Interest, NodeState, Playground, ReadCommand, Scenario, Scene, States, Stopwatch, System,
+    SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, World};
+use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, World};
 use faultline_view::{Label, View};
 
 use log::{Disk, Routing, Status};
-use process::{COORDINATOR, NODES, Node, Settings, host_name};
+use process::{COORDINATOR, Message, NODES, Node, Settings, host_name};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -34,7 +37,54 @@ pub static INFO: SystemInfo = SystemInfo {
         "messages_sent",
     ],
     guide: console::GUIDE,
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Canary>()
+};
+
+const BY_HAND: &[(&str, &str)] = &[("error_rate_percent", "1"), ("steps", "false")];
+/// With this latency, the votes are on their way 450 ms after a proposal.
+const FIXED_LATENCY: (u64, &str) = (0, "latency 300-300ms");
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[
+                ("error_rate_percent", "1"),
+                ("to_all", "true"),
+                ("latency", "400ms"),
+            ],
+            ..Scenario::titled("A healthy rollout")
+        },
+        Scenario {
+            params: &[
+                ("error_rate_percent", "1"),
+                ("canary_extra_errors_percent", "30"),
+                ("latency", "400ms"),
+            ],
+            ..Scenario::titled("A bad model is rolled back")
+        },
+        Scenario {
+            params: BY_HAND,
+            commands: &[FIXED_LATENCY, (1_000, "degrade C"), (2_000, "rollout 20")],
+            ..Scenario::titled("One node votes No")
+        },
+        Scenario {
+            params: BY_HAND,
+            commands: &[
+                FIXED_LATENCY,
+                (2_000, "rollout 20"),
+                (2_450, "crash A"),
+                (12_000, "restart A"),
+            ],
+            ..Scenario::titled("The coordinator crashes")
+        },
+    ],
+    params: &["canary_extra_errors_percent", "vote_timeout"],
+    actions: &[
+        ("Roll out to 50%", "rollout 50"),
+        ("Make C unhealthy", "degrade C"),
+    ],
+    speed: 1.0,
 };
 
 /// What the run shows of its past.
@@ -251,6 +301,10 @@ impl System for Canary {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(_: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(flight.message)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

@@ -5,6 +5,7 @@ mod commands;
 mod coordinator;
 mod crash;
 mod group;
+mod mechanism;
 mod picture;
 mod process;
 mod shard;
@@ -14,15 +15,16 @@ use std::rc::Rc;
 use faultline_isolation::{Action, Level, Operation, Outcome, Transaction, check};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo, Values, metrics,
+    Elapsed, Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario, Scene, System,
+    SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Time, World};
+use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
 use bank::{AT_START, Account};
 use group::Role;
-use process::{Id, Line, Node, Settings, Without, coordinator_name};
+use process::{Id, Line, Message, Node, Settings, Without, coordinator_name};
 use shard::Shard;
 
 /// The registry's entry.
@@ -33,7 +35,66 @@ pub static INFO: SystemInfo = SystemInfo {
     params: Settings::PARAMS,
     commands: commands::SPECS,
     charts: &["total", "commits", "aborts", "prepared", "messages_sent"],
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Transactions>()
+};
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[
+                ("copies", "1"),
+                ("latency", "400ms"),
+                ("every", "3s"),
+                ("timeout", "3s"),
+            ],
+            ..Scenario::titled("Concurrent transfers")
+        },
+        Scenario {
+            params: &[
+                ("copies", "1"),
+                ("latency", "400ms"),
+                ("every", "3s"),
+                ("timeout", "3s"),
+                ("crash", "coordinator-after-prepare"),
+                ("back_after", "8s"),
+            ],
+            ..Scenario::titled("A coordinator crashes")
+        },
+        Scenario {
+            params: &[
+                ("shards", "2"),
+                ("accounts", "2"),
+                ("copies", "1"),
+                ("latency", "400ms"),
+                ("every", "60s"),
+                ("timeout", "10s"),
+                ("without", "wait-die"),
+            ],
+            commands: &[
+                (1_000, "transfer Ann Ben 30"),
+                (1_000, "transfer Ben Ann 10"),
+            ],
+            ..Scenario::titled("Deadlock")
+        },
+        Scenario {
+            params: &[
+                ("shards", "2"),
+                ("accounts", "4"),
+                ("latency", "200ms"),
+                ("every", "4s"),
+                ("timeout", "3s"),
+            ],
+            commands: &[(6_000, "crash B1"), (20_000, "restart B1")],
+            ..Scenario::titled("A replicated shard fails over")
+        },
+    ],
+    params: &["without", "coordinators"],
+    actions: &[
+        ("Transfer 30", "transfer Ann Ben 30"),
+        ("Read all accounts", "get"),
+    ],
+    speed: 1.0,
 };
 
 /// The most transactions that are judged, the first.
@@ -287,6 +348,10 @@ impl System for Transactions {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(_: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(flight.message)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

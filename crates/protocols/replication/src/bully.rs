@@ -1,6 +1,7 @@
 //! Leader election by the bully algorithm: the highest node that runs leads.
 
 mod console;
+mod election;
 mod mechanism;
 mod picture;
 mod process;
@@ -13,8 +14,9 @@ use faultline_runtime::{
 };
 use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Flight, Latency, Link, Monitor, Network, NodeId, Status, World};
-use faultline_view::View;
+use faultline_view::{Label, View};
 
+use election::LatestElection;
 use process::{Election, Message, Node, PollsAsk, Settings, Trouble, id};
 
 /// The registry's entry.
@@ -29,25 +31,39 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Bully>()
 };
 
+const FIVE_NODES: &[(&str, &str)] = &[("nodes", "5"), ("latency", "250ms")];
+
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            params: &[("nodes", "5")],
-            ..Scenario::titled("A healthy cluster")
-        },
-        Scenario {
-            params: &[("nodes", "5")],
-            commands: &[(3_000, "crash 5"), (12_000, "restart 5")],
+            params: FIVE_NODES,
+            commands: &[(4_000, "crash 5"), (14_000, "restart 5")],
             ..Scenario::titled("The leader crashes and returns")
         },
         Scenario {
-            params: &[("nodes", "5")],
-            commands: &[(3_000, "partition 1,2,3|4,5"), (14_000, "heal")],
+            params: FIVE_NODES,
+            ..Scenario::titled("A healthy cluster")
+        },
+        Scenario {
+            params: FIVE_NODES,
+            commands: &[(4_000, "partition 1,2,3|4,5"), (16_000, "heal")],
             ..Scenario::titled("Split brain")
         },
+        Scenario {
+            params: FIVE_NODES,
+            commands: &[(4_000, "pause 5"), (12_000, "resume 5")],
+            ..Scenario::titled("The leader pauses")
+        },
+        Scenario {
+            params: FIVE_NODES,
+            commands: &[(4_000, "slow 5 5")],
+            ..Scenario::titled("A slow leader is taken for dead")
+        },
     ],
-    params: &["nodes"],
-    ..Playground::PLAIN
+    params: &["nodes", "timeout"],
+    // A node holds an election whenever it starts.
+    actions: &[("Restart node 1", "restart 1")],
+    speed: 1.0,
 };
 
 /// How long it takes on a slow link, in time-outs: there and back is always too long.
@@ -61,6 +77,7 @@ pub struct Bully {
     leaderless: Stopwatch,
     /// With more than one leader.
     several: Stopwatch,
+    election: LatestElection,
 }
 
 /// What a node is, for the picture of who led when.
@@ -158,6 +175,10 @@ impl System for Bully {
         };
         let nodes = world.node_count();
         [title.into(), format!("{nodes} machines{trouble}")]
+    }
+
+    fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Label) {
+        self.election.record(world, node, line);
     }
 
     fn observe(&mut self, world: &World<Node>) {

@@ -1,26 +1,30 @@
 //! Gossip: every node tells a random other what it knows, once a period, and news reaches all.
 
 mod console;
+mod mechanism;
 mod picture;
 mod process;
 mod theory;
+mod tree;
 mod versions;
 
 use std::convert::Infallible;
 use std::fmt::Write;
+use std::rc::Rc;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::grouped;
 use faultline_runtime::{
-    CommandError, CommandSpec, Curve, Elapsed, NodeState, OwnCommand, ReadCommand, Scene, System,
-    SystemInfo, Values, metrics,
+    CommandError, CommandSpec, Curve, Elapsed, Interest, NodeState, OwnCommand, Playground,
+    ReadCommand, Scenario, Scene, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
-use process::{Command, Mode, Node, Settings};
+use process::{Command, Message, Mode, Node, Settings};
 use theory::Epidemic;
+use tree::Tree;
 use versions::Version;
 
 /// The registry's entry.
@@ -45,7 +49,42 @@ pub static INFO: SystemInfo = SystemInfo {
     ],
     charts: &["informed", "messages_sent", "spread_ms"],
     guide: console::GUIDE,
+    playground: PLAYGROUND,
     ..SystemInfo::of::<Gossip>()
+};
+
+const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[("nodes", "12"), ("latency", "400ms"), ("timeout", "2s")],
+            ..Scenario::titled("Twelve nodes")
+        },
+        Scenario {
+            params: &[("nodes", "1000"), ("latency", "200ms")],
+            ..Scenario::titled("A thousand nodes")
+        },
+        Scenario {
+            params: &[("nodes", "12"), ("latency", "400ms"), ("timeout", "2s")],
+            commands: &[(0, "partition 2,3,4,5,6"), (16_000, "heal")],
+            ..Scenario::titled("A partition heals")
+        },
+        Scenario {
+            params: &[("nodes", "100"), ("latency", "200ms"), ("hot_rounds", "2")],
+            ..Scenario::titled("A rumour dies out")
+        },
+        Scenario {
+            params: &[("nodes", "5"), ("latency", "400ms"), ("timeout", "2s")],
+            commands: &[
+                (3_000, "update 3"),
+                (5_000, "update 3"),
+                (7_000, "update 5"),
+            ],
+            ..Scenario::titled("Version vectors")
+        },
+    ],
+    params: &["nodes", "mode"],
+    actions: &[("Update node 1", "update 1")],
+    speed: 1.0,
 };
 
 /// In a large cluster a crash is noticed only after so many events for each node; to look at
@@ -64,6 +103,8 @@ pub struct Gossip {
     /// From the last restart until all live nodes knew the same.
     catch_up: Elapsed,
     informed: Curve,
+    /// Shared with views and checkpoints until it grows.
+    tree: Rc<Tree>,
     last_census: Census,
     /// When users updated which nodes.
     updates: Vec<(Time, NodeId)>,
@@ -121,6 +162,18 @@ impl Gossip {
             self.news = Some(News { node, version, at });
             self.spread.begin(at);
             self.updates.push((at, node));
+            let mut tree = Tree::new(world.node_count());
+            tree.add(node, None, at);
+            self.tree = Rc::new(tree);
+        }
+    }
+
+    /// Adds the nodes that have just heard the last update for the first time.
+    fn grow_tree(&mut self, world: &World<Node>) {
+        for (id, node) in world.ids().zip(world.nodes()) {
+            if !self.tree.contains(id) && self.is_known_to(node) {
+                Rc::make_mut(&mut self.tree).add(id, node.learned_from, world.now());
+            }
         }
     }
 }
@@ -173,6 +226,7 @@ impl System for Gossip {
             spread: Elapsed::default(),
             catch_up: Elapsed::default(),
             informed: Curve::default(),
+            tree: Rc::default(),
             last_census: Census::default(),
             updates: Vec::new(),
             seen: [0; 4],
@@ -228,6 +282,9 @@ impl System for Gossip {
         if counters[1] != updates {
             self.take_news(world);
         }
+        if counters[0] != changes {
+            self.grow_tree(world);
+        }
         if counters[2] != restarts {
             self.catch_up.begin(now);
         }
@@ -271,6 +328,10 @@ impl System for Gossip {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

@@ -73,6 +73,7 @@ impl Node {
             Why::RollBack => format!("Rolling back to {percent}% canary..."),
         });
         self.agreed.clear();
+        self.veto = None;
         out.write_disk(|disk| disk.add(state, Status::Prepared));
         for to in out.others() {
             out.send(to, Message::Prepare { state });
@@ -92,6 +93,7 @@ impl Node {
             return;
         };
         if !vote.yes {
+            self.veto = Some(from);
             return self.decide(state, from, vote, out);
         }
         if !self.agreed.contains(&from) {
@@ -104,6 +106,7 @@ impl Node {
                 // The earlier steps were aborted, so start over instead of skipping them.
                 self.tried_percent = 0;
             }
+            self.veto = (!vote.yes).then_some(COORDINATOR);
             self.decide(state, COORDINATOR, vote, out);
         }
     }

@@ -1,18 +1,17 @@
 //! What there is to see: what each machine did one after the other, who waits for a decision and
 //! since when, and how many visitors really got the new model.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::listed;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId, Span, Time};
+use faultline_sim::{NodeId, Span, Time};
 use faultline_view::picture::*;
-use faultline_view::{Label, Tone, Topology, TopologyNode, View};
+use faultline_view::{Tone, View};
 
-use super::process::{COORDINATOR, Message};
-use super::{Canary, Phase, blocked, newest, phase};
+use super::mechanism::{self, NEW};
+use super::process::COORDINATOR;
+use super::{Canary, Phase, blocked, newest};
 
-/// The new model.
-const NEW: Tone = Tone::Series(1);
 /// So many stretches of time are shown, the latest.
 const STRETCHES: usize = 4;
 /// What changes within so short a time is one change: the question, the votes, and the decision.
@@ -26,7 +25,8 @@ pub(super) fn view(run: &Scene<Canary>) -> View {
     View {
         headline: headline(run),
         stage: stage(run),
-        cluster: cluster_of(run),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         ..View::default()
     }
 }
@@ -216,30 +216,4 @@ fn sampled(run: &Scene<Canary>, id: NodeId) -> Block {
         .high(1.0)
         .wide(0.6)
         .optional()
-}
-
-fn cluster_of(run: &Scene<Canary>) -> Topology {
-    let node = |id: NodeId| {
-        let (caption, tone) = match phase(run, id) {
-            Phase::Down => ("dead".into(), Tone::Muted),
-            Phase::Serves(percent) | Phase::Refused(percent, _) => (format!("{percent} %"), NEW),
-            Phase::Asks(_, asked) => (format!("asks for {asked} %"), Tone::Accent),
-            Phase::Promised(_, promised) => (format!("yes to {promised} %"), Tone::Accent),
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            caption: caption.into(),
-            tone,
-            lead: id == COORDINATOR,
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Prepare { .. } | Message::Ask { .. } => Tone::Accent,
-        Message::Vote { vote, .. } if !vote.yes => Tone::Bad,
-        Message::Vote { .. } | Message::Decision { commit: true, .. } => Tone::Ok,
-        Message::Decision { .. } => Tone::Bad,
-        _ => Tone::Muted,
-    };
-    topology(run, &run.names, Label::default(), node, message)
 }

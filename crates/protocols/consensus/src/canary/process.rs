@@ -190,6 +190,26 @@ pub enum Order {
     GoAlone,
 }
 
+/// Which model served each of the latest requests.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Recent {
+    /// One bit for each request, set for the new model; the lowest is the latest.
+    bits: u64,
+    count: u32,
+}
+
+impl Recent {
+    fn record(&mut self, is_new: bool) {
+        self.bits = self.bits << 1 | u64::from(is_new);
+        self.count = (self.count + 1).min(u64::BITS);
+    }
+
+    /// Whether the new model served them, the latest first.
+    pub fn iter(self) -> impl Iterator<Item = bool> {
+        (0..self.count).map(move |age| self.bits >> age & 1 == 1)
+    }
+}
+
 /// A machine.
 #[derive(Clone, Debug)]
 pub struct Node {
@@ -199,6 +219,7 @@ pub struct Node {
     pub served: [u32; 2],
     /// Whether the last prediction came from the new model.
     pub last_was_new: bool,
+    pub recent: Recent,
     /// Its health on the old model alone.
     baseline: Health,
     /// Its health with the traffic that it sends to the new model.
@@ -209,6 +230,8 @@ pub struct Node {
     pub highest_heard: u32,
     /// Who has said yes to what A proposes.
     pub agreed: Vec<NodeId>,
+    /// Who has said no to it.
+    pub veto: Option<NodeId>,
     /// How often it has asked the others for a decision.
     pub asked: u32,
     /// The last step of the roll-out that A has proposed since it started.
@@ -269,6 +292,7 @@ impl Node {
     fn predict(&mut self, out: &mut Outbox<'_, Self>) {
         let is_new = out.random().percent(f64::from(self.routing.percent));
         self.last_was_new = is_new;
+        self.recent.record(is_new);
         self.served[usize::from(is_new)] += 1;
         if is_new {
             self.tested_version = self.tested_version.max(self.routing.version);
@@ -315,11 +339,13 @@ impl Process for Node {
             routing: Disk::default().last_committed(),
             served: [0; 2],
             last_was_new: false,
+            recent: Recent::default(),
             health: health(settings.p95_ms, settings.error_rate_percent),
             baseline: health(settings.p95_ms, settings.error_rate_percent),
             tested_version: 0,
             highest_heard: 0,
             agreed: Vec::new(),
+            veto: None,
             asked: 0,
             tried_percent: 0,
         }

@@ -1,61 +1,266 @@
-//! The election at work: who is a candidate, and the Election, OK and Coordinator messages.
+//! The election at work: who leads, who challenges whom, and who is waiting for a timeout.
 
-use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
-use faultline_sim::{Flight, NodeId};
-use faultline_view::{Tone, Topology, TopologyNode};
+mod cluster;
+mod sequence;
 
-use super::Bully;
+use faultline_runtime::Scene;
+use faultline_runtime::text::listed;
+use faultline_sim::NodeId;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, ClusterLayout, Diagram, Mechanism, Pen, Side};
+use faultline_view::{Label, NodeStatus, Tone, Topology};
+
+use super::election::LatestElection;
 use super::picture::colour;
-use super::process::{Election, Message, Timer, id};
+use super::process::{Election, id};
+use super::{Bully, followers, leaders};
+pub(super) use cluster::{cluster, interest};
 
-pub(super) fn cluster(run: &Scene<Bully>) -> Topology {
-    ClusterView::of(run)
-        .nodes(|node| Some(describe(run, node)))
-        .messages(style)
-        .timers("timeout", |timer| !matches!(timer, Timer::Poll))
-        .build()
+/// What one running node expects of another.
+#[derive(Clone, Copy, PartialEq)]
+enum Tie {
+    Follows,
+    /// It has sent an Election or a ping, and the answer is outstanding.
+    Awaits,
 }
 
-pub(super) fn interest(message: &Message) -> Interest {
-    match message {
-        Message::Poll { .. } | Message::PollReply { .. } => Interest::Routine,
-        Message::Election | Message::Answer | Message::Coordinator => Interest::Notable,
-    }
+struct Bullying {
+    leaders: Vec<NodeId>,
+    /// Who leads, in a longer and a shorter wording.
+    verdict: [String; 2],
+    ties: Vec<(NodeId, Tie, NodeId)>,
+    election: LatestElection,
 }
 
-fn describe(run: &Scene<Bully>, node: NodeId) -> TopologyNode {
-    if run.is_down(node) {
-        return TopologyNode::default();
-    }
-    let state = run.node(node);
-    let leads = state.leader == Some(node);
-    let (role, doing, tone) = match (state.election, state.leader) {
-        _ if leads => ("Leader", String::new(), colour(node)),
-        (Election::Asking(_), _) => ("Candidate", "waits for an OK".to_owned(), colour(node)),
-        (Election::Waiting(_), _) => ("Overruled", "awaits the winner".to_owned(), Tone::Muted),
-        (Election::None, Some(leader)) => {
-            let follows = format!("follows node {}", id(leader));
-            ("Follower", follows, colour(leader))
+pub(super) fn diagram(run: &Scene<Bully>) -> Mechanism {
+    let mut ties = Vec::new();
+    for node in run.running() {
+        match (run.node(node).election, run.node(node).leader) {
+            (Election::Asking(_), _) => {
+                let higher = (node.0 + 1..run.node_count()).map(NodeId);
+                ties.extend(higher.map(|other| (node, Tie::Awaits, other)));
+            }
+            (_, Some(leader)) if leader != node => match cluster::overdue(run, node) {
+                Some(_) => ties.push((node, Tie::Awaits, leader)),
+                None => ties.push((node, Tie::Follows, leader)),
+            },
+            _ => {}
         }
-        (Election::None, None) => ("Follower", "has no leader".to_owned(), Tone::Muted),
-    };
-    TopologyNode {
-        role: role.into(),
-        state: doing.into(),
-        tone,
-        lead: leads,
-        candidate: !leads && matches!(state.election, Election::Asking(_)),
-        ..TopologyNode::default()
+    }
+    let leaders: Vec<NodeId> = leaders(run).collect();
+    Mechanism::new(Bullying {
+        verdict: verdict(run, &leaders),
+        leaders,
+        ties,
+        election: run.system.election.clone(),
+    })
+}
+
+fn verdict(run: &Scene<Bully>, leaders: &[NodeId]) -> [String; 2] {
+    match *leaders {
+        [] => {
+            let why = match run.running().any(|node| run.node(node).in_election()) {
+                true => "an election is under way",
+                false if run.running().next().is_none() => "no node is running",
+                false => "nobody has noticed yet",
+            };
+            [format!("No leader: {why}"), "No leader".to_owned()]
+        }
+        [leader] => {
+            let short = format!("Node {} is the leader", id(leader));
+            match followers(run, leader) == run.running().count() {
+                true => [format!("{short}: it has the highest live ID"), short],
+                false => [format!("{short}, but not every node knows"), short],
+            }
+        }
+        _ => {
+            let names = listed(leaders.iter().copied().map(id), "and");
+            let all = if leaders.len() == 2 { "both" } else { "all" };
+            let short = format!("Split brain: {} leaders", leaders.len());
+            [format!("Split brain: nodes {names} {all} lead"), short]
+        }
     }
 }
 
-fn style(flight: &Flight<'_, Message>) -> MessageStyle {
-    let sender = colour(flight.from);
-    match flight.message {
-        Message::Election => MessageStyle::request("Election").tone(sender),
-        Message::Answer => MessageStyle::reply("OK").tone(sender),
-        Message::Coordinator => MessageStyle::request("Coordinator").tone(sender),
-        Message::Poll { .. } => MessageStyle::request("Ping").tone(Tone::Muted),
-        Message::PollReply { .. } => MessageStyle::reply("Alive").tone(Tone::Muted),
+impl Diagram for Bullying {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        let (unit, mut area) = (pen.unit, pen.area);
+        let shows_steps = pen.shows("sequence");
+        let width = sequence::width(cluster.nodes.len(), area.width, unit);
+        if shows_steps && area.width - width >= 26.0 * unit {
+            let (rest, panel) = area.split_right(width);
+            sequence::paint(&self.election, cluster, panel, pen);
+            area = rest.split_right(0.5 * unit).0;
+        } else if shows_steps && area.height >= 19.0 * unit {
+            let (rest, row) = area.split_bottom(1.5 * unit);
+            sequence::tally(&self.election, row, pen);
+            area = rest;
+        }
+        let (banner, mut area) = area.split_top(2.0 * unit);
+        self.banner(banner, pen);
+        if area.height >= 21.0 * unit {
+            let (rest, row) = area.split_bottom(1.5 * unit);
+            legend(row, pen);
+            area = rest;
+        }
+        let (layout, is_tight) = layout(cluster, area, pen);
+        self.ties(&layout, pen);
+        match is_tight {
+            true => layout.paint(&without_details(cluster), pen),
+            false => layout.paint(cluster, pen),
+        }
     }
+
+    fn describe(&self) -> Vec<String> {
+        let mut sentences = vec![format!("{}.", self.verdict[0])];
+        let [election, ok, coordinator] = self.election.sent;
+        sentences.push(format!(
+            "The latest election took {election} Election, {ok} OK and {coordinator} Coordinator \
+             messages."
+        ));
+        let steps = &self.election.steps;
+        let latest = steps.iter().skip(steps.len().saturating_sub(8));
+        sentences.extend(latest.map(sequence::sentence));
+        sentences
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["sequence"]
+    }
+}
+
+impl Bullying {
+    fn banner(&self, rect: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let (badge, tone) = match *self.leaders {
+            [] => (Badge::Minus, Tone::Muted),
+            [leader] => (Badge::Star, colour(leader)),
+            _ => (Badge::Cross, Tone::Bad),
+        };
+        let rect = rect.split_top(1.8 * unit).0;
+        let mut style = pen.scaled(1.05, Tone::Ink).bold();
+        if tone == Tone::Bad {
+            let (ground, edge) = (Paint::new(tone, 0.14), Stroke::new(tone, 1.5));
+            pen.list.rect(rect, 0.4 * unit, Some(ground), Some(edge));
+            style.tone = tone;
+        }
+        let at = Point::new(rect.x + unit, rect.center().y);
+        pen.badge(at, 0.6 * unit, badge, tone);
+        let wordings = self.verdict.each_ref().map(String::as_str);
+        pen.text_within(
+            &wordings,
+            at.moved(unit, 0.0),
+            style,
+            rect.width - 2.2 * unit,
+        );
+        pen.reserve(rect);
+    }
+
+    fn ties(&self, layout: &ClusterLayout, pen: &mut Pen) {
+        for &(node, tie, other) in &self.ties {
+            let Some((from, to)) = layout.route(node.0, other.0) else {
+                continue;
+            };
+            let clear = layout.radius * 0.3;
+            let shortened = to.along(to.direction_to(from), clear);
+            match tie {
+                Tie::Follows => pen
+                    .list
+                    .segments([(from, to)], following(colour(other), pen)),
+                Tie::Awaits => pen.arrow(&[from, shortened], awaiting(colour(node))),
+            }
+        }
+    }
+}
+
+fn following(tone: Tone, pen: &Pen) -> Stroke {
+    Stroke::new(tone, pen.unit * 0.4).faded(0.22)
+}
+
+fn awaiting(tone: Tone) -> Stroke {
+    Stroke::new(tone, 1.8).dashed(Dash::Dashed)
+}
+
+fn legend(row: Rect, pen: &mut Pen) {
+    let (unit, style) = (pen.unit, pen.small(Tone::Muted));
+    let mut at = Point::new(row.x, row.center().y + 2.0);
+    let line = (at, at.moved(1.5 * unit, 0.0));
+    pen.list.segments([line], following(Tone::Muted, pen));
+    at.x = pen
+        .text("follows", at.moved(1.9 * unit, 0.0), style)
+        .right()
+        + unit;
+    pen.arrow(&[at, at.moved(1.8 * unit, 0.0)], awaiting(Tone::Muted));
+    at.x = pen
+        .text("awaits a reply", at.moved(2.2 * unit, 0.0), style)
+        .right()
+        + unit;
+    pen.timer(at.moved(0.4 * unit, 0.0), 0.4 * unit, 0.7, Tone::Muted);
+    pen.text("timeout", at.moved(1.2 * unit, 0.0), style);
+}
+
+/// A ring with the highest node on top, and whether it lacks room for two lines at every node.
+fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> (ClusterLayout, bool) {
+    let (count, unit) = (cluster.nodes.len(), pen.unit);
+    let radius = (area.height * 0.62 / (count as f32 + 2.0)).clamp(0.85 * unit, 2.0 * unit);
+    let rim = radius * 1.3;
+    // Labels stand beside the ring where that leaves it wide enough, else above and below it.
+    let beside = rim + 7.6 * unit;
+    let is_beside = area.width - 2.0 * beside >= area.height * 0.6;
+    let (across, below) = match is_beside {
+        true => (beside, rim),
+        false => (3.8 * unit, rim + 2.5 * unit),
+    };
+    let inner = area
+        .inset(across, 0.0)
+        .split_top(rim)
+        .1
+        .split_bottom(below)
+        .0;
+    let width = inner.width.min(inner.height * 1.8);
+    let step = 1.0 / count as f32;
+    let on_circle = |index: usize| Point::default().at_turn(1.0, (index + 1) as f32 * step);
+    let (wide, low) = (0..count)
+        .map(on_circle)
+        .fold((0.01_f32, 0.0_f32), |most, at| {
+            (most.0.max(at.x), most.1.max(at.y))
+        });
+    let place = |at: Point| match count {
+        2 => inner.center().moved(-at.y * width / 2.0, 0.0),
+        _ => Point::new(
+            inner.center().x + at.x / wide * width / 2.0,
+            inner.y + (at.y + 1.0) / (low + 1.0) * inner.height,
+        ),
+    };
+    let places: Vec<Point> = (0..count).map(on_circle).map(place).collect();
+    let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+    for spot in &mut layout.spots {
+        let is_left = spot.center.x < inner.center().x - 1.0;
+        let is_top = count > 2 && spot.center.y < inner.y + 1.0;
+        spot.side = match (is_beside, is_left) {
+            (true, true) => Side::Left,
+            (true, false) => Side::Right,
+            (false, _) if is_top => Side::Right,
+            (false, _) if spot.center.y < inner.center().y - 1.0 => Side::Above,
+            (false, _) => Side::Below,
+        };
+    }
+    let room = if is_beside {
+        inner.height
+    } else {
+        inner.height * 0.8
+    };
+    (layout, count > 4 && room < count as f32 * 1.75 * unit)
+}
+
+/// Colours and ties still tell who follows whom.
+fn without_details(cluster: &Topology) -> Topology {
+    let (mut cluster, none) = (cluster.clone(), Label::default());
+    for node in &mut cluster.nodes {
+        node.state = none.clone();
+        if node.status == NodeStatus::Up && !node.lead {
+            node.role = none.clone();
+        }
+    }
+    cluster
 }

@@ -35,6 +35,7 @@ pub(super) fn view(run: &Scene<Bully>) -> View {
         headline: headline(run),
         stage: stage(run),
         cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         panels: vec![
             who_leads(run),
             Panel::Series(series("Leaders", "leaders", lines)),

@@ -12,6 +12,17 @@ use faultline_derive::{Choice, Params, Payload};
 use faultline_sim::{NodeId, Outbox, Process, Span, Time, TimerId};
 use faultline_view::Label;
 
+/// Log lines that the sequence diagram is built from.
+pub mod log {
+    pub const STARTS: &str = "Initiating Election...";
+    /// Before the challenger's number.
+    pub const CHALLENGED: &str = "Received Election from Node ";
+    pub const LEADS: &str = "I am the LEADER 👑";
+    /// After the leader's number.
+    pub const LEADER_IS_DOWN: &str = "is DOWN. Starting election...";
+    pub const RESTARTS: &str = "Election timed out. Restarting...";
+}
+
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
@@ -118,7 +129,7 @@ impl Node {
 
     fn hold_election(&mut self, out: &mut Outbox<'_, Self>) {
         self.end_election(out);
-        out.log("Initiating Election...");
+        out.log(log::STARTS);
         out.count("elections", 1);
         // Who leads goes on until a higher node shows.
         if self.leader != Some(out.me()) {
@@ -138,7 +149,7 @@ impl Node {
     fn lead(&mut self, out: &mut Outbox<'_, Self>) {
         self.end_election(out);
         self.leader = Some(out.me());
-        out.log("I am the LEADER 👑");
+        out.log(log::LEADS);
         for node in out.others() {
             out.send(node, Message::Coordinator);
         }
@@ -234,7 +245,7 @@ impl Process for Node {
     fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
         match message {
             Message::Election => {
-                out.log(format!("Received Election from Node {}", id(from)));
+                out.log(format!("{}{}", log::CHALLENGED, id(from)));
                 out.send(from, Message::Answer);
                 if !self.in_election() {
                     self.hold_election(out);
@@ -271,16 +282,13 @@ impl Process for Node {
             Timer::PollTimeout => {
                 self.waiting = None;
                 if let Some(leader) = self.leader {
-                    out.log(format!(
-                        "Leader {} is DOWN. Starting election...",
-                        id(leader)
-                    ));
+                    out.log(format!("Leader {} {}", id(leader), log::LEADER_IS_DOWN));
                 }
                 self.hold_election(out);
             }
             Timer::AnswerTimeout => self.lead(out),
             Timer::CoordinatorTimeout => {
-                out.log("Election timed out. Restarting...");
+                out.log(log::RESTARTS);
                 self.hold_election(out);
             }
         }

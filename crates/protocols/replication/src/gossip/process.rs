@@ -54,6 +54,18 @@ pub struct Settings {
     pub blank: Versions,
 }
 
+impl Settings {
+    /// Whether nodes stop passing an update on after some rounds.
+    pub fn is_rumour(&self) -> bool {
+        self.mode != Mode::Pull && self.hot_rounds > 0
+    }
+
+    /// Whether an older version can replace a newer one.
+    pub fn can_forget(&self) -> bool {
+        self.merge == Merge::Latest
+    }
+}
+
 /// Who gives in an exchange.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Mode {
@@ -155,6 +167,8 @@ pub struct Node {
     pub versions: Versions,
     /// When a user last updated it, in this life.
     pub updated_at: Option<Time>,
+    /// The node whose message last changed its versions.
+    pub learned_from: Option<NodeId>,
     /// Rounds that it still takes part in, where that has an end.
     pub hot: u32,
     /// How many exchanges it has begun.
@@ -183,7 +197,7 @@ impl Node {
     fn round(&mut self, out: &mut Outbox<'_, Self>) {
         let (mode, fanout) = (out.config().mode, out.config().fanout);
         out.set_timer(Timer::Round, out.config().period);
-        if mode != Mode::Pull && out.config().hot_rounds > 0 {
+        if out.config().is_rumour() {
             if self.hot == 0 {
                 return;
             }
@@ -239,6 +253,7 @@ impl Node {
         }
         if change.newer > 0 || change.older > 0 {
             out.note(|| format!("Learned {heard} from Node {}", from.0 + 1));
+            self.learned_from = Some(from);
             self.changed(out);
         }
     }
@@ -265,6 +280,7 @@ impl Process for Node {
         Self {
             versions: settings.blank.clone(),
             updated_at: None,
+            learned_from: None,
             hot: settings.hot_rounds,
             exchanges: 0,
             waiting: Vec::new(),

@@ -1,0 +1,18 @@
+//! The votes that a coordinator has collected, drawn alike wherever two-phase commit runs.
+
+use faultline_view::Tone;
+use faultline_view::display::{Dash, Point, Stroke};
+use faultline_view::mechanism::{Badge, Pen};
+
+/// A check for Yes, a cross for No, and an empty ring for a vote that is missing.
+pub(crate) fn vote(at: Point, radius: f32, yes: Option<bool>, tone: Tone, pen: &mut Pen) {
+    match yes {
+        Some(true) => pen.badge(at, radius, Badge::Check, tone),
+        Some(false) => pen.badge(at, radius, Badge::Cross, Tone::Bad),
+        None => {
+            let edge = Stroke::new(Tone::Muted, 1.3).dashed(Dash::Dotted);
+            pen.list
+                .circles([at], radius - 0.6, Some(Tone::Paper.into()), Some(edge));
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! Texts stand above the coordinators and beneath the replicas, so that no link crosses them.
+
+use faultline_sim::NodeId;
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+use faultline_view::{Tone, Topology};
+
+use super::{AccountView, Bank, CoordinatorView, ShardView, Wordings, colour};
+use crate::canary::ballot;
+use crate::transactions::process::coordinator_name;
+use crate::transactions::shard_name;
+
+pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
+    let unit = pen.unit;
+    let columns = |shard: &ShardView| shard.accounts.len().max(1) as f32;
+    let all: f32 = bank.shards.iter().map(columns).sum();
+    let widest = (all * 13.0 * unit).max(52.0 * unit);
+    let area = pen
+        .area
+        .inset(((pen.area.width - widest) / 2.0).max(0.0), 0.0);
+    let narrowest = bank.shards.iter().map(columns).fold(all, f32::min) / all * area.width;
+    let pitch = (narrowest / bank.copies as f32).min(7.0 * unit);
+    let radius = match (area.height * 0.065)
+        .clamp(unit, 2.0 * unit)
+        .min(pitch * 0.33)
+    {
+        radius if radius >= 0.82 * unit => radius,
+        // Too small for a name: the nodes become dots.
+        radius => radius.min(0.5 * unit),
+    };
+
+    let (captions, rest) = area.split_top(2.6 * unit);
+    let cards = (area.height * 0.2).clamp(4.3 * unit, 7.0 * unit);
+    let (field, below) = rest.split_bottom(cards + 1.9 * unit);
+    let mut places = Vec::with_capacity(cluster.nodes.len());
+    let width = area.width / bank.coordinators.len() as f32;
+    for (index, view) in bank.coordinators.iter().enumerate() {
+        let cell = Rect::new(
+            area.x + index as f32 * width,
+            captions.y,
+            width,
+            captions.height,
+        );
+        let center = Point::new(cell.center().x, field.y + 1.3 * radius);
+        coordinator(view, NodeId(index as u32), cell, (center, radius), pen);
+        places.push(center);
+    }
+
+    let (mut x, y) = (area.x, field.bottom() - 1.2 * radius);
+    // The first replica stands in the middle, and higher than the others where there is room.
+    let lift = match bank.copies > 1 && field.height > 10.0 * unit {
+        true => 1.6 * radius,
+        false => 0.0,
+    };
+    for (number, shard) in (0..).zip(&bank.shards) {
+        let width = area.width * columns(shard) / all;
+        let gap = (width * 0.02).max(1.5);
+        let top = y - lift * 0.6;
+        pen.panel(Rect::new(x, top, width, below.bottom() - top).inset(gap, 0.0));
+        let inner = Rect::new(x, below.y, width, below.height).inset(gap * 2.0, 0.0);
+        accounts(shard, shard_name(number), inner, pen);
+        let middle = (bank.copies - 1) / 2;
+        for copy in 0..bank.copies {
+            let slot = match copy {
+                0 => middle,
+                _ if copy <= middle => copy - 1,
+                _ => copy,
+            };
+            let offset = (slot as f32 - (bank.copies - 1) as f32 / 2.0) * pitch;
+            let y = if copy == 0 { y - lift } else { y };
+            places.push(Point::new(x + width / 2.0 + offset, y));
+        }
+        x += width;
+    }
+    let mut layout = ClusterLayout::at(cluster, pen, field, &places, radius);
+    for (index, spot) in layout.spots.iter_mut().enumerate() {
+        let is_coordinator = index < bank.coordinators.len();
+        spot.side = if is_coordinator {
+            Side::Right
+        } else {
+            Side::Above
+        };
+    }
+    layout.paint(cluster, pen);
+}
+
+fn borrowed(wordings: &Wordings) -> [&str; 3] {
+    wordings.each_ref().map(String::as_str)
+}
+
+/// Its transaction and its state above it, and the votes that it holds on its right.
+fn coordinator(view: &CoordinatorView, id: NodeId, cell: Rect, node: (Point, f32), pen: &mut Pen) {
+    let (unit, (center, radius), tone) = (pen.unit, node, colour(id));
+    let name = coordinator_name(id);
+    let role = format!("Coordinator {name}");
+    let title = view
+        .request
+        .as_ref()
+        .map_or([&*role, "Coordinator", name], borrowed);
+    let (style, room) = (pen.body(tone).bold().centered(), cell.width - 4.0);
+    pen.text_within(&title, cell.at(0.5, 0.25), style, room);
+    let style = match view.is_stuck {
+        true => pen.small(Tone::Bad).bold(),
+        false => pen.small(Tone::Muted),
+    };
+    pen.text_within(
+        &borrowed(&view.status),
+        cell.at(0.5, 0.72),
+        style.centered(),
+        room,
+    );
+
+    let (clear, label) = (1.3 * radius + 0.4 * unit, pen.small(Tone::Muted));
+    let (room, count) = (cell.width / 2.0 - clear, view.votes.len() as f32);
+    // Above the node's middle, where no link leaves it.
+    let mut at = center.moved(clear, -0.45 * radius);
+    if view.request.is_some() {
+        let before = center.moved(-clear, -0.45 * radius);
+        pen.text_within(&["Coordinator", ""], before, label.right(), room);
+    }
+    let is_named = room >= (2.3 * count + 3.0) * unit;
+    if is_named && count > 0.0 {
+        at.x = pen.text("Votes", at, label).right() + 0.5 * unit;
+    }
+    let pitch = (room / count).min(1.25 * unit);
+    for (shard, has_voted) in &view.votes {
+        if is_named {
+            at.x = pen.text(shard_name(*shard), at, label.bold()).right() + 1.0;
+        }
+        let middle = at.moved(pitch / 2.0, 0.0);
+        ballot::vote(middle, pitch * 0.43, has_voted.then_some(true), tone, pen);
+        pen.reserve(Rect::around(middle, pitch / 2.0, pitch / 2.0));
+        at.x += pitch + if is_named { 0.3 * unit } else { 0.0 };
+    }
+}
+
+fn accounts(shard: &ShardView, name: &str, rect: Rect, pen: &mut Pen) {
+    let unit = pen.unit;
+    pen.reserve(rect);
+    let (title, cards) = rect.split_bottom(0.35 * unit).0.split_top(1.55 * unit);
+    let (status, plain) = (shard.status, format!("Shard {name}"));
+    let wordings = match status {
+        "" => [plain.clone(), plain, name.to_owned()],
+        _ => [
+            format!("{plain}: {status}"),
+            format!("{name}: {status}"),
+            name.to_owned(),
+        ],
+    };
+    let tone = if shard.is_stuck { Tone::Bad } else { Tone::Ink };
+    let style = pen.scaled(0.96, tone).bold().centered();
+    pen.text_within(
+        &borrowed(&wordings),
+        title.at(0.5, 0.45),
+        style,
+        title.width,
+    );
+    let width = (cards.width / shard.accounts.len() as f32).min(14.0 * unit);
+    let left = cards.center().x - width * shard.accounts.len() as f32 / 2.0;
+    for (index, view) in shard.accounts.iter().enumerate() {
+        let card = Rect::new(left + index as f32 * width, cards.y, width, cards.height);
+        account(view, card.inset((width * 0.02).max(1.0), 0.0), pen);
+    }
+}
+
+/// Its owner, its balance, and who holds or awaits its lock.
+fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
+    let unit = pen.unit;
+    let holder = view.holder.filter(|_| pen.shows("locks"));
+    let edge = holder.map_or(Stroke::new(Tone::Hair, 1.0), |id| pen.outline(colour(id)));
+    pen.list
+        .rect(card, 0.45 * unit, Some(Tone::Paper.into()), Some(edge));
+    let room = card.width - 4.0;
+    let style = pen.body(Tone::Ink).centered();
+    let name = pen.text(view.account.name(), card.at(0.5, 0.17), style);
+    let (balance, decided) = (view.balance, view.decided);
+    let (plain, thousands) = (balance.to_string(), format!("{}k", balance / 1_000));
+    let full = match decided == balance {
+        true => plain.clone(),
+        false => format!("{balance} → {decided}"),
+    };
+    let large = pen
+        .scaled(card.height / unit * 0.31, Tone::Ink)
+        .bold()
+        .centered();
+    let style = if large.width(&full) <= room {
+        large
+    } else {
+        style.bold()
+    };
+    pen.text_within(
+        &[&full, &plain, &thousands],
+        card.at(0.5, 0.47),
+        style,
+        room,
+    );
+
+    let chips = [(holder, true), (view.waiter, false)];
+    let count = chips.iter().filter(|(id, _)| id.is_some()).count() as f32;
+    let mut rest = card.inset(3.0, 3.0).split_bottom(1.2 * unit).1;
+    let width = rest.width / count;
+    for (id, holds) in chips {
+        let Some(id) = id else { continue };
+        let (chip, who) = (rest.split_left(width).0, coordinator_name(id));
+        rest = rest.split_left(width).1;
+        let wordings = match holds {
+            true => [
+                format!("locked by {who}"),
+                format!("lock: {who}"),
+                who.into(),
+            ],
+            false => [
+                format!("{who} waits for it"),
+                format!("{who} waits"),
+                who.into(),
+            ],
+        };
+        pen.entry(
+            chip.inset(0.5, 0.0),
+            &borrowed(&wordings),
+            colour(id),
+            holds,
+        );
+    }
+    if let Some(id) = holder.filter(|_| card.right() - name.right() > 1.4 * unit) {
+        padlock(
+            Point::new(name.right() + 0.7 * unit, name.center().y),
+            colour(id),
+            pen,
+        );
+    }
+}
+
+fn padlock(at: Point, tone: Tone, pen: &mut Pen) {
+    let size = pen.unit * 0.36;
+    let shackle = Rect::around(at.moved(0.0, -0.4 * size), 0.6 * size, 0.85 * size);
+    pen.list
+        .rect(shackle, 0.6 * size, None, Some(Stroke::new(tone, 1.5)));
+    let body = Rect::around(at.moved(0.0, 0.45 * size), size, 0.72 * size);
+    pen.list.rect(body, 1.5, Some(tone.into()), None);
+}

@@ -1,0 +1,127 @@
+//! The steps of the latest election, in order, as the nodes' logs report them.
+
+use std::collections::VecDeque;
+
+use faultline_sim::{NodeId, Status, Time, World};
+
+use super::process::{Message, Node, log};
+
+/// The most steps that are kept, the latest.
+const STEPS_MAX: usize = 32;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Kind {
+    Election,
+    Ok,
+    Coordinator,
+    /// The leader did not answer a ping in time.
+    PingTimeout,
+    /// No higher node answered in time.
+    OkTimeout,
+    /// A higher node answered, but none announced itself in time.
+    CoordinatorTimeout,
+}
+
+/// A timeout, a message to several nodes, or all the OKs that answer one.
+#[derive(Clone, Copy, Debug)]
+pub struct Step {
+    pub at: Time,
+    pub kind: Kind,
+    /// Who acts; for OKs, who receives them.
+    pub node: NodeId,
+    /// The nodes at the other end, one bit each.
+    peers: u16,
+    /// Those of them whose message is dropped or goes to a crashed node.
+    lost: u16,
+}
+
+impl Step {
+    /// The nodes at the other end, each with whether its message is lost.
+    pub fn peers(self) -> impl Iterator<Item = (NodeId, bool)> + Clone {
+        let peers = (0..u16::BITS).filter(move |bit| self.peers >> bit & 1 == 1);
+        peers.map(move |bit| (NodeId(bit), self.lost >> bit & 1 == 1))
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct LatestElection {
+    pub steps: VecDeque<Step>,
+    /// How many Election, OK and Coordinator messages it has taken.
+    pub sent: [u32; 3],
+}
+
+impl LatestElection {
+    pub fn record(&mut self, world: &World<Node>, node: NodeId, line: &str) {
+        let higher = || (node.0 + 1..world.node_count()).map(NodeId);
+        let challenger = line.strip_prefix(log::CHALLENGED);
+        if let Some(number) = challenger.and_then(|number| number.parse::<u32>().ok()) {
+            self.add(world, Kind::Ok, NodeId(number - 1), &mut [node].into_iter());
+        } else if line == log::STARTS && higher().next().is_some() {
+            self.add(world, Kind::Election, node, &mut higher());
+        } else if line == log::LEADS {
+            if higher().next().is_some() {
+                self.add(world, Kind::OkTimeout, node, &mut [].into_iter());
+            }
+            let mut others = world.ids().filter(|other| *other != node);
+            self.add(world, Kind::Coordinator, node, &mut others);
+        } else if line == log::RESTARTS {
+            self.add(world, Kind::CoordinatorTimeout, node, &mut [].into_iter());
+        } else if line.ends_with(log::LEADER_IS_DOWN) {
+            self.add(world, Kind::PingTimeout, node, &mut [].into_iter());
+        }
+    }
+
+    fn add(
+        &mut self,
+        world: &World<Node>,
+        kind: Kind,
+        node: NodeId,
+        peers: &mut dyn Iterator<Item = NodeId>,
+    ) {
+        let at = world.now();
+        // An election is over once a winner's announcement has been followed by a long silence.
+        let silence = world.config().timeout.max(world.config().latency * 3);
+        let is_over = |last: &Step| last.kind == Kind::Coordinator && at.since(last.at) > silence;
+        if self.steps.back().is_some_and(is_over) {
+            *self = Self::default();
+        }
+        let mut step = Step {
+            at,
+            kind,
+            node,
+            peers: 0,
+            lost: 0,
+        };
+        for peer in peers {
+            let (ends, counter) = match kind {
+                Kind::Election => ((node, peer), 0),
+                Kind::Ok => ((peer, node), 1),
+                _ => ((node, peer), 2),
+            };
+            self.sent[counter] += 1;
+            step.peers |= 1 << peer.0;
+            step.lost |= u16::from(!is_under_way(world, ends)) << peer.0;
+        }
+        let own = self.steps.iter_mut().rev().find(|one| one.node == node);
+        match own.filter(|own| kind == Kind::Ok && own.kind == kind && own.peers & step.peers == 0)
+        {
+            Some(own) => (own.peers, own.lost) = (own.peers | step.peers, own.lost | step.lost),
+            None => self.steps.push_back(step),
+        }
+        if self.steps.len() > STEPS_MAX {
+            self.steps.pop_front();
+        }
+    }
+}
+
+/// Whether a message of the election that was sent just now can arrive.
+fn is_under_way(world: &World<Node>, (from, to): (NodeId, NodeId)) -> bool {
+    world.status(to) != Some(Status::Down)
+        && world.in_flight().any(|flight| {
+            (flight.from, flight.to, flight.sent) == (from, to, world.now())
+                && !matches!(
+                    flight.message,
+                    Message::Poll { .. } | Message::PollReply { .. }
+                )
+        })
+}

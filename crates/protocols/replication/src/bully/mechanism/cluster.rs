@@ -1,0 +1,84 @@
+//! Each node's role, and each message's name. A node has the colour of the leader that it backs.
+
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId, Span};
+use faultline_view::{Tone, Topology, TopologyNode};
+
+use crate::bully::picture::colour;
+use crate::bully::process::{Election, Message, Timer, id};
+use crate::bully::{Bully, Role};
+
+/// A ping is overdue once less than this share of its timeout is left.
+const OVERDUE: f32 = 0.8;
+
+pub(in crate::bully) fn cluster(run: &Scene<Bully>) -> Topology {
+    ClusterView::of(run)
+        .nodes(|node| Some(describe(run, node)))
+        .messages(style)
+        .timers("timeout", |timer| !matches!(timer, Timer::Poll))
+        .build()
+}
+
+pub(in crate::bully) fn interest(message: &Message) -> Interest {
+    match message {
+        Message::Poll { .. } | Message::PollReply { .. } => Interest::Routine,
+        Message::Election | Message::Answer | Message::Coordinator => Interest::Notable,
+    }
+}
+
+/// The time until a node gives up on an OK, or on a ping that is overdue.
+pub(super) fn overdue(run: &Scene<Bully>, node: NodeId) -> Option<Span> {
+    let mut timers = run.pending_timers().filter(|one| one.node == node);
+    let timeout = timers.find(|one| match one.timer {
+        Timer::AnswerTimeout => true,
+        Timer::PollTimeout => one.left(run.now()) < OVERDUE,
+        Timer::Poll | Timer::CoordinatorTimeout => false,
+    });
+    timeout.map(|one| one.due.since(run.now()))
+}
+
+fn describe(run: &Scene<Bully>, node: NodeId) -> TopologyNode {
+    if run.is_down(node) {
+        let roles = run.system.roles.of(node, run.now()).map(|(role, ..)| role);
+        let before = roles.filter(|role| !matches!(role, Role::Down | Role::Paused));
+        let has_led = before.last() == Some(Role::Leads);
+        return TopologyNode {
+            state: if has_led { "former leader" } else { "" }.into(),
+            ..TopologyNode::default()
+        };
+    }
+    let state = run.node(node);
+    let leads = state.leader == Some(node);
+    let (role, doing, tone) = match (state.election, state.leader) {
+        _ if leads && !run.is_up(node) => ("Leader", "thinks it leads".to_owned(), colour(node)),
+        _ if leads => ("Leader", String::new(), colour(node)),
+        (Election::Asking(_), _) => ("Candidate", "awaits an OK".to_owned(), colour(node)),
+        (Election::Waiting(_), _) => ("Overruled", "awaits the winner".to_owned(), Tone::Muted),
+        (Election::None, Some(leader)) => {
+            let follows = format!("follows node {}", id(leader));
+            ("Follower", follows, colour(leader))
+        }
+        (Election::None, None) => ("Follower", "has no leader".to_owned(), Tone::Muted),
+    };
+    let countdown = overdue(run, node).filter(|_| run.is_up(node));
+    let countdown = countdown.map(|left| format!("timeout in {:.1} s", left.as_secs_f64()));
+    TopologyNode {
+        role: role.into(),
+        state: countdown.unwrap_or(doing).into(),
+        tone,
+        lead: leads,
+        candidate: !leads && matches!(state.election, Election::Asking(_)),
+        ..TopologyNode::default()
+    }
+}
+
+fn style(flight: &Flight<'_, Message>) -> MessageStyle {
+    let sender = colour(flight.from);
+    match flight.message {
+        Message::Election => MessageStyle::request("Election").tone(sender),
+        Message::Answer => MessageStyle::reply("OK").tone(sender),
+        Message::Coordinator => MessageStyle::request("Coordinator").tone(sender),
+        Message::Poll { .. } => MessageStyle::request("Ping").tone(Tone::Muted),
+        Message::PollReply { .. } => MessageStyle::reply("Alive").tone(Tone::Muted),
+    }
+}

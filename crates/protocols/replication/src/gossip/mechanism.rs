@@ -1,0 +1,251 @@
+//! Gossip at work: who tells whom, the infection tree that results, and the spread curve.
+
+mod charts;
+mod cluster;
+mod field;
+
+use std::rc::Rc;
+
+use faultline_runtime::Scene;
+use faultline_runtime::text::{grouped, listed};
+use faultline_sim::{Span, Time};
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{Diagram, Mechanism, Pen};
+use faultline_view::{Tone, Topology};
+
+use super::process::Mode;
+use super::tree::Tree;
+use super::{Census, Gossip, live};
+use charts::Curves;
+pub(super) use cluster::{cluster, interest};
+
+/// The update: the nodes that have it, and the messages that bring it to a new node.
+pub(super) const UPDATE: Tone = Tone::Series(0);
+/// Nodes that still pass a rumour on.
+const SPREADING: Tone = Tone::Series(2);
+/// Nodes that had the update and replaced it with an older version.
+const OVERWRITTEN: Tone = Tone::Series(3);
+/// Up to this many nodes stand on a ring and show their timers.
+const RING_NODES: u32 = 16;
+
+/// How far the last update has come.
+#[derive(Clone, Copy, PartialEq)]
+enum Progress {
+    NoUpdate,
+    Spreading,
+    Complete,
+    /// Every node that has it has stopped passing it on.
+    DiedOut,
+    /// No live node has it.
+    Lost,
+}
+
+struct Spread {
+    tree: Rc<Tree>,
+    census: Census,
+    progress: Progress,
+    /// The current round, or the one in which the last node was informed.
+    round: u64,
+    now: Time,
+    period: Span,
+    curves: Curves,
+    /// The mode and the fan-out.
+    rule: String,
+    is_rumour: bool,
+    can_overwrite: bool,
+}
+
+pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
+    let (system, settings) = (&run.system, run.config());
+    let census = system.census(run);
+    let is_silent = |id| !system.is_known_to(run.node(id)) || run.node(id).hot == 0;
+    let is_told = |flight| cluster::brings_update(run, &flight);
+    let progress = match system.news {
+        None => Progress::NoUpdate,
+        Some(_) if census.informed > 0 && census.informed == census.live => Progress::Complete,
+        Some(_) if run.in_flight().any(is_told) => Progress::Spreading,
+        Some(_) if census.informed == 0 => Progress::Lost,
+        Some(_)
+            if settings.is_rumour()
+                && settings.anti_entropy == Span::ZERO
+                && live(run).all(is_silent) =>
+        {
+            Progress::DiedOut
+        }
+        Some(_) => Progress::Spreading,
+    };
+    let elapsed = match (progress, system.news) {
+        (Progress::Complete, _) | (_, None) => system.spread.span(run.now()).unwrap_or_default(),
+        (_, Some(news)) => run.now().since(news.at),
+    };
+    let mode = match settings.mode {
+        Mode::Push => "push",
+        Mode::Pull => "pull",
+        Mode::PushPull => "push-pull",
+    };
+    Mechanism::new(Spread {
+        tree: Rc::clone(&system.tree),
+        census,
+        progress,
+        round: (elapsed.as_nanos().div_ceil(settings.period.as_nanos())).max(1),
+        now: run.now(),
+        period: settings.period,
+        curves: Curves::of(run),
+        rule: format!("{mode}, fan-out {}", settings.fanout),
+        is_rumour: settings.is_rumour(),
+        can_overwrite: settings.can_forget(),
+    })
+}
+
+impl Diagram for Spread {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        let unit = pen.unit;
+        let mut area = pen.area;
+        let is_upright = area.width < 1.3 * area.height;
+        let has_legend_row = is_upright || area.height >= 19.0 * unit;
+        if has_legend_row {
+            let (rest, row) = area.split_bottom(1.6 * unit);
+            self.legend(cluster, row, pen);
+            area = rest;
+        }
+        let (heading, field, charts) = if is_upright {
+            let (heading, rest) = area.split_top(2.8 * unit);
+            let height = if pen.shows("curve") { 5.6 * unit } else { 0.0 };
+            let (field, charts) = rest.split_bottom(height);
+            (heading, field, charts)
+        } else {
+            let width = (area.height * 1.45).min(area.width * 0.51);
+            let (field, rest) = area.split_left(width);
+            let (heading, mut charts) = rest.split_left(1.2 * unit).1.split_top(3.3 * unit);
+            if !has_legend_row {
+                let (rest, row) = charts.split_bottom(1.4 * unit);
+                self.legend(cluster, row, pen);
+                charts = rest;
+            }
+            (heading, field, charts)
+        };
+        self.heading(heading, pen);
+        charts::paint(self, charts, pen);
+        field::paint(self, cluster, field, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let (round, count) = (self.round, self.count());
+        let mut sentences = vec![match self.progress {
+            Progress::NoUpdate => return vec!["No node has been updated yet.".to_owned()],
+            Progress::Spreading => format!("In round {round}, {count} nodes have the update."),
+            Progress::Complete => format!("The update reached every live node in round {round}."),
+            Progress::DiedOut => format!("The rumour has died out: {count} nodes have it."),
+            Progress::Lost => "No live node has the update any more.".to_owned(),
+        }];
+        let name = |place: usize| self.tree.infections[place].node.0 + 1;
+        let mut chain: Vec<u32> = self.tree.longest_chain().map(name).collect();
+        chain.reverse();
+        if chain.len() > 1 {
+            let (hops, chain) = (self.hops(), listed(chain, "and"));
+            sentences.push(format!(
+                "The longest chain has {hops}, through nodes {chain}."
+            ));
+        }
+        for one in self.tree.infections.iter().rev().take(3) {
+            if let Some(parent) = self.tree.parent(one) {
+                let (child, parent) = (one.node.0 + 1, parent.node.0 + 1);
+                sentences.push(format!("Node {child} first heard it from node {parent}."));
+            }
+        }
+        sentences
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &["curve", "tree"]
+    }
+}
+
+impl Spread {
+    fn count(&self) -> String {
+        let Census { informed, live, .. } = self.census;
+        format!("{} of {}", grouped(informed.into()), grouped(live.into()))
+    }
+
+    fn hops(&self) -> String {
+        match self.tree.depth() {
+            1 => "1 hop".to_owned(),
+            hops => format!("{hops} hops"),
+        }
+    }
+
+    /// The round, and how many nodes have the update.
+    fn heading(&self, rect: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let title = match self.progress {
+            Progress::NoUpdate => "No update yet".to_owned(),
+            _ => format!("Round {}", self.round),
+        };
+        let at = Point::new(rect.x, rect.y + 0.75 * unit);
+        let title = pen.text(&title, at, pen.scaled(1.35, Tone::Ink).bold());
+        let (note, style) = match self.progress {
+            Progress::Complete => ("converged", pen.small(UPDATE).bold()),
+            Progress::DiedOut => ("rumour died out", pen.small(Tone::Bad).bold()),
+            Progress::Lost => ("update lost", pen.small(Tone::Bad).bold()),
+            _ => (&*self.rule, pen.small(Tone::Muted)),
+        };
+        let at = Point::new(title.right() + 0.7 * unit, at.y + 0.15 * unit);
+        pen.text_within(&[note, ""], at, style, rect.right() - at.x);
+
+        let at = Point::new(rect.x, rect.y + 2.15 * unit);
+        let count = pen.text(&self.count(), at, pen.body(UPDATE).bold());
+        let at = Point::new(count.right() + 0.3 * unit, at.y);
+        let wordings = ["nodes have the update", "nodes have it", "nodes"];
+        pen.text_within(&wordings, at, pen.body(Tone::Ink), rect.right() - at.x);
+    }
+
+    /// Explains the colours first, then as many of the other signs as the row has room for.
+    fn legend(&self, cluster: &Topology, row: Rect, pen: &mut Pen) {
+        enum Key {
+            Dot(Tone),
+            Hollow,
+            Line(Stroke),
+            Message(Tone),
+            Timer,
+        }
+        let (unit, style) = (pen.unit, pen.small(Tone::Muted));
+        let (chain, edge) = (Stroke::new(Tone::Ink, 1.8), Stroke::new(UPDATE, 1.8));
+        let has_chain = field::shows_chain(cluster, pen);
+        let has_timers = !cluster.timer_name.is_empty();
+        let keys = [
+            (true, Key::Dot(UPDATE), "informed"),
+            (self.is_rumour, Key::Dot(SPREADING), "spreading"),
+            (self.can_overwrite, Key::Dot(OVERWRITTEN), "overwritten"),
+            (true, Key::Hollow, "not yet"),
+            (has_chain, Key::Line(chain), "longest chain"),
+            (true, Key::Line(edge), "who told whom"),
+            (true, Key::Message(UPDATE), "update"),
+            (true, Key::Message(Tone::Muted), "nothing new"),
+            (has_timers, Key::Timer, "next round"),
+        ];
+        let mut at = Point::new(row.x, row.bottom() - 0.6 * unit);
+        for (_, key, words) in keys.into_iter().filter(|(is_shown, ..)| *is_shown) {
+            let is_long = matches!(key, Key::Line(_) | Key::Message(_));
+            let width = if is_long { 1.3 * unit } else { 0.8 * unit };
+            let start = at.moved(width + 0.3 * unit, 0.0);
+            if start.x + style.width(words) > row.right() {
+                break;
+            }
+            let (center, radius) = (at.moved(width - 0.4 * unit, 0.0), 0.34 * unit);
+            match key {
+                Key::Dot(tone) => pen.list.circles([center], radius, Some(tone.into()), None),
+                Key::Hollow => {
+                    let edge = Some(Stroke::new(Tone::Muted, 1.2));
+                    pen.list.circles([center], radius * 0.9, None, edge);
+                }
+                Key::Line(stroke) => pen.list.segments([(at, at.moved(width, 0.0))], stroke),
+                Key::Message(tone) => {
+                    let disc = (center, Point::new(1.0, 0.0));
+                    pen.message(disc, (0.42 * unit, 0.9 * unit), (tone, false));
+                }
+                Key::Timer => pen.timer(center, radius, 0.7, Tone::Muted),
+            }
+            at.x = pen.text(words, start, style).right() + 0.8 * unit;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! What each node and each message is to the last update.
+
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::{Tone, Topology, TopologyNode};
+
+use super::{OVERWRITTEN, RING_NODES, SPREADING, UPDATE};
+use crate::gossip::Gossip;
+use crate::gossip::process::{Message, Timer};
+
+/// Up to this many nodes each has its version vector beside it, and every link is drawn.
+pub(super) const DETAILED_NODES: u32 = 6;
+/// In a large cluster, playback slows down only until this many nodes have the update.
+const FOLLOWED_INFECTIONS: usize = 4;
+
+pub(in crate::gossip) fn cluster(run: &Scene<Gossip>) -> Topology {
+    // Its clones share their texts, so a thousand nodes allocate nothing.
+    let blank = TopologyNode::default();
+    let mut view = ClusterView::of(run)
+        .nodes(|id| Some(describe(run, id, blank.clone())))
+        .messages(|flight| style(run, flight));
+    if run.node_count() <= RING_NODES {
+        view = view.timers("next round", |timer| matches!(timer, Timer::Round));
+    }
+    let mut cluster = view.build();
+    if run.node_count() > DETAILED_NODES {
+        // Any node may call any other, and a full mesh would bury the tree.
+        let (messages, is_whole) = (&cluster.messages, cluster.sides.is_empty());
+        cluster.links.retain(|link| {
+            let mut ends = messages.iter().map(|one| (one.from, one.to));
+            link.cut && is_whole || ends.any(|(a, b)| (a.min(b), a.max(b)) == (link.a, link.b))
+        });
+    }
+    cluster
+}
+
+pub(in crate::gossip) fn interest(run: &Scene<Gossip>, flight: &Flight<'_, Message>) -> Interest {
+    let is_followed =
+        run.node_count() <= RING_NODES || run.system.tree.infections.len() < FOLLOWED_INFECTIONS;
+    match is_followed && brings_update(run, flight) {
+        true => Interest::Notable,
+        false => Interest::Routine,
+    }
+}
+
+/// Whether a message carries the last update to a live node that lacks it.
+pub(super) fn brings_update(run: &Scene<Gossip>, flight: &Flight<'_, Message>) -> bool {
+    let carried = flight.message.versions().zip(run.system.news);
+    carried.is_some_and(|(versions, news)| versions.of(news.node.0) >= news.version)
+        && !run.is_down(flight.to)
+        && !run.system.is_known_to(run.node(flight.to))
+}
+
+fn describe(run: &Scene<Gossip>, id: NodeId, mut shown: TopologyNode) -> TopologyNode {
+    let (system, node) = (&run.system, run.node(id));
+    if run.is_down(id) {
+        return shown;
+    }
+    shown.tone = match system.is_known_to(node) {
+        true if run.config().is_rumour() && node.hot > 0 => SPREADING,
+        true => UPDATE,
+        false if run.config().can_forget() && system.tree.contains(id) => OVERWRITTEN,
+        false => Tone::Muted,
+    };
+    shown.filled = shown.tone != Tone::Muted;
+    let is_origin = system.news.is_some_and(|news| news.node == id);
+    if run.node_count() <= DETAILED_NODES {
+        let informant = system.tree.informant(id).filter(|_| shown.filled);
+        shown.state = match informant {
+            _ if shown.tone == OVERWRITTEN => "overwritten".into(),
+            Some(informant) => format!("from node {}", informant.0 + 1).into(),
+            None if is_origin && shown.filled => "origin".into(),
+            None => "not yet".into(),
+        };
+        let number = |of: NodeId| node.versions.of(of.0).number.to_string();
+        let numbers: Vec<String> = run.ids().map(number).collect();
+        shown.caption = format!("[{}]", numbers.join(",")).into();
+    } else if is_origin && run.node_count() <= RING_NODES {
+        shown.state = "origin".into();
+    }
+    shown
+}
+
+fn style(run: &Scene<Gossip>, flight: &Flight<'_, Message>) -> MessageStyle {
+    let style = match flight.message {
+        Message::Push { .. } => MessageStyle::request("Push"),
+        Message::Pull { .. } => MessageStyle::request("Pull"),
+        Message::PushPull { .. } => MessageStyle::request("Push-pull"),
+        Message::Ack { .. } => MessageStyle::reply("Ack"),
+        Message::State { .. } => MessageStyle::reply("State"),
+    };
+    match brings_update(run, flight) {
+        true => style.tone(UPDATE),
+        false => style.tone(Tone::Muted),
+    }
+}

@@ -1,0 +1,147 @@
+//! The nodes in their places, over arrows that show who first informed whom.
+
+use faultline_view::display::{Dash, Point, Rect, Stroke};
+use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+use faultline_view::{Tone, Topology};
+
+use super::cluster::DETAILED_NODES;
+use super::{RING_NODES, Spread, UPDATE};
+use crate::gossip::tree::Infection;
+
+/// Up to this many nodes the whole tree stays visible. In a larger cluster an arrow fades within a
+/// round, and no more than this many are drawn.
+const ARROWS_MAX: usize = 100;
+/// The turn from one seed of a sunflower to the next.
+const GOLDEN_TURN: f32 = 0.381_966;
+/// An arrow's age in rounds up to which it has this width and opacity.
+const FADING: [(f32, f32, f32); 3] = [(0.25, 2.0, 0.9), (0.6, 1.5, 0.55), (1.0, 1.2, 0.3)];
+
+/// Whether the longest chain is picked out: in a small cluster, every chain is easy to follow.
+pub(super) fn shows_chain(cluster: &Topology, pen: &Pen) -> bool {
+    pen.shows("tree") && cluster.nodes.len() > RING_NODES as usize
+}
+
+pub(super) fn paint(spread: &Spread, cluster: &Topology, area: Rect, pen: &mut Pen) {
+    let layout = match cluster.nodes.len() as u32 {
+        ..=DETAILED_NODES => ClusterLayout::new(cluster, pen, area),
+        count if count <= RING_NODES => ring(cluster, area, pen),
+        _ => sunflower(cluster, area, pen),
+    };
+    tree(spread, &layout, pen);
+    layout.paint(cluster, pen);
+    if cluster.nodes.len() > RING_NODES as usize {
+        cut_off(cluster, &layout, pen);
+    }
+    if shows_chain(cluster, pen) {
+        chain(spread, &layout, pen);
+    }
+}
+
+fn ring(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+    let count = cluster.nodes.len() as f32;
+    let radius = (area.height.min(area.width) * 0.85 / (count + 2.0)).clamp(9.0, 1.7 * pen.unit);
+    let inner = area.inset(radius * 1.4, radius * 1.4);
+    let across = inner.width.min(inner.height * 1.7) / 2.0;
+    let place = |index: usize| {
+        let on_circle = Point::default().at_turn(1.0, index as f32 / count);
+        let (x, y) = (on_circle.x * across, on_circle.y * inner.height / 2.0);
+        inner.center().moved(x, y)
+    };
+    let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();
+    let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+    for spot in &mut layout.spots {
+        spot.side = match spot.center.y < inner.center().y {
+            true => Side::Below,
+            false => Side::Above,
+        };
+    }
+    layout
+}
+
+/// Spreads any number of nodes evenly over an ellipse, with node 1 in the middle.
+fn sunflower(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+    let count = cluster.nodes.len() as f32;
+    let (wide, high) = (area.width.min(area.height * 1.6), area.height);
+    let high = high.min(wide * 1.2);
+    let spaced = (0.26 * (wide * high / count).sqrt()).min(0.33 * high.min(wide) / count.sqrt());
+    // Either every node has room for its name, or all are dots.
+    let radius = match spaced >= pen.unit * 0.9 && count < 100.0 {
+        true => spaced.min(1.5 * pen.unit),
+        false => spaced.clamp(1.2, pen.unit * 0.55),
+    };
+    let (wide, high) = (wide / 2.0 - radius - 2.0, high / 2.0 - radius - 2.0);
+    let place = |index: usize| {
+        let distance = ((index as f32 + 0.5) / count).sqrt();
+        let offset = Point::default().at_turn(distance, (index as f32 * GOLDEN_TURN) % 1.0);
+        area.center().moved(offset.x * wide, offset.y * high)
+    };
+    let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();
+    ClusterLayout::at(cluster, pen, area, &places, radius)
+}
+
+/// The way from a node's informant to the node.
+fn edge(spread: &Spread, layout: &ClusterLayout, one: &Infection) -> Option<(Point, Point)> {
+    let (from, to) = layout.route(spread.tree.parent(one)?.node.0, one.node.0)?;
+    Some((from, to.along(to.direction_to(from), layout.radius * 0.25)))
+}
+
+fn arrows(edges: &[(Point, Point)], head: f32, stroke: Stroke, pen: &mut Pen) {
+    let shaft = |&(from, to): &(Point, Point)| (from, to.along(to.direction_to(from), head * 0.8));
+    pen.list.segments(edges.iter().map(shaft), stroke);
+    let heads = edges.iter().map(|&(from, to)| (to, from.direction_to(to)));
+    pen.list.arrows(heads, head, stroke.paint);
+}
+
+fn tree(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
+    let (all, nodes) = (&spread.tree.infections, layout.spots.len());
+    let latest = &all[all.len().saturating_sub(ARROWS_MAX)..];
+    if nodes <= RING_NODES as usize {
+        for (from, to) in latest.iter().filter_map(|one| edge(spread, layout, one)) {
+            pen.arrow(&[from, to], Stroke::new(UPDATE, 1.8).faded(0.6));
+        }
+        return;
+    }
+    let period = spread.period.as_secs_f64();
+    let age = |one: &Infection| (spread.now.since(one.at).as_secs_f64() / period) as f32;
+    let lasting = (nodes <= ARROWS_MAX).then_some((f32::INFINITY, 1.0, 0.28));
+    let (mut edges, mut younger) = (Vec::with_capacity(latest.len()), -1.0);
+    for (oldest, width, opacity) in FADING.into_iter().chain(lasting) {
+        let of_age = |one: &&Infection| younger < age(one) && age(one) <= oldest;
+        edges.clear();
+        let infections = latest.iter().filter(of_age);
+        edges.extend(infections.filter_map(|one| edge(spread, layout, one)));
+        let thinning = if nodes > ARROWS_MAX { 0.6 } else { 1.0 };
+        let stroke = Stroke::new(UPDATE, width * thinning).faded(opacity);
+        arrows(&edges, (layout.radius * 0.9).clamp(5.0, 9.0), stroke, pen);
+        younger = oldest;
+    }
+}
+
+/// The longest chain, over the dots so that it shows in a crowd.
+fn chain(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
+    let infections = || (spread.tree.longest_chain()).map(|place| &spread.tree.infections[place]);
+    let stroke = Stroke::new(Tone::Ink, 1.6);
+    let centers = infections().map(|one| layout.spots[one.node.index()].center);
+    pen.list
+        .circles(centers, layout.radius + 1.0, None, Some(stroke));
+    // Lines over named nodes would strike their names through.
+    if layout.radius < pen.unit * 0.6 {
+        let edges = infections().filter_map(|one| edge(spread, layout, one));
+        arrows(&edges.collect::<Vec<_>>(), 8.0, stroke, pen);
+    }
+}
+
+/// Circles the nodes that a partition separates from the largest side: in a crowd, there is seldom
+/// a straight line between the sides.
+fn cut_off(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
+    let sides = &cluster.sides;
+    let mut sizes = vec![0_u32; sides.iter().max().map_or(0, |last| *last as usize + 1)];
+    sides.iter().for_each(|side| sizes[*side as usize] += 1);
+    let largest = (0..sizes.len()).max_by_key(|side| sizes[*side]);
+    let spots = sides.iter().zip(&layout.spots);
+    let apart = spots.filter(|(side, _)| Some(**side as usize) != largest);
+    let stroke = Stroke::new(Tone::Bad, 1.5).dashed(Dash::Dotted);
+    let centers = apart.map(|(_, spot)| spot.center);
+    pen.list
+        .circles(centers, layout.radius * 1.2 + 1.5, None, Some(stroke));
+}

@@ -163,7 +163,7 @@ fn shown(run: &Scene<Canary>, id: NodeId, phase: Phase, waits: bool) -> Block {
         }
         Phase::Serves(percent) => {
             let number = percent.to_string();
-            let small = text(number.clone()).strong();
+            let small = text(number.clone()).strong().size(TextSize::Small);
             share([large(percent_of(percent)), large(number), small], percent).soft()
         }
         Phase::Asks(percent, asked) => {
@@ -192,7 +192,8 @@ fn shown(run: &Scene<Canary>, id: NodeId, phase: Phase, waits: bool) -> Block {
                 true => stays.clone().and(format!("\nnot\u{a0}{refused}")),
                 false => large("“No”".into()).and(format!(" to\u{a0}{refused}")),
             };
-            share([no, stays, large(percent.to_string())], percent).soft()
+            let small = text(percent.to_string()).strong().size(TextSize::Small);
+            share([no, stays, small], percent).soft()
         }
     }
 }

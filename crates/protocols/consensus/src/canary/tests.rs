@@ -425,3 +425,45 @@ fn going_alone_splits_the_cluster() {
     let again = play::<Canary>(CALM, &format!("{commands}; 10s rollout 50"), "20s", 1);
     assert_eq!(percents(&again), [50; 3], "{}", replay(&again));
 }
+
+#[test]
+fn the_mechanism_shows_votes_and_then_the_commit() {
+    let mut lab = play::<Canary>(CALM, "0s latency 100-100ms; 2s rollout 20", "2150ms", 1);
+    let view = lab.view();
+    let roles: Vec<&str> = view.cluster.nodes.iter().map(|node| &*node.role).collect();
+    assert_eq!(roles, ["Coordinator", "Prepared", "Prepared"]);
+    let votes = view.cluster.messages.iter().filter(|one| one.name == "Yes");
+    assert_eq!(votes.filter(|one| one.reply && one.to == 0).count(), 2);
+    let said = view.mechanism.describe();
+    assert_eq!(said[1], "A holds 0 of 3 Yes votes.");
+    assert_eq!(
+        said[3],
+        "B sends 0% of its requests to v2 and has 20% staged."
+    );
+
+    seek(&mut lab, "2400ms");
+    let view = lab.view();
+    assert!(view.cluster.nodes.iter().all(|node| node.timer.is_none()));
+    assert_eq!(
+        view.mechanism.describe()[2],
+        "B sends 20% of its requests to v2."
+    );
+}
+
+#[test]
+fn the_mechanism_names_a_veto_a_block_and_a_broken_promise() {
+    let crash = "0s latency 100-100ms; 2s rollout 20; 2150ms crash A";
+    let alone = format!("{crash}; 2500ms crash C; 3s go-alone B; 4s restart A");
+    for (commands, expected) in [
+        ("1s degrade C; 2s rollout 20", "as C voted No."),
+        ("1s crash C; 2s rollout 20", "as not every vote arrived."),
+        (crash, "Blocked: B and C voted Yes"),
+        (&alone, "20% is both committed and aborted."),
+    ] {
+        let said = play::<Canary>(CALM, commands, "8s", 1)
+            .view()
+            .mechanism
+            .describe();
+        assert!(said[0].contains(expected), "{said:?}");
+    }
+}

@@ -361,3 +361,36 @@ fn canary_without_locks_money_is_lost() {
         assert_eq!(found, [0.0; 2], "{}", replay(&lab));
     }
 }
+
+const TWO_ACCOUNTS: &str = "shards=2 accounts=2 copies=1 every=60s timeout=3s write_time=300ms";
+
+#[test]
+fn the_mechanism_shows_a_lock_that_outlasts_its_coordinator() {
+    let commands = "0s latency 400-400ms; 1s transfer Ann Ben 30; 2s cut K>B; 2200ms crash K";
+    let mut lab = play::<Transactions>(TWO_ACCOUNTS, commands, "1200ms", 1);
+    let messages = lab.view().cluster.messages;
+    let names: Vec<&str> = messages.iter().map(|one| &*one.name).collect();
+    assert_eq!(names, ["Prepare"; 2]);
+    seek(&mut lab, "4s");
+    assert_eq!(
+        lab.view().mechanism.describe(),
+        [
+            "Coordinator K runs no transaction (Commit is in its log).",
+            "Coordinator L runs no transaction (idle).",
+            "Ann has 70 coins on shard A.",
+            "Shard B is blocked.",
+            "Ben has 100 coins on shard B, and 130 once it hears the Commit; K holds the lock.",
+        ]
+    );
+}
+
+#[test]
+fn the_mechanism_finds_a_deadlock_only_without_wait_die() {
+    let commands = "1s transfer Ann Ben 30; 1s transfer Ben Ann 10";
+    for (without, is_expected) in [("wait-die", true), ("nothing", false)] {
+        let set = format!("{TWO_ACCOUNTS} latency=400ms without={without}");
+        let view = play::<Transactions>(&set, commands, "3s", 1).view();
+        let said = view.mechanism.describe().join(" ");
+        assert_eq!(said.contains("Deadlock"), is_expected, "{said}");
+    }
+}

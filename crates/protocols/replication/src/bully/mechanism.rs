@@ -25,6 +25,7 @@ enum Tie {
 }
 
 struct Bullying {
+    nodes: u32,
     leaders: Vec<NodeId>,
     /// Who leads, in a longer and a shorter wording.
     verdict: [String; 2],
@@ -49,6 +50,7 @@ pub(super) fn diagram(run: &Scene<Bully>) -> Mechanism {
     }
     let leaders: Vec<NodeId> = leaders(run).collect();
     Mechanism::new(Bullying {
+        nodes: run.node_count(),
         verdict: verdict(run, &leaders),
         leaders,
         ties,
@@ -134,7 +136,7 @@ impl Bullying {
         let unit = pen.unit;
         let (badge, tone) = match *self.leaders {
             [] => (Badge::Minus, Tone::Muted),
-            [leader] => (Badge::Star, colour(leader)),
+            [leader] => (Badge::Star, colour(leader, self.nodes)),
             _ => (Badge::Cross, Tone::Bad),
         };
         let rect = rect.split_top(1.8 * unit).0;
@@ -166,8 +168,8 @@ impl Bullying {
             match tie {
                 Tie::Follows => pen
                     .list
-                    .segments([(from, to)], following(colour(other), pen)),
-                Tie::Awaits => pen.arrow(&[from, shortened], awaiting(colour(node))),
+                    .segments([(from, to)], following(colour(other, self.nodes), pen)),
+                Tie::Awaits => pen.arrow(&[from, shortened], awaiting(colour(node, self.nodes))),
             }
         }
     }
@@ -219,7 +221,7 @@ fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> (ClusterLayout, bool) {
         .0;
     let width = inner.width.min(inner.height * 1.8);
     let step = 1.0 / count as f32;
-    let on_circle = |index: usize| Point::default().at_turn(1.0, (index + 1) as f32 * step);
+    let on_circle = |index: usize| Point::default().at_turn(1.0, (count - 1 - index) as f32 * step);
     let (wide, low) = (0..count)
         .map(on_circle)
         .fold((0.01_f32, 0.0_f32), |most, at| {

@@ -10,8 +10,8 @@ use faultline_view::{Label, Panel, Tone, View};
 use super::process::id;
 use super::{Bully, Role, leaders, mechanism};
 
-/// Nodes' colours, without the palette's grey.
-const COLOURS: u32 = 7;
+/// Nodes' colours from the highest down, without the palette's grey.
+const COLOURS: [u8; 7] = [0, 1, 3, 2, 4, 5, 7];
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
 /// The picture shows at least so much time.
@@ -70,38 +70,34 @@ fn headline(run: &Scene<Bully>) -> Block {
     let (several, nobody) = (&run.system.several, &run.system.leaderless);
     let (several, nobody) = (several.total(run.now()), nobody.longest(run.now()));
     match several > nobody {
-        true => figure(seconds(several)).and("two lead\nat once"),
-        false => figure(seconds(nobody)).and("nobody\nleads"),
+        true => figure(seconds(several)).and("with two\nleaders"),
+        false => figure(seconds(nobody)).and("without\na leader"),
     }
 }
 
-/// A lane for each node, the highest on top, and how many led beneath.
+/// A lane for each node, the highest on top. Times without exactly one leader are shaded.
 fn stage(run: &Scene<Bully>) -> Picture {
-    let end = run.now().max(SHOWN_MIN).as_secs_f64();
-    let count = track(
-        0.0,
-        end,
-        counts(run).map(|(from, to, count)| (from, to, how_many(count))),
-    );
+    let (end, nodes) = (run.now().max(SHOWN_MIN).as_secs_f64(), run.node_count());
     let lane = |node: NodeId| {
         let roles = run.system.roles.of(node, run.now());
-        let spans =
-            roles.map(|(role, from, to)| (from.as_secs_f64(), to.as_secs_f64(), shown(node, role)));
+        let spans = roles.map(|(role, from, to)| {
+            (
+                from.as_secs_f64(),
+                to.as_secs_f64(),
+                shown(node, role, nodes),
+            )
+        });
         let spans = track(0.0, end, spans.collect::<Vec<_>>());
         let name = text(run.name(node)).strong();
-        let name = either([name.clone().size(TextSize::Huge), name]);
         [
             name.node(run.name(node)),
             spans.named(lane_of(node)).high(1.0),
         ]
     };
-    let nodes = (0..run.node_count()).rev().map(NodeId);
-    let counted = [text(""), count.named("count")];
-    let label = [text(""), text("how many lead").quiet().optional()];
-    let mut picture = Picture::new(grid(nodes.map(lane).chain([label, counted])).gap(0.6));
-    let highest = lane_of(NodeId(run.node_count() - 1));
+    let lanes = (0..nodes).rev().map(NodeId).map(lane);
+    let mut picture = Picture::new(grid(lanes).gap(0.35));
     for (from, to, _) in counts(run).filter(|(.., count)| *count != 1) {
-        let lanes = [highest.clone(), "count".to_owned()];
+        let lanes = [nodes - 1, 0].map(NodeId).map(lane_of);
         picture = picture.band(band(lanes, space().soft()).span(from, to));
     }
     picture
@@ -121,37 +117,37 @@ fn counts(run: &Scene<Bully>) -> impl Iterator<Item = (f64, f64, u32)> {
     pairs.into_iter().filter(|(from, to, _)| from < to)
 }
 
-fn how_many(leaders: u32) -> Block {
-    let count = text(leaders.to_string()).strong().size(TextSize::Huge);
-    match leaders {
-        1 => count.quiet(),
-        _ => count,
-    }
-    .centred()
-}
-
 /// Every node has a colour, and who follows it wears it: two camps show as two colours.
-pub(super) fn colour(leader: NodeId) -> Tone {
-    Tone::Series((leader.0 % COLOURS) as u8)
+pub(super) fn colour(leader: NodeId, nodes: u32) -> Tone {
+    Tone::Series(COLOURS[(nodes - 1 - leader.0) as usize % COLOURS.len()])
 }
 
-fn shown(node: NodeId, role: Role) -> Block {
-    match role {
-        Role::Leads => text("★ leads")
-            .strong()
-            .size(TextSize::Large)
-            .filled(colour(node)),
-        Role::Follows(leader) => {
-            text(format!("follows {}", id(leader))).underlined(colour(leader), Line::Thick)
-        }
-        Role::Silence => text("silence")
-            .strong()
-            .centred()
-            .underlined(Tone::Muted, Line::Dotted),
-        Role::Paused => text("frozen").strong().underlined(Tone::Bad, Line::Dotted),
-        Role::Down => text("dead")
-            .strong()
-            .tone(Tone::Bad)
-            .underlined(Tone::Bad, Line::Dotted),
-    }
+/// A stretch of a lane, with the first wording that fits; a brief one has only its colour.
+fn shown(node: NodeId, role: Role, nodes: u32) -> Block {
+    let wordings = match role {
+        Role::Leads => ["★\u{a0}leads".to_owned(), "★".to_owned()],
+        Role::Follows(leader) => [
+            format!("follows\u{a0}{}", id(leader)),
+            id(leader).to_string(),
+        ],
+        Role::Silence => ["silence", "?"].map(str::to_owned),
+        Role::Paused => ["paused", "■"].map(str::to_owned),
+        Role::Down => ["crashed", "×"].map(str::to_owned),
+    };
+    let wordings = wordings.map(|words| match role {
+        Role::Follows(_) => text(words),
+        Role::Down => text(words).strong().tone(Tone::Bad),
+        _ => text(words).strong(),
+    });
+    let wordings = wordings.map(|words| words.size(TextSize::Small).centred());
+    let framed = wordings
+        .into_iter()
+        .chain([space()])
+        .map(|block| match role {
+            Role::Leads => block.filled(colour(node, nodes)),
+            Role::Follows(leader) => block.underlined(colour(leader, nodes), Line::Thick),
+            Role::Silence | Role::Paused => block.underlined(Tone::Muted, Line::Dotted),
+            Role::Down => block.underlined(Tone::Bad, Line::Dotted),
+        });
+    either(framed).high(1.0)
 }

@@ -1,6 +1,8 @@
 //! Who leads after which faults, over many seeds, and settings under which two lead at once.
 
-use faultline_runtime::testing::{Pairs, expect_said, is_violated, number, replay, run, seek};
+use faultline_runtime::testing::{
+    Pairs, expect_said, is_violated, number, play, replay, run, seek,
+};
 use faultline_runtime::{Lab, PropertyState};
 use faultline_testing::seeds;
 
@@ -128,5 +130,55 @@ fn log_rows_and_the_picture_tell_who_led_when() {
     ] {
         assert!(text.contains(line), "{line} is not in\n{text}");
     }
-    expect_said(&lab, &["3.\n★ leads.\ndead.\n★ leads.\nfrozen."]);
+    expect_said(
+        &lab,
+        &["3.\n★\u{a0}leads.\ncrashed.\n★\u{a0}leads.\npaused."],
+    );
+}
+
+#[test]
+fn the_mechanism_follows_an_election_after_a_crash() {
+    let mut lab = play::<Bully>("", "3s crash 3", "3s", 18);
+    assert_eq!(
+        lab.view().mechanism.describe()[0],
+        "No leader: nobody has noticed yet."
+    );
+    while !lab.view().cluster.nodes[1].candidate {
+        lab.step();
+    }
+    let cluster = lab.view().cluster;
+    assert_eq!(&*cluster.nodes[2].state, "former leader");
+    assert_eq!(&*cluster.nodes[1].state, "timeout in 1.0 s");
+    let challenge = cluster
+        .messages
+        .iter()
+        .find(|one| one.from == 1 && one.to == 2);
+    assert_eq!(challenge.map(|one| &*one.name), Some("Election"));
+
+    seek(&mut lab, "11s");
+    let said = lab.view().mechanism.describe();
+    assert_eq!(said[0], "Node 2 is the leader: it has the highest live ID.");
+    let last = [
+        "Node 2 got no OK in time.",
+        "Node 2 sent Coordinator to nodes 1 and 3.",
+    ];
+    assert_eq!(said[said.len() - 2..], last);
+}
+
+#[test]
+fn the_mechanism_counts_every_message_of_an_election() {
+    let lab = play::<Bully>("nodes=5 poll_every=60s", "", "200ms", 1);
+    let counted: u32 = lab.scene::<Bully>().system.election.sent.iter().sum();
+    assert_eq!(f64::from(counted), number(&lab, "messages_sent"));
+}
+
+#[test]
+fn the_mechanism_flags_a_split_brain() {
+    let view = play::<Bully>("", "5s partition 3|1,2", "15s", 18).view();
+    let leads: Vec<bool> = view.cluster.nodes.iter().map(|node| node.lead).collect();
+    assert_eq!(leads, [false, true, true]);
+    assert_eq!(
+        view.mechanism.describe()[0],
+        "Split brain: nodes 2 and 3 both lead."
+    );
 }

@@ -28,6 +28,15 @@ const OVERWRITTEN: Tone = Tone::Series(3);
 /// Up to this many nodes stand on a ring and show their timers.
 const RING_NODES: u32 = 16;
 
+/// The colours of nodes with and without the update. A crowd is pale, so that arrows and messages
+/// stand out against it.
+const fn node_tones(nodes: u32) -> (Tone, Tone) {
+    match nodes {
+        ..=RING_NODES => (UPDATE, Tone::Muted),
+        _ => (Tone::Area(4), Tone::Area(6)),
+    }
+}
+
 /// How far the last update has come.
 #[derive(Clone, Copy, PartialEq)]
 enum Progress {
@@ -103,10 +112,9 @@ impl Diagram for Spread {
         let mut area = pen.area;
         let is_upright = area.width < 1.3 * area.height;
         let has_legend_row = is_upright || area.height >= 19.0 * unit;
+        let mut legend = area;
         if has_legend_row {
-            let (rest, row) = area.split_bottom(1.6 * unit);
-            self.legend(cluster, row, pen);
-            area = rest;
+            (area, legend) = area.split_bottom(1.6 * unit);
         }
         let (heading, field, charts) = if is_upright {
             let (heading, rest) = area.split_top(2.8 * unit);
@@ -114,19 +122,21 @@ impl Diagram for Spread {
             let (field, charts) = rest.split_bottom(height);
             (heading, field, charts)
         } else {
-            let width = (area.height * 1.45).min(area.width * 0.51);
+            let aspect = if area.width > 60.0 * unit { 1.5 } else { 1.15 };
+            let width = (area.height * aspect).min(area.width * 0.51);
             let (field, rest) = area.split_left(width);
             let (heading, mut charts) = rest.split_left(1.2 * unit).1.split_top(3.3 * unit);
             if !has_legend_row {
-                let (rest, row) = charts.split_bottom(1.4 * unit);
-                self.legend(cluster, row, pen);
-                charts = rest;
+                (charts, legend) = charts.split_bottom(1.4 * unit);
             }
             (heading, field, charts)
         };
         self.heading(heading, pen);
-        charts::paint(self, charts, pen);
-        field::paint(self, cluster, field, pen);
+        // In a small cluster every chain is easy to follow, so none is picked out.
+        let has_tree = charts::paint(self, charts, pen);
+        let has_chain = has_tree && cluster.nodes.len() > RING_NODES as usize;
+        self.legend(cluster, has_chain, legend, pen);
+        field::paint(self, cluster, has_chain, field, pen);
     }
 
     fn describe(&self) -> Vec<String> {
@@ -200,7 +210,7 @@ impl Spread {
     }
 
     /// Explains the colours first, then as many of the other signs as the row has room for.
-    fn legend(&self, cluster: &Topology, row: Rect, pen: &mut Pen) {
+    fn legend(&self, cluster: &Topology, has_chain: bool, row: Rect, pen: &mut Pen) {
         enum Key {
             Dot(Tone),
             Hollow,
@@ -210,15 +220,16 @@ impl Spread {
         }
         let (unit, style) = (pen.unit, pen.small(Tone::Muted));
         let (chain, edge) = (Stroke::new(Tone::Ink, 1.8), Stroke::new(UPDATE, 1.8));
-        let has_chain = field::shows_chain(cluster, pen);
+        pen.reserve(row);
+        let (informed, uninformed) = node_tones(cluster.nodes.len() as u32);
         let has_timers = !cluster.timer_name.is_empty();
         let keys = [
-            (true, Key::Dot(UPDATE), "informed"),
+            (true, Key::Dot(informed), "informed"),
             (self.is_rumour, Key::Dot(SPREADING), "spreading"),
             (self.can_overwrite, Key::Dot(OVERWRITTEN), "overwritten"),
             (true, Key::Hollow, "not yet"),
-            (has_chain, Key::Line(chain), "longest chain"),
             (true, Key::Line(edge), "who told whom"),
+            (has_chain, Key::Line(chain), "longest chain"),
             (true, Key::Message(UPDATE), "update"),
             (true, Key::Message(Tone::Muted), "nothing new"),
             (has_timers, Key::Timer, "next round"),
@@ -235,7 +246,7 @@ impl Spread {
             match key {
                 Key::Dot(tone) => pen.list.circles([center], radius, Some(tone.into()), None),
                 Key::Hollow => {
-                    let edge = Some(Stroke::new(Tone::Muted, 1.2));
+                    let edge = Some(Stroke::new(uninformed, 1.2));
                     pen.list.circles([center], radius * 0.9, None, edge);
                 }
                 Key::Line(stroke) => pen.list.segments([(at, at.moved(width, 0.0))], stroke),

@@ -14,6 +14,8 @@ use super::{Gossip, mechanism, row as node_row};
 const ROWS_MAX: u32 = 16;
 /// The most rounds that are shown.
 const ROUNDS_MAX: u64 = 24;
+/// Up to so many columns each has its number and its count.
+const LABELLED_MAX: usize = 8;
 /// Points of the logistic curve, which goes on so far beyond its expected end.
 const CURVE_POINTS: u32 = 64;
 const CURVE_BEYOND: f64 = 1.25;
@@ -46,7 +48,7 @@ fn headline(run: &Scene<Gossip>) -> Block {
     let live = grouped(census.live.into());
     if run.system.news.is_none() || run.system.spread.goes_on() {
         let informed = grouped(census.informed.into());
-        return figure(format!("{informed} of {live}")).and("nodes have\nthe update");
+        return figure(informed).and(format!("of {live} have\nthe update"));
     }
     let spread = run.system.spread.span(run.now()).unwrap_or_default();
     let rounds = spread
@@ -73,10 +75,13 @@ fn rounds(run: &Scene<Gossip>) -> Picture {
     }
     let end = counts.len() as f64;
     let heaps = (0..).zip(&counts).map(|(index, count): (u32, _)| {
-        let heap = group(*count, mechanism::UPDATE).label(grouped((*count).into()));
+        let mut heap = group(*count, mechanism::UPDATE);
+        if counts.len() <= LABELLED_MAX {
+            heap = heap.label(grouped((*count).into()));
+        }
         (f64::from(index), f64::from(index + 1), dots([heap]))
     });
-    let every = if counts.len() <= 8 { 1 } else { 5 };
+    let every = if counts.len() <= LABELLED_MAX { 1 } else { 5 };
     let numbered = (1..=counts.len() as u64).filter(|number| number % every == 0 || *number == 1);
     let numbers = numbered.map(|number| {
         let at = number as f64 - 0.5;

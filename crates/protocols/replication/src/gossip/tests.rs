@@ -1,9 +1,11 @@
 //! The spread as measured and as expected, what restarts do, and settings that lose news.
 
-use faultline_runtime::testing::{Pairs, is_violated, number, replay, run, seek};
+use faultline_runtime::Interest;
+use faultline_runtime::testing::{Pairs, is_violated, number, play, replay, run, seek};
 use faultline_testing::seeds;
 
 use super::Gossip;
+use super::mechanism::UPDATE;
 
 /// The spread over the seeds, in order, in milliseconds; every run must inform every node.
 fn spreads(set: Pairs, until: &str, seeds: u64) -> Vec<f64> {
@@ -105,7 +107,7 @@ fn an_update_after_an_emptied_disk_is_news() {
 }
 
 #[test]
-fn rows_and_cells_say_what_each_node_knows() {
+fn rows_and_labels_say_what_each_node_knows() {
     let commands = [
         ("500ms", "update 3"),
         ("5s", "crash 1"),
@@ -117,14 +119,9 @@ fn rows_and_cells_say_what_each_node_knows() {
             .starts_with("Node 1 | 7001 | 1:0, 2:0, 3:0, 4:0\n")
     );
     let cluster = lab.view().cluster;
-    let captions: Vec<&str> = cluster.nodes.iter().map(|node| &*node.caption).collect();
-    assert_eq!(captions, ["not yet", "not yet", "the source", "not yet"]);
-    let cells: Vec<&str> = cluster.nodes[2]
-        .cells
-        .iter()
-        .map(|cell| &*cell.label)
-        .collect();
-    assert_eq!(cells, ["0", "0", "1", "0"]);
+    let states: Vec<&str> = cluster.nodes.iter().map(|node| &*node.state).collect();
+    assert_eq!(states, ["not yet", "not yet", "origin", "not yet"]);
+    assert_eq!(&*cluster.nodes[2].caption, "[0,0,1,0]");
     seek(&mut lab, "29s");
     assert!(lab.text().starts_with("Node 1 | 7001 | [OFFLINE]\n"));
     seek(&mut lab, "60s");
@@ -186,4 +183,52 @@ fn short_rumours_die_out_and_anti_entropy_repairs_them() {
     };
     assert!(left_out("0s") > 10.0);
     assert_eq!(left_out("10s"), 0.0);
+}
+
+/// With fixed peers the update can only go from 1 to 3 to 2, and never reaches 4.
+#[test]
+fn the_mechanism_shows_who_told_whom() {
+    let peers = "0s neighbors 1 3; 0s neighbors 3 2; 0s neighbors 2 1";
+    let mut lab = play::<Gossip>("", peers, "1s", 1);
+    while lab
+        .pace()
+        .is_none_or(|pace| pace.interest != Interest::Notable)
+    {
+        lab.step();
+    }
+    let messages = lab.view().cluster.messages;
+    let update = messages.iter().find(|one| one.tone == UPDATE).unwrap();
+    assert_eq!((update.from, update.to, &*update.name), (0, 2, "Push"));
+
+    seek(&mut lab, "10s");
+    let view = lab.view();
+    let nodes = view.cluster.nodes.iter();
+    let states: Vec<_> = nodes.map(|node| (&*node.state, node.filled)).collect();
+    let expected = [
+        ("origin", true),
+        ("from node 3", true),
+        ("from node 1", true),
+        ("not yet", false),
+    ];
+    assert_eq!(states, expected);
+    assert_eq!(
+        view.mechanism.describe()[..2],
+        [
+            "In round 5, 3 of 4 nodes have the update.",
+            "The longest chain has 2 hops, through nodes 1, 3 and 2."
+        ]
+    );
+}
+
+#[test]
+fn the_mechanism_has_a_branch_and_a_row_for_every_informed_node() {
+    let lab = play::<Gossip>("nodes=60 hot_rounds=2", "", "60s", 1);
+    let tree = &lab.scene::<Gossip>().system.tree;
+    assert_eq!(tree.infections.len() as f64, number(&lab, "informed"));
+    let is_later = |one| tree.parent(one).is_some_and(|parent| parent.at < one.at);
+    assert!(tree.infections[1..].iter().all(is_later));
+    let mut rows = tree.rows();
+    rows.sort_unstable();
+    assert!(rows.into_iter().eq(0..tree.infections.len() as u16));
+    assert!(lab.view().mechanism.describe()[0].starts_with("The rumour has died out"));
 }

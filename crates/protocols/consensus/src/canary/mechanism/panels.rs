@@ -122,7 +122,7 @@ fn decision(rollout: &Rollout, rect: Rect, pen: &mut Pen) {
     }
 
     let half = ((states.height - 0.5 * unit) / 4.0).min(0.95 * unit);
-    let wide = (states.width * 0.2).min(3.4 * unit);
+    let wide = (states.width * 0.2).min(2.4 * unit);
     let state = |x: f32, down: f32| {
         let y = states.center().y + 0.1 * unit + down * (half + 0.12 * unit);
         Rect::around(Point::new(x, y), wide, half)

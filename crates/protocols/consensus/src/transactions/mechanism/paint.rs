@@ -29,14 +29,22 @@ pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
         radius => radius.min(0.5 * unit),
     };
 
-    let (captions, rest) = area.split_top(2.6 * unit);
-    let cards = (area.height * 0.2).clamp(4.3 * unit, 7.0 * unit);
+    // A low canvas sets texts side by side where it can, to leave the messages some way to go.
+    let is_low = area.height < 21.0 * unit;
+    let count = bank.coordinators.len() as f32;
+    let has_one_line = is_low && area.width / count >= 24.0 * unit;
+    let (captions, rest) = area.split_top(if has_one_line { 1.4 } else { 2.6 } * unit);
+    let cards = match is_low && area.width / all >= 11.0 * unit {
+        true => 3.3 * unit,
+        false => (area.height * 0.2).clamp(4.3 * unit, 7.0 * unit),
+    };
     let (field, below) = rest.split_bottom(cards + 1.9 * unit);
     let mut places = Vec::with_capacity(cluster.nodes.len());
-    let width = area.width / bank.coordinators.len() as f32;
+    let width = (area.width / count).min(if has_one_line { 28.0 } else { 20.0 } * unit);
+    let left = area.center().x - width * count / 2.0;
     for (index, view) in bank.coordinators.iter().enumerate() {
         let cell = Rect::new(
-            area.x + index as f32 * width,
+            left + index as f32 * width,
             captions.y,
             width,
             captions.height,
@@ -97,18 +105,25 @@ fn coordinator(view: &CoordinatorView, id: NodeId, cell: Rect, node: (Point, f32
         .request
         .as_ref()
         .map_or([&*role, "Coordinator", name], borrowed);
-    let (style, room) = (pen.body(tone).bold().centered(), cell.width - 4.0);
-    pen.text_within(&title, cell.at(0.5, 0.25), style, room);
+    let heading = pen.body(tone).bold();
     let style = match view.is_stuck {
         true => pen.small(Tone::Bad).bold(),
         false => pen.small(Tone::Muted),
     };
-    pen.text_within(
-        &borrowed(&view.status),
-        cell.at(0.5, 0.72),
-        style.centered(),
-        room,
-    );
+    let (status, room) = (borrowed(&view.status), cell.width - 4.0);
+    if cell.height > 2.0 * unit {
+        pen.text_within(&title, cell.at(0.5, 0.25), heading.centered(), room);
+        pen.text_within(&status, cell.at(0.5, 0.72), style.centered(), room);
+    } else {
+        let (middle, room) = (cell.at(0.5, 0.45), (room - unit) / 2.0);
+        pen.text_within(
+            &title,
+            middle.moved(-0.3 * unit, 0.0),
+            heading.right(),
+            room,
+        );
+        pen.text_within(&status, middle.moved(0.3 * unit, 0.0), style, room);
+    }
 
     let (clear, label) = (1.3 * radius + 0.4 * unit, pen.small(Tone::Muted));
     let (room, count) = (cell.width / 2.0 - clear, view.votes.len() as f32);
@@ -118,7 +133,7 @@ fn coordinator(view: &CoordinatorView, id: NodeId, cell: Rect, node: (Point, f32
         let before = center.moved(-clear, -0.45 * radius);
         pen.text_within(&["Coordinator", ""], before, label.right(), room);
     }
-    let is_named = room >= (2.3 * count + 3.0) * unit;
+    let is_named = room >= (2.15 * count + 2.8) * unit;
     if is_named && count > 0.0 {
         at.x = pen.text("Votes", at, label).right() + 0.5 * unit;
     }
@@ -170,9 +185,12 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
     let edge = holder.map_or(Stroke::new(Tone::Hair, 1.0), |id| pen.outline(colour(id)));
     pen.list
         .rect(card, 0.45 * unit, Some(Tone::Paper.into()), Some(edge));
-    let room = card.width - 4.0;
+    let (room, owner, amount) = match card.height > 4.0 * unit {
+        true => (card.width - 4.0, card.at(0.5, 0.17), card.at(0.5, 0.47)),
+        false => (card.width * 0.56, card.at(0.16, 0.3), card.at(0.69, 0.3)),
+    };
     let style = pen.body(Tone::Ink).centered();
-    let name = pen.text(view.account.name(), card.at(0.5, 0.17), style);
+    let name = pen.text(view.account.name(), owner, style);
     let (balance, decided) = (view.balance, view.decided);
     let (plain, thousands) = (balance.to_string(), format!("{}k", balance / 1_000));
     let full = match decided == balance {
@@ -180,7 +198,7 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
         false => format!("{balance} → {decided}"),
     };
     let large = pen
-        .scaled(card.height / unit * 0.31, Tone::Ink)
+        .scaled((card.height / unit * 0.31).max(1.25), Tone::Ink)
         .bold()
         .centered();
     let style = if large.width(&full) <= room {
@@ -188,12 +206,7 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
     } else {
         style.bold()
     };
-    pen.text_within(
-        &[&full, &plain, &thousands],
-        card.at(0.5, 0.47),
-        style,
-        room,
-    );
+    pen.text_within(&[&full, &plain, &thousands], amount, style, room);
 
     let chips = [(holder, true), (view.waiter, false)];
     let count = chips.iter().filter(|(id, _)| id.is_some()).count() as f32;

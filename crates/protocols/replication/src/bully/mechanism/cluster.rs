@@ -14,7 +14,7 @@ const OVERDUE: f32 = 0.8;
 pub(in crate::bully) fn cluster(run: &Scene<Bully>) -> Topology {
     ClusterView::of(run)
         .nodes(|node| Some(describe(run, node)))
-        .messages(style)
+        .messages(|flight| style(run, flight))
         .timers("timeout", |timer| !matches!(timer, Timer::Poll))
         .build()
 }
@@ -50,13 +50,21 @@ fn describe(run: &Scene<Bully>, node: NodeId) -> TopologyNode {
     let state = run.node(node);
     let leads = state.leader == Some(node);
     let (role, doing, tone) = match (state.election, state.leader) {
-        _ if leads && !run.is_up(node) => ("Leader", "thinks it leads".to_owned(), colour(node)),
-        _ if leads => ("Leader", String::new(), colour(node)),
-        (Election::Asking(_), _) => ("Candidate", "awaits an OK".to_owned(), colour(node)),
+        _ if leads && !run.is_up(node) => (
+            "Leader",
+            "thinks it leads".to_owned(),
+            colour(node, run.node_count()),
+        ),
+        _ if leads => ("Leader", String::new(), colour(node, run.node_count())),
+        (Election::Asking(_), _) => (
+            "Candidate",
+            "awaits an OK".to_owned(),
+            colour(node, run.node_count()),
+        ),
         (Election::Waiting(_), _) => ("Overruled", "awaits the winner".to_owned(), Tone::Muted),
         (Election::None, Some(leader)) => {
             let follows = format!("follows node {}", id(leader));
-            ("Follower", follows, colour(leader))
+            ("Follower", follows, colour(leader, run.node_count()))
         }
         (Election::None, None) => ("Follower", "has no leader".to_owned(), Tone::Muted),
     };
@@ -67,13 +75,14 @@ fn describe(run: &Scene<Bully>, node: NodeId) -> TopologyNode {
         state: countdown.unwrap_or(doing).into(),
         tone,
         lead: leads,
+        filled: state.leader.is_some(),
         candidate: !leads && matches!(state.election, Election::Asking(_)),
         ..TopologyNode::default()
     }
 }
 
-fn style(flight: &Flight<'_, Message>) -> MessageStyle {
-    let sender = colour(flight.from);
+fn style(run: &Scene<Bully>, flight: &Flight<'_, Message>) -> MessageStyle {
+    let sender = colour(flight.from, run.node_count());
     match flight.message {
         Message::Election => MessageStyle::request("Election").tone(sender),
         Message::Answer => MessageStyle::reply("OK").tone(sender),

@@ -27,7 +27,8 @@ pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, 
     let (rest, footer) = panel.inset(0.7 * unit, 0.4 * unit).split_bottom(1.4 * unit);
     tally(election, footer, pen);
     let (header, body) = rest.split_top(1.9 * unit);
-    let count = cluster.nodes.len() as f32;
+    let nodes = cluster.nodes.len() as u32;
+    let count = nodes as f32;
     let has_times = body.width >= (NAMES + TIMES + 2.0 * count) * unit;
     let times = if has_times { TIMES * unit } else { 0.0 };
     let lanes = body.split_left(times + NAMES * unit).1;
@@ -43,7 +44,11 @@ pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, 
     );
     for (node, shown) in (0..).map(NodeId).zip(&cluster.nodes) {
         let is_down = shown.status == NodeStatus::Down;
-        let tone = if is_down { Tone::Bad } else { colour(node) };
+        let tone = if is_down {
+            Tone::Bad
+        } else {
+            colour(node, nodes)
+        };
         let style = pen.body(tone).bold().centered();
         pen.text(&shown.label, Point::new(x(node), y), style);
         let lifeline = (
@@ -78,12 +83,12 @@ pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, 
             );
         }
         let style = match step.kind {
-            Kind::Election | Kind::Coordinator => pen.small(colour(step.node)).bold(),
+            Kind::Election | Kind::Coordinator => pen.small(colour(step.node, nodes)).bold(),
             Kind::Ok => pen.small(Tone::Ink).bold(),
             _ => pen.small(Tone::Muted),
         };
         pen.text(name(step.kind), Point::new(body.x + times, y), style);
-        signs(*step, &|node| Point::new(x(node), y), pen);
+        signs(*step, nodes, &|node| Point::new(x(node), y), pen);
     }
 }
 
@@ -99,13 +104,13 @@ fn name(kind: Kind) -> &'static str {
 }
 
 /// One row: a disc where a message starts, and an arrowhead or a cross where it ends.
-fn signs(step: Step, at: &dyn Fn(NodeId) -> Point, pen: &mut Pen) {
+fn signs(step: Step, nodes: u32, at: &dyn Fn(NodeId) -> Point, pen: &mut Pen) {
     let (own, size) = (at(step.node), pen.unit * 0.42);
     let is_reply = step.kind == Kind::Ok;
     let tone = if is_reply {
         Tone::Muted
     } else {
-        colour(step.node)
+        colour(step.node, nodes)
     };
     let ends = step.peers().map(|(peer, _)| at(peer).x);
     let (left, right) = ends.fold((own.x, own.x), |span, x| (span.0.min(x), span.1.max(x)));
@@ -129,7 +134,10 @@ fn signs(step: Step, at: &dyn Fn(NodeId) -> Point, pen: &mut Pen) {
         pen.list
             .arrows([(to, from.direction_to(to))], size * 1.5, tone.into());
         if is_reply {
-            let (paper, edge) = (Some(Tone::Paper.into()), Some(pen.outline(colour(peer))));
+            let (paper, edge) = (
+                Some(Tone::Paper.into()),
+                Some(pen.outline(colour(peer, nodes))),
+            );
             pen.list.circles([from], size * 0.75, paper, edge);
         }
     }

@@ -63,7 +63,8 @@ impl Curves {
 }
 
 /// Stacks the charts where they fit, else sets them side by side, else keeps the curve.
-pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {
+/// Returns whether the tree is among them.
+pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) -> bool {
     let unit = pen.unit;
     let (has_tree, has_curve) = (pen.shows("tree"), pen.shows("curve"));
     if has_tree && has_curve && area.height >= 16.0 * unit {
@@ -76,9 +77,13 @@ pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {
         curve(spread, right, pen);
     } else if has_curve {
         curve(spread, area, pen);
+        return false;
     } else if has_tree && area.height > 7.0 * unit {
         tree(spread, area, true, pen);
+    } else {
+        return false;
     }
+    true
 }
 
 /// Draws a chart's title and grid, and returns the room for its data.
@@ -96,7 +101,7 @@ fn frame(spread: &Spread, area: Rect, title: &str, has_axis: bool, pen: &mut Pen
     let plot = plot.split_top(0.5 * unit).1;
     let rounds = spread.curves.rounds;
     let pitch = plot.width / rounds as f32;
-    let least = small.width(&rounds.to_string()) + 0.7 * unit;
+    let least = small.width(&rounds.to_string()) + 0.9 * unit;
     let mut steps = (0..9).flat_map(|power| [1, 2, 5].map(|step| step * 10_u32.pow(power)));
     let step = steps.find(|step| *step as f32 * pitch >= least);
     let ticks = || (0..=rounds).step_by(step.unwrap_or(rounds) as usize);

@@ -4,7 +4,7 @@ use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::{Tone, Topology, TopologyNode};
 
-use super::{OVERWRITTEN, RING_NODES, SPREADING, UPDATE};
+use super::{OVERWRITTEN, RING_NODES, SPREADING, UPDATE, node_tones};
 use crate::gossip::Gossip;
 use crate::gossip::process::{Message, Timer};
 
@@ -56,13 +56,14 @@ fn describe(run: &Scene<Gossip>, id: NodeId, mut shown: TopologyNode) -> Topolog
     if run.is_down(id) {
         return shown;
     }
+    let (informed, uninformed) = node_tones(run.node_count());
     shown.tone = match system.is_known_to(node) {
         true if run.config().is_rumour() && node.hot > 0 => SPREADING,
-        true => UPDATE,
+        true => informed,
         false if run.config().can_forget() && system.tree.contains(id) => OVERWRITTEN,
-        false => Tone::Muted,
+        false => uninformed,
     };
-    shown.filled = shown.tone != Tone::Muted;
+    shown.filled = shown.tone != uninformed;
     let is_origin = system.news.is_some_and(|news| news.node == id);
     if run.node_count() <= DETAILED_NODES {
         let informant = system.tree.informant(id).filter(|_| shown.filled);

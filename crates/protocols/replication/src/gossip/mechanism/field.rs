@@ -9,31 +9,49 @@ use super::{RING_NODES, Spread, UPDATE};
 use crate::gossip::tree::Infection;
 
 /// Up to this many nodes the whole tree stays visible. In a larger cluster an arrow fades within a
-/// round, and no more than this many are drawn.
+/// round.
 const ARROWS_MAX: usize = 100;
+/// The most of those fading arrows that are drawn, the latest.
+const FRESH_MAX: usize = 48;
+/// The largest radius of a node without a name, in units.
+const DOT: f32 = 0.55;
 /// The turn from one seed of a sunflower to the next.
 const GOLDEN_TURN: f32 = 0.381_966;
 /// An arrow's age in rounds up to which it has this width and opacity.
 const FADING: [(f32, f32, f32); 3] = [(0.25, 2.0, 0.9), (0.6, 1.5, 0.55), (1.0, 1.2, 0.3)];
 
-/// Whether the longest chain is picked out: in a small cluster, every chain is easy to follow.
-pub(super) fn shows_chain(cluster: &Topology, pen: &Pen) -> bool {
-    pen.shows("tree") && cluster.nodes.len() > RING_NODES as usize
-}
-
-pub(super) fn paint(spread: &Spread, cluster: &Topology, area: Rect, pen: &mut Pen) {
-    let layout = match cluster.nodes.len() as u32 {
+pub(super) fn paint(
+    spread: &Spread,
+    cluster: &Topology,
+    has_chain: bool,
+    area: Rect,
+    pen: &mut Pen,
+) {
+    let count = cluster.nodes.len() as u32;
+    let layout = match count {
         ..=DETAILED_NODES => ClusterLayout::new(cluster, pen, area),
-        count if count <= RING_NODES => ring(cluster, area, pen),
+        _ if count <= RING_NODES => ring(cluster, area, pen),
         _ => sunflower(cluster, area, pen),
     };
-    tree(spread, &layout, pen);
-    layout.paint(cluster, pen);
-    if cluster.nodes.len() > RING_NODES as usize {
-        cut_off(cluster, &layout, pen);
+    // Arrows pass over dots, but beneath nodes whose names they would strike through.
+    let are_dots = count > RING_NODES && layout.radius <= DOT * pen.unit;
+    if are_dots {
+        layout.paint(cluster, pen);
+        trails(cluster, &layout, pen);
     }
-    if shows_chain(cluster, pen) {
+    tree(spread, &layout, are_dots, pen);
+    if has_chain {
         chain(spread, &layout, pen);
+    }
+    if !are_dots {
+        layout.paint(cluster, pen);
+    }
+    if count > RING_NODES {
+        cut_off(cluster, &layout, pen);
+        let origin = spread.tree.infections.first();
+        let center = origin.map(|one| layout.spots[one.node.index()].center);
+        let edge = Some(Stroke::new(Tone::Ink, 2.0));
+        pen.list.circles(center, layout.radius + 2.5, None, edge);
     }
 }
 
@@ -67,7 +85,7 @@ fn sunflower(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
     // Either every node has room for its name, or all are dots.
     let radius = match spaced >= pen.unit * 0.9 && count < 100.0 {
         true => spaced.min(1.5 * pen.unit),
-        false => spaced.clamp(1.2, pen.unit * 0.55),
+        false => spaced.clamp(1.2, pen.unit * DOT),
     };
     let (wide, high) = (wide / 2.0 - radius - 2.0, high / 2.0 - radius - 2.0);
     let place = |index: usize| {
@@ -92,9 +110,10 @@ fn arrows(edges: &[(Point, Point)], head: f32, stroke: Stroke, pen: &mut Pen) {
     pen.list.arrows(heads, head, stroke.paint);
 }
 
-fn tree(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
+fn tree(spread: &Spread, layout: &ClusterLayout, are_dots: bool, pen: &mut Pen) {
     let (all, nodes) = (&spread.tree.infections, layout.spots.len());
-    let latest = &all[all.len().saturating_sub(ARROWS_MAX)..];
+    let drawn = if nodes > ARROWS_MAX { FRESH_MAX } else { nodes };
+    let latest = &all[all.len().saturating_sub(drawn)..];
     if nodes <= RING_NODES as usize {
         for (from, to) in latest.iter().filter_map(|one| edge(spread, layout, one)) {
             pen.arrow(&[from, to], Stroke::new(UPDATE, 1.8).faded(0.6));
@@ -113,22 +132,32 @@ fn tree(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
         let thinning = if nodes > ARROWS_MAX { 0.6 } else { 1.0 };
         let stroke = Stroke::new(UPDATE, width * thinning).faded(opacity);
         arrows(&edges, (layout.radius * 0.9).clamp(5.0, 9.0), stroke, pen);
+        if are_dots && younger < 0.0 && !spread.is_rumour && !spread.can_overwrite {
+            let fresh = all.iter().rev().take_while(|one| age(one) <= oldest);
+            let centers = fresh.map(|one| layout.spots[one.node.index()].center);
+            pen.list
+                .circles(centers, layout.radius, Some(UPDATE.into()), None);
+        }
         younger = oldest;
     }
 }
 
-/// The longest chain, over the dots so that it shows in a crowd.
 fn chain(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
-    let infections = || (spread.tree.longest_chain()).map(|place| &spread.tree.infections[place]);
-    let stroke = Stroke::new(Tone::Ink, 1.6);
-    let centers = infections().map(|one| layout.spots[one.node.index()].center);
-    pen.list
-        .circles(centers, layout.radius + 1.0, None, Some(stroke));
-    // Lines over named nodes would strike their names through.
-    if layout.radius < pen.unit * 0.6 {
-        let edges = infections().filter_map(|one| edge(spread, layout, one));
-        arrows(&edges.collect::<Vec<_>>(), 8.0, stroke, pen);
-    }
+    let infections = spread.tree.longest_chain();
+    let edges = infections.filter_map(|place| edge(spread, layout, &spread.tree.infections[place]));
+    let stroke = Stroke::new(Tone::Ink, 1.2).faded(0.75);
+    arrows(&edges.collect::<Vec<_>>(), 7.0, stroke, pen);
+}
+
+/// Among dots, a message that brings the update draws its arrow as it flies.
+fn trails(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
+    let updates = cluster.messages.iter().filter(|one| one.tone == UPDATE);
+    let trails = updates.take(FRESH_MAX).filter_map(|one| {
+        let (from, to) = layout.route(one.from, one.to)?;
+        Some((from, from.toward(to, one.progress.max(0.05))))
+    });
+    let stroke = Stroke::new(UPDATE, 1.3);
+    arrows(&trails.collect::<Vec<_>>(), 7.0, stroke, pen);
 }
 
 /// Circles the nodes that a partition separates from the largest side: in a crowd, there is seldom

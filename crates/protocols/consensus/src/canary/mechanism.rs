@@ -109,20 +109,23 @@ fn progress(last: Option<(Routing, Status)>, members: &[Member]) -> [String; 2] 
     };
     let veto = members.iter().find(|member| member.vote == Some(false));
     let change = match why {
-        Why::RollBack => format!("rolling v2 back to {percent}%"),
-        Why::Step | Why::Asked => format!("sending {percent}% to v2"),
+        Why::RollBack => format!("the rollback to {percent}%"),
+        Why::Step | Why::Asked => format!("the rollout to {percent}%"),
     };
-    let (short, reason) = match (status, veto) {
+    let (reason, decision) = match (status, veto) {
         (Status::Prepared, _) => {
-            let short = format!("A proposes {change}");
-            return [format!("Phase 1: {short}"), short];
+            let long = format!("Phase 1: A asks B and C to prepare {change}");
+            return [long, format!("Phase 1: A proposes {change}")];
         }
-        (Status::Committed, _) => ("committed", "all three voted Yes".to_owned()),
-        (Status::Aborted, Some(veto)) => ("aborted", format!("{} voted No", veto.name)),
-        (Status::Aborted, None) => ("aborted", "not every vote arrived".to_owned()),
+        (Status::Committed, _) => ("all voted Yes".to_owned(), "committed"),
+        (Status::Aborted, Some(veto)) => (format!("{} voted No", veto.name), "aborted"),
+        (Status::Aborted, None) => ("a vote is missing".to_owned(), "aborted"),
     };
-    let long = format!("Phase 2: A {short} {change}, as {reason}");
-    [long, format!("A {short} {percent}%: {reason}")]
+    let long = format!("Phase 2: {reason}, so A has {decision} {change}");
+    [
+        long,
+        format!("Phase 2: {reason}, so {percent}% is {decision}"),
+    ]
 }
 
 impl Diagram for Rollout {

@@ -455,8 +455,11 @@ fn the_mechanism_names_a_veto_a_block_and_a_broken_promise() {
     let crash = "0s latency 100-100ms; 2s rollout 20; 2150ms crash A";
     let alone = format!("{crash}; 2500ms crash C; 3s go-alone B; 4s restart A");
     for (commands, expected) in [
-        ("1s degrade C; 2s rollout 20", "as C voted No."),
-        ("1s crash C; 2s rollout 20", "as not every vote arrived."),
+        (
+            "1s degrade C; 2s rollout 20",
+            "C voted No, so A has aborted",
+        ),
+        ("1s crash C; 2s rollout 20", "a vote is missing"),
         (crash, "Blocked: B and C voted Yes"),
         (&alone, "20% is both committed and aborted."),
     ] {

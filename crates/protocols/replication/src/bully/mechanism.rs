@@ -100,12 +100,20 @@ impl Diagram for Bullying {
         }
         let (banner, mut area) = area.split_top(2.0 * unit);
         self.banner(banner, pen);
-        if area.height >= 21.0 * unit {
+        if area.height >= 22.0 * unit {
             let (rest, row) = area.split_bottom(1.5 * unit);
             legend(row, pen);
             area = rest;
         }
         let (layout, is_tight) = layout(cluster, area, pen);
+        if let Some(top) = layout
+            .spots
+            .last()
+            .filter(|top| top.side == Side::Right && self.nodes > 3)
+        {
+            // Messages that the top node drops pile up beside it, and its label stays clear of them.
+            pen.reserve(top.rect().inset(-0.24 * layout.radius - 0.9 * unit, 0.0));
+        }
         self.ties(&layout, pen);
         match is_tight {
             true => layout.paint(&without_details(cluster), pen),
@@ -209,16 +217,16 @@ fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> (ClusterLayout, bool) {
     // Labels stand beside the ring where that leaves it wide enough, else above and below it.
     let beside = rim + 7.6 * unit;
     let is_beside = area.width - 2.0 * beside >= area.height * 0.6;
+    let label = if count > 6 { 1.3 * unit } else { 2.5 * unit };
+    // Beside the top node of a full ring, its label would meet the links to its neighbours.
+    let is_top_above = !is_beside && count > 4;
+    let above = if is_top_above { rim + label } else { rim };
     let (across, below) = match is_beside {
         true => (beside, rim),
-        false => (3.8 * unit, rim + 2.5 * unit),
+        false => (3.8 * unit, rim + label),
     };
-    let inner = area
-        .inset(across, 0.0)
-        .split_top(rim)
-        .1
-        .split_bottom(below)
-        .0;
+    let inner = area.inset(across, 0.0).split_top(above).1;
+    let inner = inner.split_bottom(below).0;
     let width = inner.width.min(inner.height * 1.8);
     let step = 1.0 / count as f32;
     let on_circle = |index: usize| Point::default().at_turn(1.0, (count - 1 - index) as f32 * step);
@@ -242,7 +250,7 @@ fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> (ClusterLayout, bool) {
         spot.side = match (is_beside, is_left) {
             (true, true) => Side::Left,
             (true, false) => Side::Right,
-            (false, _) if is_top => Side::Right,
+            (false, _) if is_top && !is_top_above => Side::Right,
             (false, _) if spot.center.y < inner.center().y - 1.0 => Side::Above,
             (false, _) => Side::Below,
         };
@@ -252,7 +260,8 @@ fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> (ClusterLayout, bool) {
     } else {
         inner.height * 0.8
     };
-    (layout, count > 4 && room < count as f32 * 1.75 * unit)
+    let is_tight = count > 6 && !is_beside || room < count as f32 * 1.6 * unit;
+    (layout, count > 4 && is_tight)
 }
 
 /// Colours and ties still tell who follows whom.

@@ -95,7 +95,7 @@ fn stage(run: &Scene<Bully>) -> Picture {
         ]
     };
     let lanes = (0..nodes).rev().map(NodeId).map(lane);
-    let mut picture = Picture::new(grid(lanes).gap(0.35));
+    let mut picture = Picture::new(grid(lanes).gap(0.12));
     for (from, to, _) in counts(run).filter(|(.., count)| *count != 1) {
         let lanes = [nodes - 1, 0].map(NodeId).map(lane_of);
         picture = picture.band(band(lanes, space().soft()).span(from, to));
@@ -139,12 +139,12 @@ fn shown(node: NodeId, role: Role, nodes: u32) -> Block {
         Role::Down => text(words).strong().tone(Tone::Bad),
         _ => text(words).strong(),
     });
-    let wordings = wordings.map(|words| words.size(TextSize::Small).centred());
+    let wordings = wordings.map(|words| words.size(TextSize::Small).centred().down(Align::End));
     let framed = wordings
         .into_iter()
         .chain([space()])
         .map(|block| match role {
-            Role::Leads => block.filled(colour(node, nodes)),
+            Role::Leads => block.down(Align::Middle).filled(colour(node, nodes)),
             Role::Follows(leader) => block.underlined(colour(leader, nodes), Line::Thick),
             Role::Silence | Role::Paused => block.underlined(Tone::Muted, Line::Dotted),
             Role::Down => block.underlined(Tone::Bad, Line::Dotted),

@@ -25,7 +25,7 @@ pub(super) const UPDATE: Tone = Tone::Series(0);
 const SPREADING: Tone = Tone::Series(2);
 /// Nodes that had the update and replaced it with an older version.
 const OVERWRITTEN: Tone = Tone::Series(3);
-/// Up to this many nodes stand on a ring and show their timers.
+/// Up to this many nodes stand on a ring; more are a crowd of dots.
 const RING_NODES: u32 = 16;
 
 /// The colours of nodes with and without the update. A crowd is pale, so that arrows and messages
@@ -131,7 +131,8 @@ impl Diagram for Spread {
             }
             (heading, field, charts)
         };
-        self.heading(heading, pen);
+        pen.reserve(heading);
+        self.heading(field::strides(cluster) != [1, 1], heading, pen);
         // In a small cluster every chain is easy to follow, so none is picked out.
         let has_tree = charts::paint(self, charts, pen);
         let has_chain = has_tree && cluster.nodes.len() > RING_NODES as usize;
@@ -185,7 +186,7 @@ impl Spread {
     }
 
     /// The round, and how many nodes have the update.
-    fn heading(&self, rect: Rect, pen: &mut Pen) {
+    fn heading(&self, is_thinned: bool, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let title = match self.progress {
             Progress::NoUpdate => "No update yet".to_owned(),
@@ -200,7 +201,16 @@ impl Spread {
             _ => (&*self.rule, pen.small(Tone::Muted)),
         };
         let at = Point::new(title.right() + 0.7 * unit, at.y + 0.15 * unit);
-        pen.text_within(&[note, ""], at, style, rect.right() - at.x);
+        pen.text_within(&[note, ""], at, style, (rect.right() - at.x).max(0.0));
+        if is_thinned {
+            let taken = style.width(note);
+            let (end, style) = (
+                Point::new(rect.right(), at.y),
+                pen.small(Tone::Muted).right(),
+            );
+            let room = (end.x - at.x - taken - 0.6 * unit).max(0.0);
+            pen.text_within(&["messages sampled", "sampled", ""], end, style, room);
+        }
 
         let at = Point::new(rect.x, rect.y + 2.15 * unit);
         let count = pen.text(&self.count(), at, pen.body(UPDATE).bold());
@@ -214,6 +224,7 @@ impl Spread {
         enum Key {
             Dot(Tone),
             Hollow,
+            Origin,
             Line(Stroke),
             Message(Tone),
             Timer,
@@ -230,8 +241,9 @@ impl Spread {
             (true, Key::Hollow, "not yet"),
             (true, Key::Line(edge), "who told whom"),
             (has_chain, Key::Line(chain), "longest chain"),
+            (!has_timers, Key::Origin, "origin"),
             (true, Key::Message(UPDATE), "update"),
-            (true, Key::Message(Tone::Muted), "nothing new"),
+            (true, Key::Message(uninformed), "nothing new"),
             (has_timers, Key::Timer, "next round"),
         ];
         let mut at = Point::new(row.x, row.bottom() - 0.6 * unit);
@@ -248,6 +260,11 @@ impl Spread {
                 Key::Hollow => {
                     let edge = Some(Stroke::new(uninformed, 1.2));
                     pen.list.circles([center], radius * 0.9, None, edge);
+                }
+                Key::Origin => {
+                    pen.list
+                        .circles([center], radius * 0.6, Some(informed.into()), None);
+                    pen.list.circles([center], radius * 1.1, None, Some(chain));
                 }
                 Key::Line(stroke) => pen.list.segments([(at, at.moved(width, 0.0))], stroke),
                 Key::Message(tone) => {

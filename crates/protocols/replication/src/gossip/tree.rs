@@ -58,12 +58,6 @@ impl Tree {
         self.infections.get(usize::from(child.parent?))
     }
 
-    /// The node that first informed this one.
-    pub fn informant(&self, node: NodeId) -> Option<NodeId> {
-        let infection = &self.infections[usize::from(self.place(node)?)];
-        self.parent(infection).map(|parent| parent.node)
-    }
-
     /// The hops of the longest chain.
     pub fn depth(&self) -> u16 {
         self.infections.get(self.deepest).map_or(0, |one| one.hops)

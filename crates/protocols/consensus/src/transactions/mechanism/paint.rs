@@ -211,6 +211,10 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
     let chips = [(holder, true), (view.waiter, false)];
     let count = chips.iter().filter(|(id, _)| id.is_some()).count() as f32;
     let mut rest = card.inset(3.0, 3.0).split_bottom(1.2 * unit).1;
+    if count == 0.0 && pen.shows("locks") {
+        let style = pen.small(Tone::Muted).centered();
+        pen.text_within(&["unlocked", "free"], rest.center(), style, rest.width);
+    }
     let width = rest.width / count;
     for (id, holds) in chips {
         let Some(id) = id else { continue };

@@ -10,12 +10,17 @@ use crate::bully::{Bully, Role};
 
 /// A ping is overdue once less than this share of its timeout is left.
 const OVERDUE: f32 = 0.8;
+/// Among more nodes than this, only the links that are busy or cut are drawn.
+const MESH_NODES: u32 = 6;
 
 pub(in crate::bully) fn cluster(run: &Scene<Bully>) -> Topology {
+    let is_busy = |from, to| run.in_flight().any(|one| (one.from, one.to) == (from, to));
+    let is_cut = |from, to| !run.network().is_partitioned() && run.network().is_cut(from, to);
     ClusterView::of(run)
         .nodes(|node| Some(describe(run, node)))
         .messages(|flight| style(run, flight))
         .timers("timeout", |timer| !matches!(timer, Timer::Poll))
+        .links(|from, to| run.node_count() <= MESH_NODES || is_busy(from, to) || is_cut(from, to))
         .build()
 }
 

@@ -40,7 +40,7 @@ pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, 
         &wordings,
         Point::new(header.x, y),
         title,
-        lanes.x - header.x + 0.6 * unit,
+        x(NodeId(0)) - header.x - unit,
     );
     for (node, shown) in (0..).map(NodeId).zip(&cluster.nodes) {
         let is_down = shown.status == NodeStatus::Down;

@@ -46,7 +46,10 @@ impl Curves {
             point(part, known.last().map_or(0.0, |(_, count)| *count))
         };
         let expect = |part| point(part, system.epidemic.informed(part * length.as_secs_f64()));
-        let is_logistic = !settings.is_rumour() && !settings.can_forget();
+        // The model has no latency, and its nodes neither forget nor fall silent.
+        let is_logistic = !settings.is_rumour()
+            && !settings.can_forget()
+            && settings.latency * 5 <= settings.period;
         let so_far = parts().take_while(|part| *part < passed).chain([passed]);
         Self {
             start,

@@ -2,13 +2,13 @@
 
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
-use faultline_view::{Tone, Topology, TopologyNode};
+use faultline_view::{Topology, TopologyNode};
 
 use super::{OVERWRITTEN, RING_NODES, SPREADING, UPDATE, node_tones};
 use crate::gossip::Gossip;
 use crate::gossip::process::{Message, Timer};
 
-/// Up to this many nodes each has its version vector beside it, and every link is drawn.
+/// Up to this many nodes each shows its version vector and its timer, and every link is drawn.
 pub(super) const DETAILED_NODES: u32 = 6;
 /// In a large cluster, playback slows down only until this many nodes have the update.
 const FOLLOWED_INFECTIONS: usize = 4;
@@ -19,7 +19,7 @@ pub(in crate::gossip) fn cluster(run: &Scene<Gossip>) -> Topology {
     let mut view = ClusterView::of(run)
         .nodes(|id| Some(describe(run, id, blank.clone())))
         .messages(|flight| style(run, flight));
-    if run.node_count() <= RING_NODES {
+    if run.node_count() <= DETAILED_NODES {
         view = view.timers("next round", |timer| matches!(timer, Timer::Round));
     }
     let mut cluster = view.build();
@@ -64,20 +64,10 @@ fn describe(run: &Scene<Gossip>, id: NodeId, mut shown: TopologyNode) -> Topolog
         false => uninformed,
     };
     shown.filled = shown.tone != uninformed;
-    let is_origin = system.news.is_some_and(|news| news.node == id);
     if run.node_count() <= DETAILED_NODES {
-        let informant = system.tree.informant(id).filter(|_| shown.filled);
-        shown.state = match informant {
-            _ if shown.tone == OVERWRITTEN => "overwritten".into(),
-            Some(informant) => format!("from node {}", informant.0 + 1).into(),
-            None if is_origin && shown.filled => "origin".into(),
-            None => "not yet".into(),
-        };
         let number = |of: NodeId| node.versions.of(of.0).number.to_string();
         let numbers: Vec<String> = run.ids().map(number).collect();
-        shown.caption = format!("[{}]", numbers.join(",")).into();
-    } else if is_origin && run.node_count() <= RING_NODES {
-        shown.state = "origin".into();
+        shown.state = format!("[{}]", numbers.join(",")).into();
     }
     shown
 }
@@ -92,6 +82,6 @@ fn style(run: &Scene<Gossip>, flight: &Flight<'_, Message>) -> MessageStyle {
     };
     match brings_update(run, flight) {
         true => style.tone(UPDATE),
-        false => style.tone(Tone::Muted),
+        false => style.tone(node_tones(run.node_count()).1),
     }
 }

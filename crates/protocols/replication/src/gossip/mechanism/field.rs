@@ -1,5 +1,7 @@
 //! The nodes in their places, over arrows that show who first informed whom.
 
+use std::borrow::Cow;
+
 use faultline_view::display::{Dash, Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side};
 use faultline_view::{Tone, Topology};
@@ -12,9 +14,11 @@ use crate::gossip::tree::Infection;
 /// round.
 const ARROWS_MAX: usize = 100;
 /// The most of those fading arrows that are drawn, the latest.
-const FRESH_MAX: usize = 48;
+const FRESH_MAX: usize = 40;
+/// In a crowd, about this many messages of each kind are drawn at most.
+const MESSAGES_MAX: usize = 24;
 /// The largest radius of a node without a name, in units.
-const DOT: f32 = 0.55;
+const DOT: f32 = 0.6;
 /// The turn from one seed of a sunflower to the next.
 const GOLDEN_TURN: f32 = 0.381_966;
 /// An arrow's age in rounds up to which it has this width and opacity.
@@ -27,38 +31,79 @@ pub(super) fn paint(
     area: Rect,
     pen: &mut Pen,
 ) {
-    let count = cluster.nodes.len() as u32;
-    let layout = match count {
-        ..=DETAILED_NODES => ClusterLayout::new(cluster, pen, area),
-        _ if count <= RING_NODES => ring(cluster, area, pen),
-        _ => sunflower(cluster, area, pen),
-    };
-    // Arrows pass over dots, but beneath nodes whose names they would strike through.
-    let are_dots = count > RING_NODES && layout.radius <= DOT * pen.unit;
-    if are_dots {
-        layout.paint(cluster, pen);
-        trails(cluster, &layout, pen);
+    if cluster.nodes.len() <= RING_NODES as usize {
+        let layout = ring(cluster, area, pen);
+        let all = spread.tree.infections.iter();
+        for (from, to) in all.filter_map(|one| edge(spread, &layout, one)) {
+            pen.arrow(&[from, to], Stroke::new(UPDATE, 2.0).faded(0.6));
+        }
+        if cluster.nodes.len() > DETAILED_NODES as usize {
+            origin(spread, &layout, pen);
+        }
+        return layout.paint(cluster, pen);
     }
-    tree(spread, &layout, are_dots, pen);
+    let (layout, thinned) = (sunflower(cluster, area, pen), thinned(cluster));
+    layout.paint(&thinned, pen);
+    trails(&thinned, &layout, pen);
+    tree(spread, &layout, pen);
     if has_chain {
         chain(spread, &layout, pen);
     }
-    if !are_dots {
-        layout.paint(cluster, pen);
+    cut_off(cluster, &layout, pen);
+    origin(spread, &layout, pen);
+}
+
+/// One in how many messages is drawn, of those that bring the update and of the others. These are
+/// powers of two, so that a message stays in the sample while the traffic varies.
+pub(super) fn strides(cluster: &Topology) -> [u32; 2] {
+    if cluster.nodes.len() <= RING_NODES as usize {
+        return [1, 1];
     }
-    if count > RING_NODES {
-        cut_off(cluster, &layout, pen);
-        let origin = spread.tree.infections.first();
-        let center = origin.map(|one| layout.spots[one.node.index()].center);
-        let edge = Some(Stroke::new(Tone::Ink, 2.0));
-        pen.list.circles(center, layout.radius + 2.5, None, edge);
+    let updates = cluster
+        .messages
+        .iter()
+        .filter(|one| one.tone == UPDATE)
+        .count();
+    let counts = [updates, cluster.messages.len() - updates];
+    counts.map(|count| count.div_ceil(MESSAGES_MAX).next_power_of_two() as u32)
+}
+
+/// Samples the two kinds of messages apart, or the few that matter would vanish among the rest.
+fn thinned(cluster: &Topology) -> Cow<'_, Topology> {
+    let strides = strides(cluster);
+    if strides == [1, 1] {
+        return Cow::Borrowed(cluster);
     }
+    let sample = cluster.messages.iter().filter(|one| {
+        let stride = strides[usize::from(one.tone != UPDATE)];
+        one.number.wrapping_add(one.from).is_multiple_of(stride)
+    });
+    Cow::Owned(Topology {
+        nodes: cluster.nodes.clone(),
+        messages: sample.cloned().collect(),
+        losses: cluster.losses.clone(),
+        sides: cluster.sides.clone(),
+        ..Topology::default()
+    })
+}
+
+fn origin(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
+    let origin = spread.tree.infections.first();
+    let center = origin.map(|one| layout.spots[one.node.index()].center);
+    let edge = Some(Stroke::new(Tone::Ink, 1.8));
+    pen.list
+        .circles(center, layout.radius * 1.1 + 2.5, None, edge);
 }
 
 fn ring(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
-    let count = cluster.nodes.len() as f32;
-    let radius = (area.height.min(area.width) * 0.85 / (count + 2.0)).clamp(9.0, 1.7 * pen.unit);
-    let inner = area.inset(radius * 1.4, radius * 1.4);
+    let (count, unit) = (cluster.nodes.len() as f32, pen.unit);
+    let radius = area.height.min(area.width) * 0.75 / (count.max(6.0) + 3.0);
+    let radius = radius.clamp(0.75 * unit, 2.0 * unit);
+    let has_vectors = cluster.nodes.len() <= DETAILED_NODES as usize;
+    let inner = match has_vectors {
+        true => area.inset((radius * 1.3).max(2.9 * unit), radius * 1.3 + 1.4 * unit),
+        false => area.inset(radius * 1.3, radius * 1.3),
+    };
     let across = inner.width.min(inner.height * 1.7) / 2.0;
     let place = |index: usize| {
         let on_circle = Point::default().at_turn(1.0, index as f32 / count);
@@ -67,10 +112,11 @@ fn ring(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
     };
     let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();
     let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+    // Only version vectors have room outside the ring.
     for spot in &mut layout.spots {
-        spot.side = match spot.center.y < inner.center().y {
-            true => Side::Below,
-            false => Side::Above,
+        spot.side = match (spot.center.y < inner.center().y - 1.0) == has_vectors {
+            true => Side::Above,
+            false => Side::Below,
         };
     }
     layout
@@ -82,11 +128,7 @@ fn sunflower(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
     let (wide, high) = (area.width.min(area.height * 1.6), area.height);
     let high = high.min(wide * 1.2);
     let spaced = (0.26 * (wide * high / count).sqrt()).min(0.33 * high.min(wide) / count.sqrt());
-    // Either every node has room for its name, or all are dots.
-    let radius = match spaced >= pen.unit * 0.9 && count < 100.0 {
-        true => spaced.min(1.5 * pen.unit),
-        false => spaced.clamp(1.2, pen.unit * DOT),
-    };
+    let radius = spaced.clamp(1.2, pen.unit * DOT);
     let (wide, high) = (wide / 2.0 - radius - 2.0, high / 2.0 - radius - 2.0);
     let place = |index: usize| {
         let distance = ((index as f32 + 0.5) / count).sqrt();
@@ -110,16 +152,10 @@ fn arrows(edges: &[(Point, Point)], head: f32, stroke: Stroke, pen: &mut Pen) {
     pen.list.arrows(heads, head, stroke.paint);
 }
 
-fn tree(spread: &Spread, layout: &ClusterLayout, are_dots: bool, pen: &mut Pen) {
+fn tree(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
     let (all, nodes) = (&spread.tree.infections, layout.spots.len());
     let drawn = if nodes > ARROWS_MAX { FRESH_MAX } else { nodes };
     let latest = &all[all.len().saturating_sub(drawn)..];
-    if nodes <= RING_NODES as usize {
-        for (from, to) in latest.iter().filter_map(|one| edge(spread, layout, one)) {
-            pen.arrow(&[from, to], Stroke::new(UPDATE, 1.8).faded(0.6));
-        }
-        return;
-    }
     let period = spread.period.as_secs_f64();
     let age = |one: &Infection| (spread.now.since(one.at).as_secs_f64() / period) as f32;
     let lasting = (nodes <= ARROWS_MAX).then_some((f32::INFINITY, 1.0, 0.28));
@@ -132,7 +168,7 @@ fn tree(spread: &Spread, layout: &ClusterLayout, are_dots: bool, pen: &mut Pen) 
         let thinning = if nodes > ARROWS_MAX { 0.6 } else { 1.0 };
         let stroke = Stroke::new(UPDATE, width * thinning).faded(opacity);
         arrows(&edges, (layout.radius * 0.9).clamp(5.0, 9.0), stroke, pen);
-        if are_dots && younger < 0.0 && !spread.is_rumour && !spread.can_overwrite {
+        if younger < 0.0 && !spread.is_rumour && !spread.can_overwrite {
             let fresh = all.iter().rev().take_while(|one| age(one) <= oldest);
             let centers = fresh.map(|one| layout.spots[one.node.index()].center);
             pen.list
@@ -152,11 +188,11 @@ fn chain(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
 /// Among dots, a message that brings the update draws its arrow as it flies.
 fn trails(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
     let updates = cluster.messages.iter().filter(|one| one.tone == UPDATE);
-    let trails = updates.take(FRESH_MAX).filter_map(|one| {
+    let trails = updates.filter_map(|one| {
         let (from, to) = layout.route(one.from, one.to)?;
         Some((from, from.toward(to, one.progress.max(0.05))))
     });
-    let stroke = Stroke::new(UPDATE, 1.3);
+    let stroke = Stroke::new(UPDATE, 1.1).faded(0.8);
     arrows(&trails.collect::<Vec<_>>(), 7.0, stroke, pen);
 }
 

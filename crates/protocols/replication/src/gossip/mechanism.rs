@@ -178,6 +178,12 @@ impl Spread {
         format!("{} of {}", grouped(informed.into()), grouped(live.into()))
     }
 
+    /// Whether a crowd picks out the nodes that have just been told. Where nodes have further
+    /// states, that colour would hide them.
+    fn darkens_fresh_nodes(&self) -> bool {
+        !self.is_rumour && !self.can_overwrite
+    }
+
     fn hops(&self) -> String {
         match self.tree.depth() {
             1 => "1 hop".to_owned(),
@@ -234,12 +240,14 @@ impl Spread {
         pen.reserve(row);
         let (informed, uninformed) = node_tones(cluster.nodes.len() as u32);
         let has_timers = !cluster.timer_name.is_empty();
+        let has_fresh = informed != UPDATE && self.darkens_fresh_nodes();
         let keys = [
             (true, Key::Dot(informed), "informed"),
             (self.is_rumour, Key::Dot(SPREADING), "spreading"),
             (self.can_overwrite, Key::Dot(OVERWRITTEN), "overwritten"),
             (true, Key::Hollow, "not yet"),
             (true, Key::Line(edge), "who told whom"),
+            (has_fresh, Key::Dot(UPDATE), "just told"),
             (has_chain, Key::Line(chain), "longest chain"),
             (!has_timers, Key::Origin, "origin"),
             (true, Key::Message(UPDATE), "update"),

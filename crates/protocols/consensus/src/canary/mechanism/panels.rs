@@ -62,7 +62,11 @@ fn rows(rollout: &Rollout, rect: Rect, titles: &[&str], pen: &mut Pen) -> Vec<Re
 /// A bar for the share that goes to v2, over the latest requests, the newest on the left.
 fn traffic(rollout: &Rollout, rect: Rect, pen: &mut Pen) {
     let unit = pen.unit;
-    let titles = ["Traffic to v2, and the latest requests", "Traffic to v2"];
+    let titles = [
+        "Traffic to the new model, v2 (dots: requests)",
+        "Traffic to the new model, v2",
+        "Traffic to v2",
+    ];
     for (row, member) in rows(rollout, rect, &titles, pen)
         .iter()
         .zip(&rollout.members)

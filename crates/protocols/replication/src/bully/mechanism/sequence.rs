@@ -35,7 +35,7 @@ pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, 
     let x = |node: NodeId| lanes.x + (node.0 as f32 + 0.5) * lanes.width / count;
 
     let (title, y) = (pen.small(Tone::Ink).bold(), header.center().y);
-    let wordings = ["Latest election", "Election"];
+    let wordings = ["Latest election", "Node"];
     pen.text_within(
         &wordings,
         Point::new(header.x, y),

@@ -13,11 +13,11 @@ use crate::gossip::tree::Infection;
 /// Up to this many nodes the whole tree stays visible. In a larger cluster an arrow fades within a
 /// round.
 const ARROWS_MAX: usize = 100;
-/// The most of those fading arrows that are drawn, the latest.
-const FRESH_MAX: usize = 40;
+/// How many of those fading arrows are drawn for each unit of height, the latest.
+const FRESH_PER_UNIT: f32 = 1.4;
 /// In a crowd, about this many messages of each kind are drawn at most.
 const MESSAGES_MAX: usize = 24;
-/// The largest radius of a node without a name, in units.
+/// The largest radius of a dot, in units.
 const DOT: f32 = 0.6;
 /// The turn from one seed of a sunflower to the next.
 const GOLDEN_TURN: f32 = 0.381_966;
@@ -154,7 +154,8 @@ fn arrows(edges: &[(Point, Point)], head: f32, stroke: Stroke, pen: &mut Pen) {
 
 fn tree(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
     let (all, nodes) = (&spread.tree.infections, layout.spots.len());
-    let drawn = if nodes > ARROWS_MAX { FRESH_MAX } else { nodes };
+    let fresh = (layout.area.height / pen.unit * FRESH_PER_UNIT) as usize;
+    let drawn = if nodes > ARROWS_MAX { fresh } else { nodes };
     let latest = &all[all.len().saturating_sub(drawn)..];
     let period = spread.period.as_secs_f64();
     let age = |one: &Infection| (spread.now.since(one.at).as_secs_f64() / period) as f32;
@@ -168,7 +169,7 @@ fn tree(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
         let thinning = if nodes > ARROWS_MAX { 0.6 } else { 1.0 };
         let stroke = Stroke::new(UPDATE, width * thinning).faded(opacity);
         arrows(&edges, (layout.radius * 0.9).clamp(5.0, 9.0), stroke, pen);
-        if younger < 0.0 && !spread.is_rumour && !spread.can_overwrite {
+        if younger < 0.0 && spread.darkens_fresh_nodes() {
             let fresh = all.iter().rev().take_while(|one| age(one) <= oldest);
             let centers = fresh.map(|one| layout.spots[one.node.index()].center);
             pen.list

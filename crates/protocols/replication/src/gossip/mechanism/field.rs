@@ -1,0 +1,213 @@
+//! The nodes in their places, over arrows that show who first informed whom.
+
+use std::borrow::Cow;
+
+use faultline_view::display::{Dash, Point, Rect, Stroke};
+use faultline_view::mechanism::{ClusterLayout, Pen, Side};
+use faultline_view::{Tone, Topology};
+
+use super::cluster::DETAILED_NODES;
+use super::{RING_NODES, Spread, UPDATE};
+use crate::gossip::tree::Infection;
+
+/// Up to this many nodes the whole tree stays visible. In a larger cluster an arrow fades within a
+/// round.
+const ARROWS_MAX: usize = 100;
+/// How many of those fading arrows are drawn for each unit of height, the latest.
+const FRESH_PER_UNIT: f32 = 1.4;
+/// In a crowd, about this many messages of each kind are drawn at most.
+const MESSAGES_MAX: usize = 24;
+/// The largest radius of a dot, in units.
+const DOT: f32 = 0.6;
+/// The turn from one seed of a sunflower to the next.
+const GOLDEN_TURN: f32 = 0.381_966;
+/// An arrow's age in rounds up to which it has this width and opacity.
+const FADING: [(f32, f32, f32); 3] = [(0.25, 2.0, 0.9), (0.6, 1.5, 0.55), (1.0, 1.2, 0.3)];
+
+pub(super) fn paint(
+    spread: &Spread,
+    cluster: &Topology,
+    has_chain: bool,
+    area: Rect,
+    pen: &mut Pen,
+) {
+    if cluster.nodes.len() <= RING_NODES as usize {
+        let layout = ring(cluster, area, pen);
+        let all = spread.tree.infections.iter();
+        for (from, to) in all.filter_map(|one| edge(spread, &layout, one)) {
+            pen.arrow(&[from, to], Stroke::new(UPDATE, 2.0).faded(0.6));
+        }
+        if cluster.nodes.len() > DETAILED_NODES as usize {
+            origin(spread, &layout, pen);
+        }
+        return layout.paint(cluster, pen);
+    }
+    let (layout, thinned) = (sunflower(cluster, area, pen), thinned(cluster));
+    layout.paint(&thinned, pen);
+    trails(&thinned, &layout, pen);
+    tree(spread, &layout, pen);
+    if has_chain {
+        chain(spread, &layout, pen);
+    }
+    cut_off(cluster, &layout, pen);
+    origin(spread, &layout, pen);
+}
+
+/// One in how many messages is drawn, of those that bring the update and of the others. These are
+/// powers of two, so that a message stays in the sample while the traffic varies.
+pub(super) fn strides(cluster: &Topology) -> [u32; 2] {
+    if cluster.nodes.len() <= RING_NODES as usize {
+        return [1, 1];
+    }
+    let updates = cluster
+        .messages
+        .iter()
+        .filter(|one| one.tone == UPDATE)
+        .count();
+    let counts = [updates, cluster.messages.len() - updates];
+    counts.map(|count| count.div_ceil(MESSAGES_MAX).next_power_of_two() as u32)
+}
+
+/// Samples the two kinds of messages apart, or the few that matter would vanish among the rest.
+fn thinned(cluster: &Topology) -> Cow<'_, Topology> {
+    let strides = strides(cluster);
+    if strides == [1, 1] {
+        return Cow::Borrowed(cluster);
+    }
+    let sample = cluster.messages.iter().filter(|one| {
+        let stride = strides[usize::from(one.tone != UPDATE)];
+        one.number.wrapping_add(one.from).is_multiple_of(stride)
+    });
+    Cow::Owned(Topology {
+        nodes: cluster.nodes.clone(),
+        messages: sample.cloned().collect(),
+        losses: cluster.losses.clone(),
+        sides: cluster.sides.clone(),
+        ..Topology::default()
+    })
+}
+
+fn origin(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
+    let origin = spread.tree.infections.first();
+    let center = origin.map(|one| layout.spots[one.node.index()].center);
+    let edge = Some(Stroke::new(Tone::Ink, 1.8));
+    pen.list
+        .circles(center, layout.radius * 1.1 + 2.5, None, edge);
+}
+
+fn ring(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+    let (count, unit) = (cluster.nodes.len() as f32, pen.unit);
+    let radius = area.height.min(area.width) * 0.75 / (count.max(6.0) + 3.0);
+    let radius = radius.clamp(0.75 * unit, 2.0 * unit);
+    let has_vectors = cluster.nodes.len() <= DETAILED_NODES as usize;
+    let inner = match has_vectors {
+        true => area.inset((radius * 1.3).max(2.9 * unit), radius * 1.3 + 1.4 * unit),
+        false => area.inset(radius * 1.3, radius * 1.3),
+    };
+    let across = inner.width.min(inner.height * 1.7) / 2.0;
+    let place = |index: usize| {
+        let on_circle = Point::default().at_turn(1.0, index as f32 / count);
+        let (x, y) = (on_circle.x * across, on_circle.y * inner.height / 2.0);
+        inner.center().moved(x, y)
+    };
+    let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();
+    let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+    // Only version vectors have room outside the ring.
+    for spot in &mut layout.spots {
+        spot.side = match (spot.center.y < inner.center().y - 1.0) == has_vectors {
+            true => Side::Above,
+            false => Side::Below,
+        };
+    }
+    layout
+}
+
+/// Spreads any number of nodes evenly over an ellipse, with node 1 in the middle.
+fn sunflower(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+    let count = cluster.nodes.len() as f32;
+    let (wide, high) = (area.width.min(area.height * 1.6), area.height);
+    let high = high.min(wide * 1.2);
+    let spaced = (0.26 * (wide * high / count).sqrt()).min(0.33 * high.min(wide) / count.sqrt());
+    let radius = spaced.clamp(1.2, pen.unit * DOT);
+    let (wide, high) = (wide / 2.0 - radius - 2.0, high / 2.0 - radius - 2.0);
+    let place = |index: usize| {
+        let distance = ((index as f32 + 0.5) / count).sqrt();
+        let offset = Point::default().at_turn(distance, (index as f32 * GOLDEN_TURN) % 1.0);
+        area.center().moved(offset.x * wide, offset.y * high)
+    };
+    let places: Vec<Point> = (0..cluster.nodes.len()).map(place).collect();
+    ClusterLayout::at(cluster, pen, area, &places, radius)
+}
+
+/// The way from a node's informant to the node.
+fn edge(spread: &Spread, layout: &ClusterLayout, one: &Infection) -> Option<(Point, Point)> {
+    let (from, to) = layout.route(spread.tree.parent(one)?.node.0, one.node.0)?;
+    Some((from, to.along(to.direction_to(from), layout.radius * 0.25)))
+}
+
+fn arrows(edges: &[(Point, Point)], head: f32, stroke: Stroke, pen: &mut Pen) {
+    let shaft = |&(from, to): &(Point, Point)| (from, to.along(to.direction_to(from), head * 0.8));
+    pen.list.segments(edges.iter().map(shaft), stroke);
+    let heads = edges.iter().map(|&(from, to)| (to, from.direction_to(to)));
+    pen.list.arrows(heads, head, stroke.paint);
+}
+
+fn tree(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
+    let (all, nodes) = (&spread.tree.infections, layout.spots.len());
+    let fresh = (layout.area.height / pen.unit * FRESH_PER_UNIT) as usize;
+    let drawn = if nodes > ARROWS_MAX { fresh } else { nodes };
+    let latest = &all[all.len().saturating_sub(drawn)..];
+    let period = spread.period.as_secs_f64();
+    let age = |one: &Infection| (spread.now.since(one.at).as_secs_f64() / period) as f32;
+    let lasting = (nodes <= ARROWS_MAX).then_some((f32::INFINITY, 1.0, 0.28));
+    let (mut edges, mut younger) = (Vec::with_capacity(latest.len()), -1.0);
+    for (oldest, width, opacity) in FADING.into_iter().chain(lasting) {
+        let of_age = |one: &&Infection| younger < age(one) && age(one) <= oldest;
+        edges.clear();
+        let infections = latest.iter().filter(of_age);
+        edges.extend(infections.filter_map(|one| edge(spread, layout, one)));
+        let thinning = if nodes > ARROWS_MAX { 0.6 } else { 1.0 };
+        let stroke = Stroke::new(UPDATE, width * thinning).faded(opacity);
+        arrows(&edges, (layout.radius * 0.9).clamp(5.0, 9.0), stroke, pen);
+        if younger < 0.0 && spread.darkens_fresh_nodes() {
+            let fresh = all.iter().rev().take_while(|one| age(one) <= oldest);
+            let centers = fresh.map(|one| layout.spots[one.node.index()].center);
+            pen.list
+                .circles(centers, layout.radius, Some(UPDATE.into()), None);
+        }
+        younger = oldest;
+    }
+}
+
+fn chain(spread: &Spread, layout: &ClusterLayout, pen: &mut Pen) {
+    let infections = spread.tree.longest_chain();
+    let edges = infections.filter_map(|place| edge(spread, layout, &spread.tree.infections[place]));
+    let stroke = Stroke::new(Tone::Ink, 1.2).faded(0.75);
+    arrows(&edges.collect::<Vec<_>>(), 7.0, stroke, pen);
+}
+
+/// Among dots, a message that brings the update draws its arrow as it flies.
+fn trails(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
+    let updates = cluster.messages.iter().filter(|one| one.tone == UPDATE);
+    let trails = updates.filter_map(|one| {
+        let (from, to) = layout.route(one.from, one.to)?;
+        Some((from, from.toward(to, one.progress.max(0.05))))
+    });
+    let stroke = Stroke::new(UPDATE, 1.1).faded(0.8);
+    arrows(&trails.collect::<Vec<_>>(), 7.0, stroke, pen);
+}
+
+/// Circles the nodes that a partition separates from the largest side: in a crowd, there is seldom
+/// a straight line between the sides.
+fn cut_off(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
+    let sides = &cluster.sides;
+    let mut sizes = vec![0_u32; sides.iter().max().map_or(0, |last| *last as usize + 1)];
+    sides.iter().for_each(|side| sizes[*side as usize] += 1);
+    let largest = (0..sizes.len()).max_by_key(|side| sizes[*side]);
+    let spots = sides.iter().zip(&layout.spots);
+    let apart = spots.filter(|(side, _)| Some(**side as usize) != largest);
+    let stroke = Stroke::new(Tone::Bad, 1.5).dashed(Dash::Dotted);
+    let centers = apart.map(|(_, spot)| spot.center);
+    pen.list
+        .circles(centers, layout.radius * 1.2 + 1.5, None, Some(stroke));
+}

@@ -4,27 +4,30 @@
 mod client;
 mod console;
 mod driver;
+mod mechanism;
 mod picture;
+mod playground;
 mod process;
 
 use std::fmt::Write;
+use std::rc::Rc;
 
 use faultline_linearizability::Model;
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::{excerpt, grouped};
 use faultline_runtime::{
-    CommandError, CommandSpec, Curve, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene,
-    System, SystemInfo, Values, metrics,
+    CommandError, CommandSpec, Curve, Interest, Lab, Latest, NodeState, OwnCommand, ReadCommand,
+    Scene, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
 use faultline_sim::{
-    Fault, FaultKind, Latency, Link, Monitor, Network, NodeId, Span, Status, Time, World,
+    Fault, FaultKind, Flight, Latency, Link, Monitor, Network, NodeId, Span, Status, Time, World,
 };
 use faultline_view::{Label, View};
 
 use client::{Kind, Request};
-use process::{Ask, CLIENT, KEY, Node, Scenario, Settings, Versioned};
+use process::{Ask, CLIENT, KEY, Message, Node, Scenario, Settings, Versioned};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -62,6 +65,7 @@ pub static INFO: SystemInfo = SystemInfo {
     }),
     store: Some(Model::Register),
     guide: console::GUIDE,
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<Quorum>()
 };
 
@@ -94,6 +98,9 @@ pub struct Quorum {
     down: Vec<NodeId>,
     /// The counters of reads and writes that were answered, at the last look.
     seen: [u64; 2],
+    /// The last write and the last read that were answered or have failed.
+    last_write: Option<Rc<Request>>,
+    last_read: Option<Rc<Request>>,
 }
 
 /// What the nodes' disks hold.
@@ -249,6 +256,8 @@ impl System for Quorum {
             crashes: Latest::default(),
             down: Vec::new(),
             seen: [0; 2],
+            last_write: None,
+            last_read: None,
         };
         let initial = Versioned::initial().version;
         system.acknowledged.record(Time::ZERO, initial);
@@ -311,6 +320,14 @@ impl System for Quorum {
 
     fn observe(&mut self, world: &World<Node>) {
         self.observe_crashes(world);
+        if let Node::Client(client) = world.node(CLIENT)
+            && let Some(request) = &client.decided
+        {
+            match request.kind {
+                Kind::Read => self.last_read = Some(Rc::clone(request)),
+                Kind::Write(_) => self.last_write = Some(Rc::clone(request)),
+            }
+        }
         let now = world.now();
         let answered = ["reads_ok", "writes_ok"].map(|name| world.counter(name));
         let mut stale = self.stale_reads.max();
@@ -366,6 +383,10 @@ impl System for Quorum {
 
     fn view(run: &Scene<Self>) -> View {
         picture::view(run)
+    }
+
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
     }
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {

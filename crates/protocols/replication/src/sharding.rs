@@ -6,9 +6,11 @@ mod console;
 mod hash_quality;
 mod hasher;
 pub mod hashing;
+mod mechanism;
 mod moves;
 mod picture;
 mod placement;
+mod playground;
 mod process;
 mod store;
 pub mod strategies;
@@ -22,20 +24,22 @@ use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::{excerpt, grouped, listed};
 use faultline_runtime::{
-    CommandError, CommandSpec, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
-    System, SystemInfo, Values, metrics,
+    CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
+    Scene, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{FaultKind, Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
 use client::LookUp;
 use hash_quality::{chi_square, chi_square_limit};
 use hasher::{GET_NODE, Hasher};
 use hashing::Strategy;
-use moves::{change_text, holders, stores};
-use placement::{Keyspace, Placement, RENDEZVOUS_MAX, STORES_MAX, StoreId};
-use process::{CLIENT, Command, HashBy, Node, Planned, Settings};
+use moves::{holders, stores};
+use placement::{
+    EQUAL_WEIGHTS, Edit, Keyspace, Placement, RENDEZVOUS_MAX, STORES_MAX, StoreId, WEIGHT_MAX,
+};
+use process::{CLIENT, Command, HashBy, Message, Node, Planned, Settings};
 use theory::{Share, expected_moves};
 
 pub use moves::Sharding;
@@ -62,6 +66,12 @@ pub static INFO: SystemInfo = SystemInfo {
             label: "Look up a key",
             help: "The client asks the node where the key must live; any text of up to 64 \
                    characters.",
+        },
+        CommandSpec {
+            usage: "weight <node> <factor>",
+            label: "Weight a node",
+            help: "The node gets from 1 to 8 times as many virtual nodes, and so a larger share of \
+                   the ring.",
         },
     ],
     charts: &[
@@ -90,6 +100,7 @@ pub static INFO: SystemInfo = SystemInfo {
         start: Lab::start_with::<Sharding>,
     }),
     guide: console::GUIDE,
+    playground: playground::PLAYGROUND,
     ..SystemInfo::of::<Sharding>()
 };
 
@@ -122,7 +133,7 @@ fn loads(run: &Scene<Sharding>) -> Vec<(Label, u32)> {
 fn max_over_mean(run: &Scene<Sharding>) -> f64 {
     let most = loads(run).into_iter().map(|(_, keys)| keys).max();
     let members = run.system.nodes().members.len() as f64;
-    f64::from(most.unwrap_or(0)) * members / f64::from(run.config().count())
+    f64::from(most.unwrap_or(0)) * members / run.system.nodes().copy_count() as f64
 }
 
 /// How far the load of the members is from equal shares.
@@ -132,19 +143,34 @@ fn unevenness(run: &Scene<Sharding>) -> f64 {
     chi_square(&nodes.members.iter().map(load).collect::<Vec<_>>())
 }
 
-/// The share of keys that has moved since the last change.
+/// The share of keys that has moved since the last change; with replicas, the share of copies.
 fn moved(run: &Scene<Sharding>) -> Share {
     Share {
         part: run.system.moved as u64,
-        whole: run.config().count().into(),
+        whole: run.system.nodes().copy_count() as u64,
     }
 }
 
-/// The share of keys that theory expects the last change to move; none for a learner's router.
+/// The share of keys that theory expects the last change to move; none for a learner's router,
+/// or with replicas.
 fn expected(run: &Scene<Sharding>) -> Option<Share> {
-    let before = &run.system.change.as_ref()?.before.members;
-    let after = &run.system.nodes().members;
-    Some(expected_moves(run.config().strategy?, before, after))
+    let (change, after) = (run.system.change.as_ref()?, run.system.nodes());
+    let (strategy, before) = (run.config().strategy?, &*change.before);
+    if run.config().settings.replicas > 1 {
+        return None;
+    }
+    if before.weights == EQUAL_WEIGHTS && after.weights == EQUAL_WEIGHTS {
+        return Some(expected_moves(strategy, &before.members, &after.members));
+    }
+    // On a weighted ring, exactly the keys move that the changed node gains or loses.
+    let [(old, old_total), (new, new_total)] = [before, after].map(|nodes| {
+        let weight = |node| u64::from(nodes.weight(node));
+        (weight(change.node), StoreId::all().map(weight).sum::<u64>())
+    });
+    Some(Share {
+        part: (old * new_total).abs_diff(new * old_total),
+        whole: old_total * new_total,
+    })
 }
 
 fn build(values: &Values, seed: u64, hasher: Hasher) -> (Sharding, World<Node>) {
@@ -266,13 +292,13 @@ impl System for Sharding {
     /// The planned change.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let settings = Settings::read(values);
-        let (node, joins) = match settings.change {
-            Planned::Add => (StoreId(settings.nodes as u8), true),
-            Planned::Remove => (StoreId(settings.nodes as u8 - 1), false),
+        let (node, edit) = match settings.change {
+            Planned::Add => (StoreId(settings.nodes as u8), Edit::Join),
+            Planned::Remove => (StoreId(settings.nodes as u8 - 1), Edit::Leave),
             Planned::None => return Vec::new(),
         };
-        let planned = OwnCommand::new(change_text(node, joins), move |run: &mut Scene<Self>| {
-            let done = change(run, node, joins);
+        let planned = OwnCommand::new(edit.command(node), move |run: &mut Scene<Self>| {
+            let done = change(run, node, edit);
             // If it is refused, the run has nothing more to wait for.
             run.system.awaits_change &= done.is_ok();
             done
@@ -306,12 +332,11 @@ impl System for Sharding {
         let nodes = names.0.len() - 1;
         Some(match words.verb() {
             "add" if words.rest().is_empty() => Ok(OwnCommand::new("add", add_any)),
-            "add" => {
-                read_node(words, "add [node]", nodes + 1).map(|node| change_command(node, true))
-            }
-            "remove" => {
-                read_node(words, "remove <node>", nodes).map(|node| change_command(node, false))
-            }
+            "add" => read_node(words, "add [node]", nodes + 1)
+                .map(|node| change_command(node, Edit::Join)),
+            "remove" => read_node(words, "remove <node>", nodes)
+                .map(|node| change_command(node, Edit::Leave)),
+            "weight" => read_weight(words, nodes),
             "lookup" => read_key(words).map(|key| {
                 OwnCommand::new(format!("lookup {key}"), move |run: &mut Scene<Self>| {
                     nodes_at_client(run)?;
@@ -352,6 +377,10 @@ impl System for Sharding {
         picture::view(run)
     }
 
+    fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {
+        mechanism::interest(run, flight)
+    }
+
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         let disk = run.disk(id);
         match run.node(id) {
@@ -386,7 +415,7 @@ impl System for Sharding {
     /// What the guide's program prints, with the figures of this run.
     fn text(run: &Scene<Self>) -> String {
         let (system, strategy) = (&run.system, run.config().strategy);
-        let (moved, keys) = (system.moved, run.config().count() as usize);
+        let (moved, keys) = (system.moved, system.nodes().copy_count());
         let (title, hashing) = match strategy {
             None => ("YOUR_ROUTER", ""),
             Some(Strategy::Modulo) => ("MODULO", ""),
@@ -403,7 +432,11 @@ impl System for Sharding {
         };
         let (before, change) = match &system.change {
             Some(change) => {
-                let verb = if change.joins { "Adding" } else { "Removing" };
+                let verb = match change.edit {
+                    Edit::Join => "Adding",
+                    Edit::Leave => "Removing",
+                    Edit::Weigh(_) => "Reweighting",
+                };
                 let name = change.node.long_name();
                 (&*change.before, format!("{verb} '{name}'"))
             }
@@ -415,9 +448,10 @@ impl System for Sharding {
         };
         let cells = |part: usize, cell: &str| cell.repeat(part * BAR_CELLS / keys);
         let bar = cells(moved, "▓") + &cells(keys - moved, "░");
+        let count = run.config().count();
         let mut out = format!(
             "🧪 Testing Strategy: {title}\n\
-             Generating {keys} keys...\n\
+             Generating {count} keys...\n\
              Phase 1: Keys distributed across {before}.\n\
              Phase 2: {change}...\n\
              \n\
@@ -435,7 +469,7 @@ impl System for Sharding {
                 out,
                 "Still moving: {left}/{keys} keys are not with their owner yet"
             ),
-            (lost, _) => writeln!(out, "Lost:         {lost}/{keys} keys are on no node"),
+            (lost, _) => writeln!(out, "Lost:         {lost}/{count} keys are on no node"),
         };
         if let Some((asked, owner)) = asked(run) {
             let _ = writeln!(out, "Key '{}' maps to {}", asked.key, owner.long_name());
@@ -455,23 +489,23 @@ fn nodes_at_client(run: &Scene<Sharding>) -> Result<Rc<Placement>, CommandError>
     Ok(Rc::clone(&cluster.nodes))
 }
 
-/// A node joins or leaves; one that is new is started first.
-fn change(run: &mut Scene<Sharding>, node: StoreId, joins: bool) -> Result<(), CommandError> {
+/// Changes the list of nodes; a node that is new is started first.
+fn change(run: &mut Scene<Sharding>, node: StoreId, edit: Edit) -> Result<(), CommandError> {
     let nodes = nodes_at_client(run)?;
-    nodes.changed(node, joins).map_err(CommandError)?;
+    nodes.changed(node, edit).map_err(CommandError)?;
     while run.node_count() <= node.node().0 {
         run.world.spawn();
     }
-    let command = match joins {
-        true => Command::Add { node },
-        false => Command::Remove { node },
+    let command = match edit {
+        Edit::Join => Command::Add { node },
+        Edit::Leave => Command::Remove { node },
+        Edit::Weigh(weight) => Command::Weigh { node, weight },
     };
     run.ask(CLIENT, command)
 }
 
-fn change_command(node: StoreId, joins: bool) -> OwnCommand<Sharding> {
-    let text = change_text(node, joins);
-    OwnCommand::new(text, move |run| change(run, node, joins))
+fn change_command(node: StoreId, edit: Edit) -> OwnCommand<Sharding> {
+    OwnCommand::new(edit.command(node), move |run| change(run, node, edit))
 }
 
 /// The first node joins that is no member.
@@ -483,12 +517,28 @@ fn add_any(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
             "there are {STORES_MAX} nodes already, the most allowed"
         ))
     };
-    change(run, free.ok_or_else(full)?, true)
+    change(run, free.ok_or_else(full)?, Edit::Join)
 }
 
 /// Reads one of so many storage nodes.
 fn read_node(words: &Words, usage: &str, nodes: usize) -> Result<StoreId, CommandError> {
     let [given] = words.arguments(usage)?;
+    node_named(given, nodes)
+}
+
+fn read_weight(words: &Words, nodes: usize) -> Result<OwnCommand<Sharding>, CommandError> {
+    let [node, factor] = words.arguments("weight <node> <factor>")?;
+    let node = node_named(node, nodes)?;
+    match factor.parse() {
+        Ok(weight @ 1..=WEIGHT_MAX) => Ok(change_command(node, Edit::Weigh(weight))),
+        _ => Err(CommandError(format!(
+            "'{}' is not a weight; use a whole number from 1 to {WEIGHT_MAX}",
+            excerpt(factor)
+        ))),
+    }
+}
+
+fn node_named(given: &str, nodes: usize) -> Result<StoreId, CommandError> {
     let names = StoreId::all().take(nodes);
     let names: Vec<Label> = names.map(|node| node.to_string().into()).collect();
     let node = Names(&names).node(given)?;

@@ -1,21 +1,19 @@
-//! What there is to see: which nodes have the new value and which answer a read, client and nodes,
-//! and the last operations.
+//! What there is to see: which nodes have the new value and which answer a read, and the last
+//! operations.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{series, steps, table};
-use faultline_runtime::text::{grouped, listed, shortened};
-use faultline_runtime::{Scene, on_circle, topology};
-use faultline_sim::{Flight, NodeId, Status};
+use faultline_runtime::text::{grouped, listed};
+use faultline_sim::{NodeId, Status};
 use faultline_view::picture::*;
-use faultline_view::{
-    Column, Label, Panel, Table, Tone, Topology, TopologyCell, TopologyNode, View,
-};
+use faultline_view::{Column, Label, Panel, Table, Tone, View};
 
-use super::Quorum;
 use super::client::{Kind, Request};
-use super::process::{CLIENT, Message, Node, Settings, Versioned};
+use super::process::{CLIENT, Versioned};
+use super::{Quorum, mechanism};
 
 /// Operations that are shown, the latest.
 const OPERATION_ROWS: usize = 8;
@@ -23,13 +21,6 @@ const OPERATION_ROWS: usize = 8;
 const READS_SHOWN: usize = 12;
 /// Up to so many nodes each has a box of its own.
 const BOXES_MAX: u32 = 7;
-/// Up to so many nodes stand in a row beneath the client.
-const ROW_MAX: u32 = 5;
-/// How far the row's middle of a node reaches to either side, and how much higher its ends are.
-const ROW_WIDTH: f32 = 0.62;
-const ROW_RISE: f32 = 0.7;
-/// Characters of a value that stand beneath a node.
-const VALUE_CHARS_SHOWN: usize = 12;
 /// Nodes that replied are named up to so many.
 const REPLIES_LISTED_MAX: u32 = 4;
 
@@ -48,7 +39,8 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
             text("answers the read"),
         ]),
         stage: stage(run),
-        cluster: cluster_of(run),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         panels: vec![
             Panel::Table(quorums(run)),
             operations(run),
@@ -135,7 +127,7 @@ fn stage(run: &Scene<Quorum>) -> Picture {
     Picture::new(column(blocks).gap(0.6))
 }
 
-fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
+pub(super) fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
     let held = &run.disk(id).held;
     held.version > 0 && held.version >= run.system.known()
 }
@@ -177,98 +169,6 @@ fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Blo
         .node(run.name(id))
         .wide(1.0)
         .high(1.0)
-}
-
-/// A copy's tone: as new as what anybody has heard of, or behind it.
-fn tone(run: &Scene<Quorum>, held: &Versioned) -> Tone {
-    match held.version >= run.system.known() {
-        true => Tone::Ok,
-        false => Tone::Bad,
-    }
-}
-
-/// The client stands above its nodes, which hang in a row; or amid many, on a circle.
-fn place(id: NodeId, count: u32) -> (f32, f32) {
-    if id == CLIENT {
-        return (0.5, if count <= ROW_MAX { 0.0 } else { 0.5 });
-    }
-    let position = id.0 - 1;
-    if count > ROW_MAX {
-        return on_circle(f64::from(position) / f64::from(count));
-    }
-    let x = (position as f32 + 0.5) / count as f32;
-    // The outer ones hang higher, so that all are about as far from the client.
-    let aside = 2.0 * x - 1.0;
-    (0.5 + aside * ROW_WIDTH, 1.0 - ROW_RISE * aside * aside)
-}
-
-fn cluster_of(run: &Scene<Quorum>) -> Topology {
-    let Settings { n, r, w, .. } = *run.config();
-    let latest = match run.node(CLIENT) {
-        Node::Client(client) => client.latest(),
-        Node::Store => None,
-    };
-    let client = match latest {
-        None => format!("client, R {r} W {w}"),
-        Some(one) => {
-            let count = one.replies.len().min(one.needed as usize);
-            let replies = format!("{count} of {}", one.needed);
-            match &one.kind {
-                Kind::Read => format!("reads, {replies}"),
-                Kind::Write(new) => format!("writes v{}, {replies}", new.version),
-            }
-        }
-    };
-    // What a node did for the latest request: in its quorum, too late for it, or nothing yet.
-    let part = |id| match latest.map(|one| (&one.kind, one.in_time(id))) {
-        Some((_, Some(false))) => "late",
-        Some((Kind::Read, Some(true))) => "read",
-        Some((Kind::Write(_), Some(true))) => "stored",
-        _ => "",
-    };
-    let node = |id: NodeId| {
-        let place = Some(place(id, n));
-        if id == CLIENT {
-            return Some(TopologyNode {
-                label: "C".into(),
-                caption: client.as_str().into(),
-                tone: Tone::Ink,
-                place,
-                ..TopologyNode::default()
-            });
-        }
-        let held = &run.disk(id).held;
-        let caption = match held.version {
-            0 => "empty".into(),
-            _ => shortened(&held.value, VALUE_CHARS_SHOWN),
-        };
-        let tone = tone(run, held);
-        let version = TopologyCell {
-            label: format!("v{}", held.version).into(),
-            tone,
-            solid: tone == Tone::Ok,
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            state: part(id).into(),
-            caption: caption.into(),
-            cells: vec![version],
-            tone,
-            place,
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Write { .. } | Message::Repair { .. } | Message::Hint { .. } => Tone::Accent,
-        // A reply that says something old is what makes a read stale.
-        Message::ReadReply { held, .. } => tone(run, held),
-        Message::WriteReply { .. } | Message::HintReply { .. } => Tone::Ok,
-        Message::Read { .. } => Tone::Series(0),
-    };
-    let mut picture = topology(run, &run.names, Label::default(), node, message);
-    // Nodes do not speak to each other.
-    picture.links.retain(|link| link.a == CLIENT.0);
-    picture
 }
 
 /// The last operations, the latest first.

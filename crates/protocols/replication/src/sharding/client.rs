@@ -1,21 +1,23 @@
 //! The client: it keeps the list of nodes, announces it until everyone knows, and looks keys up.
 
 use faultline_runtime::traffic::{Answer, Calls};
-use faultline_sim::{NodeId, Outbox, Span, TimerId};
+use faultline_sim::{NodeId, Outbox, Span, Time, TimerId};
 
-use super::placement::{Key, KeyId, StoreId};
+use super::placement::{Edit, Key, KeyId, StoreId};
 use super::process::{Cluster, Message, Node, Timer, ask, write};
 
 /// How long it waits for an answer before it counts the look-up as unanswered.
 const ANSWER_TIMEOUT: Span = Span::from_millis(500);
 /// How often an announcement is repeated to nodes that have not acknowledged it.
 const ANNOUNCE_EVERY: Span = Span::from_millis(100);
+/// How long the stage follows one of the client's own look-ups, and one that a user asked for.
+const FOLLOWED_FOR: [Span; 2] = [Span::from_millis(500), Span::from_secs(10)];
 
-/// A look-up that a user asked for.
+/// A look-up that is shown.
 #[derive(Clone, Debug)]
 pub struct LookUp {
     pub key: Key,
-    request: u32,
+    pub request: u32,
     /// Whether the key was there; none while there is no answer.
     pub found: Option<bool>,
 }
@@ -31,6 +33,11 @@ pub struct Client {
     pub calls: Calls<bool>,
     /// The last one that a user asked for.
     pub asked: Option<LookUp>,
+    /// The one that the stage follows, and the time from which it may follow another.
+    pub followed: Option<LookUp>,
+    followed_until: Time,
+    /// For the open look-ups, the replicas that do not have the key.
+    misses: Vec<(u32, NodeId)>,
 }
 
 impl Client {
@@ -40,6 +47,9 @@ impl Client {
             timer: None,
             calls: Calls::new(ANSWER_TIMEOUT),
             asked: None,
+            followed: None,
+            followed_until: Time::ZERO,
+            misses: Vec::new(),
         }
     }
 
@@ -93,16 +103,15 @@ impl Client {
         self.announce(out);
     }
 
-    /// A node joins or leaves.
-    pub fn change(&mut self, node: StoreId, joins: bool, out: &mut Outbox<'_, Node>) {
+    /// A node joins, leaves or gets another weight.
+    pub fn change(&mut self, node: StoreId, edit: Edit, out: &mut Outbox<'_, Node>) {
         let Some(Cluster { epoch, nodes }) = out.disk().cluster.clone() else {
             return out.note(|| "No change: the list of nodes is not known here");
         };
-        match nodes.changed(node, joins) {
-            Ok(members) => {
-                let verb = if joins { "joins" } else { "leaves" };
-                out.note(|| format!("{} {verb}", node.long_name()));
-                let nodes = out.config().place(&members);
+        match nodes.changed(node, edit) {
+            Ok((members, weights)) => {
+                out.note(|| edit.sentence(node));
+                let nodes = out.config().place(&members, weights);
                 let epoch = epoch + 1;
                 self.put_in_force(Cluster { epoch, nodes }, out);
             }
@@ -125,30 +134,49 @@ impl Client {
 
     /// A user looks a key up.
     pub fn look_up(&mut self, key: Key, out: &mut Outbox<'_, Node>) {
-        if let Some(request) = self.get(key.clone(), true, out) {
-            let found = None;
-            self.asked = Some(LookUp {
-                key,
-                request,
-                found,
-            });
+        if self.get(key, true, out).is_some() {
+            self.asked.clone_from(&self.followed);
         }
     }
 
-    /// Asks the key's owner for it; none if the list of nodes is not known.
+    /// Asks the key's replicas for it; none if the list of nodes is not known.
     fn get(&mut self, key: Key, by_user: bool, out: &mut Outbox<'_, Node>) -> Option<u32> {
         let cluster = out.disk().cluster.as_ref()?;
-        let owner = cluster.nodes.owner(&key, out.config().hash(&key));
+        let (replicas, _) = cluster.nodes.locate(&key, out.config().hash(&key));
         let request = self.calls.send(out.now(), out.clock(), by_user);
-        out.send(owner.node(), Message::Get { key, request });
+        for replica in replicas {
+            let key = key.clone();
+            out.send(replica.node(), Message::Get { key, request });
+        }
+        if by_user || out.now() >= self.followed_until {
+            self.followed_until = out.now() + FOLLOWED_FOR[usize::from(by_user)];
+            self.followed = Some(LookUp {
+                key,
+                request,
+                found: None,
+            });
+        }
         Some(request)
     }
 
+    /// A look-up has missed its key once every replica has said so.
+    pub fn on_missing(&mut self, from: NodeId, request: u32, out: &mut Outbox<'_, Node>) {
+        let is_kept = |miss: &(u32, NodeId)| self.calls.get(miss.0).is_some();
+        self.misses
+            .retain(|miss| is_kept(miss) && *miss != (request, from));
+        self.misses.push((request, from));
+        let misses = self.misses.iter().filter(|miss| miss.0 == request).count();
+        let cluster = out.disk().cluster.as_ref();
+        if cluster.is_none_or(|cluster| misses >= cluster.nodes.replication) {
+            self.on_answer(request, false, out);
+        }
+    }
+
     pub fn on_answer(&mut self, request: u32, found: bool, out: &mut Outbox<'_, Node>) {
-        if let Some(asked) = &mut self.asked
-            && asked.request == request
-        {
-            asked.found = Some(found);
+        for shown in self.asked.iter_mut().chain(&mut self.followed) {
+            if shown.request == request {
+                shown.found = Some(found);
+            }
         }
         if let Answer::InTime { call, .. } = self.calls.answer(out.now(), request)
             && !call.about

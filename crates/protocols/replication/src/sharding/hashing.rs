@@ -103,6 +103,14 @@ pub struct Point {
     pub replica: u32,
 }
 
+/// Where a rule places some keys.
+pub(super) struct Ranking {
+    /// The indexes of each key's replicas, key after key, its owner first.
+    pub places: Vec<u32>,
+    /// Under rendezvous hashing, each key's score on every node, from 0 to 1; otherwise empty.
+    pub scores: Vec<f32>,
+}
+
 /// A rule that places any key on one of a list of nodes.
 #[derive(Clone, Debug)]
 pub struct Placer {
@@ -117,18 +125,19 @@ impl Placer {
     /// A rule for nodes of these names, such as "Node A"; there is at least one.
     /// The ring puts `virtual_nodes` points per node, labelled `{node}-{i}` with i from 0.
     pub fn new(strategy: Strategy, nodes: Vec<String>, virtual_nodes: u32) -> Self {
-        Self::with(Some(strategy), nodes, virtual_nodes, Hasher::Sha256)
+        Self::with(Some(strategy), nodes, &|_| virtual_nodes, Hasher::Sha256)
     }
 
+    /// `virtual_nodes` gives the number of points for the node at an index.
     pub(super) fn with(
         strategy: Option<Strategy>,
         nodes: Vec<String>,
-        virtual_nodes: u32,
+        virtual_nodes: &dyn Fn(u32) -> u32,
         hasher: Hasher,
     ) -> Self {
         let mut points = Vec::new();
         if strategy == Some(Strategy::Ring) {
-            let replicas = |owner| (0..virtual_nodes).map(move |replica| (owner, replica));
+            let replicas = |owner| (0..virtual_nodes(owner)).map(move |replica| (owner, replica));
             let places: Vec<(u32, u32)> = (0..nodes.len() as u32).flat_map(replicas).collect();
             let label =
                 |(owner, replica): &(u32, u32)| format!("{}-{replica}", nodes[*owner as usize]);
@@ -151,15 +160,40 @@ impl Placer {
 
     /// The index of each key's node.
     pub fn place_all(&self, keys: &[String], hashes: &[Hash]) -> Vec<u32> {
+        self.rank(keys, hashes, 1).places
+    }
+
+    /// Places each key on so many different nodes, at most all of them. A ring takes the next
+    /// nodes clockwise, rendezvous the highest scores, and the others the next nodes of the list.
+    pub(super) fn rank(&self, keys: &[String], hashes: &[Hash], replicas: usize) -> Ranking {
         let (n, hashes) = (self.nodes.len() as u32, hashes.iter());
+        let mut places = Vec::with_capacity(keys.len() * replicas);
+        let mut list_from = |first: u32| {
+            places.extend((first..).take(replicas).map(|place| place % n));
+        };
         match self.strategy {
-            None => self.hasher.route_all(keys, &self.nodes),
-            Some(Strategy::Modulo) => hashes.map(|hash| hash.modulo(n)).collect(),
-            Some(Strategy::Ring) => hashes.map(|hash| self.point(*hash).owner).collect(),
-            Some(Strategy::Rendezvous) => self.heaviest(keys),
+            None => (self.hasher.route_all(keys, &self.nodes).into_iter()).for_each(list_from),
+            Some(Strategy::Modulo) => hashes.for_each(|hash| list_from(hash.modulo(n))),
             Some(Strategy::Jump) => {
-                let bucket = |hash: &Hash| jump(self.hasher.jump_key(*hash), n);
-                hashes.map(bucket).collect()
+                hashes.for_each(|hash| list_from(jump(self.hasher.jump_key(*hash), n)));
+            }
+            Some(Strategy::Ring) => hashes.for_each(|hash| self.walk(*hash, replicas, &mut places)),
+            Some(Strategy::Rendezvous) => return self.heaviest(keys, replicas),
+        }
+        let scores = Vec::new();
+        Ranking { places, scores }
+    }
+
+    /// Adds the first different nodes clockwise of a place.
+    fn walk(&self, hash: Hash, replicas: usize, places: &mut Vec<u32>) {
+        let (first, (passed, ahead)) =
+            (places.len(), self.points.split_at(self.points_up_to(hash)));
+        for point in ahead.iter().chain(passed) {
+            if !places[first..].contains(&point.owner) {
+                places.push(point.owner);
+            }
+            if places.len() == first + replicas {
+                break;
             }
         }
     }
@@ -167,8 +201,12 @@ impl Placer {
     /// On a ring, the first virtual node clockwise of a place: strictly after it, and past the
     /// last one the first again.
     pub fn point(&self, hash: Hash) -> &Point {
-        let after = self.points.partition_point(|point| point.hash <= hash);
-        &self.points[after % self.points.len()]
+        &self.points[self.points_up_to(hash) % self.points.len()]
+    }
+
+    /// How many virtual nodes stand between hash 0 and a place, including the place itself.
+    pub(super) fn points_up_to(&self, hash: Hash) -> usize {
+        self.points.partition_point(|point| point.hash <= hash)
     }
 
     /// The virtual nodes in the order of the ring; empty for other strategies.
@@ -176,18 +214,26 @@ impl Placer {
         &self.points
     }
 
-    /// Rendezvous: the node whose hash of `"{node}:{key}"` is the largest; of equals the first.
-    fn heaviest(&self, keys: &[String]) -> Vec<u32> {
+    /// Rendezvous: the nodes whose hashes of `"{node}:{key}"` are the largest; of equals the first.
+    fn heaviest(&self, keys: &[String], replicas: usize) -> Ranking {
         let texts = |key| self.nodes.iter().map(move |node| format!("{node}:{key}"));
         let texts: Vec<String> = keys.iter().flat_map(texts).collect();
         let (weights, _) = self.hasher.hash_all(&texts);
-        let heaviest = |weights: &[Hash]| {
-            // The last of the greatest is the first when they come in reverse.
-            let last_first = weights.iter().enumerate().rev();
-            let heaviest = last_first.max_by_key(|(_, weight)| **weight);
-            heaviest.map_or(0, |(index, _)| index as u32)
-        };
-        weights.chunks(self.nodes.len()).map(heaviest).collect()
+        let mut places = Vec::with_capacity(keys.len() * replicas);
+        for weights in weights.chunks(self.nodes.len()) {
+            let first = places.len();
+            for _ in 0..replicas {
+                // The last of the greatest is the first when they come in reverse.
+                let last_first = (0..weights.len() as u32).rev();
+                let left = last_first.filter(|index| !places[first..].contains(index));
+                let heaviest = left.max_by_key(|index| weights[*index as usize]);
+                places.extend(heaviest);
+            }
+        }
+        let width = self.hasher.width_bits(&weights);
+        let score = |weight: &Hash| weight.stretched(width).turn() as f32;
+        let scores = weights.iter().map(score).collect();
+        Ranking { places, scores }
     }
 }
 

@@ -7,16 +7,16 @@ use faultline_runtime::{Curve, Elapsed};
 use faultline_sim::{Time, World};
 use faultline_view::Label;
 
-use super::placement::{KeySet, Placement, STORES_MAX, StoreId};
+use super::placement::{Edit, KeySet, Placement, STORES_MAX, StoreId};
 use super::process::{CLIENT, Cluster, Disk, Node};
 
 /// A change of the list of nodes.
 #[derive(Clone)]
 pub struct Change {
     pub at: Time,
-    /// The node that joins or leaves.
+    /// The node that joins, leaves or gets another weight.
     pub node: StoreId,
-    pub joins: bool,
+    pub edit: Edit,
     /// The nodes before it, and the keys that each storage node was the holder of.
     pub before: Rc<Placement>,
     pub held: Rc<[KeySet]>,
@@ -93,13 +93,19 @@ impl Sharding {
         let before = std::mem::replace(&mut self.cluster, cluster).nodes;
         let joined = self.nodes().members.iter().find(|node| !before.has(**node));
         let left = before.members.iter().find(|node| !self.nodes().has(**node));
-        if let Some(&node) = joined.or(left) {
-            let joins = joined.is_some();
-            self.changes.push((now, change_text(node, joins).into()));
+        let is_weighed = |node: &&StoreId| before.weight(**node) != self.nodes().weight(**node);
+        let weighed = before.members.iter().find(is_weighed);
+        if let Some(&node) = joined.or(left).or(weighed) {
+            let edit = match (before.weight(node), self.nodes().weight(node)) {
+                (0, _) => Edit::Join,
+                (_, 0) => Edit::Leave,
+                (_, weight) => Edit::Weigh(weight),
+            };
+            self.changes.push((now, edit.command(node).into()));
             self.change = Some(Change {
                 at: now,
                 node,
-                joins,
+                edit,
                 held: holders(world, &before).into(),
                 before,
             });
@@ -111,9 +117,9 @@ impl Sharding {
     /// Counts what the nodes hold.
     fn count(&mut self, world: &World<Node>) {
         let nodes = &self.cluster.nodes;
-        let all = nodes.owners.len();
+        let (keys, all) = (nodes.key_count(), nodes.copy_count());
         let (mut copies, mut placed, mut moved) = (0, 0, 0);
-        let mut held = KeySet::with_capacity(all);
+        let mut held = KeySet::with_capacity(keys);
         for (node, disk) in stores(world) {
             let mut own = disk.held.clone();
             own.intersect_with(&nodes.owned[node.index()]);
@@ -125,16 +131,11 @@ impl Sharding {
             held.union_with(&disk.held);
         }
         self.moved = moved;
-        self.lost = all - held.count_ones(..);
+        self.lost = keys - held.count_ones(..);
         // Keys that their owner lacks, and copies that are still elsewhere.
         let missing = all - placed;
         self.misplaced = missing.max((copies + missing).saturating_sub(all));
     }
-}
-
-/// A change as a command, e.g. "add D".
-pub fn change_text(node: StoreId, joins: bool) -> String {
-    format!("{} {node}", if joins { "add" } else { "remove" })
 }
 
 /// The storage nodes with their disks, in order.
@@ -143,10 +144,10 @@ pub fn stores(world: &World<Node>) -> impl Iterator<Item = (StoreId, &Disk)> {
     ids.filter_map(|id| Some((StoreId::of(id)?, world.disk(id))))
 }
 
-/// The keys that each storage node is the holder of. A key has one holder: its owner if that has
-/// it, else the first node that does.
+/// The keys that each storage node is the holder of. A key's holders are its replicas that have it
+/// or, if none does, the first node that has it.
 pub fn holders(world: &World<Node>, nodes: &Placement) -> Vec<KeySet> {
-    let mut held = vec![KeySet::with_capacity(nodes.owners.len()); STORES_MAX.into()];
+    let mut held = vec![KeySet::with_capacity(nodes.key_count()); STORES_MAX.into()];
     let mut taken = held[0].clone();
     for (node, disk) in stores(world) {
         held[node.index()].union_with(&disk.held);

@@ -1,27 +1,18 @@
-//! What there is to see: keys on nodes, what moved, how good a hash is, the messages.
+//! What there is to see: keys on nodes, what moved, and how good a hash is.
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{expected as theory, series, steps, table};
 use faultline_runtime::text::grouped;
-use faultline_runtime::{Scene, topology};
-use faultline_sim::{Flight, NodeId};
-use faultline_view::display::{DisplayList, Point, Stroke};
 use faultline_view::picture::*;
-use faultline_view::{
-    Column, Label, Panel, Series, SeriesMark, Table, Tone, Topology, TopologyNode, View,
-};
+use faultline_view::{Column, Label, Panel, Series, SeriesMark, Table, Tone, View};
 
 use super::client::LookUp;
 use super::hash_quality::chi_square_limit;
 use super::hasher::Hasher;
-use super::hashing::Strategy;
+use super::mechanism;
 use super::moves::{Change, Sharding, holders};
 use super::placement::{KeySet, Keyspace, Placement, StoreId};
-use super::process::Message;
 use super::{asked, expected, max_over_mean, moved, unevenness};
-
-/// The ring is drawn as it is if it has no more points than this; else as the shares that a new
-/// node takes.
-const RING_POINTS_MAX: usize = 12;
 
 /// Two keys that differ in one letter, and the most bits of their hashes that are shown.
 const NEIGHBOURS: [&str; 2] = ["key_500", "key_400"];
@@ -63,13 +54,14 @@ pub fn view(run: &Scene<Sharding>) -> View {
         headline: moment.headline(),
         legend: moment.legend(),
         stage: moment.stage(),
-        cluster: moment.cluster(),
+        cluster: mechanism::cluster(run, &moment.held),
+        mechanism: mechanism::diagram(run, &moment.held),
         panels,
         ..View::default()
     }
 }
 
-fn tone(node: StoreId) -> Tone {
+pub fn tone(node: StoreId) -> Tone {
     Tone::Series(node.0)
 }
 
@@ -91,20 +83,20 @@ impl Moment<'_> {
     /// How many keys moved or, as long as nothing has changed, how full the fullest node is.
     fn headline(&self) -> Block {
         let share = moved(self.run);
-        let figure = match self.change() {
-            Some(_) => figure(format!("{:.1} %", share.percent()))
+        let (whole, what) = match self.nodes.replication {
+            1 => (grouped(share.whole), "keys"),
+            _ => (grouped(share.whole), "copies"),
+        };
+        match self.change() {
+            Some(_) => figure(format!("{:.1}%", share.percent()))
                 .and(grouped(share.part))
                 .strong()
-                .and(format!(" of {}\nkeys moved", grouped(share.whole))),
+                .and(format!(" of {whole}\n{what} moved")),
             None => {
                 let most = self.shown.iter().map(|node| self.load(*node)).max();
-                let words = format!("of {} keys\non the fullest machine", grouped(share.whole));
+                let words = format!("of {whole} {what}\non the fullest node");
                 figure(grouped(most.unwrap_or(0))).and(words)
             }
-        };
-        match self.ring() {
-            Some(ring) => row([figure.wide(1.0), ring.optional()]),
-            None => figure,
         }
     }
 
@@ -190,8 +182,12 @@ impl Moment<'_> {
                 let stayed = held.intersection_count(&change.held[node.index()]);
                 let stayed = group(dots_for(stayed), Tone::Ink).hollow().label("stayed");
                 groups.push(named(stayed, node));
+                let mut arrived = held.clone();
+                arrived.difference_with(&change.held[node.index()]);
                 for other in change.before.members.iter().filter(|other| **other != node) {
-                    let came = held.intersection_count(&change.held[other.index()]);
+                    // A key that had several replicas counts only for the first of them.
+                    let came = arrived.intersection_count(&change.held[other.index()]);
+                    arrived.difference_with(&change.held[other.index()]);
                     let came = group(dots_for(came), tone(*other)).label(format!("from {other}"));
                     groups.push(named(came, *other));
                 }
@@ -203,66 +199,14 @@ impl Moment<'_> {
             (false, true) => Tone::Ink,
             (false, false) => Tone::Hair,
         };
-        let keys = format!(" {}", grouped(self.load(node)));
-        let name = text(node.to_string()).strong().size(TextSize::Large);
+        let keys = format!(": {}", grouped(self.load(node)));
+        let name = text(node.to_string()).strong();
         let name = match is_down {
-            true => name.and(" down").strong().tone(Tone::Bad),
+            true => name.and(": down").strong().tone(Tone::Bad),
             false => name.and(keys).quiet(),
         };
         let id = node.to_string();
         column([dots(groups).outlined(frame).node(id), name.centred()]).gap(0.3)
-    }
-
-    /// The ring: its arcs if there are few, else the pieces that a node that joined takes from
-    /// each of the others.
-    fn ring(&self) -> Option<Block> {
-        if self.keys.strategy != Some(Strategy::Ring) {
-            return None;
-        }
-        let points = self.nodes.placer.points();
-        let mut pieces = Vec::new();
-        let mut words = Vec::new();
-        if points.len() <= RING_POINTS_MAX {
-            let mut from = points
-                .last()
-                .map_or(0.0, |last| self.keys.turn(last.hash) - 1.0);
-            for point in points {
-                let owner = self.nodes.members[point.owner as usize];
-                let to = self.keys.turn(point.hash);
-                pieces.push((from as f32, to as f32, Some(tone(owner)), owner.to_string()));
-                from = to;
-            }
-        } else if self.change().is_none() {
-            // Of a learner's hash one sees whether it uses the whole ring.
-            let Hasher::Learner(_) = self.keys.hasher else {
-                return None;
-            };
-            let points = points.iter().map(|point| {
-                let owner = self.nodes.members[point.owner as usize];
-                (self.keys.turn(point.hash) as f32, tone(owner))
-            });
-            let points: Vec<_> = points.collect();
-            return Some(drawing(100.0, 100.0, |list| draw_points(list, &points)).says(""));
-        } else {
-            let change = self.change().filter(|change| change.joins)?;
-            let new = &self.held[change.node.index()];
-            // It begins at the upper left, so that the first new piece is near the top.
-            let mut at = -0.19;
-            for node in &change.before.members {
-                let taken = new.intersection_count(&change.held[node.index()]) as f32;
-                for (keys, tone, name) in [
-                    (self.load(*node) as f32, None, node),
-                    (taken, Some(tone(*node)), &change.node),
-                ] {
-                    let to = at + keys / self.keys.count() as f32;
-                    pieces.push((at, to, tone, name.to_string()));
-                    at = to;
-                }
-            }
-            words = vec![format!("{}’s", change.node), "share".to_owned()];
-        }
-        let ring = drawing(100.0, 100.0, |list| draw_ring(list, &pieces, &words));
-        Some(ring.says(""))
     }
 
     /// How good the learner's hash is, beside an even one.
@@ -354,91 +298,9 @@ impl Moment<'_> {
             ..series("Keys moved", "keys", lines)
         }
     }
-
-    /// The client and the storage nodes, and what they say to each other.
-    fn cluster(&self) -> Topology {
-        let node = |id: NodeId| {
-            let (label, caption, tone) = match StoreId::of(id) {
-                None => ("?".into(), "client".into(), Tone::Ink),
-                Some(node) => {
-                    self.shown.contains(&node).then_some(())?;
-                    let caption = format!("{} keys", grouped(self.load(node)));
-                    (self.run.name(id), caption.into(), tone(node))
-                }
-            };
-            Some(TopologyNode {
-                label,
-                caption,
-                tone,
-                ..TopologyNode::default()
-            })
-        };
-        let message = |flight: &Flight<'_, Message>| match flight.message {
-            Message::Transfer { .. } => Tone::Accent,
-            _ => StoreId::of(flight.from).map_or(Tone::Ink, tone),
-        };
-        topology(self.run, &self.run.names, "Machines".into(), node, message)
-    }
 }
 
 /// A sign with its fill, alone.
 fn sign_of(group: Group) -> Block {
     queue(1, [group])
-}
-
-/// Draws the places of machines on a ring, each a stroke across it.
-fn draw_points(list: &mut DisplayList, points: &[(f32, Tone)]) {
-    let (center, inner, outer) = (Point::new(50.0, 50.0), 34.0, 46.0);
-    list.arc(
-        center,
-        (inner + outer) / 2.0,
-        0.0,
-        1.0,
-        Stroke::new(Tone::Muted, 1.0),
-    );
-    for (at, tone) in points {
-        let ends = (center.at_turn(inner, *at), center.at_turn(outer, *at));
-        list.segments([ends], Stroke::new(*tone, 1.4));
-    }
-}
-
-/// Draws arcs, filled where they have a tone, with names outside and words within.
-fn draw_ring(
-    list: &mut DisplayList,
-    pieces: &[(f32, f32, Option<Tone>, String)],
-    words: &[String],
-) {
-    let (center, inner, outer) = (Point::new(50.0, 50.0), 26.0, 37.0);
-    // Between two arcs.
-    let gap = 0.004;
-    for (from, to, tone, name) in pieces.iter().filter(|(from, to, ..)| to - from > 3.0 * gap) {
-        let (from, to) = (from + gap, to - gap);
-        if let Some(tone) = tone {
-            list.sectors(center, inner, outer, [(from, to)], tone.area().into());
-        } else {
-            let thin = Stroke::new(Tone::Ink, 1.2);
-            for radius in [inner, outer] {
-                list.arc(center, radius, from, to, thin);
-            }
-            let ends = [from, to];
-            let ends = ends.map(|at| (center.at_turn(inner, at), center.at_turn(outer, at)));
-            list.segments(ends, thin);
-        }
-        let at = center.at_turn(outer + 8.0, (from + to) / 2.0);
-        word(
-            list,
-            name,
-            at,
-            13.0,
-            if tone.is_some() {
-                Tone::Ink
-            } else {
-                Tone::Muted
-            },
-        );
-    }
-    for (line, words) in words.iter().enumerate() {
-        let at = center.moved(0.0, line as f32 * 14.0 - 7.0);
-        word(list, words, at, 12.0, Tone::Ink);
-    }
 }

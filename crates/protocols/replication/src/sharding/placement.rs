@@ -24,6 +24,41 @@ const DOTS_MAX: u32 = 10_000;
 /// How many placements are remembered, so that going back in time does not hash again.
 const REMEMBERED: usize = 8;
 
+/// The largest weight of a node.
+pub const WEIGHT_MAX: u8 = 8;
+
+/// By how much each storage node's number of virtual nodes is multiplied.
+pub type Weights = [u8; STORES_MAX as usize];
+pub const EQUAL_WEIGHTS: Weights = [1; STORES_MAX as usize];
+
+/// What a change of the list of nodes does to one of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Edit {
+    Join,
+    Leave,
+    Weigh(u8),
+}
+
+impl Edit {
+    /// As a command, e.g. "add D".
+    pub fn command(self, node: StoreId) -> String {
+        match self {
+            Self::Join => format!("add {node}"),
+            Self::Leave => format!("remove {node}"),
+            Self::Weigh(weight) => format!("weight {node} {weight}"),
+        }
+    }
+
+    /// E.g. "Node D joins".
+    pub fn sentence(self, node: StoreId) -> String {
+        match self {
+            Self::Join => format!("Node {node} joins"),
+            Self::Leave => format!("Node {node} leaves"),
+            Self::Weigh(weight) => format!("Node {node} gets weight {weight}"),
+        }
+    }
+}
+
 /// Keys by their numbers.
 pub type KeySet = FixedBitSet;
 
@@ -196,16 +231,17 @@ impl Keyspace {
     /// The nodes before any change.
     pub fn initial(&self) -> Rc<Placement> {
         let members = StoreId::all().take(self.settings.nodes as usize);
-        self.place(&members.collect::<Vec<_>>())
+        self.place(&members.collect::<Vec<_>>(), EQUAL_WEIGHTS)
     }
 
     /// Where a list of nodes, in the order they joined, places every key.
-    pub fn place(&self, members: &[StoreId]) -> Rc<Placement> {
+    pub fn place(&self, members: &[StoreId], weights: Weights) -> Rc<Placement> {
         let mut placements = self.placements.borrow_mut();
-        if let Some(known) = placements.iter().find(|one| one.members == members) {
+        let is_same = |one: &&Rc<Placement>| one.members == members && one.weights == weights;
+        if let Some(known) = placements.iter().find(is_same) {
             return Rc::clone(known);
         }
-        let placement = Rc::new(Placement::new(self, members));
+        let placement = Rc::new(Placement::new(self, members, weights));
         placements.push_front(Rc::clone(&placement));
         placements.truncate(REMEMBERED);
         placement
@@ -217,35 +253,50 @@ impl Keyspace {
 pub struct Placement {
     /// The nodes in the order they joined; at least one.
     pub members: Vec<StoreId>,
+    pub weights: Weights,
     pub placer: Placer,
-    /// The owner of each key.
-    pub owners: Vec<StoreId>,
-    /// The keys that each storage node owns.
+    /// On how many nodes each key is stored.
+    pub replication: usize,
+    /// The replicas of all keys, key after key.
+    replicas: Vec<StoreId>,
+    /// See [`Ranking::scores`](super::hashing::Ranking::scores).
+    scores: Vec<f32>,
+    /// The keys that each storage node is a replica of.
     pub owned: Vec<KeySet>,
 }
 
-/// E.g. "ABC".
+/// E.g. "ABC", or "AB2C" if node B has weight 2.
 impl Display for Placement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.members.iter().try_for_each(|member| member.fmt(f))
+        let mut members = self.members.iter();
+        members.try_for_each(|member| match self.weight(*member) {
+            1 => member.fmt(f),
+            weight => write!(f, "{member}{weight}"),
+        })
     }
 }
 
 impl Placement {
-    fn new(keys: &Keyspace, members: &[StoreId]) -> Self {
+    fn new(keys: &Keyspace, members: &[StoreId], weights: Weights) -> Self {
         let names = members.iter().map(|member| member.long_name()).collect();
-        let (virtual_nodes, hasher) = (keys.settings.virtual_nodes, keys.hasher.clone());
-        let placer = Placer::with(keys.strategy, names, virtual_nodes, hasher);
-        let places = placer.place_all(&keys.names, &keys.hashes).into_iter();
-        let owners: Vec<StoreId> = places.map(|place| members[place as usize]).collect();
-        let mut owned = vec![KeySet::with_capacity(owners.len()); STORES_MAX.into()];
-        for (key, owner) in owners.iter().enumerate() {
-            owned[owner.index()].insert(key);
+        let weight = |place: u32| u32::from(weights[members[place as usize].index()]);
+        let points = |place| keys.settings.virtual_nodes * weight(place);
+        let placer = Placer::with(keys.strategy, names, &points, keys.hasher.clone());
+        let replication = members.len().min(keys.settings.replicas as usize);
+        let ranking = placer.rank(&keys.names, &keys.hashes, replication);
+        let places = ranking.places.into_iter();
+        let replicas: Vec<StoreId> = places.map(|place| members[place as usize]).collect();
+        let mut owned = vec![KeySet::with_capacity(keys.names.len()); STORES_MAX.into()];
+        for (index, replica) in replicas.iter().enumerate() {
+            owned[replica.index()].insert(index / replication);
         }
         Self {
             members: members.to_vec(),
+            weights,
             placer,
-            owners,
+            replication,
+            replicas,
+            scores: ranking.scores,
             owned,
         }
     }
@@ -254,35 +305,74 @@ impl Placement {
         self.members.contains(&node)
     }
 
-    pub fn owner(&self, key: &Key, hash: Hash) -> StoreId {
+    /// A node's weight; 0 if it is no member.
+    pub fn weight(&self, node: StoreId) -> u8 {
+        self.weights[node.index()] * u8::from(self.has(node))
+    }
+
+    pub fn key_count(&self) -> usize {
+        self.replicas.len() / self.replication
+    }
+
+    /// How many copies all keys should have together.
+    pub fn copy_count(&self) -> usize {
+        self.replicas.len()
+    }
+
+    /// The nodes that store one of the run's keys, its owner first.
+    pub fn replicas_of(&self, key: usize) -> &[StoreId] {
+        &self.replicas[key * self.replication..][..self.replication]
+    }
+
+    /// The replicas of any key, its owner first, and under rendezvous each member's score.
+    pub fn locate(&self, key: &Key, hash: Hash) -> (Vec<StoreId>, Vec<f32>) {
         match key {
-            Key::Own(KeyId(number)) => self.owners[*number],
+            Key::Own(KeyId(number)) => {
+                let scores = self.scores.chunks(self.members.len()).nth(*number);
+                let replicas = self.replicas_of(*number);
+                (replicas.to_vec(), scores.unwrap_or_default().to_vec())
+            }
             Key::Text(text) => {
-                let places = self.placer.place_all(&[text.to_string()], &[hash]);
-                self.members[places[0] as usize]
+                let ranking = (self.placer).rank(&[text.to_string()], &[hash], self.replication);
+                let member = |place: &u32| self.members[*place as usize];
+                (ranking.places.iter().map(member).collect(), ranking.scores)
             }
         }
     }
 
-    /// The members after a node has joined or left.
+    pub fn owner(&self, key: &Key, hash: Hash) -> StoreId {
+        self.locate(key, hash).0[0]
+    }
+
+    /// The members and their weights after a change.
     ///
     /// # Errors
-    /// Why it cannot.
-    pub fn changed(&self, node: StoreId, joins: bool) -> Result<Vec<StoreId>, String> {
-        let mut members = self.members.clone();
-        match (joins, self.has(node)) {
-            (true, false) => members.push(node),
-            (true, true) => return Err(format!("node {node} is a member already")),
-            (false, false) => {
+    /// Why it cannot be made.
+    pub fn changed(&self, node: StoreId, edit: Edit) -> Result<(Vec<StoreId>, Weights), String> {
+        let (mut members, mut weights) = (self.members.clone(), self.weights);
+        match (edit, self.has(node)) {
+            (Edit::Join, false) => members.push(node),
+            (Edit::Join, true) => return Err(format!("node {node} is a member already")),
+            (_, false) => {
                 let members = listed(&members, "or");
                 return Err(format!("node {node} is no member; use {members}"));
             }
-            (false, true) if members.len() == 1 => {
+            (Edit::Leave, true) if members.len() == 1 => {
                 return Err(format!("node {node} is the last one and cannot leave"));
             }
-            (false, true) => members.retain(|member| *member != node),
+            (Edit::Leave, true) => {
+                members.retain(|member| *member != node);
+                weights[node.index()] = 1;
+            }
+            (Edit::Weigh(_), true) if self.placer.points().is_empty() => {
+                return Err("weights need the hash ring; use strategy=ring".into());
+            }
+            (Edit::Weigh(weight), true) if weight == self.weight(node) => {
+                return Err(format!("node {node} already has weight {weight}"));
+            }
+            (Edit::Weigh(weight), true) => weights[node.index()] = weight,
         }
-        Ok(members)
+        Ok((members, weights))
     }
 }
 
@@ -297,7 +387,7 @@ mod tests {
             let set = [("strategy", *strategy), ("keys", "300")];
             let values = Values::parse(Settings::PARAMS, &set).unwrap();
             let keys = Keyspace::new(Settings::read(&values), Hasher::Sha256);
-            let placement = keys.place(&[StoreId(0), StoreId(2), StoreId(1)]);
+            let placement = keys.place(&[StoreId(0), StoreId(2), StoreId(1)], EQUAL_WEIGHTS);
             let counts = placement.owned.iter().map(|owned| owned.count_ones(..));
             assert_eq!(counts.sum::<usize>(), 300, "{strategy}");
             for key in (0..300).map(|number| Key::Own(KeyId(number))) {

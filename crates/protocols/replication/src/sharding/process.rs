@@ -13,6 +13,11 @@
 //! that carries the sender's *present* epoch, and a node stores keys only for epochs that it
 //! knows itself. If two nodes were to delete on each other's acknowledgements, each of them
 //! would have had to be in a later epoch than the other.
+//!
+//! With several replicas, a node that stops being a key's replica hands its copy to the node that
+//! takes its place. A replica that still lacks keys afterwards, because that node is down or its
+//! own disk was emptied, fetches them from the other replicas. The client asks all of a key's
+//! replicas, and the first copy that it gets is the answer.
 
 use std::rc::Rc;
 
@@ -21,7 +26,7 @@ use faultline_sim::{NodeId, Outbox, Process, Span};
 
 use super::client::Client;
 use super::hashing::Strategy;
-use super::placement::{Key, KeyId, KeySet, Keyspace, Placement, StoreId};
+use super::placement::{Edit, Key, KeyId, KeySet, Keyspace, Placement, StoreId};
 use super::store::Store;
 
 /// The client's number in the kernel; the storage nodes follow it.
@@ -62,6 +67,10 @@ pub struct Settings {
     /// it on sending and hopes.
     #[param("Handing over", default = Handover::Acknowledged)]
     pub transfer: Handover,
+    /// On how many nodes each key is stored; on a ring, these are the next different nodes
+    /// clockwise.
+    #[param("Replicas", unit = "per key", default = 1, range = 1..=4)]
+    pub replicas: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
@@ -116,6 +125,8 @@ pub enum Message {
     Get { key: Key, request: u32 },
     Found { request: u32 },
     Missing { request: u32 },
+    Fetch { key: KeyId },
+    Copy { key: KeyId },
 }
 
 #[derive(Clone, Debug, Payload)]
@@ -128,6 +139,8 @@ pub enum Timer {
     HandOver,
     /// Look the next key up.
     LookUp,
+    /// Fetch the next key that this replica lacks.
+    Repair,
 }
 
 /// What a user asks of the client.
@@ -136,6 +149,7 @@ pub enum Command {
     Add { node: StoreId },
     Remove { node: StoreId },
     LookUp { key: Key },
+    Weigh { node: StoreId, weight: u8 },
 }
 
 /// What survives a crash.
@@ -225,7 +239,7 @@ impl Process for Node {
                 client.on_answer(request, true, out);
             }
             (Self::Client(client), Message::Missing { request }) => {
-                client.on_answer(request, false, out);
+                client.on_missing(from, request, out);
             }
             (Self::Store(store), Message::Membership(cluster)) => {
                 store.on_membership(from, cluster, out);
@@ -234,6 +248,10 @@ impl Process for Node {
                 store.on_transfer(from, transfer, out);
             }
             (Self::Store(store), Message::TransferAck(transfer)) => store.on_ack(transfer, out),
+            (Self::Store(_), Message::Fetch { key }) if out.disk().held.contains(key.0) => {
+                out.send(from, Message::Copy { key });
+            }
+            (Self::Store(store), Message::Copy { key }) => store.on_copy(key, out),
             (Self::Store(_), Message::Get { key, request }) => {
                 let held = &out.disk().held;
                 let answer = match key {
@@ -253,14 +271,20 @@ impl Process for Node {
             (Self::Client(client), Timer::Announce) => client.announce(out),
             (Self::Client(client), Timer::LookUp) => client.look_up_any(out),
             (Self::Store(store), Timer::HandOver) => store.hand_over(out),
+            (Self::Store(store), Timer::Repair) => store.repair(out),
             _ => {}
         }
     }
 
     fn on_command(&mut self, command: Command, out: &mut Outbox<'_, Self>) {
         match (self, command) {
-            (Self::Client(client), Command::Add { node }) => client.change(node, true, out),
-            (Self::Client(client), Command::Remove { node }) => client.change(node, false, out),
+            (Self::Client(client), Command::Add { node }) => client.change(node, Edit::Join, out),
+            (Self::Client(client), Command::Remove { node }) => {
+                client.change(node, Edit::Leave, out)
+            }
+            (Self::Client(client), Command::Weigh { node, weight }) => {
+                client.change(node, Edit::Weigh(weight), out);
+            }
             (Self::Client(client), Command::LookUp { key }) => client.look_up(key, out),
             (Self::Store(_), _) => {}
         }

@@ -1,9 +1,11 @@
 //! A storage node: it holds keys, hands over what belongs elsewhere, and deletes a copy only
 //! when its owner has acknowledged it.
 
+use std::rc::Rc;
+
 use faultline_sim::{NodeId, Outbox, Span, TimerId};
 
-use super::placement::{KeyId, KeySet, StoreId};
+use super::placement::{KeyId, KeySet, Placement, StoreId};
 use super::process::{ASK_EVERY, Cluster, Handover, Message, Node, Timer, Transfer, write};
 
 /// How long a node waits for outstanding acknowledgements before it sends those keys again.
@@ -19,6 +21,20 @@ pub struct Store {
     cursor: usize,
     /// For the next key to hand over.
     timer: Option<TimerId>,
+    /// The list before the present one, which tells who is a new replica of a key.
+    previous: Option<Rc<Placement>>,
+    repair: Repair,
+}
+
+/// Passes over the keys that a replica lacks. Every node knows which keys exist; a real store
+/// finds the missing ones by comparing Merkle trees with the other replicas.
+#[derive(Clone, Debug, Default)]
+struct Repair {
+    /// Keys from this one on have not been asked for in the present pass.
+    cursor: usize,
+    /// Each pass asks the next of a key's other replicas.
+    pass: usize,
+    timer: Option<TimerId>,
 }
 
 impl Store {
@@ -28,6 +44,8 @@ impl Store {
             pending: KeySet::new(),
             cursor: 0,
             timer: None,
+            previous: None,
+            repair: Repair::default(),
         }
     }
 
@@ -47,6 +65,7 @@ impl Store {
             self.pending.difference_with(own);
             self.cursor = 0;
             self.set_timer(out);
+            self.repair_after(RETRY_AFTER, out);
         }
     }
 
@@ -62,6 +81,7 @@ impl Store {
     pub fn on_membership(&mut self, from: NodeId, cluster: Cluster, out: &mut Outbox<'_, Node>) {
         let epoch = cluster.epoch;
         if epoch > out.disk().epoch() {
+            self.previous = out.disk().cluster.clone().map(|known| known.nodes);
             write(out, |disk| disk.cluster = Some(cluster));
             self.find_pending(out);
         }
@@ -87,7 +107,10 @@ impl Store {
             return;
         };
         self.cursor = key + 1;
-        let owner = nodes.owners[key].node();
+        let replicas = nodes.replicas_of(key);
+        let had = self.previous.as_ref().map(|nodes| nodes.replicas_of(key));
+        let is_new = |node: &&StoreId| had.is_some_and(|had| !had.contains(node));
+        let owner = replicas.iter().find(is_new).unwrap_or(&replicas[0]).node();
         let transfer = Transfer {
             key: KeyId(key),
             epoch,
@@ -113,8 +136,10 @@ impl Store {
         }
         if !out.disk().held.contains(key) {
             write(out, |disk| disk.held.insert(key));
+            // While keys are being handed over, fetching would only duplicate them.
+            self.repair_after(RETRY_AFTER, out);
         }
-        let is_own = |cluster: &Cluster| cluster.nodes.owners[key] == self.id;
+        let is_own = |cluster: &Cluster| cluster.nodes.owned[self.id.index()].contains(key);
         let belongs_here = out.disk().cluster.as_ref().is_none_or(is_own);
         if !belongs_here && !self.pending.put(key) {
             self.set_timer(out);
@@ -131,6 +156,49 @@ impl Store {
         } = transfer;
         if epoch == out.disk().epoch() && self.pending.contains(key) {
             self.delete(key, out);
+        }
+    }
+
+    /// Sets the timer for the next fetch, if this node lacks keys that have other replicas.
+    fn repair_after(&mut self, wait: Span, out: &mut Outbox<'_, Node>) {
+        let disk = out.disk();
+        let lacks_keys = |Cluster { nodes, .. }: &Cluster| {
+            nodes.replication > 1 && !nodes.owned[self.id.index()].is_subset(&disk.held)
+        };
+        if disk.cluster.as_ref().is_some_and(lacks_keys) {
+            let timer = (self.repair.timer).filter(|timer| out.reset_timer(*timer, wait));
+            self.repair.timer = timer.or_else(|| Some(out.set_timer(Timer::Repair, wait)));
+        }
+    }
+
+    /// Asks another replica for the next key that is missing here.
+    pub fn repair(&mut self, out: &mut Outbox<'_, Node>) {
+        self.repair.timer = None;
+        let cluster = out.disk().cluster.clone();
+        let Some(Cluster { nodes, .. }) = cluster.filter(|known| known.nodes.replication > 1)
+        else {
+            return;
+        };
+        let (own, held) = (&nodes.owned[self.id.index()], &out.disk().held);
+        let mut unasked = self.repair.cursor..own.len();
+        let Some(key) = unasked.find(|key| own.contains(*key) && !held.contains(*key)) else {
+            self.repair.cursor = 0;
+            self.repair.pass += 1;
+            return self.repair_after(RETRY_AFTER, out);
+        };
+        self.repair.cursor = key + 1;
+        let mut others = nodes.replicas_of(key).iter().filter(|one| **one != self.id);
+        if let Some(other) = others.nth(self.repair.pass % (nodes.replication - 1)) {
+            out.send(other.node(), Message::Fetch { key: KeyId(key) });
+        }
+        let gap = out.config().settings.transfer_gap.scaled(out.slowness());
+        self.repair_after(gap, out);
+    }
+
+    pub fn on_copy(&self, KeyId(key): KeyId, out: &mut Outbox<'_, Node>) {
+        let is_own = |cluster: &Cluster| cluster.nodes.owned[self.id.index()].contains(key);
+        if out.disk().cluster.as_ref().is_some_and(is_own) && !out.disk().held.contains(key) {
+            write(out, |disk| disk.held.insert(key));
         }
     }
 

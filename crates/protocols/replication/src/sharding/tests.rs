@@ -128,7 +128,7 @@ fn the_text_is_the_guides() {
 fn the_guides_key_is_looked_up_with_its_path() {
     for (strategy, home, said) in [
         ("modulo", "D", "user_123 moved from B to D."),
-        ("ring", "B", "B 200."),
+        ("ring", "B", "B: 200."),
     ] {
         let lab = finish(&[("strategy", strategy)], &[("8s", "lookup user_123")], 42);
         expect_said(&lab, &[said]);

@@ -1,0 +1,290 @@
+//! Quorums at work: which replicas made up the last write and the last read, what each replica
+//! holds, and whether enough of them can be reached.
+
+mod stage;
+
+use faultline_runtime::text::listed;
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::mechanism::{Diagram, Mechanism, Pen};
+use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
+
+use super::Quorum;
+use super::client::{Kind, Request};
+use super::picture::is_new;
+use super::process::{CLIENT, Message, Node, Scenario, Settings, Timer};
+
+const AVAILABILITY: &str = "availability";
+
+/// Writes and the replicas that hold the newest one are blue; reads are green.
+const WRITE: Tone = Tone::Series(0);
+const READ: Tone = Tone::Series(1);
+
+/// Writes, or reads.
+struct Operations {
+    /// "Write" or "Read".
+    name: &'static str,
+    tone: Tone,
+    /// W or R.
+    size: u32,
+    /// The replicas whose replies counted for the last one, by number.
+    members: Vec<NodeId>,
+    /// Whether they were enough.
+    is_quorum: bool,
+    /// How the last one ended, and whether that is a failure or a stale read.
+    outcome: (String, bool),
+    /// How many replicas must be reachable for the next one.
+    needed: u32,
+}
+
+/// Everything that is drawn around the cluster.
+struct Quorums {
+    replicas: u32,
+    write: Operations,
+    read: Operations,
+    /// The replicas that the client can exchange messages with; none while it is not running.
+    reachable: Vec<NodeId>,
+    /// Of the request that the client is waiting for: who has replied, and its colour.
+    replied: (Vec<NodeId>, Tone),
+}
+
+/// The newest request that is not decided yet.
+fn awaited(run: &Scene<Quorum>) -> Option<&Request> {
+    match run.node(CLIENT) {
+        Node::Client(client) if !run.is_down(CLIENT) => {
+            client.open.iter().rfind(|one| one.answer.is_none())
+        }
+        _ => None,
+    }
+}
+
+fn is_reachable(run: &Scene<Quorum>, id: NodeId) -> bool {
+    let network = run.network();
+    let passes =
+        |from, to| !network.is_cut(from, to) && network.link(from, to).loss_percent < 100.0;
+    run.is_up(CLIENT) && run.is_up(id) && passes(CLIENT, id) && passes(id, CLIENT)
+}
+
+fn tone(kind: &Kind) -> Tone {
+    match kind {
+        Kind::Read => READ,
+        Kind::Write(_) => WRITE,
+    }
+}
+
+pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
+    let (system, settings) = (&run.system, run.config());
+    let Settings { n, r, w, .. } = *settings;
+    // A read that stores its value before it answers needs a write quorum too.
+    let to_read = if settings.write_back { r.max(w) } else { r };
+    let of = |name, tone, (size, needed), last: Option<&Request>| Operations {
+        name,
+        tone,
+        size,
+        members: last.map_or_else(Vec::new, |last| members(run, last)),
+        is_quorum: last.is_some_and(|last| last.answer.is_some()),
+        outcome: last.map_or(("none yet".to_owned(), false), |last| outcome(run, last)),
+        needed,
+    };
+    let reachable = settings.nodes().filter(|id| is_reachable(run, *id));
+    let replied = awaited(run).map(|one| (one.replied(), tone(&one.kind)));
+    Mechanism::new(Quorums {
+        replicas: n,
+        write: of("Write", WRITE, (w, w), system.last_write.as_deref()),
+        read: of("Read", READ, (r, to_read), system.last_read.as_deref()),
+        reachable: reachable.collect(),
+        replied: replied.unwrap_or_default(),
+    })
+}
+
+/// A replica that has lost its disk since no longer counts for the write that it acknowledged.
+fn members(run: &Scene<Quorum>, request: &Request) -> Vec<NodeId> {
+    let still_holds = |id: NodeId| match &request.kind {
+        Kind::Read => true,
+        Kind::Write(new) => run.disk(id).held.version >= new.version,
+    };
+    let counts = |id: &NodeId| request.in_time(*id) == Some(true) && still_holds(*id);
+    run.config().nodes().filter(counts).collect()
+}
+
+fn outcome(run: &Scene<Quorum>, request: &Request) -> (String, bool) {
+    let (count, needed) = (request.replies.len() as u32, request.needed);
+    let failure = match (&request.kind, &request.answer) {
+        (Kind::Write(new), Some(_)) => return (format!("v{} acknowledged", new.version), false),
+        (Kind::Write(new), None) if count >= needed => {
+            format!("v{} rejected as too old", new.version)
+        }
+        (Kind::Write(new), None) => format!("v{} failed: {count} of {needed} acks", new.version),
+        (Kind::Read, None) if count >= needed => "failed to write back".to_owned(),
+        (Kind::Read, None) => format!("failed: {count} of {needed} replies"),
+        (Kind::Read, Some(answer)) => match run.system.missed(request) {
+            Some(newer) => format!("stale: v{}, not v{newer}", answer.version),
+            None if run.system.goes_back(request) => format!("went back to v{}", answer.version),
+            None => return (format!("returned v{}", answer.version), false),
+        },
+    };
+    (failure, true)
+}
+
+pub fn cluster(run: &Scene<Quorum>) -> Topology {
+    let awaited = awaited(run);
+    let is_awaited = |number| awaited.is_some_and(|one| one.number == number);
+    ClusterView::of(run)
+        .nodes(|id| {
+            Some(match id {
+                CLIENT => client(run, awaited),
+                _ => replica(run, id),
+            })
+        })
+        .messages(|flight| style(run, flight.message))
+        .timers(
+            "timeout",
+            |timer| matches!(timer, Timer::Timeout { request } if is_awaited(*request)),
+        )
+        .links(|from, _| from == CLIENT)
+        .build()
+}
+
+fn client(run: &Scene<Quorum>, awaited: Option<&Request>) -> TopologyNode {
+    let hints = &run.disk(CLIENT).hints;
+    let (state, caption) = match (awaited, &hints[..]) {
+        (Some(one), _) => {
+            let count = format!("{} of {}", one.replies.len(), one.needed);
+            match &one.kind {
+                Kind::Write(new) => (format!("writing v{}", new.version), count + " acks"),
+                Kind::Read if one.replies.len() as u32 >= one.needed => {
+                    ("reading".to_owned(), "writing back".to_owned())
+                }
+                Kind::Read => ("reading".to_owned(), count + " replies"),
+            }
+        }
+        (None, []) => Default::default(),
+        (None, [(node, hint)]) => (
+            format!("hint: v{}", hint.version),
+            format!("for node {node}"),
+        ),
+        (None, _) => ("hints".to_owned(), format!("for {} nodes", hints.len())),
+    };
+    TopologyNode {
+        label: "Client".into(),
+        kind: NodeKind::Client,
+        state: state.into(),
+        caption: caption.into(),
+        tone: awaited.map_or(Tone::Ink, |one| tone(&one.kind)),
+        ..TopologyNode::default()
+    }
+}
+
+fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
+    let (version, is_new) = (run.disk(id).held.version, is_new(run, id));
+    let (label, state) = match version {
+        0 => ("–".to_owned(), "empty"),
+        _ => (format!("v{version}"), if is_new { "new" } else { "old" }),
+    };
+    TopologyNode {
+        label: label.into(),
+        state: state.into(),
+        tone: if is_new { WRITE } else { Tone::Muted },
+        filled: is_new,
+        ..TopologyNode::default()
+    }
+}
+
+fn style(run: &Scene<Quorum>, message: &Message) -> MessageStyle {
+    let carrying = |name: &str, version: u32| MessageStyle::request(format!("{name} v{version}"));
+    match message {
+        Message::Read { .. } => MessageStyle::request("Read").tone(READ),
+        Message::ReadReply { held, .. } => {
+            let is_old = held.version < run.system.known();
+            let name = match held.version {
+                0 => "empty".to_owned(),
+                version => format!("v{version}"),
+            };
+            MessageStyle::reply(name).tone(if is_old { Tone::Muted } else { READ })
+        }
+        Message::Write { new, .. } => carrying("Write", new.version).tone(WRITE),
+        Message::Repair { new } => carrying("Repair", new.version).tone(WRITE),
+        Message::Hint { new } => carrying("Hint", new.version).tone(WRITE),
+        Message::WriteReply { .. } | Message::HintReply { .. } => {
+            MessageStyle::reply("Ack").tone(WRITE)
+        }
+    }
+}
+
+/// On the unlucky network one request follows another without a pause, and hints are offered to a
+/// crashed replica again and again.
+pub fn interest(run: &Scene<Quorum>, flight: &Flight<'_, Message>) -> Interest {
+    match run.config().scenario == Scenario::Stale || run.is_down(flight.to) {
+        true => Interest::Routine,
+        false => Interest::Notable,
+    }
+}
+
+impl Quorums {
+    fn is_available(&self, operations: &Operations) -> bool {
+        self.reachable.len() as u32 >= operations.needed
+    }
+
+    fn is_in_both(&self, id: NodeId) -> bool {
+        self.write.members.contains(&id) && self.read.members.contains(&id)
+    }
+
+    /// The inequality, and what follows from it.
+    fn rule(&self) -> (String, &'static str) {
+        let (w, r, n) = (self.write.size, self.read.size, self.replicas);
+        match w + r > n {
+            true => (
+                format!("W + R = {} > N = {n}", w + r),
+                "quorums always overlap",
+            ),
+            false => (
+                format!("W + R = {} ≤ N = {n}", w + r),
+                "quorums may not overlap",
+            ),
+        }
+    }
+}
+
+impl Diagram for Quorums {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        stage::paint(self, cluster, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let nodes = |ids: &[NodeId]| match ids {
+            [] => "no node".to_owned(),
+            [one] => format!("node {one}"),
+            _ => format!("nodes {}", listed(ids, "and")),
+        };
+        let (inequality, consequence) = self.rule();
+        let mut sentences = vec![format!("{inequality}, so read and write {consequence}.")];
+        for one in [&self.write, &self.read] {
+            let (name, outcome) = (one.name.to_lowercase(), &one.outcome.0);
+            sentences.push(match one.is_quorum || one.outcome.1 {
+                true => format!(
+                    "The last {name} counted {} ({outcome}).",
+                    nodes(&one.members)
+                ),
+                false => format!("There has been no {name} yet."),
+            });
+        }
+        if self.write.is_quorum && self.read.is_quorum {
+            let mut both = self.write.members.clone();
+            both.retain(|id| self.is_in_both(*id));
+            sentences.push(format!("The two quorums have {} in common.", nodes(&both)));
+        }
+        for one in [&self.write, &self.read] {
+            let not = if self.is_available(one) { "" } else { "un" };
+            let (name, needed, reachable) = (one.name, one.needed, self.reachable.len());
+            sentences.push(format!(
+                "{name}s are {not}available: the client reaches {reachable} of the replicas and \
+                 needs {needed}."
+            ));
+        }
+        sentences
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &[AVAILABILITY]
+    }
+}

@@ -1,0 +1,197 @@
+//! Sharding at work: the hash ring, one key on its way to its owner, and the nodes that hand keys
+//! over.
+
+mod lookup;
+mod ring;
+mod stage;
+
+use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
+use faultline_sim::{Flight, NodeId};
+use faultline_view::mechanism::{Diagram, Mechanism, Pen};
+use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
+
+use super::Sharding;
+use super::client::LookUp;
+use super::hashing::Strategy;
+use super::picture::tone;
+use super::placement::{Edit, KeySet, StoreId};
+use super::process::{CLIENT, Message, Node};
+use lookup::Lookup;
+use ring::Ring;
+
+const LOOKUP: &str = "lookup";
+const VIRTUAL_NODES: &str = "virtual-nodes";
+const WEIGHTS: &str = "weights";
+
+/// Everything that is drawn around the cluster.
+struct Shards {
+    /// What happened last, and what that means for the keys.
+    title: String,
+    note: String,
+    /// None under the strategies that have no ring.
+    ring: Option<Ring>,
+    lookup: Lookup,
+    virtual_nodes: u32,
+    /// Each member with its weight.
+    members: Vec<(StoreId, u8)>,
+}
+
+/// `held` are the keys that each storage node is the holder of.
+pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
+    let (keys, nodes) = (run.config(), run.system.nodes());
+    let is_ring = keys.strategy == Some(Strategy::Ring);
+    let title = match (&run.system.change, nodes.members.len()) {
+        (Some(change), _) => change.edit.sentence(change.node),
+        (None, 1) => "One node has every key".to_owned(),
+        (None, count) => format!("{count} nodes share the keys"),
+    };
+    let members = nodes.members.iter();
+    Mechanism::new(Shards {
+        title,
+        note: note(run),
+        ring: is_ring.then(|| Ring::new(run, held)),
+        lookup: Lookup::new(run),
+        virtual_nodes: keys.settings.virtual_nodes,
+        members: members.map(|node| (*node, nodes.weight(*node))).collect(),
+    })
+}
+
+/// The rule in force, and how far the last move has come.
+fn note(run: &Scene<Sharding>) -> String {
+    let system = &run.system;
+    let edit = system.change.as_ref().map(|change| change.edit);
+    let rule = match (run.config().strategy, edit) {
+        (Some(Strategy::Ring), None) => "A key belongs to the next virtual node clockwise.",
+        (Some(Strategy::Ring), Some(Edit::Join)) => "It takes over the raised arcs.",
+        (Some(Strategy::Ring), Some(_)) => "The raised arcs change owner.",
+        (Some(Strategy::Modulo), None) => "A key belongs to node number hash(key) mod N.",
+        (Some(Strategy::Modulo), Some(_)) => "N changes in hash(key) mod N.",
+        (Some(Strategy::Rendezvous), _) => "The highest score wins a key.",
+        (Some(Strategy::Jump), _) => "A key jumps to its last bucket.",
+        (None, _) => "Your get_node(key) picks the node.",
+    };
+    let count = |count: usize| match (count, system.nodes().replication) {
+        (1, 1) => "1 key".to_owned(),
+        (1, _) => "1 copy".to_owned(),
+        (_, 1) => format!("{} keys", grouped(count as u64)),
+        _ => format!("{} copies", grouped(count as u64)),
+    };
+    match (system.lost, system.misplaced, edit) {
+        (0, 0, None) => rule.to_owned(),
+        (0, 0, Some(_)) => format!("{rule} That moved {}.", count(system.moved)),
+        (0, left, _) => format!("{rule} Still to move: {}.", count(left)),
+        (lost, ..) => format!("{rule} Keys on no disk: {}.", grouped(lost as u64)),
+    }
+}
+
+pub fn cluster(run: &Scene<Sharding>, held: &[KeySet]) -> Topology {
+    // Storage nodes talk to each other only while keys move.
+    let is_moving = run.system.misplaced > 0;
+    ClusterView::of(run)
+        .nodes(|id| Some(describe(run, held, id)))
+        .messages(style)
+        .links(|from, _| from == CLIENT || is_moving && run.node_count() <= 8)
+        .build()
+}
+
+fn describe(run: &Scene<Sharding>, held: &[KeySet], id: NodeId) -> TopologyNode {
+    let Some(node) = StoreId::of(id) else {
+        return TopologyNode {
+            label: "Client".into(),
+            kind: NodeKind::Client,
+            ..TopologyNode::default()
+        };
+    };
+    let load = held[node.index()].count_ones(..);
+    let is_member = run.system.nodes().has(node);
+    let state = match load {
+        0 if !is_member => "removed".to_owned(),
+        1 => "1 key".to_owned(),
+        _ => format!("{} keys", grouped(load as u64)),
+    };
+    let change = run.system.change.as_ref();
+    let before = change.map_or(load, |change| change.held[node.index()].count_ones(..));
+    let gain = match load.abs_diff(before) as u64 {
+        0 => String::new(),
+        more if load > before => format!("+{}", grouped(more)),
+        fewer => format!("−{}", grouped(fewer)),
+    };
+    TopologyNode {
+        state: state.into(),
+        caption: gain.into(),
+        tone: if is_member || load > 0 {
+            tone(node)
+        } else {
+            Tone::Muted
+        },
+        filled: is_member,
+        ..TopologyNode::default()
+    }
+}
+
+/// A key travels in the colour of the node that it comes from.
+fn style(flight: &Flight<'_, Message>) -> MessageStyle {
+    let style = match flight.message {
+        Message::Hello => MessageStyle::request("Hello"),
+        Message::Membership(_) => MessageStyle::request("Membership"),
+        Message::MembershipAck { .. } => MessageStyle::reply("Ack"),
+        Message::Transfer(_) => MessageStyle::request("Transfer"),
+        Message::TransferAck(_) => MessageStyle::reply("Ack"),
+        Message::Get { key, .. } => MessageStyle::request("Get").detail(lookup::name(key)),
+        Message::Found { .. } => MessageStyle::reply("Found"),
+        Message::Missing { .. } => MessageStyle::reply("Not found"),
+        Message::Fetch { .. } => MessageStyle::request("Fetch"),
+        Message::Copy { .. } => MessageStyle::reply("Copy"),
+    };
+    style.tone(StoreId::of(flight.from).map_or(Tone::Ink, tone))
+}
+
+/// Playback slows down for the look-up that the stage follows, and for the first announcement of
+/// a change. A move has hundreds of transfers, too many to wait for each.
+pub fn interest(run: &Scene<Sharding>, flight: &Flight<'_, Message>) -> Interest {
+    let is_notable = match flight.message {
+        Message::Get { request, .. } => followed(run).is_some_and(|one| one.request == *request),
+        Message::Membership(_) => {
+            (run.system.change.as_ref()).is_some_and(|change| change.at == flight.sent)
+        }
+        _ => false,
+    };
+    match is_notable {
+        true => Interest::Notable,
+        false => Interest::Routine,
+    }
+}
+
+fn followed(run: &Scene<Sharding>) -> Option<&LookUp> {
+    match run.node(CLIENT) {
+        Node::Client(client) => client.followed.as_ref(),
+        Node::Store(_) => None,
+    }
+}
+
+impl Diagram for Shards {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        stage::paint(self, cluster, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let mut sentences = vec![format!("{}.", self.title), self.note.clone()];
+        if let Some(ring) = &self.ring {
+            let share = |&(node, weight): &(StoreId, u8)| {
+                let (points, share) = (self.virtual_nodes * u32::from(weight), ring.share(node));
+                format!("{share} for node {node} with {points}")
+            };
+            let shares = listed(self.members.iter().map(share), "and");
+            sentences.push(format!(
+                "The shares of the ring and the numbers of virtual nodes are {shares}."
+            ));
+        }
+        sentences.extend(self.lookup.describe());
+        sentences
+    }
+
+    fn parts(&self) -> &'static [&'static str] {
+        &[LOOKUP, VIRTUAL_NODES, WEIGHTS]
+    }
+}

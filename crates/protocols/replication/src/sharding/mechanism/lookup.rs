@@ -1,0 +1,407 @@
+//! One look-up in detail: how the strategy gets from a key to its owner and its other replicas.
+
+use faultline_runtime::Scene;
+use faultline_runtime::text::{grouped, listed, shortened};
+use faultline_view::Tone;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::Pen;
+
+use super::super::hashing::{Hash, Strategy, jump};
+use super::super::placement::{Key, KeyId, Placement, StoreId};
+use super::ring::{marker, node_of, owner_after, placements};
+use super::{Message, Sharding, followed, tone};
+
+/// Virtual nodes without a part in the look-up are drawn only while there are fewer stops than this.
+const STOPS_WANTED: usize = 4;
+
+/// A virtual node that the key passes on the ring.
+struct Stop {
+    node: StoreId,
+    /// E.g. "D-25".
+    name: String,
+    /// Whether the key is stored there, or was before the last change.
+    is_replica: bool,
+    was_owner: bool,
+    /// The owner of the arc that ends here, and whether that has changed.
+    arc: (StoreId, bool),
+    /// Its place in turns; it grows from stop to stop, also past hash 0.
+    turn: f64,
+}
+
+/// How the owner is found.
+enum Route {
+    /// The key's place in turns, and the virtual nodes from the one before it.
+    Ring(f64, Vec<Stop>),
+    /// The hash modulo a common multiple of both numbers of nodes, that multiple, and the members
+    /// before the last change.
+    Modulo(usize, usize, Vec<StoreId>),
+    /// Each member's score.
+    Rendezvous(Vec<f32>),
+    /// The buckets that the key jumps through.
+    Jump(Vec<usize>),
+    Router,
+}
+
+pub struct Lookup {
+    key: String,
+    hash: String,
+    members: Vec<StoreId>,
+    /// The owner first.
+    replicas: Vec<StoreId>,
+    /// The owner before the last change.
+    before: StoreId,
+    route: Route,
+    /// How far the request has come, from 0 to 1.
+    progress: f32,
+    /// None until the client has looked a key up.
+    outcome: Option<&'static str>,
+}
+
+/// A key, short enough for a label.
+pub fn name(key: &Key) -> String {
+    shortened(&key.to_string(), 12)
+}
+
+impl Lookup {
+    pub fn new(run: &Scene<Sharding>) -> Self {
+        let (keys, [before, nodes, _], followed) = (run.config(), placements(run), followed(run));
+        let key = followed.map_or(&Key::Own(KeyId(0)), |one| &one.key);
+        let hash = keys.hash(key);
+        let (replicas, scores) = nodes.locate(key, hash);
+        let count = nodes.members.len();
+        let route = match keys.strategy {
+            Some(Strategy::Ring) => Route::Ring(keys.turn(hash) + 1.0, walk(run, hash, &replicas)),
+            Some(Strategy::Modulo) => {
+                let old = before.members.len();
+                let period = if old == count { count } else { old * count };
+                let residue = hash.modulo(period as u32) as usize;
+                Route::Modulo(residue, period, before.members.clone())
+            }
+            Some(Strategy::Rendezvous) => Route::Rendezvous(scores),
+            Some(Strategy::Jump) => {
+                let bucket = |buckets| jump(keys.hasher.jump_key(hash), buckets) as usize;
+                let mut buckets: Vec<usize> = (1..=count as u32).map(bucket).collect();
+                buckets.dedup();
+                Route::Jump(buckets)
+            }
+            None => Route::Router,
+        };
+        let flight = run
+            .in_flight()
+            .find(|flight| match (flight.message, followed) {
+                (Message::Get { request, .. }, Some(one)) => {
+                    *request == one.request && flight.to == replicas[0].node()
+                }
+                _ => false,
+            });
+        let progress = flight.map_or(1.0, |flight| {
+            let whole = flight.arrives.since(flight.sent).as_secs_f64();
+            (run.now().since(flight.sent).as_secs_f64() / whole).min(1.0) as f32
+        });
+        Self {
+            key: name(key),
+            hash: match hash.bits() {
+                0..=32 => grouped(hash.0[3]),
+                _ => format!("0x{}", keys.hash_start(hash)),
+            },
+            members: nodes.members.clone(),
+            before: before.owner(key, hash),
+            replicas,
+            route,
+            progress,
+            outcome: followed.map(|one| match (one.found, &one.key) {
+                (None, _) => "no reply yet",
+                (Some(true), _) => "found",
+                (Some(false), Key::Own(_)) => "not found",
+                (Some(false), Key::Text(_)) => "never stored",
+            }),
+        }
+    }
+
+    /// The step from the key to its owner, in a long and a short wording that follow its name.
+    fn reason(&self) -> [String; 2] {
+        let (owner, count, hash) = (self.replicas[0], self.members.len(), &self.hash);
+        match &self.route {
+            Route::Ring(..) => [
+                format!("walks clockwise to node {owner}"),
+                format!("walks to {owner}"),
+            ],
+            Route::Modulo(residue, ..) => [
+                format!("hashes to {hash}, mod {count} = {}", residue % count),
+                format!("mod {count} = {}", residue % count),
+            ],
+            Route::Rendezvous(_) => [
+                format!("scores highest on node {owner}"),
+                format!("picks {owner}"),
+            ],
+            Route::Jump(_) => [
+                format!("jumps until it lands on node {owner}"),
+                format!("lands on {owner}"),
+            ],
+            Route::Router => [
+                format!("is routed to node {owner}"),
+                format!("goes to {owner}"),
+            ],
+        }
+    }
+
+    pub fn describe(&self) -> Vec<String> {
+        let (key, owner, [reason, _]) = (&self.key, self.replicas[0], self.reason());
+        let mut sentences = vec![format!("The key {key} {reason}.")];
+        sentences.push(match self.before {
+            before if before == owner => format!("Its owner is node {owner}."),
+            before => format!("Its owner is node {owner}, and was node {before} before."),
+        });
+        if self.replicas.len() > 1 {
+            let replicas = listed(&self.replicas, "and");
+            sentences.push(format!("Its replicas are on nodes {replicas}."));
+        }
+        let outcome = self.outcome.iter();
+        sentences.extend(outcome.map(|outcome| format!("The look-up's result is: {outcome}.")));
+        sentences
+    }
+
+    /// Shows the key on the whole ring, walking along its inner edge.
+    pub fn paint_on_ring(&self, center: Point, edge: f32, pen: &mut Pen) {
+        let Route::Ring(turn, stops) = &self.route else {
+            return;
+        };
+        let last = stops.iter().rfind(|stop| stop.is_replica);
+        let (from, to) = (*turn as f32, last.map_or(*turn, |stop| stop.turn) as f32);
+        let (unit, radius) = (pen.unit, edge - pen.unit * 0.85);
+        if (to - from) * radius > unit * 0.2 {
+            let now = from + (to - from) * self.progress;
+            pen.list
+                .arc(center, radius, from, now, pen.outline(Tone::Ink));
+            let at = center.at_turn(radius, now);
+            let heading = center.direction_to(at).perpendicular();
+            pen.message((at, heading), (unit * 0.5, 0.0), (Tone::Ink, false));
+        }
+        key_dot(center.at_turn(radius, from), pen);
+    }
+
+    pub fn paint(&self, panel: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        pen.panel(panel);
+        let mut inner = panel.inset(unit * 0.7, unit * 0.3);
+        let quiet = pen.small(Tone::Muted);
+        if panel.height >= unit * 10.0 {
+            let (row, rest) = inner.split_top(unit * 2.0);
+            let title = self
+                .outcome
+                .map_or("Placing one key", |_| "Looking up one key");
+            pen.text(title, row.at(0.0, 0.5), pen.small(Tone::Ink).bold());
+            pen.text(
+                self.outcome.unwrap_or_default(),
+                row.at(1.0, 0.5),
+                quiet.right(),
+            );
+            inner = rest;
+        }
+        let spare = (inner.height - unit * 8.6).max(0.0);
+        let (row, body) = inner.inset(0.0, spare / 2.0).split_top(unit * 1.4);
+        let key = pen.text(&self.key, row.at(0.0, 0.5), pen.body(Tone::Ink).bold());
+        let (at, [long, short]) = (
+            Point::new(key.right() + unit * 0.4, row.center().y),
+            self.reason(),
+        );
+        pen.text_within(&[&long, &short], at, quiet, row.right() - at.x);
+        match &self.route {
+            Route::Ring(turn, stops) => self.paint_walk(*turn, stops, body, pen),
+            _ => self.paint_choice(body, pen),
+        }
+        pen.reserve(panel);
+    }
+
+    /// What a node is to the key, from the longest wording to the shortest.
+    fn role(&self, node: StoreId, is_replica: bool, was_owner: bool) -> &'static [&'static str] {
+        match (is_replica, node == self.replicas[0]) {
+            (true, true) if node != self.before => &["new owner", "owner"],
+            (true, true) => &["owner"],
+            (true, false) => &["replica", "copy"],
+            (false, _) if was_owner => &["previous owner", "old owner", "was"],
+            (false, _) => &[""],
+        }
+    }
+
+    /// The stretch of the ring around the key, magnified, with its virtual nodes evenly spaced.
+    fn paint_walk(&self, turn: f64, stops: &[Stop], body: Rect, pen: &mut Pen) {
+        let unit = pen.unit;
+        let pitch = body.width / stops.len() as f32;
+        let lift = (body.height - unit * 3.9).clamp(unit * 1.4, unit * 2.2);
+        // A point of the bent band, at a fractional number of stops.
+        let at = |place: f32, above: f32| {
+            let x = body.x + (place + 0.5) * pitch;
+            let aside = (x - body.center().x) / body.width * 2.0;
+            let sag = aside * aside * (body.height - lift - unit * 3.7).clamp(0.0, unit);
+            Point::new(x, body.y + unit * 0.6 + lift + sag - above)
+        };
+        let curve = |from: f32, to: f32, above: f32| {
+            (0..=8u8).map(move |step| at(from + (to - from) * f32::from(step) / 8.0, above))
+        };
+        for (index, stop) in stops.iter().enumerate() {
+            let (end, (owner, has_changed)) = (index as f32, stop.arc);
+            let band = match has_changed {
+                true => Stroke::new(tone(owner).area(), unit * 1.15),
+                false => Stroke::new(tone(owner).area(), unit * 0.7).faded(0.55),
+            };
+            let points = curve((end - 1.0).max(-0.5), end, 0.0);
+            pen.list.polyline(points, false, None, Some(band));
+        }
+
+        let gap = (stops[1].turn - stops[0].turn).max(f64::MIN_POSITIVE);
+        let start = 0.25 + 0.4 * ((turn - stops[0].turn) / gap) as f32;
+        let end = stops.iter().rposition(|stop| stop.is_replica).unwrap_or(1) as f32;
+        let now = start + (end - start) * self.progress;
+        let line = pen.outline(Tone::Ink);
+        pen.list.segments([(at(start, 0.0), at(start, lift))], line);
+        pen.list
+            .polyline(curve(start, now, lift), false, None, Some(line));
+        let ahead = Some(line.dashed(Dash::Dotted));
+        pen.list.polyline(curve(now, end, lift), false, None, ahead);
+        for (index, stop) in stops.iter().enumerate() {
+            let (place, center) = (index as f32, at(index as f32, 0.0));
+            if stop.is_replica && now >= place - 0.01 {
+                pen.arrow(&[at(place, lift), at(place, unit * 0.85)], line);
+            }
+            marker(stop.node, center, unit * 0.8, tone(stop.node), pen);
+            let mut style = pen.small(tone(stop.node)).centered();
+            if stop.is_replica {
+                style = style.bold();
+            }
+            let names = [&*format!("Node {}", stop.name), &stop.name, ""];
+            let names = &names[usize::from(pitch < unit * 6.0)..];
+            pen.text_within(names, center.moved(0.0, unit * 1.5), style, pitch - 2.0);
+            let role = self.role(stop.node, stop.is_replica, stop.was_owner);
+            let style = pen.small(Tone::Muted).centered();
+            pen.text_within(role, center.moved(0.0, unit * 2.55), style, pitch);
+        }
+        if self.progress < 1.0 {
+            let disc = (at(now, lift), Point::new(1.0, 0.0));
+            pen.message(disc, (unit * 0.6, unit * 1.2), (Tone::Ink, false));
+        }
+        key_dot(at(start, lift), pen);
+    }
+
+    /// A row of the nodes that the key chooses from, beneath what decides among them. If there
+    /// are too many, the part with its owner.
+    fn paint_choice(&self, mut body: Rect, pen: &mut Pen) {
+        let (unit, count, quiet) = (pen.unit, self.members.len(), pen.small(Tone::Muted));
+        let owner = self
+            .members
+            .iter()
+            .position(|node| *node == self.replicas[0]);
+        let (chosen, columns) = match &self.route {
+            Route::Modulo(residue, period, _) => (*residue, *period),
+            _ => (owner.unwrap_or(0), count),
+        };
+        let [top, middle, base, bottom] = [0.14, 0.38, 0.66, 0.9].map(|y| body.at(0.0, y).y);
+        if let (Route::Modulo(.., before), true) = (&self.route, columns > count) {
+            for (y, modulus) in [(top, columns), (middle, before.len()), (base, count)] {
+                pen.text(&format!("mod {modulus}"), Point::new(body.x, y), quiet);
+            }
+            body = body.split_left(unit * 3.5).1;
+        }
+        let fitting = ((body.width / (unit * 1.5)) as usize).clamp(1, columns);
+        let first = (chosen / fitting * fitting).min(columns - fitting);
+        let pitch = body.width / fitting as f32;
+        let x = |column: usize| body.x + (column as f32 - first as f32 + 0.5) * pitch;
+        let half = (pitch / 2.0).min(unit * 1.7);
+        let lit = Rect::new(
+            x(chosen) - half,
+            body.y + 2.0,
+            2.0 * half,
+            base - body.y + unit * 0.8,
+        );
+        let glow = Paint::new(Tone::Mark, 0.55 * self.progress);
+        pen.list.rect(lit, unit * 0.4, Some(glow), None);
+        let radius = (pitch * 0.44).min(unit * 0.85);
+        for column in first..first + fitting {
+            let (node, at) = (self.members[column % count], |y| Point::new(x(column), y));
+            let number = pen.small(Tone::Ink).centered();
+            match &self.route {
+                Route::Modulo(.., before) if columns > count => {
+                    pen.text(&column.to_string(), at(top), number);
+                    let old = before[column % before.len()];
+                    let style = pen.small(tone(old)).bold().centered();
+                    pen.text(&old.to_string(), at(middle), style);
+                    let moves = if old == node { "=" } else { "" };
+                    pen.text(moves, at(bottom), number.bold());
+                }
+                Route::Modulo(..) => _ = pen.text(&column.to_string(), at(middle), number),
+                Route::Rendezvous(scores) => {
+                    let full = base - radius - 3.0 - body.y - unit * 0.4;
+                    let height = (full * scores[column] * self.progress).max(1.0);
+                    let corner = at(base - radius - 3.0 - height).moved(-radius * 0.7, 0.0);
+                    let bar = Rect::new(corner.x, corner.y, radius * 1.4, height);
+                    pen.list
+                        .rect(bar, 2.0, Some(tone(node).area().into()), None);
+                }
+                _ => {}
+            }
+            marker(node, at(base), radius, tone(node), pen);
+            if columns == count && pitch >= unit * 2.8 {
+                let role = self.role(node, self.replicas.contains(&node), node == self.before);
+                pen.text_within(role, at(bottom), quiet.centered(), pitch);
+            }
+        }
+        if columns > count {
+            pen.text("stays", Point::new(body.x - unit * 3.5, bottom), quiet);
+        }
+        if let Route::Jump(buckets) = &self.route {
+            let made = (self.progress * buckets.len() as f32) as usize;
+            let at = |bucket: usize| Point::new(x(bucket).max(body.x), base - radius - 2.0);
+            for hop in buckets.windows(2).take(made).filter(|hop| hop[1] >= first) {
+                let corner = |step: u8| {
+                    let part = f32::from(step) / 6.0;
+                    let height = 4.0 * part * (1.0 - part) * (base - radius - top);
+                    at(hop[0]).toward(at(hop[1]), part).moved(0.0, -height)
+                };
+                pen.arrow(&[0, 1, 2, 3, 4, 5, 6].map(corner), pen.outline(Tone::Ink));
+            }
+        }
+    }
+}
+
+/// The virtual nodes from the one before a key to its last replica and its previous owner.
+fn walk(run: &Scene<Sharding>, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
+    let (keys, [before, nodes, both]) = (run.config(), placements(run));
+    let points = both.placer.points();
+    let first = both.placer.points_up_to(hash) + points.len() - 1;
+    let (mut stops, mut wanted, mut seeks_previous) = (Vec::new(), replicas, true);
+    for index in first..=first + points.len() {
+        let point = &points[index % points.len()];
+        let node = node_of(both, point);
+        let is_in = |nodes: &Placement| {
+            index > first
+                && point.replica < keys.settings.virtual_nodes * u32::from(nodes.weight(node))
+        };
+        let is_replica = is_in(nodes) && wanted.first() == Some(&node);
+        let was_owner = is_in(before) && std::mem::take(&mut seeks_previous);
+        wanted = &wanted[usize::from(is_replica)..];
+        if is_replica
+            || was_owner
+            || stops.len() + wanted.len() < STOPS_WANTED.max(replicas.len() + 2)
+        {
+            let start = points[(index + points.len() - 1) % points.len()].hash;
+            let owner = owner_after(nodes, start);
+            stops.push(Stop {
+                node,
+                name: format!("{node}-{}", point.replica),
+                is_replica,
+                was_owner: was_owner && !replicas.contains(&node),
+                arc: (owner, owner != owner_after(before, start)),
+                turn: keys.turn(point.hash) + (index / points.len()) as f64,
+            });
+        }
+        if wanted.is_empty() && !seeks_previous && stops.len() >= 3 {
+            break;
+        }
+    }
+    stops
+}
+
+fn key_dot(at: Point, pen: &mut Pen) {
+    let (fill, edge) = (Some(Tone::Mark.into()), Some(pen.outline(Tone::Ink)));
+    pen.list.circles([at], pen.unit * 0.4, fill, edge);
+}

@@ -1,0 +1,280 @@
+//! The hash ring: who owns each arc, which arcs have changed owner, and where the keys are.
+
+use faultline_runtime::Scene;
+use faultline_runtime::text::grouped;
+use faultline_view::Tone;
+use faultline_view::display::{Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Callout, Pen, Side};
+
+use super::super::hashing::{self, Hash};
+use super::super::placement::{KeySet, Placement, STORES_MAX, StoreId};
+use super::lookup::Lookup;
+use super::{Sharding, tone};
+
+/// Of more arcs or keys than these, an even sample is drawn.
+const ARCS_MAX: usize = 1_500;
+const DOTS_MAX: usize = 1_000;
+/// Up to this many virtual nodes are drawn as named markers.
+const MARKERS_MAX: usize = 24;
+/// Keys with nearly the same hash pile up inwards, in at most so many rows.
+const ROWS: u32 = 8;
+
+/// The part of the ring from one virtual node to the next, in turns.
+struct Arc {
+    from: f32,
+    to: f32,
+    owner: StoreId,
+    /// Its owner before the last change.
+    before: StoreId,
+    /// How many of its dots there are, and how many of those have reached the owner.
+    keys: u32,
+    arrived: u32,
+}
+
+struct Dot {
+    turn: f32,
+    /// None if the key is lost.
+    holder: Option<StoreId>,
+    /// Whether the last change left it with its owner.
+    stays: bool,
+}
+
+pub struct Ring {
+    arcs: Vec<Arc>,
+    dots: Vec<Dot>,
+    keys_per_dot: usize,
+    /// The virtual nodes, if they are few.
+    markers: Vec<(f32, StoreId)>,
+    /// How much of the ring each storage node owns.
+    shares: [f64; STORES_MAX as usize],
+    is_settled: bool,
+}
+
+/// The placements before and after the last change, and the one of them that has all virtual
+/// nodes of both.
+pub fn placements(run: &Scene<Sharding>) -> [&Placement; 3] {
+    let after = run.system.nodes();
+    let before = (run.system.change.as_ref()).map_or(after, |change| &change.before);
+    let has_shrunk = before.placer.points().len() > after.placer.points().len();
+    [before, after, if has_shrunk { before } else { after }]
+}
+
+pub fn node_of(nodes: &Placement, point: &hashing::Point) -> StoreId {
+    nodes.members[point.owner as usize]
+}
+
+/// The owner of the arc that begins at a place.
+pub fn owner_after(nodes: &Placement, hash: Hash) -> StoreId {
+    node_of(nodes, nodes.placer.point(hash))
+}
+
+impl Ring {
+    pub fn new(run: &Scene<Sharding>, held: &[KeySet]) -> Self {
+        let (keys, [before, nodes, both]) = (run.config(), placements(run));
+        let points = both.placer.points();
+        let last = points[points.len() - 1].hash;
+        let (mut start, mut from) = (last, keys.turn(last) as f32 - 1.0);
+        let stride = points.len().div_ceil(ARCS_MAX);
+        let mut arcs = Vec::new();
+        for point in points[(points.len() - 1) % stride..].iter().step_by(stride) {
+            let to = keys.turn(point.hash) as f32;
+            arcs.push(Arc {
+                from,
+                to,
+                owner: owner_after(nodes, start),
+                before: owner_after(before, start),
+                keys: 0,
+                arrived: 0,
+            });
+            (start, from) = (point.hash, to);
+        }
+
+        let keys_per_dot = keys.hashes.len().div_ceil(DOTS_MAX);
+        let dot = |key: usize| {
+            let (owner, turn) = (
+                nodes.replicas_of(key)[0],
+                keys.turn(keys.hashes[key]) as f32,
+            );
+            let previous = before.replicas_of(key)[0];
+            let mut likely = [owner, previous].into_iter().chain(StoreId::all());
+            let holder = likely.find(|node| held[node.index()].contains(key));
+            let index = arcs.partition_point(|arc: &Arc| arc.to <= turn) % arcs.len();
+            arcs[index].keys += 1;
+            arcs[index].arrived += u32::from(holder == Some(owner));
+            let stays = run.system.change.is_some() && holder == Some(owner) && owner == previous;
+            Dot {
+                turn,
+                holder,
+                stays,
+            }
+        };
+        let dots = (0..keys.hashes.len())
+            .step_by(keys_per_dot)
+            .map(dot)
+            .collect();
+
+        let points = nodes.placer.points();
+        let mut shares = [0.0; STORES_MAX as usize];
+        let mut from = keys.turn(points[points.len() - 1].hash) - 1.0;
+        for point in points {
+            let to = keys.turn(point.hash);
+            shares[node_of(nodes, point).index()] += to - std::mem::replace(&mut from, to);
+        }
+        let marker = |point: &hashing::Point| (keys.turn(point.hash) as f32, node_of(nodes, point));
+        let marked = if points.len() <= MARKERS_MAX {
+            points
+        } else {
+            &[]
+        };
+        Self {
+            arcs,
+            dots,
+            keys_per_dot,
+            markers: marked.iter().map(marker).collect(),
+            shares,
+            is_settled: run.system.misplaced == 0,
+        }
+    }
+
+    /// A node's share of the ring, e.g. "25%".
+    pub fn share(&self, node: StoreId) -> String {
+        format!("{:.0}%", self.shares[node.index()] * 100.0)
+    }
+
+    /// Draws the largest ring that fits, and returns the middle and the radius of its hollow.
+    pub fn paint(&self, area: Rect, lookup: &Lookup, pen: &mut Pen) -> (Point, f32) {
+        let unit = pen.unit;
+        let square = area.split_top(unit * 0.9).1;
+        let (center, rim) = (square.center(), square.width.min(square.height) / 2.0);
+        let (inner, outer) = (rim * 0.865, rim * 0.94);
+        self.paint_arcs(center, [inner, outer, rim], pen);
+        let hollow = self.paint_dots(center, inner, pen);
+
+        let zero = center.at_turn(rim + unit * 0.45, 0.0);
+        let tick = (center.at_turn(outer, 0.0), zero.moved(0.0, -unit * 0.4));
+        pen.list.segments([tick], Stroke::new(Tone::Ink, 1.5));
+        let quiet = pen.small(Tone::Muted);
+        pen.text("hash 0", zero.moved(-unit * 0.4, 0.0), quiet.right());
+        let bend = |step: f32| center.at_turn(rim + unit * 0.45, (0.5 + step) * unit / rim / 6.3);
+        pen.arrow(
+            &[0.0, 1.0, 2.0, 3.0].map(bend),
+            Stroke::new(Tone::Muted, 1.3),
+        );
+        let legend = match self.keys_per_dot {
+            1 => "● key".to_owned(),
+            many => format!("● {many} keys"),
+        };
+        let corner = Point::new(center.x - rim, center.y + rim - unit * 0.55);
+        pen.text(&legend, corner, quiet);
+
+        let radius = (unit * 0.72).max((outer - inner) * 0.7);
+        let mut named: Vec<Point> = Vec::new();
+        for &(turn, node) in &self.markers {
+            let at = center.at_turn((inner + outer) / 2.0, turn);
+            if named.iter().all(|other| other.distance(at) > radius * 1.9) {
+                named.push(at);
+                marker(node, at, radius, tone(node), pen);
+            }
+        }
+        if pen.shows(super::LOOKUP) {
+            lookup.paint_on_ring(center, inner, pen);
+        }
+        // Keeps the cluster's labels off the ring.
+        for step in 0..48u8 {
+            let at = center.at_turn(inner - unit * 0.2, f32::from(step) / 48.0);
+            pen.reserve(Rect::around(at, unit * 0.4, unit * 0.4));
+        }
+        (center, hollow)
+    }
+
+    /// An arc that changed owner is raised at once, and its base takes the new colour as its keys
+    /// arrive.
+    fn paint_arcs(&self, center: Point, [inner, outer, rim]: [f32; 3], pen: &mut Pen) {
+        let front = |arc: &Arc| match arc.keys {
+            0 => arc.from + (arc.to - arc.from) * f32::from(self.is_settled),
+            keys => arc.from + (arc.to - arc.from) * arc.arrived as f32 / keys as f32,
+        };
+        let mut spans = vec![[const { Vec::new() }; 3]; STORES_MAX.into()];
+        for arc in &self.arcs {
+            let [quiet, taken, raised] = &mut spans[arc.owner.index()];
+            if arc.owner == arc.before {
+                quiet.push((arc.from, arc.to));
+                continue;
+            }
+            raised.push((arc.from, arc.to));
+            taken.push((arc.from, front(arc)));
+            spans[arc.before.index()][0].push((front(arc), arc.to));
+        }
+        let has_changed = spans.iter().any(|[.., raised]| !raised.is_empty());
+        let strength = if has_changed { 0.5 } else { 0.85 };
+        for (node, spans) in StoreId::all().zip(spans) {
+            let looks = [
+                (inner, outer, strength),
+                (inner, outer, 1.0),
+                (outer - 0.5, rim, 1.0),
+            ];
+            for (spans, (inner, outer, opacity)) in spans.into_iter().zip(looks) {
+                let spans = spans.into_iter().filter(|(from, to)| from < to);
+                let paint = Paint::new(tone(node).area(), opacity);
+                pen.list.sectors(center, inner, outer, spans, paint);
+            }
+        }
+        if self.arcs.len() <= 160 {
+            let across = |arc: &Arc| (center.at_turn(inner, arc.to), center.at_turn(rim, arc.to));
+            let gaps = self.arcs.iter().map(across);
+            pen.list.segments(gaps, Stroke::new(Tone::Paper, 1.0));
+        }
+    }
+
+    /// Draws the keys inside the ring, and returns the radius that they leave free.
+    fn paint_dots(&self, center: Point, edge: f32, pen: &mut Pen) -> f32 {
+        let columns = (self.dots.len() * 3 / 5).clamp(120, 280);
+        let pitch = edge * 6.0 / columns as f32;
+        let depth = edge * 0.17;
+        let step = pitch.min(depth / 4.0);
+        let rows = ROWS.min((depth / step) as u32);
+        let mut piles = vec![0u32; columns];
+        // One group for each holder, then the keys that stay and the lost ones.
+        let stays = usize::from(STORES_MAX);
+        let mut groups = vec![Vec::new(); stays + 2];
+        for dot in &self.dots {
+            let pile = &mut piles[(dot.turn * columns as f32) as usize % columns];
+            let at = center.at_turn(edge - ((*pile % rows) as f32 + 1.0) * step, dot.turn);
+            *pile += 1;
+            let group = dot.holder.map_or(stays + 1, StoreId::index);
+            groups[if dot.stays { stays } else { group }].push(at);
+        }
+        let holders = StoreId::all().map(|node| tone(node).area().into());
+        let paints = holders.chain([Paint::new(Tone::Muted, 0.35), Tone::Bad.into()]);
+        for (places, paint) in groups.into_iter().zip(paints) {
+            pen.list.circles(places, step * 0.42, Some(paint), None);
+        }
+        // A poor hash function puts many keys in one place, where their dots hide each other.
+        let fullest = piles.iter().enumerate().max_by_key(|(_, pile)| **pile);
+        if let Some((column, &pile)) = fullest.filter(|(_, pile)| **pile > 5 * ROWS) {
+            let at = center.at_turn(edge - depth / 2.0, (column as f32 + 0.5) / columns as f32);
+            let (radius, edge) = (depth * 0.7, pen.outline(Tone::Bad));
+            pen.list.circles([at], radius, None, Some(edge));
+            let words = format!(
+                "{} keys here",
+                grouped(u64::from(pile) * self.keys_per_dot as u64)
+            );
+            let label = Callout::new(Rect::around(at, radius, radius), Side::Right);
+            pen.callout(label.line(words, pen.small(Tone::Bad).bold()));
+        }
+        edge - depth
+    }
+}
+
+/// A small named circle that stands for a node or one of its virtual nodes.
+pub fn marker(node: StoreId, at: Point, radius: f32, tone: Tone, pen: &mut Pen) {
+    let (tint, edge) = (Paint::new(tone, 0.16), pen.outline(tone));
+    pen.list
+        .circles([at], radius, Some(Tone::Paper.into()), None);
+    pen.list.circles([at], radius, Some(tint), Some(edge));
+    pen.text(
+        &node.to_string(),
+        at,
+        pen.small(Tone::Ink).bold().centered(),
+    );
+}

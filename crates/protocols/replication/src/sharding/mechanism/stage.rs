@@ -1,0 +1,241 @@
+//! Arranges the ring, the cluster, the look-up and the controls for a canvas.
+
+use faultline_view::display::{Point, Rect};
+use faultline_view::mechanism::{ClusterLayout, Pen, Side, TextStyle};
+use faultline_view::{Label, Tone, Topology};
+
+use super::ring::Ring;
+use super::{LOOKUP, Shards, VIRTUAL_NODES, WEIGHTS, tone};
+
+/// The heights of the parts, in units.
+const SLIDER: f32 = 3.9;
+const WEIGHT_ROW: f32 = 4.6;
+const LOW_PANEL: f32 = 7.8;
+const HIGH_PANEL: f32 = 13.5;
+/// In a smaller ring than this, in units, nodes have no room for labels.
+const ROOMY_RING: f32 = 22.0;
+
+pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
+    if pen.area.width < 32.0 * pen.unit {
+        upright(shards, cluster, pen);
+    } else {
+        wide(shards, cluster, pen);
+    }
+}
+
+/// On a phone the look-up lies beneath the ring, and the heading and the slider stand beside it.
+fn upright(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
+    let (unit, mut area) = (pen.unit, pen.area);
+    if pen.shows(LOOKUP) {
+        let (rest, panel) = area.split_bottom(unit * LOW_PANEL);
+        shards.lookup.paint(panel, pen);
+        area = rest.split_bottom(unit * 0.2).0;
+    }
+    let has_slider = shards.ring.is_some() && pen.shows(VIRTUAL_NODES);
+    let (main, mut notes) = match shards.ring.is_some() && (has_slider || pen.shows(LOOKUP)) {
+        true => area.split_right(unit * 9.2),
+        false => {
+            let (notes, main) = area.split_top(unit * 3.7);
+            (main, notes)
+        }
+    };
+    if has_slider {
+        let (rest, row) = notes.split_bottom(unit * SLIDER);
+        slider(shards, row, pen);
+        notes = rest;
+    }
+    heading(shards, notes, false, pen);
+    match &shards.ring {
+        Some(ring) => {
+            let (center, radius) = ring.paint(main, &shards.lookup, pen);
+            cluster_within(cluster, center, radius, pen);
+        }
+        None => _ = pen.cluster(cluster, main),
+    }
+}
+
+/// From left to right: the ring, the cluster unless it is inside the ring, and a column of details.
+fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
+    let (unit, area) = (pen.unit, pen.area);
+    let has_details = pen.shows(LOOKUP) || shards.ring.is_some() && pen.shows(VIRTUAL_NODES);
+    let side = area.height.min(area.width - 18.0 * unit);
+    let ring_width = shards.ring.as_ref().map_or(0.0, |_| side);
+    let free = area.width - ring_width;
+    let is_apart =
+        shards.ring.is_none() || !has_details || side < ROOMY_RING * unit && free >= 33.0 * unit;
+    let (cluster_width, details_width) = match (is_apart, has_details) {
+        (true, true) => (free * 0.45, free * 0.55),
+        (true, false) => (free, 0.0),
+        (false, _) => (0.0, free),
+    };
+    let cluster_width = cluster_width.min(29.0 * unit);
+    let details_width = details_width.min(32.0 * unit);
+    let margin = (free - cluster_width - details_width) / 2.0;
+    let (ring_area, rest) = area.inset(margin, 0.0).split_left(ring_width);
+    let (mut cluster_area, details) = rest.split_left(cluster_width);
+
+    let hollow = (shards.ring.as_ref()).map(|ring| ring.paint(ring_area, &shards.lookup, pen));
+    let mut column = details.split_left(unit).1;
+    match hollow {
+        Some((center, radius)) if is_apart => {
+            let half = (radius * 0.88).min(unit * 7.5);
+            heading(shards, Rect::around(center, half, unit * 3.4), true, pen);
+        }
+        _ => {
+            let from = if has_details {
+                &mut column
+            } else {
+                &mut cluster_area
+            };
+            let lines = if from.width < 19.0 * unit { 4.8 } else { 3.8 };
+            let is_low = from.height < 19.0 * unit && shards.ring.is_some();
+            let (top, rest) = from.split_top(unit * if is_low { 1.6 } else { lines });
+            heading(shards, top, false, pen);
+            *from = rest;
+        }
+    }
+    if has_details {
+        paint_details(shards, column, pen);
+    }
+    match hollow {
+        Some((center, radius)) if !is_apart => cluster_within(cluster, center, radius, pen),
+        _ => _ = pen.cluster(cluster, cluster_area),
+    }
+}
+
+fn paint_details(shards: &Shards, mut column: Rect, pen: &mut Pen) {
+    let unit = pen.unit;
+    let ring = shards.ring.as_ref();
+    let has_slider = ring.is_some() && pen.shows(VIRTUAL_NODES);
+    let slider_height = if has_slider {
+        unit * (SLIDER + 0.4)
+    } else {
+        0.0
+    };
+    let fits_weights = column.height - slider_height >= unit * (LOW_PANEL + WEIGHT_ROW)
+        && column.width >= unit * 3.2 * shards.members.len() as f32;
+    let weighted = ring.filter(|_| fits_weights && pen.shows(WEIGHTS));
+    let weights_height = weighted.map_or(0.0, |_| unit * (WEIGHT_ROW + 0.4));
+    if pen.shows(LOOKUP) {
+        let free = column.height - slider_height - weights_height;
+        let (panel, rest) = column.split_top(free.min(unit * HIGH_PANEL));
+        shards.lookup.paint(panel, pen);
+        column = rest;
+    }
+    if has_slider {
+        let (row, rest) = column.split_top(slider_height);
+        slider(shards, row.split_top(unit * 0.4).1, pen);
+        column = rest;
+    }
+    if let Some(ring) = weighted {
+        weights(shards, ring, column.split_top(unit * 0.4).1, pen);
+    }
+}
+
+/// The title and, unless there is room for one line only, the note beneath it.
+fn heading(shards: &Shards, rect: Rect, centered: bool, pen: &mut Pen) {
+    let size = if rect.width < 11.0 * pen.unit {
+        1.0
+    } else {
+        1.15
+    };
+    let mut styles = [pen.scaled(size, Tone::Ink).bold(), pen.small(Tone::Muted)];
+    let mut at = rect.at(0.0, 0.0);
+    if centered {
+        styles = styles.map(TextStyle::centered);
+        at = rect.at(0.5, 0.15);
+    }
+    let count = if rect.height < 3.0 * pen.unit { 1 } else { 2 };
+    for (text, style) in [&shards.title, &shards.note]
+        .into_iter()
+        .zip(styles)
+        .take(count)
+    {
+        for line in wrapped(text, style, rect.width) {
+            pen.text(line, at.moved(0.0, style.line_height() / 2.0), style);
+            at.y += style.line_height();
+        }
+    }
+}
+
+/// Breaks a text at spaces into lines that fit a width.
+fn wrapped(mut text: &str, style: TextStyle, width: f32) -> Vec<&str> {
+    let mut lines = Vec::new();
+    while style.width(text) > width {
+        let spaces = text.rmatch_indices(' ').map(|(at, _)| at);
+        let Some(at) = spaces
+            .into_iter()
+            .find(|at| style.width(&text[..*at]) <= width)
+        else {
+            break;
+        };
+        lines.push(&text[..at]);
+        text = &text[at + 1..];
+    }
+    lines.push(text);
+    lines
+}
+
+fn slider(shards: &Shards, rect: Rect, pen: &mut Pen) {
+    let (title, stops): (_, &[u32]) = match rect.width < 17.0 * pen.unit {
+        true => ("Virtual nodes", &[1, 10, 100, 1_000]),
+        false => ("Virtual nodes per node", &[1, 3, 10, 30, 100, 300, 1_000]),
+    };
+    pen.slider(rect, (title, "virtual_nodes"), stops, shards.virtual_nodes);
+}
+
+/// A button for each node that steps through the weights 1 to 3, over its share of the ring.
+fn weights(shards: &Shards, ring: &Ring, rect: Rect, pen: &mut Pen) {
+    let unit = pen.unit;
+    let (title, top) = (pen.small(Tone::Ink).bold(), rect.y + unit * 0.6);
+    pen.text(
+        "Weights and shares of the ring",
+        Point::new(rect.x, top),
+        title,
+    );
+    let pitch = rect.width / shards.members.len() as f32;
+    for (index, &(node, weight)) in shards.members.iter().enumerate() {
+        let center = Point::new(rect.x + (index as f32 + 0.5) * pitch, top + unit * 1.7);
+        let button = Rect::around(center, pitch / 2.0 - 2.0, unit * 0.85);
+        let command = format!("weight {node} {}", if weight < 3 { weight + 1 } else { 1 });
+        pen.button(button, &format!("{node} ×{weight}"), tone(node), &command);
+        let style = pen.small(tone(node)).centered();
+        pen.text(&ring.share(node), center.moved(0.0, unit * 1.6), style);
+    }
+}
+
+/// Draws the cluster in the hollow of the ring, with as many lines of labels as there is room for.
+fn cluster_within(cluster: &Topology, center: Point, hollow: f32, pen: &mut Pen) {
+    let (unit, count) = (pen.unit, cluster.nodes.len());
+    let room = hollow / unit / count.max(5) as f32;
+    let lines = u8::from(room >= 1.15) + u8::from(room >= 1.6);
+    let radius = (hollow * 0.16).clamp(unit * 0.85, unit * 1.7);
+    let radius = radius.min(hollow * 2.0 / count as f32);
+    let across = hollow - radius - unit * if lines > 0 { 1.3 } else { 0.3 };
+    let down = hollow - radius - unit * (0.3 + 1.25 * f32::from(lines));
+    let place = |index| {
+        let on_circle = Point::default().at_turn(1.0, index as f32 / count as f32);
+        center.moved(on_circle.x * across, on_circle.y * down)
+    };
+    let places: Vec<Point> = (0..count).map(place).collect();
+    let mut cluster = cluster.clone();
+    for node in &mut cluster.nodes {
+        if lines < 2 {
+            node.caption = Label::default();
+        }
+        if lines < 1 {
+            node.state = Label::default();
+        }
+    }
+    if lines == 0 {
+        cluster.nodes[0].label = Label::default();
+    }
+    let area = Rect::around(center, hollow, hollow);
+    let mut layout = ClusterLayout::at(&cluster, pen, area, &places, radius);
+    for spot in &mut layout.spots {
+        if spot.center.y < center.y {
+            spot.side = Side::Above;
+        }
+    }
+    layout.paint(&cluster, pen);
+}

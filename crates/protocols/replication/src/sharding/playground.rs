@@ -1,0 +1,52 @@
+//! The playground's scenarios and toolbar.
+
+use faultline_runtime::{Playground, Scenario};
+
+/// Few enough look-ups to follow each of them.
+const CALM: (&str, &str) = ("lookups_per_s", "2");
+const NO_CHANGE: (&str, &str) = ("change", "none");
+
+pub const PLAYGROUND: Playground = Playground {
+    scenarios: &[
+        Scenario {
+            params: &[
+                CALM,
+                NO_CHANGE,
+                ("virtual_nodes", "3"),
+                ("keys", "200"),
+                ("transfer_gap", "30ms"),
+            ],
+            commands: &[(2_200, "add")],
+            ..Scenario::titled("A small ring gains a node")
+        },
+        Scenario {
+            params: &[CALM, ("transfer_gap", "15ms")],
+            ..Scenario::titled("100 virtual nodes each")
+        },
+        Scenario {
+            params: &[CALM, ("strategy", "modulo"), ("transfer_gap", "15ms")],
+            ..Scenario::titled("Modulo hashing moves most keys")
+        },
+        Scenario {
+            params: &[CALM, NO_CHANGE, ("nodes", "4"), ("transfer_gap", "15ms")],
+            commands: &[(1_200, "weight B 3")],
+            ..Scenario::titled("One node gets three times the weight")
+        },
+        Scenario {
+            params: &[
+                CALM,
+                NO_CHANGE,
+                ("nodes", "5"),
+                ("replicas", "3"),
+                ("virtual_nodes", "3"),
+                ("keys", "200"),
+                ("transfer_gap", "20ms"),
+            ],
+            commands: &[(2_200, "crash B"), (4_200, "restart B --empty")],
+            ..Scenario::titled("Three replicas survive a lost disk")
+        },
+    ],
+    params: &["strategy", "replicas"],
+    actions: &[("Add a node", "add"), ("Look up key_42", "lookup key_42")],
+    speed: 0.5,
+};

@@ -79,6 +79,8 @@ const UNLUCKY_LOSS_PERCENT: f64 = 5.0;
 const VALUE_CHARS_MAX: usize = 40;
 /// The most steps that the text tells.
 const STEPS_MAX: usize = 24;
+/// How many of the latest reads the stage shows.
+const READS_KEPT: usize = 20;
 
 /// What the run shows of its past.
 #[derive(Clone)]
@@ -98,9 +100,9 @@ pub struct Quorum {
     down: Vec<NodeId>,
     /// The counters of reads and writes that were answered, at the last look.
     seen: [u64; 2],
-    /// The last write and the last read that were answered or have failed.
+    /// The last write and the last reads that were answered or have failed, the latest first.
     last_write: Option<Rc<Request>>,
-    last_read: Option<Rc<Request>>,
+    last_reads: Vec<Rc<Request>>,
 }
 
 /// What the nodes' disks hold.
@@ -154,6 +156,21 @@ impl Quorum {
             let _ = writeln!(out, "  ⚠️ STALE: Version {version} had been acknowledged");
         }
         out
+    }
+
+    fn observe_decision(&mut self, world: &World<Node>) {
+        let Node::Client(client) = world.node(CLIENT) else {
+            return;
+        };
+        let Some(request) = &client.decided else {
+            return;
+        };
+        if request.kind != Kind::Read {
+            self.last_write = Some(Rc::clone(request));
+        } else if !(self.last_reads.first()).is_some_and(|last| Rc::ptr_eq(last, request)) {
+            self.last_reads.truncate(READS_KEPT - 1);
+            self.last_reads.insert(0, Rc::clone(request));
+        }
     }
 
     fn observe_crashes(&mut self, world: &World<Node>) {
@@ -257,7 +274,7 @@ impl System for Quorum {
             down: Vec::new(),
             seen: [0; 2],
             last_write: None,
-            last_read: None,
+            last_reads: Vec::new(),
         };
         let initial = Versioned::initial().version;
         system.acknowledged.record(Time::ZERO, initial);
@@ -320,14 +337,7 @@ impl System for Quorum {
 
     fn observe(&mut self, world: &World<Node>) {
         self.observe_crashes(world);
-        if let Node::Client(client) = world.node(CLIENT)
-            && let Some(request) = &client.decided
-        {
-            match request.kind {
-                Kind::Read => self.last_read = Some(Rc::clone(request)),
-                Kind::Write(_) => self.last_write = Some(Rc::clone(request)),
-            }
-        }
+        self.observe_decision(world);
         let now = world.now();
         let answered = ["reads_ok", "writes_ok"].map(|name| world.counter(name));
         let mut stale = self.stale_reads.max();

@@ -1,6 +1,7 @@
 //! Quorums at work: which replicas made up the last write and the last read, what each replica
 //! holds, and whether enough of them can be reached.
 
+mod replicas;
 mod stage;
 
 use faultline_runtime::text::listed;
@@ -32,7 +33,7 @@ struct Operations {
     /// Whether they were enough.
     is_quorum: bool,
     /// How the last one ended, and whether that is a failure or a stale read.
-    outcome: (String, bool),
+    outcome: Option<(String, bool)>,
     /// How many replicas must be reachable for the next one.
     needed: u32,
 }
@@ -83,7 +84,7 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
         size,
         members: last.map_or_else(Vec::new, |last| members(run, last)),
         is_quorum: last.is_some_and(|last| last.answer.is_some()),
-        outcome: last.map_or(("none yet".to_owned(), false), |last| outcome(run, last)),
+        outcome: last.map(|last| outcome(run, last)),
         needed,
     };
     let reachable = settings.nodes().filter(|id| is_reachable(run, *id));
@@ -91,7 +92,12 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
     Mechanism::new(Quorums {
         replicas: n,
         write: of("Write", WRITE, (w, w), system.last_write.as_deref()),
-        read: of("Read", READ, (r, to_read), system.last_read.as_deref()),
+        read: of(
+            "Read",
+            READ,
+            (r, to_read),
+            system.last_reads.first().map(|last| &**last),
+        ),
         reachable: reachable.collect(),
         replied: replied.unwrap_or_default(),
     })
@@ -110,15 +116,13 @@ fn members(run: &Scene<Quorum>, request: &Request) -> Vec<NodeId> {
 fn outcome(run: &Scene<Quorum>, request: &Request) -> (String, bool) {
     let (count, needed) = (request.replies.len() as u32, request.needed);
     let failure = match (&request.kind, &request.answer) {
-        (Kind::Write(new), Some(_)) => return (format!("v{} acknowledged", new.version), false),
-        (Kind::Write(new), None) if count >= needed => {
-            format!("v{} rejected as too old", new.version)
-        }
-        (Kind::Write(new), None) => format!("v{} failed: {count} of {needed} acks", new.version),
+        (Kind::Write(new), Some(_)) => return (format!("stored v{}", new.version), false),
+        (Kind::Write(_), None) if count >= needed => "was too old to store".to_owned(),
+        (Kind::Write(_), None) => format!("failed: {count} of {needed} acks"),
         (Kind::Read, None) if count >= needed => "failed to write back".to_owned(),
         (Kind::Read, None) => format!("failed: {count} of {needed} replies"),
         (Kind::Read, Some(answer)) => match run.system.missed(request) {
-            Some(newer) => format!("stale: v{}, not v{newer}", answer.version),
+            Some(_) => format!("returned stale v{}", answer.version),
             None if run.system.goes_back(request) => format!("went back to v{}", answer.version),
             None => return (format!("returned v{}", answer.version), false),
         },
@@ -179,6 +183,8 @@ fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
     let (version, is_new) = (run.disk(id).held.version, is_new(run, id));
     let (label, state) = match version {
         0 => ("–".to_owned(), "empty"),
+        // A write that is under way, or has failed, is ahead of what clients know.
+        _ if version > run.system.known() => (format!("v{version}"), "newer"),
         _ => (format!("v{version}"), if is_new { "new" } else { "old" }),
     };
     TopologyNode {
@@ -259,13 +265,10 @@ impl Diagram for Quorums {
         let (inequality, consequence) = self.rule();
         let mut sentences = vec![format!("{inequality}, so read and write {consequence}.")];
         for one in [&self.write, &self.read] {
-            let (name, outcome) = (one.name.to_lowercase(), &one.outcome.0);
-            sentences.push(match one.is_quorum || one.outcome.1 {
-                true => format!(
-                    "The last {name} counted {} ({outcome}).",
-                    nodes(&one.members)
-                ),
-                false => format!("There has been no {name} yet."),
+            let (name, members) = (one.name.to_lowercase(), nodes(&one.members));
+            sentences.push(match &one.outcome {
+                Some((outcome, _)) => format!("The last {name} {outcome}, counting {members}."),
+                None => format!("No {name} has finished yet."),
             });
         }
         if self.write.is_quorum && self.read.is_quorum {
@@ -288,3 +291,6 @@ impl Diagram for Quorums {
         &[AVAILABILITY]
     }
 }
+
+#[cfg(test)]
+mod tests;

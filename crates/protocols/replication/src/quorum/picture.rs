@@ -13,12 +13,10 @@ use faultline_view::{Column, Label, Panel, Table, Tone, View};
 
 use super::client::{Kind, Request};
 use super::process::{CLIENT, Versioned};
-use super::{Quorum, mechanism};
+use super::{Quorum, READS_KEPT, mechanism};
 
 /// Operations that are shown, the latest.
 const OPERATION_ROWS: usize = 8;
-/// Reads that the stage shows, the latest.
-const READS_SHOWN: usize = 12;
 /// Up to so many nodes each has a box of its own.
 const BOXES_MAX: u32 = 7;
 /// Nodes that replied are named up to so many.
@@ -35,7 +33,7 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
         legend: row([
             text("  ").filled(Tone::Series(0)),
             text("has the new value"),
-            text("  ").line(Line::Thick),
+            text("  ").outlined(Tone::Series(1)).line(Line::Thick),
             text("answers the read"),
         ]),
         stage: stage(run),
@@ -72,7 +70,10 @@ fn last(run: &Scene<Quorum>, reads: bool) -> Option<&Rc<Request>> {
 }
 
 fn stage(run: &Scene<Quorum>) -> Picture {
-    let (read, write) = (last(run, true), last(run, false));
+    let (read, write) = (
+        run.system.last_reads.first(),
+        run.system.last_write.as_ref(),
+    );
     let in_time = |one: Option<&Rc<Request>>, id| one.and_then(|one| one.in_time(id)) == Some(true);
     let boxes = run.config().nodes().map(|id| {
         let (read, write) = (in_time(read, id), in_time(write, id));
@@ -91,40 +92,33 @@ fn stage(run: &Scene<Quorum>) -> Picture {
         }
         false => row(boxes).gap(0.4).high(1.0),
     };
-    let answers = read.map(|read| {
-        let count = read.replies.len().min(read.needed as usize);
-        match (&read.answer, count) {
-            (None, _) => {
-                text(format!("{count} answered, {} were needed", read.needed)).tone(Tone::Bad)
-            }
-            (Some(_), 1) => text("1 answers the read"),
-            (Some(_), many) => text(format!("{many} answer the read, the newest counts")),
+    Picture::new(column([boxes].into_iter().chain(history(run))).gap(0.4))
+}
+
+/// A sign for each of the last reads, the latest on the right.
+fn history(run: &Scene<Quorum>) -> Option<Block> {
+    let (mut stale, mut failed) = (0, 0);
+    let sign = |one: &Rc<Request>| {
+        let cross = group(1, Tone::Bad).sign(Sign::Cross);
+        if one.answer.is_none() {
+            failed += 1;
+            cross.hollow()
+        } else if run.system.missed(one).is_some() || run.system.goes_back(one) {
+            stale += 1;
+            cross
+        } else {
+            group(1, Tone::Series(1)).sign(Sign::Check)
         }
-        .strong()
-        .optional()
-    });
-    let reads = run.log().rev().map(|(.., request)| request);
-    let mut reads: Vec<_> = reads
-        .filter(|one| one.kind == Kind::Read)
-        .take(READS_SHOWN)
-        .collect();
-    reads.reverse();
-    let signs = reads.iter().map(|one| {
-        let is_old = run.system.missed(one).is_some() || run.system.goes_back(one);
-        let (sign, tone, words) = match one.answer {
-            None => (Sign::Cross, Tone::Bad, "failed"),
-            Some(_) if is_old => (Sign::Cross, Tone::Bad, "old"),
-            Some(_) => (Sign::Check, Tone::Series(0), ""),
-        };
-        let word = text(words).size(TextSize::Small).tone(Tone::Bad).centred();
-        column([self::sign(sign, tone).centred(), word]).gap(0.05)
-    });
-    let history = (!reads.is_empty()).then(|| {
-        let words = text("The last reads:").quiet();
-        column([words, row(signs).gap(0.5)]).gap(0.3).optional()
-    });
-    let blocks = [boxes].into_iter().chain(answers).chain(history);
-    Picture::new(column(blocks).gap(0.6))
+    };
+    let signs: Vec<Group> = run.system.last_reads.iter().map(sign).collect();
+    let words = match signs.len() {
+        0 => return None,
+        1 => "Last read".to_owned(),
+        count => format!("Last {count} reads"),
+    };
+    let words = text(format!("{words}: {stale} stale, {failed} failed")).quiet();
+    let signs = queue(READS_KEPT as u32, signs).says("");
+    Some(column([words, signs]).gap(0.1).optional())
 }
 
 pub(super) fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
@@ -134,41 +128,39 @@ pub(super) fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
 
 /// A node's box: what it has, and a thick frame if it answers the last read.
 fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Block {
-    let is_down = run.status(id) != Some(Status::Up);
-    let new = is_new(run, id);
-    let word = if new { "new" } else { "old" };
-    let word = |size| {
-        let word = text(word).strong().size(size).centred();
-        if new { word } else { word.quiet() }
+    let (is_down, is_new) = (run.status(id) != Some(Status::Up), is_new(run, id));
+    // Who has lost its disk is in neither quorum any more.
+    let note = match (is_down, in_both && is_new) {
+        (true, _) => "down",
+        (false, true) => "in both",
+        (false, false) => "",
     };
-    let word = either([TextSize::Huge, TextSize::Body].map(word));
-    // Who has lost its disk is in neither any more.
-    let both = text(if in_both && new { "in both" } else { "" })
-        .strong()
-        .centred();
-    let name = match is_down {
-        true => {
-            let names = [format!("machine {id} is down"), format!("{id} down")];
-            either(names.map(|name| text(name).strong()))
+    let value = if is_new { "new" } else { "old" };
+    let words = |name: String, size| {
+        let words = text(name + "\n").and(value).strong().size(size);
+        match (note, size) {
+            ("", _) => words,
+            (_, TextSize::Body) => words.and(", ").and(note),
+            _ => words.and("\n").and(note),
         }
-        false => either([format!("machine {id}"), id.to_string()].map(text)).optional(),
+        .centred()
     };
-    let inner = column([both, word.high(1.0), name.centred()])
-        .gap(0.1)
-        .wide(1.0)
-        .high(1.0);
-    let inner = match (is_down, new) {
-        (true, _) => inner.hatched(Tone::Bad).outlined(Tone::Bad),
+    let inner = either([
+        words(format!("machine {id}"), TextSize::Huge),
+        words(format!("machine {id}"), TextSize::Body),
+        words(id.to_string(), TextSize::Body),
+    ]);
+    let inner = column([inner.wide(1.0).high(1.0)]).wide(1.0).high(1.0);
+    let inner = match (is_down, is_new) {
+        (true, _) => inner.outlined(Tone::Bad).line(Line::Dashed),
         (false, true) => inner.filled(Tone::Series(0)),
         (false, false) => inner.boxed(),
     };
-    let frame = if answers { Tone::Ink } else { Tone::Paper };
-    column([inner])
-        .outlined(frame)
-        .line(Line::Thick)
-        .node(run.name(id))
-        .wide(1.0)
-        .high(1.0)
+    match answers && !is_down {
+        true => inner.outlined(Tone::Series(1)).line(Line::Thick),
+        false => inner,
+    }
+    .node(run.name(id))
 }
 
 /// The last operations, the latest first.

@@ -248,7 +248,7 @@ fn the_picture_shows_versions_replies_and_whether_quorums_overlap() {
     let lab = missed(&[], &[("6s", "read")], &[]);
     expect_said(
         &lab,
-        &["new.\nmachine 1.\nin both.\nnew.\nmachine 2.\nold.\nmachine 3."],
+        &["machine 1 new.\nmachine 2 new in both.\nmachine 3 old."],
     );
 }
 

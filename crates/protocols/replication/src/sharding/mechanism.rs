@@ -13,6 +13,7 @@ use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
 use super::Sharding;
 use super::client::LookUp;
+use super::hasher::Hasher;
 use super::hashing::Strategy;
 use super::picture::tone;
 use super::placement::{Edit, KeySet, StoreId};
@@ -23,6 +24,9 @@ use ring::Ring;
 const LOOKUP: &str = "lookup";
 const VIRTUAL_NODES: &str = "virtual-nodes";
 const WEIGHTS: &str = "weights";
+
+/// Among more nodes than this, links between storage nodes would hide everything else.
+const LINKED_NODES_MAX: u32 = 9;
 
 /// Everything that is drawn around the cluster.
 struct Shards {
@@ -43,14 +47,24 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
     let is_ring = keys.strategy == Some(Strategy::Ring);
     let title = match (&run.system.change, nodes.members.len()) {
         (Some(change), _) => change.edit.sentence(change.node),
+        (None, _) if matches!(keys.hasher, Hasher::Learner(_)) => {
+            "Your program hashes the keys".to_owned()
+        }
         (None, 1) => "One node has every key".to_owned(),
         (None, count) => format!("{count} nodes share the keys"),
     };
-    let members = nodes.members.iter();
+    let (members, ring) = (nodes.members.iter(), is_ring.then(|| Ring::new(run, held)));
+    let note = match ring.as_ref().and_then(Ring::crowd) {
+        Some((keys, _)) => format!(
+            "{} keys hash to the same spot on the ring.",
+            grouped(keys as u64)
+        ),
+        None => note(run),
+    };
     Mechanism::new(Shards {
         title,
-        note: note(run),
-        ring: is_ring.then(|| Ring::new(run, held)),
+        note,
+        ring,
         lookup: Lookup::new(run),
         virtual_nodes: keys.settings.virtual_nodes,
         members: members.map(|node| (*node, nodes.weight(*node))).collect(),
@@ -66,32 +80,41 @@ fn note(run: &Scene<Sharding>) -> String {
         (Some(Strategy::Ring), Some(Edit::Join)) => "It takes over the raised arcs.",
         (Some(Strategy::Ring), Some(_)) => "The raised arcs change owner.",
         (Some(Strategy::Modulo), None) => "A key belongs to node number hash(key) mod N.",
-        (Some(Strategy::Modulo), Some(_)) => "N changes in hash(key) mod N.",
+        (Some(Strategy::Modulo), Some(_)) => "That changes N in hash(key) mod N.",
         (Some(Strategy::Rendezvous), _) => "The highest score wins a key.",
         (Some(Strategy::Jump), _) => "A key jumps to its last bucket.",
         (None, _) => "Your get_node(key) picks the node.",
     };
     let count = |count: usize| match (count, system.nodes().replication) {
-        (1, 1) => "1 key".to_owned(),
-        (1, _) => "1 copy".to_owned(),
-        (_, 1) => format!("{} keys", grouped(count as u64)),
-        _ => format!("{} copies", grouped(count as u64)),
+        (1, 1) => "1\u{a0}key".to_owned(),
+        (1, _) => "1\u{a0}copy".to_owned(),
+        (_, 1) => format!("{}\u{a0}keys", grouped(count as u64)),
+        _ => format!("{}\u{a0}copies", grouped(count as u64)),
     };
     match (system.lost, system.misplaced, edit) {
         (0, 0, None) => rule.to_owned(),
-        (0, 0, Some(_)) => format!("{rule} That moved {}.", count(system.moved)),
-        (0, left, _) => format!("{rule} Still to move: {}.", count(left)),
+        (0, 0, Some(_)) => format!("{rule} {} moved.", count(system.moved)),
+        (0, left, _) => format!("{rule} {} still to move.", count(left)),
         (lost, ..) => format!("{rule} Keys on no disk: {}.", grouped(lost as u64)),
     }
 }
 
 pub fn cluster(run: &Scene<Sharding>, held: &[KeySet]) -> Topology {
-    // Storage nodes talk to each other only while keys move.
-    let is_moving = run.system.misplaced > 0;
+    // Storage nodes talk to each other only while one has keys that the other should get.
+    let owned = &run.system.nodes().owned;
+    let hands_over = |from: StoreId, to: StoreId| {
+        let (has, gets) = (&run.disk(from.node()).held, &run.disk(to.node()).held);
+        let mut wanted = has.intersection(&owned[to.index()]);
+        wanted.any(|key| !gets.contains(key) || !owned[from.index()].contains(key))
+    };
+    let is_moving = run.system.misplaced > 0 && run.node_count() <= LINKED_NODES_MAX;
     ClusterView::of(run)
         .nodes(|id| Some(describe(run, held, id)))
         .messages(style)
-        .links(|from, _| from == CLIENT || is_moving && run.node_count() <= 8)
+        .links(|from, to| match (StoreId::of(from), StoreId::of(to)) {
+            (Some(from), Some(to)) => is_moving && hands_over(from, to),
+            _ => true,
+        })
         .build()
 }
 
@@ -195,3 +218,6 @@ impl Diagram for Shards {
         &[LOOKUP, VIRTUAL_NODES, WEIGHTS]
     }
 }
+
+#[cfg(test)]
+mod tests;

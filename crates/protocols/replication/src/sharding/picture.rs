@@ -143,21 +143,18 @@ impl Moment<'_> {
             .rev()
             .map(|bit| first.differs_in(second, bit));
         let turns: Vec<bool> = turns.collect();
-        let bit = |turned: &bool| {
-            let bit = text(if *turned { "1" } else { "0" })
-                .size(TextSize::Small)
-                .centred();
-            match turned {
-                true => bit.strong().filled(Tone::Ink),
-                false => bit.quiet().boxed(),
-            }
+        let bit = |turned: &bool| match turned {
+            true => group(1, Tone::Ink),
+            false => group(1, Tone::Ink).hollow(),
         };
         let part = turns.iter().filter(|turned| **turned).count();
         let words = format!("{part} of {count} bits turned");
         let words = text(words)
             .strong()
             .and(format!(" from {} to {}", NEIGHBOURS[0], NEIGHBOURS[1]));
-        let bits = row(turns.iter().map(bit)).gap(0.12).says("").optional();
+        let bits = queue(count, turns.iter().rev().map(bit))
+            .says("")
+            .optional();
         column([words, bits]).gap(0.3)
     }
 

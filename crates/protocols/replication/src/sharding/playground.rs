@@ -12,7 +12,7 @@ pub const PLAYGROUND: Playground = Playground {
             params: &[
                 CALM,
                 NO_CHANGE,
-                ("virtual_nodes", "3"),
+                ("virtual_nodes", "2"),
                 ("keys", "200"),
                 ("transfer_gap", "30ms"),
             ],
@@ -38,7 +38,7 @@ pub const PLAYGROUND: Playground = Playground {
                 NO_CHANGE,
                 ("nodes", "5"),
                 ("replicas", "3"),
-                ("virtual_nodes", "3"),
+                ("virtual_nodes", "4"),
                 ("keys", "200"),
                 ("transfer_gap", "20ms"),
             ],

@@ -253,3 +253,104 @@ fn the_last_node_stays_and_the_run_settles_without_the_change() {
     assert_eq!(loads(&lab), [1_000]);
     assert!(is_settled(&lab));
 }
+
+#[test]
+fn a_heavier_node_takes_keys_from_the_others_and_gives_them_back() {
+    let commands: Pairs = &[("1s", "weight B 2"), ("5s", "weight B 1")];
+    let mut lab = run::<Sharding>(&[("change", "none")], commands, "4s", 42);
+    let [a, b, c] = loads(&lab)[..] else { panic!() };
+    assert!(a < 330 && (450..550).contains(&b) && c < 391, "{a} {b} {c}");
+    // Nothing moves but what B gains: from a third of the ring to half of it.
+    assert_eq!(number(&lab, "keys_moved"), f64::from(b - 279));
+    assert_eq!(number(&lab, "moved_expected_percent"), 16.7);
+    seek(&mut lab, "8s");
+    assert_eq!(loads(&lab), [330, 279, 391]);
+}
+
+#[test]
+fn weights_that_make_no_sense_say_why() {
+    for (strategy, command, part) in [
+        ("modulo", "weight A 2", "weights need the hash ring"),
+        ("ring", "weight A 1", "already has weight 1"),
+    ] {
+        let set = [("strategy", strategy), ("keys", "10")];
+        let mut lab = run::<Sharding>(&set, &[("2s", command)], "3s", 42);
+        let refused = lab.commands()[0].refused.clone().unwrap_or_default();
+        assert!(refused.contains(part), "{refused}");
+        for command in [
+            "weight A 0",
+            "weight A 9",
+            "weight A x",
+            "weight A",
+            "weight Q 2",
+        ] {
+            assert!(lab.insert(lab.now(), command).is_err(), "{command}");
+        }
+    }
+}
+
+const REPLICATED: Pairs = &[("nodes", "4"), ("replicas", "3"), ("keys", "120")];
+
+#[test]
+fn a_new_replica_gets_one_copy_of_each_of_its_keys() {
+    let lab = run::<Sharding>(
+        &[REPLICATED, &[("lookups_per_s", "0")]].concat(),
+        &[],
+        "3s",
+        42,
+    );
+    let loads = loads(&lab);
+    assert!(
+        loads.iter().sum::<u32>() == 360 && is_settled(&lab),
+        "{loads:?}"
+    );
+    assert_eq!(number(&lab, "keys_moved"), f64::from(loads[4]));
+    // An announcement to each of five nodes and a transfer for each copy, all acknowledged.
+    assert_eq!(number(&lab, "messages_sent"), f64::from(2 * (5 + loads[4])));
+}
+
+#[test]
+fn replicas_answer_for_crashed_nodes_and_refill_empty_disks() {
+    let commands: Pairs = &[
+        ("3s", "crash A"),
+        ("3s", "crash B"),
+        ("5s", "restart A --empty"),
+        ("5s", "restart B --empty"),
+    ];
+    for strategy in ["ring", "modulo", "rendezvous", "jump"] {
+        let set = [REPLICATED, &[("strategy", strategy), ("change", "none")]].concat();
+        let lab = run::<Sharding>(&set, commands, "8s", 42);
+        for name in [
+            "keys_lost",
+            "keys_misplaced",
+            "lookups_missed",
+            "lookups_unanswered",
+        ] {
+            assert_eq!(number(&lab, name), 0.0, "{name}: {}", replay(&lab));
+        }
+        assert_eq!(loads(&lab).iter().sum::<u32>(), 360, "{}", replay(&lab));
+    }
+}
+
+#[test]
+fn replicas_converge_after_changes_on_a_bad_network() {
+    let storm = [
+        ("0s", "loss 20"),
+        ("0s", "latency 1-300ms"),
+        ("1.1s", "remove A"),
+        ("1.2s", "weight B 3"),
+        ("1.3s", "crash C"),
+        ("1.6s", "remove B"),
+        ("1.7s", "remove D"),
+        ("2s", "restart C"),
+        ("2.1s", "add A"),
+        ("2.3s", "add D"),
+        ("5s", "loss 0"),
+    ];
+    for seed in 1..=10 {
+        let lab = run::<Sharding>(REPLICATED, &storm, "15s", seed);
+        assert!(!is_violated(&lab, "no_key_lost"), "{}", replay(&lab));
+        assert_eq!(number(&lab, "keys_misplaced"), 0.0, "{}", replay(&lab));
+        assert_eq!(loads(&lab).iter().sum::<u32>(), 360, "{}", replay(&lab));
+    }
+}

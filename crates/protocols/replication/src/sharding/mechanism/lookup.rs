@@ -4,7 +4,7 @@ use faultline_runtime::Scene;
 use faultline_runtime::text::{grouped, listed, shortened};
 use faultline_view::Tone;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
-use faultline_view::mechanism::Pen;
+use faultline_view::mechanism::{Badge, Pen};
 
 use super::super::hashing::{Hash, Strategy, jump};
 use super::super::placement::{Key, KeyId, Placement, StoreId};
@@ -22,6 +22,8 @@ struct Stop {
     /// Whether the key is stored there, or was before the last change.
     is_replica: bool,
     was_owner: bool,
+    /// Whether the last change took it off the ring.
+    is_removed: bool,
     /// The owner of the arc that ends here, and whether that has changed.
     arc: (StoreId, bool),
     /// Its place in turns; it grows from stop to stop, also past hash 0.
@@ -54,7 +56,7 @@ pub struct Lookup {
     /// How far the request has come, from 0 to 1.
     progress: f32,
     /// None until the client has looked a key up.
-    outcome: Option<&'static str>,
+    outcome: Option<(&'static str, Tone)>,
 }
 
 /// A key, short enough for a label.
@@ -110,10 +112,11 @@ impl Lookup {
             route,
             progress,
             outcome: followed.map(|one| match (one.found, &one.key) {
-                (None, _) => "no reply yet",
-                (Some(true), _) => "found",
-                (Some(false), Key::Own(_)) => "not found",
-                (Some(false), Key::Text(_)) => "never stored",
+                (None, _) if progress < 1.0 => ("The request is on its way", Tone::Muted),
+                (None, _) => ("The client has no reply yet", Tone::Muted),
+                (Some(true), _) => ("The client found the key", Tone::Muted),
+                (Some(false), Key::Own(_)) => ("The key was not there", Tone::Bad),
+                (Some(false), Key::Text(_)) => ("No value is stored under this key", Tone::Muted),
             }),
         }
     }
@@ -156,13 +159,13 @@ impl Lookup {
             let replicas = listed(&self.replicas, "and");
             sentences.push(format!("Its replicas are on nodes {replicas}."));
         }
-        let outcome = self.outcome.iter();
-        sentences.extend(outcome.map(|outcome| format!("The look-up's result is: {outcome}.")));
+        sentences.extend(self.outcome.map(|(outcome, _)| format!("{outcome}.")));
         sentences
     }
 
-    /// Shows the key on the whole ring, walking along its inner edge.
-    pub fn paint_on_ring(&self, center: Point, edge: f32, pen: &mut Pen) {
+    /// Shows the key on the whole ring, walking along its inner edge. If the walk is too short to
+    /// see, frames the stretch that the panel magnifies, out to the radius `frame`.
+    pub fn paint_on_ring(&self, center: Point, edge: f32, frame: Option<f32>, pen: &mut Pen) {
         let Route::Ring(turn, stops) = &self.route else {
             return;
         };
@@ -176,6 +179,14 @@ impl Lookup {
             let at = center.at_turn(radius, now);
             let heading = center.direction_to(at).perpendicular();
             pen.message((at, heading), (unit * 0.5, 0.0), (Tone::Ink, false));
+        } else if let Some(rim) = frame {
+            let half = unit * 0.1 / radius;
+            let (start, end) = (from - half, to + half);
+            let (low, high) = (radius - unit * 0.7, rim);
+            let corners = [(low, start), (high, start), (high, end), (low, end)];
+            let corners = corners.map(|(distance, turn)| center.at_turn(distance, turn));
+            pen.list
+                .polyline(corners, true, None, Some(Stroke::new(Tone::Ink, 1.5)));
         }
         key_dot(center.at_turn(radius, from), pen);
     }
@@ -190,22 +201,38 @@ impl Lookup {
             let title = self
                 .outcome
                 .map_or("Placing one key", |_| "Looking up one key");
-            pen.text(title, row.at(0.0, 0.5), pen.small(Tone::Ink).bold());
-            pen.text(
-                self.outcome.unwrap_or_default(),
-                row.at(1.0, 0.5),
-                quiet.right(),
-            );
+            let title = pen.text(title, row.at(0.0, 0.5), pen.small(Tone::Ink).bold());
+            let aside = match &self.route {
+                Route::Ring(_, stops) => {
+                    match (stops[stops.len() - 1].turn - stops[0].turn) * 360.0 {
+                        ..1.0 => "under 1° of the ring".to_owned(),
+                        degrees => format!("{degrees:.0}° of the ring"),
+                    }
+                }
+                _ => String::new(),
+            };
+            let room = row.right() - title.right() - unit;
+            pen.text_within(&[&aside, ""], row.at(1.0, 0.5), quiet.right(), room);
+            inner = rest;
+        }
+        if panel.height >= unit * 11.3 {
+            let (rest, row) = inner.split_bottom(unit * 1.5);
+            let (words, tone) = self.outcome.unwrap_or_default();
+            pen.text_within(&[words], row.at(0.0, 0.4), pen.small(tone), row.width);
             inner = rest;
         }
         let spare = (inner.height - unit * 8.6).max(0.0);
         let (row, body) = inner.inset(0.0, spare / 2.0).split_top(unit * 1.4);
         let key = pen.text(&self.key, row.at(0.0, 0.5), pen.body(Tone::Ink).bold());
-        let (at, [long, short]) = (
-            Point::new(key.right() + unit * 0.4, row.center().y),
-            self.reason(),
-        );
-        pen.text_within(&[&long, &short], at, quiet, row.right() - at.x);
+        let at = Point::new(key.right() + unit * 0.4, row.center().y);
+        let [long, short] = self.reason();
+        let full = format!("hashes to {} and {long}", self.hash);
+        let full = if matches!(self.route, Route::Ring(..) | Route::Jump(_)) {
+            &full
+        } else {
+            &long
+        };
+        pen.text_within(&[full, &long, &short], at, quiet, row.right() - at.x);
         match &self.route {
             Route::Ring(turn, stops) => self.paint_walk(*turn, stops, body, pen),
             _ => self.paint_choice(body, pen),
@@ -264,15 +291,23 @@ impl Lookup {
             if stop.is_replica && now >= place - 0.01 {
                 pen.arrow(&[at(place, lift), at(place, unit * 0.85)], line);
             }
-            marker(stop.node, center, unit * 0.8, tone(stop.node), pen);
-            let mut style = pen.small(tone(stop.node)).centered();
+            let tone = if stop.is_removed {
+                Tone::Muted
+            } else {
+                tone(stop.node)
+            };
+            marker(stop.node, center, unit * 0.8, tone, pen);
+            let mut style = pen.small(tone).centered();
             if stop.is_replica {
                 style = style.bold();
             }
             let names = [&*format!("Node {}", stop.name), &stop.name, ""];
             let names = &names[usize::from(pitch < unit * 6.0)..];
             pen.text_within(names, center.moved(0.0, unit * 1.5), style, pitch - 2.0);
-            let role = self.role(stop.node, stop.is_replica, stop.was_owner);
+            let role = match stop.is_removed {
+                true => &["removed", "gone"],
+                false => self.role(stop.node, stop.is_replica, stop.was_owner),
+            };
             let style = pen.small(Tone::Muted).centered();
             pen.text_within(role, center.moved(0.0, unit * 2.55), style, pitch);
         }
@@ -296,13 +331,14 @@ impl Lookup {
             _ => (owner.unwrap_or(0), count),
         };
         let [top, middle, base, bottom] = [0.14, 0.38, 0.66, 0.9].map(|y| body.at(0.0, y).y);
+        let (gutter, least) = if columns > 99 { (4.2, 2.2) } else { (3.5, 1.5) };
         if let (Route::Modulo(.., before), true) = (&self.route, columns > count) {
             for (y, modulus) in [(top, columns), (middle, before.len()), (base, count)] {
                 pen.text(&format!("mod {modulus}"), Point::new(body.x, y), quiet);
             }
-            body = body.split_left(unit * 3.5).1;
+            body = body.split_left(unit * gutter).1;
         }
-        let fitting = ((body.width / (unit * 1.5)) as usize).clamp(1, columns);
+        let fitting = ((body.width / (unit * least)) as usize).clamp(1, columns);
         let first = (chosen / fitting * fitting).min(columns - fitting);
         let pitch = body.width / fitting as f32;
         let x = |column: usize| body.x + (column as f32 - first as f32 + 0.5) * pitch;
@@ -325,8 +361,9 @@ impl Lookup {
                     let old = before[column % before.len()];
                     let style = pen.small(tone(old)).bold().centered();
                     pen.text(&old.to_string(), at(middle), style);
-                    let moves = if old == node { "=" } else { "" };
-                    pen.text(moves, at(bottom), number.bold());
+                    if old == node {
+                        pen.badge(at(bottom), unit * 0.45, Badge::Check, Tone::Ink);
+                    }
                 }
                 Route::Modulo(..) => _ = pen.text(&column.to_string(), at(middle), number),
                 Route::Rendezvous(scores) => {
@@ -346,7 +383,7 @@ impl Lookup {
             }
         }
         if columns > count {
-            pen.text("stays", Point::new(body.x - unit * 3.5, bottom), quiet);
+            pen.text("stays", Point::new(body.x - unit * gutter, bottom), quiet);
         }
         if let Route::Jump(buckets) = &self.route {
             let made = (self.progress * buckets.len() as f32) as usize;
@@ -373,24 +410,32 @@ fn walk(run: &Scene<Sharding>, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
         let point = &points[index % points.len()];
         let node = node_of(both, point);
         let is_in = |nodes: &Placement| {
-            index > first
-                && point.replica < keys.settings.virtual_nodes * u32::from(nodes.weight(node))
+            point.replica < keys.settings.virtual_nodes * u32::from(nodes.weight(node))
         };
-        let is_replica = is_in(nodes) && wanted.first() == Some(&node);
-        let was_owner = is_in(before) && std::mem::take(&mut seeks_previous);
+        let is_replica = index > first && is_in(nodes) && wanted.first() == Some(&node);
+        let was_owner = index > first && is_in(before) && std::mem::take(&mut seeks_previous);
         wanted = &wanted[usize::from(is_replica)..];
         if is_replica
             || was_owner
             || stops.len() + wanted.len() < STOPS_WANTED.max(replicas.len() + 2)
         {
-            let start = points[(index + points.len() - 1) % points.len()].hash;
-            let owner = owner_after(nodes, start);
+            let heir = if is_in(nodes) {
+                node
+            } else {
+                owner_after(nodes, point.hash)
+            };
+            let had = if is_in(before) {
+                node
+            } else {
+                owner_after(before, point.hash)
+            };
             stops.push(Stop {
                 node,
                 name: format!("{node}-{}", point.replica),
                 is_replica,
                 was_owner: was_owner && !replicas.contains(&node),
-                arc: (owner, owner != owner_after(before, start)),
+                is_removed: !is_in(nodes),
+                arc: (heir, heir != had),
                 turn: keys.turn(point.hash) + (index / points.len()) as f64,
             });
         }

@@ -1,10 +1,9 @@
 //! The hash ring: who owns each arc, which arcs have changed owner, and where the keys are.
 
 use faultline_runtime::Scene;
-use faultline_runtime::text::grouped;
-use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
-use faultline_view::mechanism::{Callout, Pen, Side};
+use faultline_view::mechanism::Pen;
+use faultline_view::{NodeStatus, Tone, Topology};
 
 use super::super::hashing::{self, Hash};
 use super::super::placement::{KeySet, Placement, STORES_MAX, StoreId};
@@ -18,6 +17,8 @@ const DOTS_MAX: usize = 1_000;
 const MARKERS_MAX: usize = 24;
 /// Keys with nearly the same hash pile up inwards, in at most so many rows.
 const ROWS: u32 = 8;
+/// So many dots within one degree of the ring are no accident.
+const CROWD: usize = 50;
 
 /// The part of the ring from one virtual node to the next, in turns.
 struct Arc {
@@ -136,13 +137,24 @@ impl Ring {
         }
     }
 
+    /// The most keys within one degree and its turn, if a poor hash function has piled them up so
+    /// that their dots hide each other.
+    pub fn crowd(&self) -> Option<(usize, f32)> {
+        let mut degrees = [0; 360];
+        for dot in &self.dots {
+            degrees[(dot.turn * 360.0) as usize % 360] += 1;
+        }
+        let (dots, degree) = degrees.into_iter().zip(0u16..).max()?;
+        (dots >= CROWD).then(|| (dots * self.keys_per_dot, (f32::from(degree) + 0.5) / 360.0))
+    }
+
     /// A node's share of the ring, e.g. "25%".
     pub fn share(&self, node: StoreId) -> String {
         format!("{:.0}%", self.shares[node.index()] * 100.0)
     }
 
-    /// Draws the largest ring that fits, and returns the middle and the radius of its hollow.
-    pub fn paint(&self, area: Rect, lookup: &Lookup, pen: &mut Pen) -> (Point, f32) {
+    /// Draws the largest ring that fits, and returns the square around its hollow.
+    pub fn paint(&self, area: Rect, lookup: &Lookup, cluster: &Topology, pen: &mut Pen) -> Rect {
         let unit = pen.unit;
         let square = area.split_top(unit * 0.9).1;
         let (center, rim) = (square.center(), square.width.min(square.height) / 2.0);
@@ -161,30 +173,58 @@ impl Ring {
             Stroke::new(Tone::Muted, 1.3),
         );
         let legend = match self.keys_per_dot {
-            1 => "● key".to_owned(),
+            1 => "● 1 key".to_owned(),
             many => format!("● {many} keys"),
         };
         let corner = Point::new(center.x - rim, center.y + rim - unit * 0.55);
         pen.text(&legend, corner, quiet);
 
-        let radius = (unit * 0.72).max((outer - inner) * 0.7);
-        let mut named: Vec<Point> = Vec::new();
-        for &(turn, node) in &self.markers {
-            let at = center.at_turn((inner + outer) / 2.0, turn);
-            if named.iter().all(|other| other.distance(at) > radius * 1.9) {
-                named.push(at);
-                marker(node, at, radius, tone(node), pen);
+        if pen.shows(super::LOOKUP) {
+            let frame = self.markers.is_empty().then_some(rim);
+            lookup.paint_on_ring(center, inner, frame, pen);
+        }
+        self.paint_markers(center, (inner + outer) / 2.0, (outer - inner) * 0.7, pen);
+        // Keeps the cluster's labels off the ring. A small one has no other room for "Crashed",
+        // which may therefore cover it.
+        let is_healthy = cluster
+            .nodes
+            .iter()
+            .all(|node| node.status == NodeStatus::Up);
+        for step in 0..48u8 {
+            let at = |radius: f32, step: u8| center.at_turn(radius, f32::from(step) / 48.0);
+            if is_healthy || hollow > unit * 7.0 {
+                pen.reserve(Rect::around(
+                    at(inner - unit * 0.2, step),
+                    unit * 0.4,
+                    unit * 0.4,
+                ));
+            } else {
+                let unseen = Stroke::new(Tone::Paper, 1.0).faded(0.0);
+                pen.line(at(hollow + 3.0, step), at(outer, step + 1), unseen);
             }
         }
-        if pen.shows(super::LOOKUP) {
-            lookup.paint_on_ring(center, inner, pen);
+        Rect::around(center, hollow - unit * 0.3, hollow - unit * 0.3)
+    }
+
+    /// A marker that would cover the one before it gives way clockwise. There are none if they
+    /// would hide half of the ring.
+    fn paint_markers(&self, center: Point, orbit: f32, least: f32, pen: &mut Pen) {
+        let radius = least.max(pen.unit * 0.72);
+        let gap = radius * 2.0 / orbit / core::f32::consts::TAU;
+        if self.markers.len() as f32 * gap > 0.5 {
+            return;
         }
-        // Keeps the cluster's labels off the ring.
-        for step in 0..48u8 {
-            let at = center.at_turn(inner - unit * 0.2, f32::from(step) / 48.0);
-            pen.reserve(Rect::around(at, unit * 0.4, unit * 0.4));
+        let end = self
+            .markers
+            .first()
+            .map_or(0.0, |first| first.0 + 1.0 - gap);
+        let mut last = f32::MIN;
+        for &(turn, node) in &self.markers {
+            last = turn.max(last + gap);
+            if last <= end {
+                marker(node, center.at_turn(orbit, last), radius, tone(node), pen);
+            }
         }
-        (center, hollow)
     }
 
     /// An arc that changed owner is raised at once, and its base takes the new colour as its keys
@@ -249,18 +289,12 @@ impl Ring {
         for (places, paint) in groups.into_iter().zip(paints) {
             pen.list.circles(places, step * 0.42, Some(paint), None);
         }
-        // A poor hash function puts many keys in one place, where their dots hide each other.
-        let fullest = piles.iter().enumerate().max_by_key(|(_, pile)| **pile);
-        if let Some((column, &pile)) = fullest.filter(|(_, pile)| **pile > 5 * ROWS) {
-            let at = center.at_turn(edge - depth / 2.0, (column as f32 + 0.5) / columns as f32);
-            let (radius, edge) = (depth * 0.7, pen.outline(Tone::Bad));
-            pen.list.circles([at], radius, None, Some(edge));
-            let words = format!(
-                "{} keys here",
-                grouped(u64::from(pile) * self.keys_per_dot as u64)
+        if let Some((_, turn)) = self.crowd() {
+            let (at, circle) = (
+                center.at_turn(edge - depth / 4.0, turn),
+                pen.outline(Tone::Bad),
             );
-            let label = Callout::new(Rect::around(at, radius, radius), Side::Right);
-            pen.callout(label.line(words, pen.small(Tone::Bad).bold()));
+            pen.list.circles([at], depth * 0.75, None, Some(circle));
         }
         edge - depth
     }

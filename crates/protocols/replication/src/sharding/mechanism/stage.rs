@@ -2,7 +2,7 @@
 
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side, TextStyle};
-use faultline_view::{Label, Tone, Topology};
+use faultline_view::{Label, NodeKind, Tone, Topology};
 
 use super::ring::Ring;
 use super::{LOOKUP, Shards, VIRTUAL_NODES, WEIGHTS, tone};
@@ -11,8 +11,8 @@ use super::{LOOKUP, Shards, VIRTUAL_NODES, WEIGHTS, tone};
 const SLIDER: f32 = 3.9;
 const WEIGHT_ROW: f32 = 4.6;
 const LOW_PANEL: f32 = 7.8;
-const HIGH_PANEL: f32 = 13.5;
-/// In a smaller ring than this, in units, nodes have no room for labels.
+const HIGH_PANEL: f32 = 12.4;
+/// A smaller ring than this, in units, has the cluster beside it if the canvas is wide enough.
 const ROOMY_RING: f32 = 22.0;
 
 pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
@@ -47,10 +47,10 @@ fn upright(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     heading(shards, notes, false, pen);
     match &shards.ring {
         Some(ring) => {
-            let (center, radius) = ring.paint(main, &shards.lookup, pen);
-            cluster_within(cluster, center, radius, pen);
+            let hollow = ring.paint(main, &shards.lookup, cluster, pen);
+            compact_cluster(cluster, hollow, pen);
         }
-        None => _ = pen.cluster(cluster, main),
+        None => cluster_beside(cluster, main, pen),
     }
 }
 
@@ -74,12 +74,27 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     let (ring_area, rest) = area.inset(margin, 0.0).split_left(ring_width);
     let (mut cluster_area, details) = rest.split_left(cluster_width);
 
-    let hollow = (shards.ring.as_ref()).map(|ring| ring.paint(ring_area, &shards.lookup, pen));
-    let mut column = details.split_left(unit).1;
+    let hollow =
+        (shards.ring.as_ref()).map(|ring| ring.paint(ring_area, &shards.lookup, cluster, pen));
+    // The column is centred if its parts leave room.
+    let wanted = match shards.ring {
+        Some(_) => {
+            let height = |part, height: f32| f32::from(pen.shows(part)) * (height + 0.4);
+            height(VIRTUAL_NODES, SLIDER) + height(WEIGHTS, WEIGHT_ROW) + HIGH_PANEL + 4.0
+        }
+        None => HIGH_PANEL + 4.0,
+    };
+    let spare = (area.height - wanted * unit).max(0.0);
+    let mut column = details.split_left(unit).1.inset(0.0, spare / 2.0);
     match hollow {
-        Some((center, radius)) if is_apart => {
-            let half = (radius * 0.88).min(unit * 7.5);
-            heading(shards, Rect::around(center, half, unit * 3.4), true, pen);
+        Some(hollow) if is_apart => {
+            let half = (hollow.width * 0.44).min(unit * 7.5);
+            heading(
+                shards,
+                Rect::around(hollow.center(), half, unit * 3.4),
+                true,
+                pen,
+            );
         }
         _ => {
             let from = if has_details {
@@ -88,7 +103,7 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
                 &mut cluster_area
             };
             let lines = if from.width < 19.0 * unit { 4.8 } else { 3.8 };
-            let is_low = from.height < 19.0 * unit && shards.ring.is_some();
+            let is_low = area.height < 20.0 * unit && shards.ring.is_some();
             let (top, rest) = from.split_top(unit * if is_low { 1.6 } else { lines });
             heading(shards, top, false, pen);
             *from = rest;
@@ -98,8 +113,8 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
         paint_details(shards, column, pen);
     }
     match hollow {
-        Some((center, radius)) if !is_apart => cluster_within(cluster, center, radius, pen),
-        _ => _ = pen.cluster(cluster, cluster_area),
+        Some(hollow) if !is_apart => compact_cluster(cluster, hollow, pen),
+        _ => cluster_beside(cluster, cluster_area, pen),
     }
 }
 
@@ -151,7 +166,9 @@ fn heading(shards: &Shards, rect: Rect, centered: bool, pen: &mut Pen) {
         .zip(styles)
         .take(count)
     {
-        for line in wrapped(text, style, rect.width) {
+        // Inside the ring, each sentence starts a line.
+        let pieces = text.split_inclusive(|end| centered && end == '.');
+        for line in pieces.flat_map(|piece| wrapped(piece.trim_start(), style, rect.width)) {
             pen.text(line, at.moved(0.0, style.line_height() / 2.0), style);
             at.y += style.line_height();
         }
@@ -204,38 +221,60 @@ fn weights(shards: &Shards, ring: &Ring, rect: Rect, pen: &mut Pen) {
     }
 }
 
-/// Draws the cluster in the hollow of the ring, with as many lines of labels as there is room for.
-fn cluster_within(cluster: &Topology, center: Point, hollow: f32, pen: &mut Pen) {
+/// Draws the cluster with ordinary labels where there is room for them.
+fn cluster_beside(cluster: &Topology, area: Rect, pen: &mut Pen) {
+    let (unit, count) = (pen.unit, cluster.nodes.len() as f32);
+    if area.width >= unit * (3.0 * count).max(20.0) && area.height >= unit * 2.4 * count {
+        pen.cluster(cluster, area);
+    } else {
+        compact_cluster(cluster, area.inset(unit * 0.4, unit * 0.4), pen);
+    }
+}
+
+/// Draws the cluster in the ellipse that fills a rectangle, with each node's number of keys inside
+/// it, beneath its name.
+fn compact_cluster(cluster: &Topology, area: Rect, pen: &mut Pen) {
     let (unit, count) = (pen.unit, cluster.nodes.len());
-    let room = hollow / unit / count.max(5) as f32;
-    let lines = u8::from(room >= 1.15) + u8::from(room >= 1.6);
-    let radius = (hollow * 0.16).clamp(unit * 0.85, unit * 1.7);
-    let radius = radius.min(hollow * 2.0 / count as f32);
-    let across = hollow - radius - unit * if lines > 0 { 1.3 } else { 0.3 };
-    let down = hollow - radius - unit * (0.3 + 1.25 * f32::from(lines));
+    let half = area.width.min(area.height) / 2.0;
+    let radius = (half * 0.2).clamp(unit * 1.35, unit * 1.9);
+    let radius = radius.min(half * 2.0 / (count as f32 + 2.0));
+    let (across, down) = (area.width / 2.0 - radius, area.height / 2.0 - radius);
     let place = |index| {
         let on_circle = Point::default().at_turn(1.0, index as f32 / count as f32);
-        center.moved(on_circle.x * across, on_circle.y * down)
+        (area.center()).moved(
+            on_circle.x * across.min(down * 1.8),
+            on_circle.y * down.min(across * 1.3),
+        )
     };
     let places: Vec<Point> = (0..count).map(place).collect();
-    let mut cluster = cluster.clone();
-    for node in &mut cluster.nodes {
-        if lines < 2 {
-            node.caption = Label::default();
-        }
-        if lines < 1 {
-            node.state = Label::default();
+    let mut bare = cluster.clone();
+    let mut loads = Vec::new();
+    for (node, at) in bare.nodes.iter_mut().zip(&places) {
+        let state = std::mem::take(&mut node.state);
+        let load = match &*state {
+            "removed" => "out".to_owned(),
+            _ => state.split(' ').next().unwrap_or_default().to_owned(),
+        };
+        let style = pen.small(node.tone).centered();
+        node.caption = Label::default();
+        if !load.is_empty() && radius >= unit * 1.25 && style.width(&load) <= radius * 1.45 {
+            loads.push((std::mem::take(&mut node.label), load, *at, style));
+        } else if node.kind == NodeKind::Client || radius < unit * 0.7 {
+            node.label = Label::default();
         }
     }
-    if lines == 0 {
-        cluster.nodes[0].label = Label::default();
-    }
-    let area = Rect::around(center, hollow, hollow);
-    let mut layout = ClusterLayout::at(&cluster, pen, area, &places, radius);
+    let mut layout = ClusterLayout::at(&bare, pen, area, &places, radius);
     for spot in &mut layout.spots {
-        if spot.center.y < center.y {
-            spot.side = Side::Above;
-        }
+        let is_high = spot.center.y < area.center().y;
+        spot.side = if is_high { Side::Below } else { Side::Above };
     }
-    layout.paint(&cluster, pen);
+    layout.paint(&bare, pen);
+    for (name, load, at, style) in loads {
+        let strong = pen
+            .scaled(radius / unit * 0.62, Tone::Ink)
+            .bold()
+            .centered();
+        pen.text(&name, at.moved(0.0, -strong.size * 0.5), strong);
+        pen.text(&load, at.moved(0.0, style.size * 0.5), style);
+    }
 }

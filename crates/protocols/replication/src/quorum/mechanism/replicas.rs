@@ -1,0 +1,220 @@
+//! Draws the client and the replicas, with the two quorums around them.
+
+use faultline_sim::NodeId;
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, ClusterLayout, Pen, Side};
+use faultline_view::{NodeStatus, Tone, Topology, TopologyNode};
+
+use super::{Operations, Quorums};
+
+/// The client on the left, and the replicas in a column. Three of them form a triangle instead, so
+/// that a quorum can enclose any two.
+struct Seats {
+    /// In the order of the cluster's nodes.
+    places: Vec<Point>,
+    radius: f32,
+    /// From a replica to the read quorum's outline, and from that to the write quorum's.
+    pad: f32,
+    /// How far right the replicas reach.
+    apex: f32,
+    /// Whether a version fits inside a replica, and three lines beside it.
+    is_large: bool,
+}
+
+impl Seats {
+    fn new(replicas: u32, area: Rect, unit: f32) -> Self {
+        let count = replicas as f32;
+        let radius = (area.height / (count * 2.5 + 3.0)).min(unit * 2.0);
+        let (pad, is_large) = ((radius * 0.3).min(unit * 0.5), radius >= unit * 1.25);
+        let reach = radius + 2.0 * pad;
+        let span = (area.height - 2.0 * reach - 4.0).min(radius * 5.0 * (count - 1.0));
+        let depth = (2.0 * reach).max(span * 0.3) * f32::from(replicas == 3);
+        let apex = area.right() - reach - unit * if is_large { 5.2 } else { 9.2 };
+        let client = Point::new(area.x + unit * 3.0, area.center().y);
+        let place = |index: u32| {
+            let aside = (2.0 * index as f32 - (count - 1.0)) / (count - 1.0).max(1.0);
+            Point::new(apex - depth * aside * aside, client.y + aside * span / 2.0)
+        };
+        Self {
+            places: [client]
+                .into_iter()
+                .chain((0..replicas).map(place))
+                .collect(),
+            radius,
+            pad,
+            apex,
+            is_large,
+        }
+    }
+
+    /// How far from a replica's middle the outer outline runs.
+    fn reach(&self) -> f32 {
+        self.radius + 2.0 * self.pad
+    }
+
+    fn quorum(&self, operations: &Operations, reach: f32, pen: &mut Pen) {
+        let members = &operations.members;
+        // In a column, an outline cannot skip a replica, so each run of neighbours has its own.
+        let is_joined = |one: &NodeId, next: &NodeId| self.is_triangle() || one.0 + 1 == next.0;
+        for run in members.chunk_by(is_joined) {
+            let mut corners: Vec<Point> = run.iter().map(|id| self.places[id.index()]).collect();
+            if !self.is_triangle() && corners.len() > 2 {
+                corners.drain(1..corners.len() - 1);
+            }
+            enclose(&corners, reach, operations, pen);
+        }
+    }
+
+    fn is_triangle(&self) -> bool {
+        self.places.len() == 4
+    }
+
+    /// Names a quorum of two of three replicas between them, to one side of the link that runs
+    /// through the middle.
+    fn tag(&self, operations: &Operations, side: f32, pen: &mut Pen) {
+        let (&[one, other], true) = (&operations.members[..], self.is_triangle()) else {
+            return;
+        };
+        let (one, other) = (self.places[one.index()], self.places[other.index()]);
+        let unit = pen.unit;
+        if one.distance(other) > 2.0 * self.radius + unit * 3.8 {
+            let at = one.toward(other, 0.5);
+            let at = at.along(one.direction_to(other), side * unit * 0.8);
+            let (name, rect) = (
+                operations.name.to_lowercase(),
+                Rect::around(at, unit * 1.4, unit * 0.6),
+            );
+            pen.entry(rect, &[&name], operations.tone, true);
+        }
+    }
+
+    /// Takes the words that `label` writes out of a node.
+    fn strip(&self, node: &mut TopologyNode) {
+        let state = std::mem::take(&mut node.state);
+        if !self.is_large {
+            node.label = node.name.clone();
+        } else if node.status != NodeStatus::Up {
+            // The cluster writes "Crashed" or "Paused", with these lines beneath it.
+            (node.state, node.caption) = (format!("Node {}", node.name).into(), state);
+        }
+    }
+
+    /// Writes beside a replica which it is, or its version where that does not fit inside.
+    fn label(&self, id: NodeId, node: &TopologyNode, note: Option<(&str, Tone)>, pen: &mut Pen) {
+        let (unit, at) = (pen.unit, self.places[id.index()]);
+        let heading = match (self.is_large, node.status) {
+            (false, _) => node.label.to_string(),
+            (true, NodeStatus::Up) => format!("Node {id}"),
+            (true, _) => return,
+        };
+        let note = note.map(|(words, tone)| (words, pen.small(tone).bold()));
+        let lines = [
+            (&*heading, pen.small(Tone::Ink).bold()),
+            (&*node.state, pen.small(node.tone)),
+        ];
+        let clear = (self.apex - at.x).min(self.reach() * 0.75);
+        let mut cursor = at.moved(clear + self.reach() + unit * 0.5, 0.0);
+        cursor.y -= unit * 1.15 * f32::from(self.is_large);
+        for (words, style) in lines.into_iter().chain(note) {
+            // A partition may run behind the words.
+            let half = style.width(words) / 2.0;
+            let ground = Rect::around(cursor.moved(half, 0.0), half + 1.0, unit * 0.56);
+            pen.list.rect(ground, 0.0, Some(Tone::Paper.into()), None);
+            let set = pen.text(words, cursor, style);
+            match self.is_large {
+                true => cursor.y += unit * 1.15,
+                false => cursor.x = set.right() + unit * 0.3,
+            }
+        }
+    }
+}
+
+pub fn paint(quorums: &Quorums, cluster: &Topology, area: Rect, pen: &mut Pen) {
+    let (unit, seats) = (pen.unit, Seats::new(quorums.replicas, area, pen.unit));
+    // The write quorum is drawn wider, so that both show where they have the same members.
+    seats.quorum(&quorums.write, seats.reach(), pen);
+    seats.quorum(&quorums.read, seats.reach() - seats.pad, pen);
+
+    let mut bare = cluster.clone();
+    for (id, node) in (1..).map(NodeId).zip(&mut bare.nodes[1..]) {
+        let at = seats.places[id.index()];
+        let is_named = ["node", "machine"].map(|word| pen.is_marked(&format!("{word} {id}")));
+        if is_named.contains(&true) || quorums.is_in_both(id) && pen.is_marked("in both") {
+            let halo = Some(Stroke::new(Tone::Mark, seats.pad));
+            pen.list
+                .circles([at], seats.radius + seats.pad * 0.4, None, halo);
+        }
+        let half_height = if seats.is_large {
+            seats.reach()
+        } else {
+            seats.radius
+        };
+        pen.reserve(Rect::around(at, seats.reach(), half_height));
+        seats.strip(node);
+    }
+    let mut layout = ClusterLayout::at(&bare, pen, area, &seats.places, seats.radius);
+    let size = seats.radius.max(unit * 1.3);
+    layout.spots[0].half = (size, size * 0.75);
+    for spot in &mut layout.spots[1..] {
+        spot.side = if seats.is_large {
+            Side::Right
+        } else {
+            Side::Left
+        };
+    }
+    layout.paint(&bare, pen);
+
+    seats.tag(&quorums.write, -1.0, pen);
+    seats.tag(&quorums.read, 1.0, pen);
+    let is_up = |node: &TopologyNode| node.status == NodeStatus::Up;
+    for (id, node) in (1..).map(NodeId).zip(&cluster.nodes[1..]) {
+        let note = match is_up(node) && is_up(&cluster.nodes[0]) && !quorums.reachable.contains(&id)
+        {
+            true => Some(("cut off", Tone::Bad)),
+            false => quorums.is_in_both(id).then_some(("in both", Tone::Ink)),
+        };
+        seats.label(id, node, note, pen);
+    }
+    let (replied, tone) = &quorums.replied;
+    for (from, to) in replied.iter().filter_map(|id| layout.route(0, id.0)) {
+        let (at, size) = (from.toward(to, 0.3), (unit * 0.5).min(seats.radius * 0.6));
+        pen.badge(at, size, Badge::Check, *tone);
+    }
+}
+
+/// Draws a rounded outline at a distance around the corners of a convex polygon, given clockwise.
+/// It is dashed if they were too few for a quorum.
+fn enclose(corners: &[Point], reach: f32, operations: &Operations, pen: &mut Pen) {
+    let count = corners.len();
+    // The direction, in turns, that faces outwards from the edge that leaves a corner.
+    let outwards = |index: usize| {
+        let heading = corners[index % count].direction_to(corners[(index + 1) % count]);
+        libm::atan2f(heading.y, heading.x) / core::f32::consts::TAU
+    };
+    let mut edge = pen.outline(operations.tone);
+    if !operations.is_quorum {
+        edge = edge.dashed(Dash::Dashed);
+    }
+    let mut outline = Vec::new();
+    for (index, corner) in corners.iter().enumerate() {
+        let (from, to) = (outwards(index + count - 1), outwards(index));
+        let sweep = if count == 1 {
+            1.0
+        } else {
+            (to - from + 1.001) % 1.0
+        };
+        let bend = |step: u8| corner.at_turn(reach, from + sweep * f32::from(step) / 24.0);
+        outline.extend((0..=24).map(bend));
+        if count > 1 {
+            // Tells labels where the straight part runs.
+            let next = corners[(index + 1) % count];
+            pen.line(
+                corner.at_turn(reach, to),
+                next.at_turn(reach, to),
+                edge.faded(0.0),
+            );
+        }
+    }
+    let tint = Paint::new(operations.tone, 0.11);
+    pen.list.polyline(outline, true, Some(tint), Some(edge));
+}

@@ -1,0 +1,106 @@
+//! What the mechanism says at known moments, and that it stays legible.
+
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{play, replay, run, seek};
+use faultline_sim::Time;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::legibility;
+use faultline_view::mechanism::{self, Focus};
+
+use crate::quorum::{INFO, Quorum};
+
+fn expect(lab: &Lab, sentences: &[&str]) {
+    let said = lab.view().mechanism.describe().join(" ");
+    for sentence in sentences {
+        assert!(said.contains(sentence), "no {sentence:?} in {said}");
+    }
+}
+
+#[test]
+fn the_quorums_overlap_in_the_replica_that_has_the_write() {
+    let commands = "1s crash 3; 2s write new; 4s restart 3; 4s crash 1; 5s read";
+    let mut lab = play::<Quorum>("scenario=none", commands, "7s", 1);
+    expect(
+        &lab,
+        &[
+            "The last write stored v2, counting nodes 1 and 2.",
+            "The last read returned v2, counting nodes 2 and 3.",
+            "The two quorums have node 2 in common.",
+        ],
+    );
+    let nodes = lab.view().cluster.nodes;
+    let versions: Vec<_> = nodes[1..]
+        .iter()
+        .map(|one| (&*one.label, one.filled))
+        .collect();
+    assert_eq!(versions, [("v2", true), ("v2", true), ("v1", false)]);
+
+    seek(&mut lab, "2001ms");
+    expect(&lab, &["No write has finished yet."]);
+    let cluster = lab.view().cluster;
+    assert_eq!(&*cluster.nodes[0].caption, "0 of 2 acks");
+    assert!(cluster.nodes[0].timer.is_some());
+    assert_eq!(cluster.messages[0].name, "Write v2");
+}
+
+#[test]
+fn quorums_that_miss_each_other_give_a_stale_read() {
+    let commands = "1s partition client,1|2,3; 1s write new; 3s partition client,2|1,3; 3s read";
+    let lab = play::<Quorum>("scenario=none r=1 w=1", commands, "5s", 1);
+    expect(
+        &lab,
+        &["may not overlap", "returned stale v1", "no node in common"],
+    );
+}
+
+#[test]
+fn availability_follows_the_replicas_that_the_client_reaches() {
+    for (set, commands, writes, reads) in [
+        ("r=2", "1s crash 1", true, true),
+        ("r=2", "1s crash 1; 1s pause 2", false, false),
+        ("r=1 w=3", "1s partition client,1,2|3", false, true),
+        ("r=1 w=3 write_back=on", "1s crash 3", false, false),
+        ("r=3 w=1", "1s crash 3", true, false),
+        ("r=1 w=1", "1s loss 100", false, false),
+    ] {
+        let commands = format!("{commands}; 2s write new; 4s read");
+        let lab = play::<Quorum>(&format!("scenario=none {set}"), &commands, "6s", 1);
+        let not = |is_available| if is_available { "" } else { "un" };
+        let said = [
+            format!("Writes are {}available", not(writes)),
+            format!("Reads are {}available", not(reads)),
+        ];
+        expect(&lab, &[&said[0], &said[1]]);
+        let succeeded = ["writes_ok", "reads_ok"].map(|name| lab.kernel().counter(name) == 1);
+        assert_eq!(succeeded, [writes, reads], "{}", replay(&lab));
+    }
+}
+
+#[test]
+fn every_scenario_and_cluster_size_is_legible() {
+    let scenarios = INFO.playground.scenarios.iter().map(|scenario| {
+        let mut lab = run::<Quorum>(scenario.params, &[], "0s", scenario.seed);
+        for (at, command) in scenario.commands {
+            lab.insert(Time::from_millis(*at), command).unwrap();
+        }
+        lab
+    });
+    let sizes = [(1, 1), (2, 2), (4, 3), (7, 4), (9, 5)].map(|(n, size)| {
+        let set = format!("scenario=stale hinted_handoff=on n={n} r={size} w={size}");
+        play::<Quorum>(&set, "2s crash 1; 5s pause client", "0s", 1)
+    });
+    let (mut list, mut faults) = (DisplayList::new(), Vec::new());
+    for mut lab in scenarios.chain(sizes) {
+        for at in ["0s", "505ms", "1410ms", "2615ms", "4500ms", "10s"] {
+            seek(&mut lab, at);
+            for (width, height) in [(358, 340), (495, 239), (740, 390), (1278, 280), (1640, 660)] {
+                let size = Size::new(width as f32, height as f32);
+                mechanism::paint(&lab.view(), size, &Focus::default(), &mut list);
+                let found = legibility::faults(&list, size).into_iter();
+                faults.extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
+            }
+        }
+        assert!(lab.commands().iter().all(|one| one.refused.is_none()));
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}

@@ -1,0 +1,127 @@
+//! What the mechanism says at known moments, and that it stays legible.
+
+use faultline_runtime::testing::{play, replay, run, seek};
+use faultline_runtime::text::listed;
+use faultline_runtime::{Interest, Lab};
+use faultline_sim::Time;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::legibility;
+use faultline_view::mechanism::{self, Focus};
+
+use crate::sharding::{INFO, Sharding};
+
+fn expect(lab: &Lab, sentences: &[&str]) {
+    let said = lab
+        .view()
+        .mechanism
+        .describe()
+        .join(" ")
+        .replace('\u{a0}', " ");
+    for sentence in sentences {
+        assert!(said.contains(sentence), "no {sentence:?} in {said}");
+    }
+}
+
+#[test]
+fn a_new_node_takes_over_arcs_and_their_keys() {
+    let mut lab = play::<Sharding>("", "500ms lookup key_228", "3s", 42);
+    expect(
+        &lab,
+        &[
+            "Node D joins. It takes over the raised arcs. 246 keys moved.",
+            "The key key_228 walks clockwise to node D.",
+            "Its owner is node D, and was node C before.",
+        ],
+    );
+    let nodes = lab.view().cluster.nodes;
+    let gains: Vec<_> = nodes[1..].iter().map(|node| &*node.caption).collect();
+    assert_eq!(gains, ["−57", "−79", "−110", "+246"]);
+
+    seek(&mut lab, "1100ms");
+    expect(&lab, &["still to move"]);
+    let messages = lab.view().cluster.messages;
+    let mut transfers = messages
+        .iter()
+        .filter(|one| one.name == "Transfer")
+        .peekable();
+    assert!(transfers.peek().is_some() && transfers.all(|one| one.to == 4));
+
+    seek(&mut lab, "501ms");
+    expect(&lab, &["walks clockwise to node C", "on its way"]);
+    assert_eq!(
+        lab.pace().map(|pace| pace.interest),
+        Some(Interest::Notable)
+    );
+}
+
+#[test]
+fn every_strategy_explains_the_owner_that_the_client_asks() {
+    for (strategy, reason) in [
+        ("modulo", "mod 4 = 3"),
+        ("ring", "walks clockwise to node B"),
+        ("rendezvous", "scores highest on node"),
+        ("jump", "jumps until it lands on node"),
+    ] {
+        let set = format!("strategy={strategy} lookups_per_s=0 keys=50");
+        let view = play::<Sharding>(&set, "3s lookup user_123", "3001ms", 1).view();
+        let asked = &view.cluster.nodes[view.cluster.messages[0].to as usize].name;
+        let said = view.mechanism.describe().join(" ");
+        assert!(said.contains(reason), "{said}");
+        assert!(
+            said.contains(&format!("Its owner is node {asked}")),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn a_key_is_asked_of_the_replicas_that_are_shown() {
+    let set = "nodes=5 replicas=3 change=none lookups_per_s=0 keys=50";
+    let lab = play::<Sharding>(set, "1s weight B 2; 3s lookup key_7", "3001ms", 1);
+    let cluster = lab.view().cluster;
+    let mut messages = cluster.messages.clone();
+    messages.sort_by_key(|one| one.number);
+    let asked = messages
+        .iter()
+        .map(|one| &cluster.nodes[one.to as usize].name);
+    let replicas = format!("replicas are on nodes {}.", listed(asked, "and"));
+    expect(
+        &lab,
+        &[&replicas, "Node B gets weight 2", "for node B with 200"],
+    );
+}
+
+#[test]
+fn every_scenario_and_strategy_is_legible() {
+    let scenarios = INFO.playground.scenarios.iter().map(|scenario| {
+        let mut lab = run::<Sharding>(scenario.params, &[], "0s", scenario.seed);
+        for (at, command) in scenario.commands {
+            lab.insert(Time::from_millis(*at), command).unwrap();
+        }
+        lab
+    });
+    let others = [
+        "strategy=rendezvous replicas=2 nodes=4 keys=200",
+        "strategy=jump nodes=6 keys=200",
+        "strategy=modulo nodes=25 keys=200",
+        "nodes=1 virtual_nodes=1 keys=1",
+        "nodes=9 replicas=4 change=remove keys=200",
+        "nodes=25 virtual_nodes=80 keys=200",
+    ];
+    let others = others.map(|set| play::<Sharding>(set, "3s crash A", "0s", 1));
+    let (mut list, mut faults) = (DisplayList::new(), Vec::new());
+    for mut lab in scenarios.chain(others) {
+        for at in ["0s", "505ms", "1410ms", "2506ms", "4500ms"] {
+            seek(&mut lab, at);
+            let view = lab.view();
+            for (width, height) in [(358, 340), (495, 239), (703, 239), (740, 390), (1640, 660)] {
+                let size = Size::new(width as f32, height as f32);
+                mechanism::paint(&view, size, &Focus::default(), &mut list);
+                let found = legibility::faults(&list, size).into_iter();
+                faults.extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
+            }
+        }
+        assert!(lab.commands().iter().all(|one| one.refused.is_none()));
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}

@@ -349,8 +349,9 @@ impl Lookup {
             2.0 * half,
             base - body.y + unit * 0.8,
         );
-        let glow = Paint::new(Tone::Mark, 0.55 * self.progress);
-        pen.list.rect(lit, unit * 0.4, Some(glow), None);
+        let glow = Paint::new(Tone::Mark, 0.2 * self.progress);
+        let edge = pen.outline(Tone::Mark).faded(self.progress);
+        pen.list.rect(lit, unit * 0.4, Some(glow), Some(edge));
         let radius = (pitch * 0.44).min(unit * 0.85);
         for column in first..first + fitting {
             let (node, at) = (self.members[column % count], |y| Point::new(x(column), y));

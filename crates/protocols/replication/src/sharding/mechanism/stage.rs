@@ -85,7 +85,7 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
         None => HIGH_PANEL + 4.0,
     };
     let spare = (area.height - wanted * unit).max(0.0);
-    let mut column = details.split_left(unit).1.inset(0.0, spare / 2.0);
+    let mut column = details.split_left(unit * 1.4).1.inset(0.0, spare / 2.0);
     match hollow {
         Some(hollow) if is_apart => {
             let half = (hollow.width * 0.44).min(unit * 7.5);

@@ -109,7 +109,7 @@ impl Moment<'_> {
         let moved = before.map(|node| group(1, tone(*node)));
         let moved: Vec<Group> = moved.collect();
         row([
-            text(dot).optional(),
+            text("One dot per key:"),
             queue(moved.len() as u32, moved).wide(0.0),
             text("moved"),
             sign_of(group(1, Tone::Ink).hollow()),

@@ -1,35 +1,24 @@
-//! What there is to see: which nodes have the new value and which answer a read, client and nodes,
-//! and the last operations.
+//! What there is to see: which nodes have the new value and which answer a read, and the last
+//! operations.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use faultline_runtime::Scene;
 use faultline_runtime::panels::{series, steps, table};
-use faultline_runtime::text::{grouped, listed, shortened};
-use faultline_runtime::{Scene, on_circle, topology};
-use faultline_sim::{Flight, NodeId, Status};
+use faultline_runtime::text::{grouped, listed};
+use faultline_sim::{NodeId, Status};
 use faultline_view::picture::*;
-use faultline_view::{
-    Column, Label, Panel, Table, Tone, Topology, TopologyCell, TopologyNode, View,
-};
+use faultline_view::{Column, Label, Panel, Table, Tone, View};
 
-use super::Quorum;
 use super::client::{Kind, Request};
-use super::process::{CLIENT, Message, Node, Settings, Versioned};
+use super::process::{CLIENT, Versioned};
+use super::{Quorum, READS_KEPT, mechanism};
 
 /// Operations that are shown, the latest.
 const OPERATION_ROWS: usize = 8;
-/// Reads that the stage shows, the latest.
-const READS_SHOWN: usize = 12;
 /// Up to so many nodes each has a box of its own.
 const BOXES_MAX: u32 = 7;
-/// Up to so many nodes stand in a row beneath the client.
-const ROW_MAX: u32 = 5;
-/// How far the row's middle of a node reaches to either side, and how much higher its ends are.
-const ROW_WIDTH: f32 = 0.62;
-const ROW_RISE: f32 = 0.7;
-/// Characters of a value that stand beneath a node.
-const VALUE_CHARS_SHOWN: usize = 12;
 /// Nodes that replied are named up to so many.
 const REPLIES_LISTED_MAX: u32 = 4;
 
@@ -44,11 +33,12 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
         legend: row([
             text("  ").filled(Tone::Series(0)),
             text("has the new value"),
-            text("  ").line(Line::Thick),
+            text("  ").outlined(Tone::Series(1)).line(Line::Thick),
             text("answers the read"),
         ]),
         stage: stage(run),
-        cluster: cluster_of(run),
+        cluster: mechanism::cluster(run),
+        mechanism: mechanism::diagram(run),
         panels: vec![
             Panel::Table(quorums(run)),
             operations(run),
@@ -80,7 +70,10 @@ fn last(run: &Scene<Quorum>, reads: bool) -> Option<&Rc<Request>> {
 }
 
 fn stage(run: &Scene<Quorum>) -> Picture {
-    let (read, write) = (last(run, true), last(run, false));
+    let (read, write) = (
+        run.system.last_reads.first(),
+        run.system.last_write.as_ref(),
+    );
     let in_time = |one: Option<&Rc<Request>>, id| one.and_then(|one| one.in_time(id)) == Some(true);
     let boxes = run.config().nodes().map(|id| {
         let (read, write) = (in_time(read, id), in_time(write, id));
@@ -99,176 +92,75 @@ fn stage(run: &Scene<Quorum>) -> Picture {
         }
         false => row(boxes).gap(0.4).high(1.0),
     };
-    let answers = read.map(|read| {
-        let count = read.replies.len().min(read.needed as usize);
-        match (&read.answer, count) {
-            (None, _) => {
-                text(format!("{count} answered, {} were needed", read.needed)).tone(Tone::Bad)
-            }
-            (Some(_), 1) => text("1 answers the read"),
-            (Some(_), many) => text(format!("{many} answer the read, the newest counts")),
-        }
-        .strong()
-        .optional()
-    });
-    let reads = run.log().rev().map(|(.., request)| request);
-    let mut reads: Vec<_> = reads
-        .filter(|one| one.kind == Kind::Read)
-        .take(READS_SHOWN)
-        .collect();
-    reads.reverse();
-    let signs = reads.iter().map(|one| {
-        let is_old = run.system.missed(one).is_some() || run.system.goes_back(one);
-        let (sign, tone, words) = match one.answer {
-            None => (Sign::Cross, Tone::Bad, "failed"),
-            Some(_) if is_old => (Sign::Cross, Tone::Bad, "old"),
-            Some(_) => (Sign::Check, Tone::Series(0), ""),
-        };
-        let word = text(words).size(TextSize::Small).tone(Tone::Bad).centred();
-        column([self::sign(sign, tone).centred(), word]).gap(0.05)
-    });
-    let history = (!reads.is_empty()).then(|| {
-        let words = text("The last reads:").quiet();
-        column([words, row(signs).gap(0.5)]).gap(0.3).optional()
-    });
-    let blocks = [boxes].into_iter().chain(answers).chain(history);
-    Picture::new(column(blocks).gap(0.6))
+    Picture::new(column([boxes].into_iter().chain(history(run))).gap(0.4))
 }
 
-fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
+/// A sign for each of the last reads, the latest on the right.
+fn history(run: &Scene<Quorum>) -> Option<Block> {
+    let (mut stale, mut failed) = (0, 0);
+    let sign = |one: &Rc<Request>| {
+        let cross = group(1, Tone::Bad).sign(Sign::Cross);
+        if one.answer.is_none() {
+            failed += 1;
+            cross.hollow()
+        } else if run.system.missed(one).is_some() || run.system.goes_back(one) {
+            stale += 1;
+            cross
+        } else {
+            group(1, Tone::Series(1)).sign(Sign::Check)
+        }
+    };
+    let signs: Vec<Group> = run.system.last_reads.iter().map(sign).collect();
+    let words = match signs.len() {
+        0 => return None,
+        1 => "Last read".to_owned(),
+        count => format!("Last {count} reads"),
+    };
+    let words = text(format!("{words}: {stale} stale, {failed} failed")).quiet();
+    let signs = queue(READS_KEPT as u32, signs).says("");
+    Some(column([words, signs]).gap(0.1).optional())
+}
+
+pub(super) fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
     let held = &run.disk(id).held;
     held.version > 0 && held.version >= run.system.known()
 }
 
 /// A node's box: what it has, and a thick frame if it answers the last read.
 fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Block {
-    let is_down = run.status(id) != Some(Status::Up);
-    let new = is_new(run, id);
-    let word = if new { "new" } else { "old" };
-    let word = |size| {
-        let word = text(word).strong().size(size).centred();
-        if new { word } else { word.quiet() }
+    let (is_down, is_new) = (run.status(id) != Some(Status::Up), is_new(run, id));
+    // Who has lost its disk is in neither quorum any more.
+    let note = match (is_down, in_both && is_new) {
+        (true, _) => "down",
+        (false, true) => "in both",
+        (false, false) => "",
     };
-    let word = either([TextSize::Huge, TextSize::Body].map(word));
-    // Who has lost its disk is in neither any more.
-    let both = text(if in_both && new { "in both" } else { "" })
-        .strong()
-        .centred();
-    let name = match is_down {
-        true => {
-            let names = [format!("machine {id} is down"), format!("{id} down")];
-            either(names.map(|name| text(name).strong()))
+    let value = if is_new { "new" } else { "old" };
+    let words = |name: String, size| {
+        let words = text(name + "\n").and(value).strong().size(size);
+        match (note, size) {
+            ("", _) => words,
+            (_, TextSize::Body) => words.and(", ").and(note),
+            _ => words.and("\n").and(note),
         }
-        false => either([format!("machine {id}"), id.to_string()].map(text)).optional(),
+        .centred()
     };
-    let inner = column([both, word.high(1.0), name.centred()])
-        .gap(0.1)
-        .wide(1.0)
-        .high(1.0);
-    let inner = match (is_down, new) {
-        (true, _) => inner.hatched(Tone::Bad).outlined(Tone::Bad),
+    let inner = either([
+        words(format!("machine {id}"), TextSize::Huge),
+        words(format!("machine {id}"), TextSize::Body),
+        words(id.to_string(), TextSize::Body),
+    ]);
+    let inner = column([inner.wide(1.0).high(1.0)]).wide(1.0).high(1.0);
+    let inner = match (is_down, is_new) {
+        (true, _) => inner.outlined(Tone::Bad).line(Line::Dashed),
         (false, true) => inner.filled(Tone::Series(0)),
         (false, false) => inner.boxed(),
     };
-    let frame = if answers { Tone::Ink } else { Tone::Paper };
-    column([inner])
-        .outlined(frame)
-        .line(Line::Thick)
-        .node(run.name(id))
-        .wide(1.0)
-        .high(1.0)
-}
-
-/// A copy's tone: as new as what anybody has heard of, or behind it.
-fn tone(run: &Scene<Quorum>, held: &Versioned) -> Tone {
-    match held.version >= run.system.known() {
-        true => Tone::Ok,
-        false => Tone::Bad,
+    match answers && !is_down {
+        true => inner.outlined(Tone::Series(1)).line(Line::Thick),
+        false => inner,
     }
-}
-
-/// The client stands above its nodes, which hang in a row; or amid many, on a circle.
-fn place(id: NodeId, count: u32) -> (f32, f32) {
-    if id == CLIENT {
-        return (0.5, if count <= ROW_MAX { 0.0 } else { 0.5 });
-    }
-    let position = id.0 - 1;
-    if count > ROW_MAX {
-        return on_circle(f64::from(position) / f64::from(count));
-    }
-    let x = (position as f32 + 0.5) / count as f32;
-    // The outer ones hang higher, so that all are about as far from the client.
-    let aside = 2.0 * x - 1.0;
-    (0.5 + aside * ROW_WIDTH, 1.0 - ROW_RISE * aside * aside)
-}
-
-fn cluster_of(run: &Scene<Quorum>) -> Topology {
-    let Settings { n, r, w, .. } = *run.config();
-    let latest = match run.node(CLIENT) {
-        Node::Client(client) => client.latest(),
-        Node::Store => None,
-    };
-    let client = match latest {
-        None => format!("client, R {r} W {w}"),
-        Some(one) => {
-            let count = one.replies.len().min(one.needed as usize);
-            let replies = format!("{count} of {}", one.needed);
-            match &one.kind {
-                Kind::Read => format!("reads, {replies}"),
-                Kind::Write(new) => format!("writes v{}, {replies}", new.version),
-            }
-        }
-    };
-    // What a node did for the latest request: in its quorum, too late for it, or nothing yet.
-    let part = |id| match latest.map(|one| (&one.kind, one.in_time(id))) {
-        Some((_, Some(false))) => "late",
-        Some((Kind::Read, Some(true))) => "read",
-        Some((Kind::Write(_), Some(true))) => "stored",
-        _ => "",
-    };
-    let node = |id: NodeId| {
-        let place = Some(place(id, n));
-        if id == CLIENT {
-            return Some(TopologyNode {
-                label: "C".into(),
-                caption: client.as_str().into(),
-                tone: Tone::Ink,
-                place,
-                ..TopologyNode::default()
-            });
-        }
-        let held = &run.disk(id).held;
-        let caption = match held.version {
-            0 => "empty".into(),
-            _ => shortened(&held.value, VALUE_CHARS_SHOWN),
-        };
-        let tone = tone(run, held);
-        let version = TopologyCell {
-            label: format!("v{}", held.version).into(),
-            tone,
-            solid: tone == Tone::Ok,
-        };
-        Some(TopologyNode {
-            label: run.name(id),
-            state: part(id).into(),
-            caption: caption.into(),
-            cells: vec![version],
-            tone,
-            place,
-            ..TopologyNode::default()
-        })
-    };
-    let message = |flight: &Flight<'_, Message>| match flight.message {
-        Message::Write { .. } | Message::Repair { .. } | Message::Hint { .. } => Tone::Accent,
-        // A reply that says something old is what makes a read stale.
-        Message::ReadReply { held, .. } => tone(run, held),
-        Message::WriteReply { .. } | Message::HintReply { .. } => Tone::Ok,
-        Message::Read { .. } => Tone::Series(0),
-    };
-    let mut picture = topology(run, &run.names, Label::default(), node, message);
-    // Nodes do not speak to each other.
-    picture.links.retain(|link| link.a == CLIENT.0);
-    picture
+    .node(run.name(id))
 }
 
 /// The last operations, the latest first.

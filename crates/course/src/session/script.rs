@@ -68,7 +68,10 @@ impl Session {
         let lesson = self.lesson()?;
         let usual = Span::from_secs(1).scaled(LEAD_IN_SECONDS * lesson.speed);
         let length: Span = lesson.lead_in.parse().unwrap_or(usual);
-        let until = lesson.lead_in_until.parse().map_or(u64::MAX, Time::as_nanos);
+        let until = lesson
+            .lead_in_until
+            .parse()
+            .map_or(u64::MAX, Time::as_nanos);
         let to = until.min(lesson.opening.at);
         let from = to.saturating_sub(length.as_nanos());
         (from < to).then_some((Time::from_nanos(from), Time::from_nanos(to)))

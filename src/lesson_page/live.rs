@@ -136,7 +136,18 @@ impl LessonPage {
 
     /// Places a command from the stage at the cursor, and plays on to show what comes of it.
     pub(super) fn inject(&mut self, player: &Player, text: &str) {
-        self.place(player, None, text);
+        let placed = self.place(player, None, text);
+        let find = |session: &Session| {
+            session
+                .commands()
+                .into_iter()
+                .find(|one| Some(one.id) == placed)
+        };
+        if let Some(why) = player.read(find).and_then(|command| command.refused) {
+            // A command that does nothing is no reason to leave the lesson's run.
+            player.change(Session::take_back);
+            self.refused = Some(format!("Nothing happened: {why}.").into());
+        }
         // What was refused stays open, with the text that was typed.
         if self.refused.is_none() {
             self.close_popover(player, false);
@@ -145,15 +156,17 @@ impl LessonPage {
         }
     }
 
-    /// Places a command at a time in nanoseconds, or at the cursor.
-    pub(super) fn place(&mut self, player: &Player, at: Option<u64>, text: &str) {
+    /// Places a command at a time in nanoseconds, or at the cursor; returns its id.
+    pub(super) fn place(&mut self, player: &Player, at: Option<u64>, text: &str) -> Option<u64> {
         self.walk.intervene();
         let to = self.to(player);
         let placed = player.change(|session| {
             let at = at.map_or_else(|| session.now(), Time::from_nanos);
             session.insert_in(to, at, text)
         });
+        let id = placed.as_ref().ok().copied();
         self.refused = refusal(placed);
         self.say(player);
+        id
     }
 }

@@ -75,7 +75,7 @@ pub fn help() -> Html {
                  Everything else can be tried at any time, and taken back with Undo. Click a node \
                  or a message on the stage to break it, and drag across links to partition the \
                  network.";
-    let room = "In a room, hold the pointer down to draw on the stage; a straight stroke across links \
+    let room = "In a room, hold the pointer down to draw on the stage; a long, straight stroke across links \
                 partitions them. While the room votes, the \
                 keys 1 to 4 count a hand, and take one back with Shift.";
     el("div")

@@ -329,7 +329,7 @@ impl LessonPage {
                 self.close_popover(player, false);
                 player.seek(Time::from_nanos(at));
             }
-            Intent::Place { at, text } => self.place(player, at, &text),
+            Intent::Place { at, text } => _ = self.place(player, at, &text),
             Intent::Edit { id, at, text } => {
                 let (to, at) = (self.to_command(player, id), Time::from_nanos(at));
                 let edited = player.change(|session| session.edit_in(to, id, at, &text));
@@ -379,8 +379,10 @@ impl LessonPage {
             }
             Intent::Exploring(is_exploring) => {
                 self.is_exploring = is_exploring;
-                // The panel comes back with what the search has found.
-                self.door = Some(Door::Break);
+                if !is_exploring {
+                    // The panel comes back with what the search has found.
+                    self.door = Some(Door::Break);
+                }
             }
             Intent::Hold => player.pause(),
             Intent::Refuse(why) => self.refused = Some(why.into()),

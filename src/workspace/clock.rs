@@ -54,6 +54,12 @@ pub fn seconds(nanos: u64) -> String {
     }
 }
 
+/// `12.403 s`, cut rather than rounded.
+pub fn milliseconds(nanos: u64) -> String {
+    let millis = nanos / 1_000_000;
+    format!("{}.{:03} s", millis / 1_000, millis % 1_000)
+}
+
 /// `00:30`, or with what is left of a second: `00:01.500`.
 pub fn short(nanos: u64) -> String {
     let text = long(nanos);

@@ -5,13 +5,14 @@
 //! are told of changes a few times a second, and at once when the reader did something.
 
 mod lateness;
+mod motion;
 mod viewed;
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
-use faultline_course::pacing::{Frame, Pacer};
+use faultline_course::pacing::Pacer;
 use faultline_course::{SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
 use faultline_view::View;
@@ -28,13 +29,12 @@ use super::canvas::Canvas;
 use super::clock;
 use crate::app::dom;
 use lateness::{Extra, Lateness};
+use motion::Motion;
 use viewed::Viewed;
 
 /// Events that one frame may process; what is left waits for the next, so that the page
 /// answers while a busy run catches up.
 const EVENTS_PER_FRAME: u64 = 20_000;
-/// A longer gap between frames was a hidden tab or a sleeping device: time does not run then.
-const MAX_GAP_MS: f64 = 100.0;
 /// Between two tellings while time runs: the least, and the most.
 const TELL_EVERY_MS: f64 = 125.0;
 const TELL_EVERY_MAX_MS: f64 = 500.0;
@@ -124,25 +124,6 @@ struct Inner {
     frame: Option<i32>,
     on_frame: Option<Closure<dyn FnMut(f64)>>,
     on_change: Callback<()>,
-}
-
-/// How time runs.
-struct Motion {
-    playing: bool,
-    speed: f64,
-    /// Stop when this moment is reached.
-    until: Time,
-    /// Where the cursor is, as exactly as the clock says, while time runs.
-    target: Time,
-    /// Less motion was asked for: pictures half a second apart.
-    stepped: bool,
-    /// Quick messages are shown in slow motion.
-    slows_down: bool,
-    pacer: Pacer,
-    /// Time has run to the end of the timeline, and nobody has asked yet.
-    played_out: bool,
-    last_frame_ms: Option<f64>,
-    last_paint_ms: f64,
 }
 
 #[derive(Default)]
@@ -630,7 +611,10 @@ impl Inner {
             return (false, false);
         }
         if self.motion.playing {
-            self.run(now_ms);
+            let panes = self.session.pane_count();
+            let mut mechanisms = self.surfaces.iter().skip(panes).take(panes);
+            let watched = mechanisms.position(Surface::is_shown);
+            self.motion.run(&mut self.session, now_ms, watched);
         } else if self.search.is_some() {
             self.look();
         } else if was_busy {
@@ -660,49 +644,6 @@ impl Inner {
             self.last_told_ms = now_ms;
         }
         due
-    }
-
-    /// Moves the cursor by the time since the last frame, as far as a frame allows.
-    fn run(&mut self, now_ms: f64) {
-        let panes = self.session.pane_count();
-        let watched = self
-            .surfaces
-            .iter()
-            .skip(panes)
-            .take(panes)
-            .position(Surface::is_shown);
-        let motion = &mut self.motion;
-        let longest = if motion.stepped {
-            STEP_EVERY_MS + MAX_GAP_MS
-        } else {
-            MAX_GAP_MS
-        };
-        let gap_ms = motion
-            .last_frame_ms
-            .map_or(0.0, |last| (now_ms - last).clamp(0.0, longest));
-        motion.last_frame_ms = Some(now_ms);
-        if let Some(pane) = watched.filter(|_| motion.slows_down && !motion.stepped) {
-            let frame = Frame {
-                pane,
-                seconds: gap_ms / 1e3,
-                speed: motion.speed,
-                until: motion.until,
-                max_events: EVENTS_PER_FRAME,
-            };
-            motion.pacer.advance(&mut self.session, frame);
-            motion.target = self.session.now();
-        } else {
-            motion.pacer = Pacer::default();
-            let span_ns = gap_ms * motion.speed * 1e6;
-            let target = Time::from_nanos(motion.target.as_nanos().saturating_add(span_ns as u64));
-            motion.target = target.min(motion.until);
-            if !self.session.seek(motion.target, EVENTS_PER_FRAME).reached {
-                // A run that cannot keep up runs slower; it does not pile up a debt of time.
-                motion.target = self.session.now();
-            }
-        }
-        motion.playing = self.session.now() < motion.until;
-        motion.played_out = !motion.playing && self.session.now() >= self.session.end();
     }
 
     fn paint(&mut self) {
@@ -760,8 +701,9 @@ impl Inner {
         let now = self.session.now().as_nanos();
         let end = self.session.end().as_nanos();
         let runs = self.busy();
+        let is_slow = self.motion.playing && self.motion.pacer.is_slow();
         if let Some(face) = &mut self.face {
-            face.show(now, end, runs);
+            face.show(now, end, runs, is_slow);
         }
     }
 }
@@ -821,10 +763,16 @@ impl Drop for Inner {
 impl Face {
     /// Shows the time; the slider, too, as soon as anybody could see that it has moved, and where
     /// time has come to rest.
-    fn show(&mut self, now: u64, end: u64, runs: bool) {
+    fn show(&mut self, now: u64, end: u64, runs: bool, is_slow: bool) {
         // Who types another time is not disturbed.
         if !self.time.matches(":focus").unwrap_or(false) {
-            self.time.set_text_content(Some(&clock::seconds(now)));
+            // In slow motion, tenths of a second would seem to stand still.
+            let write = if is_slow {
+                clock::milliseconds
+            } else {
+                clock::seconds
+            };
+            self.time.set_text_content(Some(&write(now)));
         }
         let part = now as f64 / end.max(1) as f64;
         let place = (part * SLIDER_PLACES) as u32;

@@ -1,7 +1,7 @@
 //! The playground: a system without a lesson.
 
 use faultline_sim::Time;
-use faultline_systems::{Scenario, SystemInfo, Values};
+use faultline_systems::{Scenario, SystemInfo};
 
 use crate::run::{Run, TimedCommand};
 use crate::session::Session;
@@ -14,13 +14,10 @@ pub fn opening(system: &SystemInfo) -> Run {
 
 /// The index of the scenario that a session runs; none for any other run.
 pub fn scenario_of(session: &Session) -> Option<usize> {
-    let (system, now) = (session.system(), session.edits());
-    system.playground.scenarios.iter().position(|scenario| {
-        let run = run_of(system, scenario);
-        let values = Values::parse(system.params, &run.params);
-        values.is_ok_and(|values| values.differences() == now.params)
-            && (run.seed, run.commands.len()) == (now.seed, now.commands.len())
-            && run.code == now.code
+    let system = session.system();
+    let mut scenarios = system.playground.scenarios.iter();
+    scenarios.position(|scenario| {
+        scenario.code == session.code() && session.is_experiment(&run_of(system, scenario))
     })
 }
 

@@ -43,7 +43,7 @@ pub fn mechanism(view: &View, size: Size, focus: &Focus, theme: &Theme) -> Strin
     let mut list = DisplayList::new();
     crate::mechanism::paint(view, size, focus, &mut list);
     let words = Description {
-        title: &view.title,
+        title: "The cluster",
         description: &sentences::mechanism(view).join(" "),
     };
     write(&list, size, theme, words)
@@ -64,7 +64,7 @@ pub fn write(list: &DisplayList, size: Size, theme: &Theme, words: Description) 
     push_short(&mut out, f64::from(size.height));
     out.push_str("\" font-family=\"");
     out.push_str(SANS);
-    out.push_str("\" style=\"font-kerning:none\" stroke-linejoin=\"round\">\n");
+    out.push_str("\" style=\"font-kerning:none;text-rendering:geometricPrecision\" stroke-linejoin=\"round\">\n");
     for (tag, text) in [("title", words.title), ("desc", words.description)] {
         if !text.is_empty() {
             out.push('<');

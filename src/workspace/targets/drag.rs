@@ -15,6 +15,8 @@ use crate::workspace::overlay::{self, Line};
 
 /// A stroke that is this much longer than the distance between its ends is not a straight cut.
 const WINDING: f32 = 1.15;
+/// The shortest cut in presenter mode, in the picture's units: about half the stage's height.
+const PRESENTED_CUT: f32 = 120.0;
 /// Among more nodes than this, any stroke with nodes on both sides crosses a link.
 const DENSE_NODES: usize = 64;
 
@@ -120,14 +122,15 @@ pub fn on_cancel(shared: &Shared, _: usize, _: &Event) {
 }
 
 impl Stage {
-    /// The cut that is being drawn on a pane. A presenter's winding strokes are ink, not cuts.
+    /// The cut that is being drawn on a pane. A presenter's short or winding strokes are ink.
     pub(super) fn cut_line(&self, pane: usize) -> Option<Line> {
         let (_, Drag::Cut { line, travelled }) =
             self.drag.as_ref().filter(|drag| drag.0 == pane)?
         else {
             return None;
         };
-        let is_ink = self.presenting && *travelled > line.from.distance(line.to) * WINDING;
+        let length = line.from.distance(line.to);
+        let is_ink = self.presenting && (length < PRESENTED_CUT || *travelled > length * WINDING);
         (!line.is_short() && (self.cutting || !is_ink)).then_some(*line)
     }
 

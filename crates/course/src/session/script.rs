@@ -54,6 +54,11 @@ impl Session {
         !script.runs.contains(&now)
     }
 
+    /// Whether a run has this session's seed, parameters, panes and commands.
+    pub(crate) fn is_experiment(&self, run: &Run) -> bool {
+        self.as_spelled(run) == Some(experiment(self.edits()))
+    }
+
     /// A run's experiment with its parameters and commands in their normal form.
     fn as_spelled(&self, run: &Run) -> Option<Run> {
         let (_, placed) = self.setup.build(run, &run.commands, 1).ok()?;

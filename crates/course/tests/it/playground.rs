@@ -40,10 +40,19 @@ fn every_toolbar_has_real_parameters_and_commands() {
             let is_known = system.params.iter().any(|spec| spec.name == *name);
             assert!(is_known, "{} has no parameter {name}", system.name);
         }
-        let mut session = Session::open(&Course::default(), playground::opening(system)).unwrap();
-        settle(&mut session);
         for (label, command) in system.playground.actions {
-            assert!(session.lab(0).can_read(command), "{}: {label}", system.name);
+            let mut session =
+                Session::open(&Course::default(), playground::opening(system)).unwrap();
+            let at = Time::from_millis(1_500);
+            let id = session.insert(at, command).expect(label);
+            settle(&mut session);
+            session.seek(at, u64::MAX);
+            let placed = session
+                .commands()
+                .into_iter()
+                .find(|one| one.id == id)
+                .unwrap();
+            assert_eq!(placed.refused, None, "{}: {label}", system.name);
         }
     }
 }

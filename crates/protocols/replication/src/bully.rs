@@ -62,7 +62,7 @@ const PLAYGROUND: Playground = Playground {
     ],
     params: &["nodes", "timeout"],
     // A node holds an election whenever it starts.
-    actions: &[("Restart node 1", "restart 1")],
+    actions: &[("Restart node 1", "restart 1 --empty")],
     speed: 1.0,
 };
 

@@ -68,7 +68,7 @@ pub static INFO: SystemInfo = SystemInfo {
                    characters.",
         },
         CommandSpec {
-            usage: "weight <node> <factor>",
+            usage: "weight <node> <weight>",
             label: "Weight a node",
             help: "The node gets from 1 to 8 times as many virtual nodes, and so a larger share of \
                    the ring.",
@@ -527,7 +527,7 @@ fn read_node(words: &Words, usage: &str, nodes: usize) -> Result<StoreId, Comman
 }
 
 fn read_weight(words: &Words, nodes: usize) -> Result<OwnCommand<Sharding>, CommandError> {
-    let [node, factor] = words.arguments("weight <node> <factor>")?;
+    let [node, factor] = words.arguments("weight <node> <weight>")?;
     let node = node_named(node, nodes)?;
     match factor.parse() {
         Ok(weight @ 1..=WEIGHT_MAX) => Ok(change_command(node, Edit::Weigh(weight))),

@@ -338,6 +338,7 @@ fn examples(specs: &[CommandSpec], lab: &Lab) -> Vec<String> {
             .replace("[number]", "1")
             .replace("[--empty]", "--empty")
             .replace("<factor>", "2.5")
+            .replace("<weight>", "2")
             .replace("<percent>", "10")
             .replace("<a>-<b>ms", "5-20ms")
             .replace("<message>", &format!("{last}.1"))

@@ -61,10 +61,16 @@ pub fn legend(view: &View) -> Option<Panel> {
 /// A view as one picture: its title and headline above what it shows, or on its left.
 fn pane(view: &View, size: Size) -> Picture {
     let mut picture = view.stage.clone();
+    let unit = Sizes::at(size).unit;
+    let beside = match size.width > WIDE * unit {
+        true => (size.height < LOW * unit).then_some(HEAD),
+        false => (size.height < LOWEST * unit).then_some(NARROW_HEAD),
+    };
     let title = (!view.title.is_empty()).then(|| {
         let title = text(view.title.clone()).strong().size(TextSize::Large);
         let term = match view.term.is_empty() {
             true => String::new(),
+            false if beside == Some(HEAD) => format!("\n{}", view.term),
             false => format!("  {}", view.term),
         };
         title.and(term).quiet()
@@ -75,12 +81,7 @@ fn pane(view: &View, size: Size) -> Picture {
         return picture;
     }
     let body = std::mem::take(&mut picture.root).high(1.0);
-    let unit = Sizes::at(size).unit;
     let head = column(head).gap(0.25);
-    let beside = match size.width > WIDE * unit {
-        true => (size.height < LOW * unit).then_some(HEAD),
-        false => (size.height < LOWEST * unit).then_some(NARROW_HEAD),
-    };
     picture.root = match beside {
         Some(part) => row([head.wide(part).down(Align::Start), body.wide(1.0)]).gap(1.6),
         None => column([head, body]).gap(0.8),

@@ -42,6 +42,7 @@ async fn a_fork_is_compared_in_lock_step_and_its_link_holds_both_runs() -> Resul
         page.click("[data-command='add [node]'] button").await?;
         page.wait_for(".mark[aria-label^='Changed: add']").await?;
         door(page, "#tab-figures").await?;
+        page.click("#show-result").await?;
         seek(page, 9_000).await?;
         lesson::expect(page, "a", &[("node.D.keys", "251")]).await?;
         let by = difference(page, "node.D.keys").await?;

@@ -45,6 +45,8 @@ async fn times_shown(still: bool) -> Result<usize> {
     };
     visit("motion", wish, async |page| {
         lesson::open(page, SHARDING).await?;
+        // The lesson opens on a message in flight, which would play in slow motion.
+        press(page, ['q']).await?;
         page.click("#press-play").await?;
         let count = page
             .client

@@ -37,7 +37,7 @@ async fn every_control_is_reached_and_dialogs_give_the_focus_back() -> Result<()
 
         // The keys of the help do what it says.
         let before = lesson::time(page).await?;
-        press(page, ['k']).await?;
+        press(page, ['q', 'k']).await?;
         ensure!(lesson::plays(page).await?, "K does not play");
         sleep(Duration::from_millis(500)).await;
         press(page, ['k']).await?;

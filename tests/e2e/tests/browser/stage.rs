@@ -28,8 +28,8 @@ async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought
         page.click("#playground").await?;
         lesson::shown(page).await?;
         ensure!(lesson::plays(page).await?, "time does not run");
-        // Without slow motion, elections take their real time.
-        press(page, ['q']).await?;
+        // Faster, and without slow motion.
+        press(page, "q++".chars()).await?;
         let first = leader(page, "").await?;
         page.wait_for_text("#invariants", "leader").await?;
 

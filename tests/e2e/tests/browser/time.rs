@@ -39,6 +39,8 @@ async fn drag(page: &Page, from: f64, to: f64) -> Result<()> {
 async fn ten_events_forward_and_back_are_the_same_moment() -> Result<()> {
     visit("time", Visit::default(), async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
+        // The lesson opens on a message in flight, which would play in slow motion.
+        press(page, ['q']).await?;
         page.click("#press-play").await?;
         sleep(Duration::from_millis(400)).await;
         ensure!(lesson::plays(page).await?, "Play does not play");

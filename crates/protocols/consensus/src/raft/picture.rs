@@ -34,7 +34,7 @@ pub(super) fn view(run: &Scene<Raft>) -> View {
         title: "Raft".into(),
         term: variant.into(),
         headline: headline(run),
-        legend: text("Solid: the node knows that the entry is committed. Dashed: not yet."),
+        legend: text("Solid: known to be committed. Dashed: not yet."),
         stage: Picture::new(table::logs(run)),
         cluster,
         mechanism,

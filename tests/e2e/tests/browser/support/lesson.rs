@@ -68,9 +68,16 @@ pub async fn open_with_figures(page: &Page, part: &str) -> Result<()> {
 pub async fn shown(page: &Page) -> Result<()> {
     page.wait_for(STAGE).await?;
     page.wait_for("#app:not(:has([aria-busy]))").await?;
-    // Escape skips the lead-in, which for a lesson with a program begins once that has run.
-    let skip = "!document.querySelector('#main[data-lead-in]') || !document.body.dispatchEvent(
-        new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }))";
+    // Skips the lead-in, which for a lesson with a program begins once that has run.
+    let skip = "(() => {
+        const end = document.getElementById('main').dataset.leadIn;
+        if (end === undefined) return true;
+        const scrub = document.getElementById('scrub'), { step } = scrub;
+        Object.assign(scrub, { step: 1, value: end });
+        scrub.dispatchEvent(new Event('input', { bubbles: true }));
+        scrub.step = step;
+        return false;
+    })()";
     page.until(skip).await?;
     let start = Instant::now();
     while !pixels::painted(page, STAGE).await? {

@@ -1,0 +1,335 @@
+//! The markup of a lesson or a playground: what stands above, on and beneath the stage.
+
+use std::rc::Rc;
+
+use faultline_course::Session;
+use faultline_sim::Time;
+use faultline_view::arrangement::Shown;
+use faultline_view::picture::legend;
+use faultline_view::sentences;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::ink::Ink;
+use super::live::LeadIn;
+use super::playground::{self, Playground};
+use super::tools::{self, CodeTools, Tools};
+use super::{LessonPage, Msg, Over, vote};
+use crate::app::el::{El, el};
+use crate::app::part::Part;
+use crate::workspace::door::{Door, Tab};
+use crate::workspace::intent::Intent;
+use crate::workspace::picture::Still;
+use crate::workspace::player::Player;
+use crate::workspace::{clock, marks, popover, strip};
+
+impl LessonPage {
+    pub(super) fn page(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let link = ctx.link();
+        // Tests skip the lead-in by going to this time, in milliseconds.
+        let lead_in = (self.lead_in != LeadIn::Over)
+            .then(|| (self.lesson.0.opening.at / 1_000_000).to_string());
+        let main = el("main")
+            .id("main")
+            .set("tabindex", "-1")
+            .set_some("data-lead-in", lead_in);
+        let stage = self
+            .stages
+            .view(player, &self.stage_view, self.lesson.0.stacked);
+        let popover = self.popover.as_ref().and_then(|open| {
+            let workspace = self.workspace(ctx, player);
+            match &open.prompt {
+                Some(command) => Some(popover::prompt(&workspace, command, open.anchor)),
+                None => popover::view(&workspace, open.anchor),
+            }
+        });
+        if ctx.props().address.embeds() {
+            // In somebody else's page only the stage is seen; a screen reader hears what it is of.
+            let title = el("h1").class("said").text(self.lesson.0.title.as_str());
+            let strip = el("div")
+                .class("strip")
+                .child(self.player_strip(ctx, player));
+            let main = main
+                .class("embed")
+                .child(title)
+                .child(match self.is_story() {
+                    true => self.event(ctx, player),
+                    false => self.view_switch(ctx, player).into(),
+                })
+                .child(stage)
+                .child_some(self.is_story().then(|| self.legend(ctx, player)))
+                .child_some(self.is_story().then(|| self.sentence(ctx, player)));
+            return main.child(strip).child_some(popover).into();
+        }
+        let workspace = self.workspace(ctx, player);
+        let lesson = self.lesson;
+        let program = self.is_written().then(|| {
+            let content =
+                Callback::from(move |tools: &'static CodeTools| (tools.code)(&workspace, lesson));
+            // On a phone it is there when it is needed.
+            let step = player.read(Session::step_index);
+            let steps = &lesson.0.steps;
+            let is_needed = step + 1 >= steps.len() || steps[step].by_code;
+            el("section")
+                .class_if("program", !is_needed, "aside")
+                .id("program")
+                .set("aria-label", "Your program")
+                .child(html! { <Part<CodeTools> {content} /> })
+        });
+        let about = (lesson.0.code.is_some() && !self.is_written()).then_some("your own rule");
+        let on_door = link.callback(Msg::Door);
+        let strip = el("div")
+            .class("strip")
+            .child(self.player_strip(ctx, player))
+            .child(strip::doors(self.door, about, &on_door));
+        let ink = (self.walk.presenting && !self.cutting).then(|| {
+            // What is drawn goes when what it was drawn on moves.
+            let layout = [
+                self.walk.is_playing(),
+                self.door.is_some(),
+                player.read(|session| self.walk.shown_vote(session).is_some()),
+            ];
+            let sheet = player.read(|session| {
+                let (commands, shown) = (session.command_count(), self.stage_view.shown(session));
+                (session.step_index(), commands, shown, layout)
+            });
+            html! { <Ink stage={self.stages.whole.clone()} {sheet} /> }
+        });
+        // The style sheet shows it while the editor shows an error.
+        let stale = el("p")
+            .class("stale")
+            .text("The stage still shows your previous program.");
+        let (class, above, beneath) = match self.is_playground() {
+            true => (
+                "lesson playground",
+                self.toolbar(ctx, player),
+                self.readout(ctx, player),
+            ),
+            false => (
+                "lesson",
+                self.event(ctx, player),
+                self.sentence(ctx, player),
+            ),
+        };
+        let main = main
+            .class_if(class, self.walk.presenting, "room")
+            .child_some(self.walk.presenting.then(|| {
+                let title = self.lesson.0.title.as_str();
+                el("h1").class("said").text(title)
+            }))
+            .child(above)
+            .child(
+                el("div")
+                    .class("scene")
+                    .child_some(program)
+                    .child(stage)
+                    .child(stale),
+            )
+            .child(self.legend(ctx, player))
+            .child_some(self.compare_bar(ctx, player))
+            .child_some(ink)
+            .child(beneath)
+            .child_some(player.read(|session| {
+                let (vote, right) = self.walk.shown_vote(session)?;
+                Some(vote::view(vote, right, &link.callback(Msg::Press)))
+            }))
+            .child(strip)
+            .child(self.drawers(ctx, player))
+            .child(popover.map(Html::from).unwrap_or_default());
+        let said = el("p")
+            .class("said")
+            .set("role", "status")
+            .id("said")
+            .text(self.said.clone());
+        let top = (!self.walk.presenting).then(|| self.top(ctx, player));
+        let over = self.over.map(|over| self.over(ctx, player, over));
+        // Each has its own place, there or not, so that none is taken for another.
+        let (top, over) = (top.unwrap_or_default(), over.unwrap_or_default());
+        let paper = self.paper.clone().unwrap_or_default();
+        html! { <>{ top }{ main }{ said }{ over }{ paper }</> }
+    }
+
+    /// What has happened on the stage.
+    fn event(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let step = player.read(Session::step_index);
+        let event = self.lesson.0.steps.get(step).map_or("", |step| &step.event);
+        let event = if self.is_off_script(player) {
+            "Your own experiment"
+        } else {
+            event
+        };
+        el("div")
+            .class("event")
+            .child(el("h2").id("event").text(event))
+            .child(self.view_switch(ctx, player))
+            .into()
+    }
+
+    /// What the signs of the results mean. Its row stays while they are hidden, so that the stage
+    /// keeps its size.
+    fn legend(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let Some(panel) = legend(&player.view(0)) else {
+            return Html::default();
+        };
+        if player.read(|session| self.stage_view.shown(session)) == Shown::Mechanism {
+            return el("div").class("legend").into();
+        }
+        let (label, panel) = (sentences::panel(&panel).join(" "), Rc::new(panel));
+        html! { <Still {panel} theme={ctx.props().site.theme} class="legend" {label} /> }
+    }
+
+    fn view_switch(&self, ctx: &Context<Self>, player: &Player) -> El {
+        let on_choice = ctx.link().callback(Msg::Choose);
+        player.read(|session| self.stage_view.switch(session, &on_choice))
+    }
+
+    /// Above the playground's stage.
+    fn toolbar(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let toolbar = playground::Toolbar {
+            workspace: self.workspace(ctx, player),
+            fault: self.fault.clone(),
+            on_set: ctx.link().callback(|(name, text)| Msg::Set(name, text)),
+        };
+        let content = Callback::from(move |parts: &'static Playground| (parts.toolbar)(&toolbar));
+        el("div")
+            .class("event")
+            .child(html! { <Part<Playground> {content} /> })
+            .child(self.view_switch(ctx, player))
+            .into()
+    }
+
+    /// Beneath the playground's stage.
+    fn readout(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let workspace = self.workspace(ctx, player);
+        let content = Callback::from(move |parts: &'static Playground| (parts.readout)(&workspace));
+        let refused = self.refusal().map(Html::from).unwrap_or_default();
+        html! { <>{ refused }<Part<Playground> {content} /></> }
+    }
+
+    fn player_strip(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let link = ctx.link();
+        let (now, end) = player.read(|session| (session.now(), session.end()));
+        strip::player(&strip::Time {
+            playing: player.playing() || player.hunting(),
+            at_start: now == Time::ZERO,
+            at_end: now >= end,
+            end: end.as_nanos(),
+            speed: clock::nearest_speed(player.speed()),
+            slow_motion: player.slow_motion(),
+            marks: player
+                .read(marks::any)
+                .then(|| marks::content(&self.workspace(ctx, player))),
+            time: &self.time,
+            scrub: &self.scrub,
+            on_press: link.callback(Msg::Press),
+            on_seek: link.callback(|at| Msg::Intent(Intent::Seek(at))),
+            on_typed: link.callback(|text: String| {
+                Msg::Intent(match clock::read(&text) {
+                    Ok(at) => Intent::Seek(at),
+                    Err(why) => Intent::Refuse(why),
+                })
+            }),
+            on_left: {
+                let player = player.clone();
+                Callback::from(move |()| player.repaint())
+            },
+            on_speed: link.callback(Msg::Speed),
+        })
+        .into()
+    }
+
+    /// What is open beneath the stage. *Break it* has a place of its own, in which a search outlives
+    /// the closing of the panel.
+    fn drawers(&self, ctx: &Context<Self>, player: &Player) -> Html {
+        let drawer = |door: Option<Door>| {
+            door.map(|door| self.drawer(ctx, player, door))
+                .unwrap_or_default()
+        };
+        let has_break = self.is_exploring || self.door == Some(Door::Break);
+        let other = self.door.filter(|door| *door != Door::Break);
+        html! { <>{ drawer(has_break.then_some(Door::Break)) }{ drawer(other) }</> }
+    }
+
+    fn drawer(&self, ctx: &Context<Self>, player: &Player, door: Door) -> Html {
+        let link = ctx.link();
+        let is_open = self.door == Some(door);
+        let tabs = matches!(door, Door::Inside(_)).then(|| {
+            let tab = |(tab, name, id): (Tab, &'static str, &'static str)| {
+                el("button")
+                    .class("tab")
+                    .id(id)
+                    .set("type", "button")
+                    .state("aria-pressed", door == Door::Inside(tab))
+                    .on_click(link.callback(move |_| Msg::Door(Door::Inside(tab))))
+                    .text(name)
+            };
+            el("div").class("tabs").children(Tab::ALL.map(tab))
+        });
+        let always = door.lasts().then(|| {
+            let on_change = link.callback(|event: Event| {
+                Msg::Always(event.target_unchecked_into::<HtmlInputElement>().checked())
+            });
+            let input = el("input")
+                .set("type", "checkbox")
+                .id("always")
+                .checked(self.always)
+                .on_change(on_change);
+            let words = el("span").text("Always open: this page remembers");
+            el("label").class("always").child(input).child(words)
+        });
+        let close = el("button")
+            .class("btn quiet close")
+            .id("close-door")
+            .set("type", "button")
+            .on_click(link.callback(move |_| Msg::Door(door)))
+            .text("Close");
+        let props = tools::DoorProps {
+            workspace: self.workspace(ctx, player),
+            lesson: self.lesson,
+            step: player.read(Session::step_index),
+            door,
+            is_open,
+            to: self.to,
+            fault: self.fault.clone(),
+            found: self.found.clone(),
+            on_set: link.callback(|(name, text)| Msg::Set(name, text)),
+            on_seed: link.callback(Msg::Seed),
+        };
+        let content = Callback::from(move |tools: &'static Tools| (tools.door)(&props));
+        let head = el("div")
+            .class("drawer-head")
+            .child_some(tabs)
+            .child_some(always)
+            .child(close);
+        el("section")
+            .set_some("class", is_open.then_some("drawer"))
+            .set_some("id", is_open.then_some("drawer"))
+            .flag("hidden", !is_open)
+            .set("tabindex", "-1")
+            .set("aria-label", "What is open")
+            .child(if is_open {
+                head.into()
+            } else {
+                Html::default()
+            })
+            .child(html! { <Part<Tools> {content} /> })
+            .into()
+    }
+
+    fn over(&self, ctx: &Context<Self>, player: &Player, over: Over) -> Html {
+        let (id, title) = match over {
+            Over::Text => ("text-dialog", "The whole lesson"),
+            Over::Share => ("share-dialog", "Share this run"),
+            Over::Backup => ("progress-dialog", "Back up or restore"),
+            Over::Help => ("help-dialog", "Help"),
+        };
+        let (workspace, lesson) = (self.workspace(ctx, player), self.lesson);
+        let site = ctx.props().site.clone();
+        let content = Callback::from(move |tools: &'static Tools| {
+            (tools.over)(&site, &workspace, lesson, over)
+        });
+        let on_close = ctx.link().callback(|()| Msg::Over(None));
+        let content = html! { <Part<Tools> {content} /> };
+        html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }
+    }
+}

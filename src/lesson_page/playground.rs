@@ -30,13 +30,15 @@ pub struct Toolbar {
 
 /// The playground's parts.
 pub struct Playground {
+    /// The choice of system, for the header.
+    pub systems: fn(&'static str) -> Html,
     pub toolbar: fn(&Toolbar) -> Html,
     pub readout: fn(&Workspace) -> Html,
 }
 
 lazy! { playground:
     fn load() -> Result<&'static Playground, Unloaded> {
-        Ok(&Playground { toolbar, readout })
+        Ok(&Playground { systems: system_list, toolbar, readout })
     }
 }
 
@@ -71,7 +73,6 @@ fn toolbar(props: &Toolbar) -> Html {
     };
     el("div")
         .class("toolbar")
-        .child(system_list(system.name))
         .child(scenario_list(workspace))
         .children(system.playground.params.iter().filter_map(param))
         .children(system.playground.actions.iter().map(action))
@@ -91,7 +92,7 @@ fn list(id: &'static str, label: &'static str) -> El {
         .set("title", label)
 }
 
-fn system_list(current: &'static str) -> El {
+fn system_list(current: &'static str) -> Html {
     let option = |(name, title): &'static (String, String)| {
         el("option")
             .flag("selected", name == current)
@@ -105,6 +106,7 @@ fn system_list(current: &'static str) -> El {
     list("system", "System")
         .on_change(Callback::from(go))
         .children(systems().iter().map(option))
+        .into()
 }
 
 /// The scenarios, and a button that starts the chosen one again.
@@ -195,5 +197,5 @@ fn event(entry: &LogEntry) -> El {
     };
     el("li")
         .child(el("time").text(clock::seconds(entry.at.as_nanos())))
-        .child(el("span").text(words))
+        .child(el("span").set("title", words.clone()).text(words))
 }

@@ -1,13 +1,15 @@
 //! The line at the top: where one is, and what helps everywhere.
 
-use faultline_course::{Address, Panes};
+use faultline_course::{Address, Panes, Session};
 use yew::prelude::*;
 
 use super::paper::Paper;
+use super::playground::Playground;
 use super::{LessonPage, Msg, Over};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon::mark;
+use crate::app::part::Part;
 use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
 use crate::workspace::player::Player;
@@ -34,6 +36,10 @@ impl LessonPage {
                     .text(format!("{} ", lesson.number))
             }))
             .child(el("h1").text(self.title()));
+        let title = match self.is_playground() {
+            true => systems(self.title(), player.read(Session::system).name),
+            false => title,
+        };
         let press = |id, name, press| {
             button_of("plain wide-only", name)
                 .id(id)
@@ -173,6 +179,21 @@ impl LessonPage {
             .children((0..names.len()).map(keep));
         Some(bar.into())
     }
+}
+
+/// The playground's title, which is the choice of its system.
+fn systems(title: String, current: &'static str) -> El {
+    let content = Callback::from(move |parts: &'static Playground| (parts.systems)(current));
+    el("div")
+        .class("title")
+        .child(el("h1").class("said").text(title))
+        .child(
+            el("span")
+                .class("wide-only")
+                .set("aria-hidden", "true")
+                .text("Playground"),
+        )
+        .child(html! { <Part<Playground> {content} /> })
 }
 
 /// Closes the menu; whether it was open.

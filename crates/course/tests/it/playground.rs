@@ -2,7 +2,7 @@
 
 use faultline_course::{Course, Session, playground};
 use faultline_sim::{Span, Time};
-use faultline_systems::registry;
+use faultline_systems::{SystemInfo, registry};
 
 use crate::lessons::settle;
 
@@ -40,19 +40,28 @@ fn every_toolbar_has_real_parameters_and_commands() {
             let is_known = system.params.iter().any(|spec| spec.name == *name);
             assert!(is_known, "{} has no parameter {name}", system.name);
         }
-        for (label, command) in system.playground.actions {
-            let mut session =
-                Session::open(&Course::default(), playground::opening(system)).unwrap();
-            let at = Time::from_millis(1_500);
-            let id = session.insert(at, command).expect(label);
-            settle(&mut session);
-            session.seek(at, u64::MAX);
-            let placed = session
-                .commands()
-                .into_iter()
-                .find(|one| one.id == id)
-                .unwrap();
-            assert_eq!(placed.refused, None, "{}: {label}", system.name);
+        let actions = system.playground.actions;
+        for (index, (label, _)) in actions.iter().enumerate() {
+            // A button may undo the one before it, as Restart does Crash.
+            let works = |first: usize| refusals(system, &actions[first..=index]).is_empty();
+            assert!(works(index) || works(0), "{}: {label}", system.name);
         }
     }
+}
+
+/// Presses buttons one after the other as the playground opens.
+fn refusals(system: &SystemInfo, actions: &[(&str, &str)]) -> Vec<String> {
+    let mut session = Session::open(&Course::default(), playground::opening(system)).unwrap();
+    let mut at = Time::from_secs(1);
+    for (label, command) in actions {
+        at += Span::from_millis(500);
+        session.insert(at, command).expect(label);
+    }
+    settle(&mut session);
+    session.seek(at, u64::MAX);
+    session
+        .commands()
+        .into_iter()
+        .filter_map(|one| one.refused)
+        .collect()
 }

@@ -275,7 +275,7 @@ async fn a_data_centre_overflows_is_mended_kept_and_proved_by_its_link() -> Resu
         page.wait_for("#stage [aria-label*='W1 has no place for']")
             .await?;
         // What is selected shows who made it.
-        page.run("document.querySelector(\"#stage .target[aria-label^='W1']\").click()")
+        page.run("document.querySelector(\"#stages .target[aria-label^='W1']\").click()")
             .await?;
         let lit = "return document.getElementById('code-editor').shadowRoot
             .querySelector('.cm-lit')?.textContent;";

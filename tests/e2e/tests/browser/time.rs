@@ -51,6 +51,8 @@ async fn ten_events_forward_and_back_are_the_same_moment() -> Result<()> {
 
         // In the middle of a move of keys, where each event shows.
         lesson::seek(page, 1_060).await?;
+        // Stepping back lands on an event, so the first moment has to be one too.
+        page.click("#press-forward").await?;
         let mut all = vec![moment(page).await?];
         for _ in 0..10 {
             page.click("#press-forward").await?;

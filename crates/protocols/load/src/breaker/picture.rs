@@ -9,11 +9,14 @@ use faultline_view::picture::*;
 use faultline_view::{Label, Panel, Tone, View};
 
 use super::circuit_breaker::State;
+use super::process::Node;
 use super::process::{Backoff, End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
 use super::{Breaker, Role, mechanism, ok_percent};
 
 /// So many seconds are shown, the latest.
 const SHOWN_SECONDS: f64 = 20.0;
+/// A retry storm lasts far longer than the outage that began it, which should stay in view.
+const CROWD_SECONDS: f64 = 40.0;
 /// A call's part of the way to the next.
 const CALL_WIDTH: f64 = 0.1;
 /// Rows of the table of calls, the latest.
@@ -79,7 +82,13 @@ fn headline(run: &Scene<Breaker>) -> Block {
             .strong()
             .and(" by failing fast");
     }
-    let in_vain = run.counter("attempts").saturating_sub(run.counter("ok"));
+    let open = run.running().map(|id| match run.node(id) {
+        Node::Client(client) => client.calls.open() as u64,
+        Node::Server(_) => 0,
+    });
+    let in_vain = run
+        .counter("attempts")
+        .saturating_sub(run.counter("ok") + open.sum::<u64>());
     let words = figure(grouped(in_vain)).and("calls were in vain,\n");
     let words = words.and(spared).strong().and(" were spared");
     let is_needless =
@@ -106,8 +115,12 @@ fn works_at(run: &Scene<Breaker>, time: Time) -> bool {
 /// The seconds shown, with a margin for the sign of a call at time 0.
 fn shown(run: &Scene<Breaker>) -> (f64, f64) {
     let now = run.now().as_secs_f64();
-    let from = (now - SHOWN_SECONDS).max(-0.5);
-    (from, now.max(from + SHOWN_SECONDS * 0.4))
+    let seconds = match run.system.alone {
+        true => SHOWN_SECONDS,
+        false => CROWD_SECONDS,
+    };
+    let from = (now - seconds).max(-0.5);
+    (from, now.max(from + seconds * 0.4))
 }
 
 /// Stretches of time in a row that keeps the height of their names.

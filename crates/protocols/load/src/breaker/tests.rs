@@ -1,6 +1,6 @@
 //! The breaker as the workshop's was measured, and what a storm of retries does without one.
 
-use faultline_runtime::testing::{Pairs, is_violated, number, replay, run, seek};
+use faultline_runtime::testing::{Pairs, expect_said, is_violated, number, replay, run, seek};
 use faultline_runtime::{Interest, Lab, MetricValue};
 use faultline_sim::Span;
 use faultline_testing::seeds;
@@ -85,6 +85,15 @@ fn who_fails_fast_does_not_wait_and_sends_nothing() {
     // A slow server is found out too.
     let lab = run::<Breaker>(&[("work", "100ms")], &[("2s", "slow server 20")], "12s", 1);
     assert_eq!(state(&lab), "open".into());
+}
+
+#[test]
+fn a_call_is_not_in_vain_until_it_has_failed() {
+    // The server hangs from 2 s, and the call sent then times out a second later.
+    let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE[..1], "2500ms", 1);
+    expect_said(&lab, &["0 calls were in vain"]);
+    seek(&mut lab, "8s");
+    expect_said(&lab, &["3 calls were in vain"]);
 }
 
 /// Twenty clients keep a server busy for 67 % of its time; it hangs for three seconds.

@@ -32,6 +32,8 @@ struct Replication {
     /// None while the run is only about elections.
     logs: Option<Logs>,
     chat: Option<ChatWindow>,
+    /// Until a user has written, a narrow stage has the logs in place of the chat.
+    has_user: bool,
     /// The servers' roles, as sentences.
     roles: Vec<String>,
 }
@@ -67,8 +69,9 @@ pub(super) fn view(run: &Scene<Raft>) -> (Topology, Mechanism) {
         },
         logs: (client.is_some() || has_texts(run)).then(|| Logs::of(run)),
         chat: client
-            .filter(|client| client.has_user)
+            .filter(|client| client.has_user || settings.users.keys == 0)
             .map(|client| ChatWindow::of(run, client)),
+        has_user: client.is_some_and(|client| client.has_user),
         roles: nodes(run).filter_map(|id| describe(run, id)).collect(),
     };
     (cluster, Mechanism::new(diagram))
@@ -188,12 +191,12 @@ impl Diagram for Replication {
                 chat.paint_column(window, pen);
                 pen.area = rest.split_left(unit * 0.6).1;
             }
-            (Some(chat), _) => {
+            (Some(chat), _) if self.has_user => {
                 let (rest, strip) = whole.split_bottom(unit * 2.4);
                 chat.paint_strip(strip, pen);
                 pen.area = rest.split_bottom(unit * 0.2).0;
             }
-            (None, Some(logs)) if pen.is_narrow() => {
+            (_, Some(logs)) if pen.is_narrow() => {
                 let (rest, table) = whole.split_bottom(logs::least_height(logs, unit));
                 if rest.height >= 15.0 * unit {
                     logs::paint(logs, table, pen);

@@ -184,7 +184,7 @@ fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
     let (label, state) = match version {
         0 => ("–".to_owned(), "empty"),
         // A write that is under way, or has failed, is ahead of what clients know.
-        _ if version > run.system.known() => (format!("v{version}"), "newer"),
+        _ if version > run.system.known() => (format!("v{version}"), "pending"),
         _ => (format!("v{version}"), if is_new { "new" } else { "old" }),
     };
     TopologyNode {

@@ -44,7 +44,7 @@ pub fn content(workspace: &Workspace, lesson: LessonRef, is_open: bool) -> Html 
         .into()
 }
 
-/// The lesson's own failures.
+/// The lesson's own failures, and the way into and out of a partition.
 fn tries(workspace: &Workspace, lesson: LessonRef) -> El {
     let one = |action: &'static Action| {
         let act = workspace
@@ -69,12 +69,23 @@ fn tries(workspace: &Workspace, lesson: LessonRef) -> El {
             .id("to-explore")
             .on_click(show)
     });
+    let is_split = workspace
+        .player
+        .read(|session| !session.lab(0).network().parts.is_empty());
+    let network = match is_split {
+        true => ("Heal the partition", Intent::Inject("heal".to_owned())),
+        false => ("Partition the network\u{2026}", Intent::Cut(true)),
+    };
+    let network = button_of("btn", network.0)
+        .id("try-partition")
+        .on_click(workspace.on_intent.reform(move |_| network.1.clone()));
     el("section")
         .class("tries")
         .set("aria-labelledby", "tries-title")
         .child(el("h2").id("tries-title").text("Try one of these"))
         .child_some(search)
         .children(lesson.0.failures.iter().map(one))
+        .child_some((is_split || lesson.0.failures.is_empty()).then_some(network))
 }
 
 /// Every command, and what all links do.

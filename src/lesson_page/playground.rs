@@ -2,8 +2,7 @@
 //! lessons do not load.
 
 use faultline_course::{Address, Session, playground};
-use faultline_systems::LogEntry;
-use faultline_view::paint::node_name;
+use faultline_sim::Time;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -161,7 +160,7 @@ fn Scenarios(props: &ScenariosProps) -> Html {
 fn readout(workspace: &Workspace) -> Html {
     let (properties, events) = workspace.player.read(|session| {
         let lab = session.lab(session.pane_count() - 1);
-        (lab.properties(), lab.latest_notable(EVENTS))
+        (lab.properties(), playground::latest_events(session, EVENTS))
     });
     let invariants = properties.iter().filter(|one| one.kind != "sometimes");
     let invariants = invariants.map(|report| rule(report, &workspace.on_intent));
@@ -184,18 +183,13 @@ fn readout(workspace: &Workspace) -> Html {
         .child(part(
             "events",
             "Latest events",
-            el("ol").children(events.iter().map(event)),
+            el("ol").children(events.into_iter().map(event)),
         ))
         .into()
 }
 
-fn event(entry: &LogEntry) -> El {
-    let words = match (&entry.node, &*entry.label) {
-        (Some(node), "") => format!("{} {}", node_name(node), entry.kind),
-        (Some(node), label) if entry.kind == "noted" => format!("{}: {label}", node_name(node)),
-        (_, label) => label.to_owned(),
-    };
+fn event((at, words): (Time, String)) -> El {
     el("li")
-        .child(el("time").text(clock::seconds(entry.at.as_nanos())))
+        .child(el("time").text(clock::seconds(at.as_nanos())))
         .child(el("span").set("title", words.clone()).text(words))
 }

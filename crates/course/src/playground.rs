@@ -1,7 +1,8 @@
 //! The playground: a system without a lesson.
 
 use faultline_sim::Time;
-use faultline_systems::{Scenario, SystemInfo};
+use faultline_systems::{LogEntry, Scenario, SystemInfo};
+use faultline_view::paint::node_name;
 
 use crate::run::{Run, TimedCommand};
 use crate::session::Session;
@@ -37,4 +38,34 @@ pub fn run_of(system: &SystemInfo, scenario: &Scenario) -> Run {
     run.lesson = system.name.to_owned();
     scenario.code.clone_into(&mut run.code);
     run
+}
+
+/// The latest notable events in words, the newest first.
+pub fn latest_events(session: &Session, count: usize) -> Vec<(Time, String)> {
+    let lab = session.lab(session.pane_count() - 1);
+    let commands = session.commands();
+    // The trace names a command by its type alone, so prefer the words that were typed.
+    let typed = |entry: &LogEntry| {
+        let mut then = commands.iter().filter(|one| one.at == entry.at);
+        let only = then.next().filter(|_| then.next().is_none())?;
+        (entry.kind == "command").then(|| only.text.clone())
+    };
+    // A command names a message by an id such as "2.9", which the stage does not show.
+    let message_fault = |entry: &LogEntry| {
+        let mut words = entry.label.split(' ');
+        let is_fault = |verb: &&str| ["drop", "delay", "duplicate"].contains(verb);
+        let verb = words.next().filter(is_fault)?;
+        let message = lab.message(words.next()?)?;
+        let (kind, from, to) = (message.kind, message.from, message.to);
+        Some(format!("{verb} {kind} from {from} to {to}"))
+    };
+    let words = |entry: &LogEntry| match (&entry.node, &*entry.label) {
+        (Some(node), "") => format!("{} {}", node_name(node), entry.kind),
+        (Some(node), label) if entry.kind == "noted" => format!("{}: {label}", node_name(node)),
+        (_, label) => typed(entry)
+            .or_else(|| message_fault(entry))
+            .unwrap_or_else(|| label.to_owned()),
+    };
+    let events = lab.latest_notable(count);
+    events.iter().map(|one| (one.at, words(one))).collect()
 }

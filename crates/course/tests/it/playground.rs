@@ -65,3 +65,25 @@ fn refusals(system: &SystemInfo, actions: &[(&str, &str)]) -> Vec<String> {
         .filter_map(|one| one.refused)
         .collect()
 }
+
+#[test]
+fn events_name_commands_as_typed_and_messages_by_their_kind() {
+    let raft = registry().iter().find(|one| one.name == "raft").unwrap();
+    let mut session = Session::open(&Course::default(), playground::opening(raft)).unwrap();
+    let at = Time::from_secs(3);
+    session.insert(at, "write hello").unwrap();
+    session.seek(at, u64::MAX);
+    let events = playground::latest_events(&session, 1);
+    assert_eq!(events, [(at, "write hello".to_owned())]);
+
+    let lab = session.lab(0);
+    let mut sent = (0..20).filter_map(|number| lab.message(&format!("client.{number}")));
+    let message = sent.find(|message| message.sent == at).unwrap();
+    let then = at + Span::from_millis(1);
+    session
+        .insert(then, &format!("drop {}", message.id))
+        .unwrap();
+    session.seek(then, u64::MAX);
+    let dropped = format!("drop {} from client to {}", message.kind, message.to);
+    assert_eq!(playground::latest_events(&session, 1), [(then, dropped)]);
+}

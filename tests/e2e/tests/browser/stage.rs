@@ -53,6 +53,12 @@ async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought
         page.wait_for(&target("heal")).await?;
         assert_sound(page, "body", false, "the playground").await?;
 
+        // On the projector, time can still be stopped and moved.
+        press(page, ['f']).await?;
+        page.until("document.querySelector('.room #scrub')?.checkVisibility()")
+            .await?;
+        press(page, ['f']).await?;
+
         lesson::seek(page, before.as_u64().context("a time")? as u32 - 1).await?;
         ensure!(
             leader(page, "").await? == first,

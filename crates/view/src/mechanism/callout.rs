@@ -129,7 +129,8 @@ impl Pen<'_> {
     /// Where the whole label does not fit, its last lines go first.
     fn place(&mut self, callout: &mut Callout) {
         while !callout.lines.is_empty() {
-            if let Some(best) = self.best_place(callout) {
+            let beside = self.best_place(callout, callout.around);
+            if let Some(best) = beside.or_else(|| self.place_elsewhere(callout)) {
                 return self.set(callout, &best);
             }
             if let Some((words, _)) = callout.lines.pop().filter(|_| !callout.optional) {
@@ -138,9 +139,21 @@ impl Pen<'_> {
         }
     }
 
-    fn best_place(&self, callout: &Callout) -> Option<Candidate> {
+    /// A button is of use anywhere, unlike a label: it takes the nearest free place.
+    fn place_elsewhere(&self, callout: &Callout) -> Option<Candidate> {
+        callout.action?;
+        let (origin, grid) = (callout.around.center(), [0.1, 0.3, 0.5, 0.7, 0.9]);
+        let points = grid.map(|y| grid.map(|x| self.bounds.at(x, y)));
+        let distance = |place: &Candidate| place.rect.center().distance(origin);
+        let points = points.as_flattened().iter();
+        points
+            .filter_map(|at| self.best_place(callout, Rect::around(*at, 0.0, 0.0)))
+            .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+    }
+
+    fn best_place(&self, callout: &Callout, around: Rect) -> Option<Candidate> {
         let (width, height) = callout.size(self.unit);
-        let (bounds, around) = (self.bounds, callout.around);
+        let bounds = self.bounds;
         if width > bounds.width || height > bounds.height {
             return None;
         }

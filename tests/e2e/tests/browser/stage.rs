@@ -44,7 +44,7 @@ async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought
         let second = leader(page, &first).await?;
         page.wait_for_text("#events", &second).await?;
 
-        stage::cut(page, 0.42).await?;
+        stage::cut(page, 0.58).await?;
         page.wait_for(".mark[aria-label^=partition]").await?;
         page.wait_for(&format!(
             "{MECHANISM} canvas[aria-label*='network is split']"

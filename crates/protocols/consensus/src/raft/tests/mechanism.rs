@@ -3,7 +3,7 @@
 use faultline_runtime::testing::{number, play, seek};
 use faultline_runtime::{Interest, Lab, Scenario, System, Values};
 use faultline_sim::{Span, Time};
-use faultline_view::display::{DisplayList, Size};
+use faultline_view::display::{DisplayList, Size, TargetKind};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
 use faultline_view::{NodeStatus, TopologyNode, legibility};
@@ -138,6 +138,23 @@ fn illegible(mut lab: Lab, place: &str) -> Vec<String> {
     }
     faults.extend(refusals(&lab));
     faults
+}
+
+#[test]
+fn every_partition_has_a_button_that_heals_it() {
+    let mut list = DisplayList::new();
+    for side in ["client", "client,1,2", "2", "4", "2,3", "1,5"] {
+        let commands = format!("3s crash leader; 5s partition {side}");
+        let view = play::<Raft>("", &commands, "9s", 1).view();
+        for (width, height) in [(358.0, 340.0), (740.0, 376.0), (1278.0, 280.0)] {
+            let size = Size::new(width, height);
+            mechanism::paint(&view, size, &Focus::default(), &mut list);
+            let mut buttons = list.targets().iter();
+            let has_button =
+                buttons.any(|one| one.kind == TargetKind::Action && list.str(one.id) == "heal");
+            assert!(has_button, "{side} at {width}x{height}");
+        }
+    }
 }
 
 #[test]

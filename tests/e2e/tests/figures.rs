@@ -275,9 +275,17 @@ async fn clicks(page: &Page) -> Result<()> {
 
 /// A program that hashes 100,000 keys: from the press on Run until the figures stand.
 async fn program(page: &Page) -> Result<()> {
+    let params = [
+        ("strategy", "modulo"),
+        ("nodes", "4"),
+        ("change", "none"),
+        ("keys", "100000"),
+    ];
     let run = Run {
         lesson: "13-hash".to_owned(),
-        params: vec![("keys".to_owned(), "100000".to_owned())],
+        params: params
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .into(),
         code: include_str!("../../../lessons/13-hash/starter.star").to_owned(),
         at: 500_000_000,
         ..Run::of_system("sharding", 1)

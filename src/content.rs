@@ -274,7 +274,7 @@ impl LessonRef {
 
     /// The lesson that follows in the course.
     pub fn following(self) -> Option<Self> {
-        let mut lessons = course().lessons.iter().map(Self);
+        let mut lessons = course().syllabus().map(Self);
         lessons.find(|other| *other == self)?;
         lessons.next()
     }

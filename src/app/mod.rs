@@ -340,7 +340,7 @@ pub async fn prepare() {
     // Being compiled has kept the browser busy for long enough.
     dom::yield_to_browser().await;
     match Address::parse(&dom::fragment()) {
-        Ok(Address::Course) => drop(course_page::load().await),
+        Ok(Address::Course | Address::Glossary(_)) => drop(course_page::load().await),
         Ok(address) => lesson_page::prepare(address).await,
         Err(_) => drop(error_pages::load().await),
     }
@@ -428,12 +428,12 @@ impl App {
     fn load(&self, ctx: &Context<Self>) {
         let link = ctx.link().clone();
         match &self.address {
-            Ok(Address::Course) if !matches!(self.course, Some(Ok(_))) => {
+            Ok(Address::Course | Address::Glossary(_)) if !matches!(self.course, Some(Ok(_))) => {
                 spawn_local(async move {
                     link.send_message(Msg::Course(course_page::load().await));
                 });
             }
-            Ok(Address::Course | Address::Speaker) => {}
+            Ok(Address::Course | Address::Glossary(_) | Address::Speaker) => {}
             Ok(address) if LessonRef::at(address).is_some() => {}
             _ if !matches!(self.sorry, Some(Ok(_))) => {
                 spawn_local(
@@ -446,7 +446,9 @@ impl App {
 
     fn page(&self, ctx: &Context<Self>, site: &Site) -> Html {
         let known = match &self.address {
-            Ok(Address::Course) => self.course.map(|loaded| loaded.map(|page| page(site))),
+            Ok(Address::Course | Address::Glossary(_)) => {
+                self.course.map(|loaded| loaded.map(|page| page(site)))
+            }
             Ok(Address::Speaker) => {
                 let letters = site.letter_keys;
                 let content =

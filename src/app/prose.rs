@@ -1,6 +1,6 @@
 //! A lesson's prose as elements. `faultline_course::html` writes them, and escapes every text.
 
-use faultline_course::{Block, Step, html};
+use faultline_course::{Block, Inline, Step, html};
 use yew::Html;
 
 /// What `faultline_course` has written as HTML; never a text from anywhere else.
@@ -19,4 +19,9 @@ pub fn blocks(blocks: &[Block]) -> Html {
 /// A step's sentence, in one element: see [`text`](super::el::text).
 pub fn sentence(step: &Step) -> Html {
     trusted_html(format!("<bdi>{}</bdi>", html::sentence(step)))
+}
+
+/// Text within a block, in one element.
+pub fn inlines(text: &[Inline]) -> Html {
+    trusted_html(format!("<bdi>{}</bdi>", html::inlines(text)))
 }

@@ -17,6 +17,7 @@ use super::tools::{self, CodeTools, Tools};
 use super::{LessonPage, Msg, Over, vote};
 use crate::app::el::{El, el};
 use crate::app::part::Part;
+use crate::app::prose;
 use crate::workspace::door::{Door, Tab};
 use crate::workspace::intent::Intent;
 use crate::workspace::picture::Still;
@@ -135,6 +136,11 @@ impl LessonPage {
             }))
             .child(strip)
             .child(self.drawers(ctx, player))
+            // Beneath a modal dialog they would be inert, so then they are in the dialog.
+            .child(
+                self.over
+                    .map_or_else(|| self.definitions(), |_| Html::default()),
+            )
             .child(popover.map(Html::from).unwrap_or_default());
         let said = el("p")
             .class("said")
@@ -147,6 +153,11 @@ impl LessonPage {
         let (top, over) = (top.unwrap_or_default(), over.unwrap_or_default());
         let paper = self.paper.clone().unwrap_or_default();
         html! { <>{ top }{ main }{ said }{ over }{ paper }</> }
+    }
+
+    /// The popovers of the lesson's terms.
+    fn definitions(&self) -> Html {
+        prose::trusted_html(faultline_course::html::definitions(&self.lesson.0.terms))
     }
 
     /// What has happened on the stage.
@@ -319,6 +330,7 @@ impl LessonPage {
     fn over(&self, ctx: &Context<Self>, player: &Player, over: Over) -> Html {
         let (id, title) = match over {
             Over::Text => ("text-dialog", "The whole lesson"),
+            Over::Recap => ("recap-dialog", "Recap"),
             Over::Share => ("share-dialog", "Share this run"),
             Over::Backup => ("progress-dialog", "Back up or restore"),
             Over::Help => ("help-dialog", "Help"),
@@ -329,7 +341,7 @@ impl LessonPage {
             (tools.over)(&site, &workspace, lesson, over)
         });
         let on_close = ctx.link().callback(|()| Msg::Over(None));
-        let content = html! { <Part<Tools> {content} /> };
+        let content = html! { <><Part<Tools> {content} />{ self.definitions() }</> };
         html! { <crate::app::dialog::Dialog {id} {title} {content} {on_close} /> }
     }
 }

@@ -14,6 +14,7 @@ mod live;
 mod measured;
 mod paper;
 mod playground;
+mod recap;
 mod replay;
 mod scale;
 mod sentence;
@@ -120,6 +121,8 @@ pub struct LessonPage {
 pub enum Over {
     /// The whole lesson as text.
     Text,
+    /// What the lesson has taught, and the way on.
+    Recap,
     /// How to share the run.
     Share,
     /// Saving and restoring a backup.

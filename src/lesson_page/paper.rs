@@ -20,7 +20,11 @@ impl Paper {
     /// Its pages, at once: a browser that prints waits for nothing.
     pub fn of(self, lesson: &Lesson, shown: &Session) -> Html {
         let pages = match self {
-            Self::Sheet => handout::sheet(lesson, opening(lesson, shown).as_ref().unwrap_or(shown)),
+            Self::Sheet => {
+                let opening = opening(lesson, shown);
+                let session = opening.as_ref().unwrap_or(shown);
+                handout::worksheet(lesson, session, &dom::base_address())
+            }
             Self::Key => handout::key(lesson),
         };
         el("div")

@@ -1,7 +1,7 @@
 //! Beneath the stage: the sentence, and the one black button or the answers in its place.
 
 use faultline_course::walkthrough::{Onward, Walkthrough};
-use faultline_course::{Address, Found, Session};
+use faultline_course::{Found, Session};
 use faultline_systems::text::grouped;
 use yew::prelude::*;
 
@@ -23,16 +23,11 @@ impl LessonPage {
             return self.way_back(ctx, index);
         }
         let has_vote = player.read(|session| self.walk.shown_vote(session).is_some());
-        // While an answer is played, the verdict on the one before would be taken for its own.
-        let verdict = self
-            .verdict(player, index)
-            .filter(|_| !self.walk.is_playing() && !has_vote)
-            .map(|words| el("b").class("verdict").text(words));
-        let words = el("p")
-            .class("say")
-            .id("say")
-            .child_some(verdict)
-            .child(prose::sentence(step));
+        // While an answer is played, the feedback on the one before would be taken for its own.
+        let feedback = self
+            .feedback(player, index)
+            .filter(|_| !self.walk.is_playing() && !has_vote);
+        let words = el("p").class("say").id("say").child(prose::sentence(step));
         // At first there is only one thing to do.
         // A story's note may give its answer away.
         let offers_why = if self.is_story() {
@@ -57,17 +52,27 @@ impl LessonPage {
             .child_some(why)
             .child_some(goal)
             .child_some(self.refusal());
+        let go = el("div")
+            .child(self.go(ctx, player, index))
+            .child_some(self.for_room(ctx, player));
+        self.frame(ctx, index, feedback, told, go)
+    }
+
+    fn frame(
+        &self,
+        ctx: &Context<Self>,
+        index: usize,
+        feedback: Option<El>,
+        told: El,
+        go: El,
+    ) -> Html {
         el("section")
             .class("sentence")
             .set("aria-label", "The lesson")
+            // It has a place of its own, so that the button keeps the focus when it comes or goes.
+            .child(feedback.map(Html::from).unwrap_or_default())
             .child(told)
-            .child(
-                el("div")
-                    .class("go")
-                    .child(self.go(ctx, player, index))
-                    .child_some(self.for_room(ctx, player))
-                    .child(self.dots(ctx, index)),
-            )
+            .child(go.class("go").child(self.dots(ctx, index)))
             .into()
     }
 
@@ -94,17 +99,7 @@ impl LessonPage {
         let back = button_of("black", "Back to the lesson")
             .id("go")
             .on_click(ctx.link().callback(|_| Msg::Press(Press::Onward)));
-        el("section")
-            .class("sentence")
-            .set("aria-label", "The lesson")
-            .child(told)
-            .child(
-                el("div")
-                    .class("go")
-                    .child(back)
-                    .child(self.dots(ctx, index)),
-            )
-            .into()
+        self.frame(ctx, index, None, told, el("div").child(back))
     }
 
     /// The button, or the answers.
@@ -121,24 +116,16 @@ impl LessonPage {
         };
         match self.ask(player, Walkthrough::onward) {
             Onward::Skip(_) => return button("Skip ahead".to_owned()),
-            Onward::CloseVote => return button("Go on".to_owned()),
+            Onward::CloseVote => return button("Continue".to_owned()),
             Onward::Return | Onward::End | Onward::Ask | Onward::Take => {}
         }
         if index + 1 == self.lesson.0.steps.len() && self.is_story() {
             // Another element than the button before it, so that one Enter too many does nothing.
-            let again = button_of("black", "Begin again").id("go").key("again");
+            let again = button_of("black", "Start over").id("go").key("again");
             return again.on_click(link.callback(|_| Msg::Press(Press::Again)));
         }
         if index + 1 == self.lesson.0.steps.len() {
-            let (to, words) = match self.lesson.following() {
-                Some(next) => (Address::lesson(&next.0.slug), "Next lesson"),
-                None => (Address::Course, "All lessons"),
-            };
-            return el("a")
-                .class("black")
-                .id("go")
-                .set("href", to.to_string())
-                .text(words);
+            return button("Recap".to_owned());
         }
         if step.options.is_empty() {
             return button(step.action.label.clone());
@@ -209,19 +196,36 @@ impl LessonPage {
         el("div").class("steps").child_some(back).child(dots)
     }
 
-    /// The answer to the question before, or whether the one given was right.
-    fn verdict(&self, player: &Player, index: usize) -> Option<String> {
+    /// Whether the answer to the question before was right, and why.
+    fn feedback(&self, player: &Player, index: usize) -> Option<El> {
         let before = self.lesson.0.steps.get(index.checked_sub(1)?)?;
-        let right = before.right()?.trim_matches(['\u{201c}', '\u{201d}']);
-        let Some(guess) = self.walk.guess(&before.id) else {
-            return self
-                .ask(player, Walkthrough::shows_answer)
-                .then(|| format!("The answer: \u{201c}{right}\u{201d}. "));
+        let quoted = |option: &str| {
+            format!(
+                "\u{201c}{}\u{201d}",
+                option.trim_matches(['\u{201c}', '\u{201d}'])
+            )
         };
-        Some(match guess == before.answer {
-            true => "Right. ".to_owned(),
-            false => format!("Not quite: it is \u{201c}{right}\u{201d}. "),
-        })
+        let right = quoted(before.right()?);
+        let (class, verdict) = match self.walk.guess(&before.id) {
+            Some(guess) if guess == before.answer => {
+                ("feedback right", format!("Correct: {right}. "))
+            }
+            Some(_) => (
+                "feedback wrong",
+                format!("Not quite: the answer was {right}. "),
+            ),
+            None if self.ask(player, Walkthrough::shows_answer) => {
+                ("feedback right", format!("The answer was {right}. "))
+            }
+            None => return None,
+        };
+        Some(
+            el("p")
+                .class(class)
+                .id("feedback")
+                .child(el("b").class("verdict").text(verdict))
+                .child(prose::inlines(&before.feedback)),
+        )
     }
 }
 
@@ -258,7 +262,7 @@ pub(super) fn goal(session: &Session) -> Option<String> {
                 };
                 (
                     text.trim_end_matches(".0").to_owned(),
-                    format!("{:.0} %", number * 100.0),
+                    format!("{:.0}%", number * 100.0),
                 )
             }
             Some(Found::Text(text)) => (text.clone(), text.clone()),

@@ -80,7 +80,12 @@ impl Said {
         Self {
             event: step.event.clone(),
             say: format!("<p>{}</p>", html::sentence(step)),
-            notes: html::blocks(&step.why),
+            notes: format!(
+                "<p>{}</p>{}",
+                html::inlines(&step.feedback),
+                html::blocks(&step.why)
+            )
+            .replace("<p></p>", ""),
             options: step.options.clone(),
             answer: step.answer,
         }

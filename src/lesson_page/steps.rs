@@ -5,8 +5,8 @@ use faultline_course::{RunError, Session, plain};
 use faultline_sim::Span;
 use yew::prelude::*;
 
-use super::LessonPage;
 use super::live::LeadIn;
+use super::{LessonPage, Over};
 use crate::app::progress::LessonProgress;
 use crate::workspace::intent::Selected;
 use crate::workspace::player::Player;
@@ -26,7 +26,8 @@ impl LessonPage {
             (Onward::Return, _) => self.go_to_step(player, player.read(Session::step_index)),
             (Onward::Skip(until), _) => player.seek(until),
             (Onward::CloseVote, _) => self.walk.close_vote(),
-            (Onward::End, _) => self.said = "That was the last step.".into(),
+            (Onward::End, _) if self.is_story() => self.said = "That was the last step.".into(),
+            (Onward::End, _) => self.over = Some(Over::Recap),
             (Onward::Ask, _) => {
                 self.said = "Choose an answer first.".into();
                 self.focus_soon("answers");
@@ -128,10 +129,23 @@ impl LessonPage {
     }
 
     fn say_step(&mut self, player: &Player) {
-        let (index, words) = player.read(|session| {
-            let say = session.current_step().map(|step| plain(&step.say));
-            (session.step_index(), say.unwrap_or_default())
+        let index = player.read(Session::step_index);
+        let (before, from) = self.lesson.0.steps.split_at(index);
+        let answered = before
+            .last()
+            .filter(|_| self.ask(player, Walkthrough::shows_answer));
+        let feedback = answered.and_then(|step| {
+            Some(format!(
+                "The answer was {}. {} ",
+                step.right()?,
+                plain(&step.feedback)
+            ))
         });
+        let words = feedback.unwrap_or_default()
+            + &from
+                .first()
+                .map(|step| plain(&step.say))
+                .unwrap_or_default();
         let of = self.lesson.0.steps.len();
         self.said = format!("Step {} of {of}. {words}", index + 1).into();
     }

@@ -1,11 +1,12 @@
 //! The lesson as text, the stage in words, and the keys.
 
-use faultline_course::{Block, Session};
+use faultline_course::{Address, Block, Session};
 use faultline_view::sentences;
 use yew::prelude::*;
 
+use super::recap;
 use crate::app::el::{El, el, text};
-use crate::app::prose::{blocks, sentence};
+use crate::app::prose::{blocks, inlines, sentence};
 use crate::content::LessonRef;
 use crate::workspace::intent::Workspace;
 use crate::workspace::keys::{Group, HOT_KEYS, HotKey};
@@ -38,18 +39,42 @@ pub fn whole(lesson: LessonRef) -> Html {
             .child(el("h3").text(step.event.as_str()))
             .child(el("p").class("say").child(sentence(step)))
             .child_some(asks.then(|| el("ul").children(options)))
+            .child_some(step.right().map(|right| {
+                el("details")
+                    .child(el("summary").text("Show the answer"))
+                    .child(el("b").text(format!("{right}. ")))
+                    .child(inlines(&step.feedback))
+            }))
             .child(blocks(&step.why))
     });
     el("article")
         .class("prose whole")
         .child(el("h2").text(lesson.title.as_str()))
         .child(el("p").class("lede").text(lesson.promise.as_str()))
+        .child_some(prerequisites(&lesson.requires))
         .child(blocks(&lesson.intro))
         .children(steps)
-        .child_some(part("What to remember", &lesson.remember))
-        .child_some(part("Read on", &lesson.reading))
+        .child_some(part("Recap", &lesson.remember))
+        .child_some(recap::terms(LessonRef(lesson)))
+        .child_some(part("Further reading", &lesson.reading))
         .child_some(part("For the presenter", &lesson.notes))
         .into()
+}
+
+fn prerequisites(slugs: &[String]) -> Option<El> {
+    let link = |LessonRef(lesson)| {
+        let to = Address::lesson(&lesson.slug).to_string();
+        el("li").child(el("a").set("href", to).text(lesson.title.as_str()))
+    };
+    let links = slugs
+        .iter()
+        .filter_map(|slug| LessonRef::find(slug))
+        .map(link);
+    (!slugs.is_empty()).then(|| {
+        el("div")
+            .child(el("p").text("This lesson builds on:"))
+            .child(el("ul").children(links))
+    })
 }
 
 /// What the stage shows, run by run.

@@ -4,7 +4,7 @@ use faultline_course::Panes;
 use web_sys::File;
 use yew::prelude::*;
 
-use super::{Over, break_it, change_it, figures, speaker, text};
+use super::{Over, break_it, change_it, figures, recap, speaker, text};
 use crate::app::part::Lazy;
 use crate::app::{Site, progress_dialog};
 use crate::content::{LessonRef, Unloaded};
@@ -117,6 +117,7 @@ fn door(props: &DoorProps) -> Html {
 fn over(site: &Site, workspace: &Workspace, lesson: LessonRef, over: Over) -> Html {
     match over {
         Over::Text => text::whole(lesson),
+        Over::Recap => recap::content(lesson),
         Over::Share => share::content(workspace, lesson),
         Over::Backup => progress_dialog::content(site, false),
         Over::Help => text::help(),

@@ -30,12 +30,12 @@ impl LessonPage {
             .set("type", "button")
             .set("title", "The whole lesson as text")
             .on_click(link.callback(|_| Msg::Over(Some(Over::Text))))
-            .child_some(self.lesson.is_in_course().then(|| {
+            .child(el("h1").text(self.title()))
+            .child(
                 el("small")
                     .class("wide-only")
-                    .text(format!("{} ", lesson.number))
-            }))
-            .child(el("h1").text(self.title()));
+                    .text(lesson.subtitle.as_str()),
+            );
         let title = match self.is_playground() {
             true => systems(self.title(), player.read(Session::system).name),
             false => title,
@@ -69,6 +69,7 @@ impl LessonPage {
             )
             .child(press("compare", "Compare", Press::Compare))
             .child(words)
+            .child(glossary().class("plain wide-only").id("glossary"))
             .child(press("help", "Help", Press::Help))
             .child(self.more(ctx))
             .into()
@@ -105,6 +106,7 @@ impl LessonPage {
             narrow(item("more-undo", "Undo", Press::Undo)),
             narrow(item("more-compare", "Compare", Press::Compare)),
             narrow(item("more-words", "In words", Press::Words)),
+            narrow(glossary()),
             narrow(item("more-help", "Help", Press::Help)),
             always(item("share", "Share, or tell your own story", Press::Share)),
             always(item("redo", "Do again what was undone", Press::Redo)),
@@ -179,6 +181,11 @@ impl LessonPage {
             .children((0..names.len()).map(keep));
         Some(bar.into())
     }
+}
+
+fn glossary() -> El {
+    let address = Address::Glossary(String::new()).to_string();
+    el("a").set("href", address).text("Glossary")
 }
 
 /// The playground's title, which is the choice of its system.

@@ -13,10 +13,10 @@ use crate::program;
 /// How the page lays out what it prints.
 pub const CSS: &str = include_str!("../../../static/page/handout.css");
 
-/// Writes the hand-out of a lesson, as the page prints it.
+/// Write a lesson's worksheet, as the page prints it.
 ///
-/// It has the promise, the picture, each step with room for an answer, and what to remember:
-/// two to four pages, A4 or Letter, in one file that needs no other.
+/// The result is one self-contained HTML file for A4 or Letter paper, with the opening picture and
+/// the questions. The answers are only in the key.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -29,6 +29,14 @@ pub struct Args {
     /// The key instead: answers, reasons, the solution and the presenter's notes.
     #[arg(long)]
     key: bool,
+    /// The address of your site, printed before the lesson's own.
+    #[arg(
+        long,
+        default_value = "",
+        hide_default_value = true,
+        value_name = "URL"
+    )]
+    site: String,
     #[command(flatten)]
     lessons: LessonsFolder,
 }
@@ -43,9 +51,10 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let lesson = &course.lessons[0];
     let body = match args.key {
         true => handout::key(lesson),
-        false => handout::sheet(
+        false => handout::worksheet(
             lesson,
             &execute(&course, lesson.opening.clone(), program::UNNAMED)?,
+            &args.site,
         ),
     };
     out.write_all(html::document(&lesson.title, CSS, &body).as_bytes())?;

@@ -50,6 +50,9 @@ struct Listing<'a> {
 struct LessonEntry<'a> {
     slug: &'a str,
     title: &'a str,
+    subtitle: &'a str,
+    track: &'a str,
+    requires: &'a [String],
     promise: &'a str,
     minutes: u32,
     system: &'a str,
@@ -110,6 +113,9 @@ fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[&'static SystemInfo]) -
             .map(|lesson| LessonEntry {
                 slug: &lesson.slug,
                 title: &lesson.title,
+                subtitle: &lesson.subtitle,
+                track: &lesson.track,
+                requires: &lesson.requires,
                 promise: &lesson.promise,
                 minutes: lesson.minutes,
                 system: &lesson.opening.system,

@@ -67,11 +67,12 @@ fn moment(step: &Step, session: &Session, size: Size) -> String {
         .map(|words| format!("[ {} ]", escaped(words)))
         .collect();
     format!(
-        "<section>\n<h2>{}</h2>\n{}\n<p class=say>{}</p>\n<p><b>{}</b></p>\n{}\n</section>\n",
+        "<section class=storyboard>\n<h2>{}</h2>\n{}\n<p class=say>{}</p>\n<p><b>{}</b></p>\n<p>{}</p>\n{}\n</section>\n",
         escaped(&step.event),
-        html::stage(session, size),
+        html::mechanism(session, session.followed_pane(), size) + &html::stage(session, size),
         html::sentence(step),
         buttons.join(" "),
+        html::inlines(&step.feedback),
         html::blocks(&step.why),
     )
 }

@@ -44,7 +44,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         sheets.push((format!("{name}-motion.svg"), motion(session, theme)));
     };
     let faults = lint_watching(&lesson_files(slug)?, Some(&engine), &mut watch);
-    for fault in faults.iter().filter(|fault| fault.file.starts_with(slug)) {
+    for fault in faults
+        .iter()
+        .filter(|fault| fault.file.starts_with(slug) || !fault.file.contains('/'))
+    {
         println!("{fault}");
     }
     fs::create_dir_all(output)?;
@@ -57,11 +60,12 @@ fn main() -> Result<(), Box<dyn Error>> {
 /// One lesson without its wrong programs, which take long to play and draw nothing. The other
 /// lessons are empty, so that links to them resolve but they are not played.
 fn lesson_files(slug: &str) -> Result<Files, Box<dyn Error>> {
-    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    let lessons = Path::new("lessons");
     let mut files = Files::new();
-    let course = fs::read_to_string(lessons.join("course.toml"))?;
-    files.insert("course.toml".to_owned(), course);
-    for other in fs::read_dir(&lessons)?
+    for file in ["course.toml", "glossary.toml"] {
+        files.insert(file.to_owned(), fs::read_to_string(lessons.join(file))?);
+    }
+    for other in fs::read_dir(lessons)?
         .flatten()
         .filter(|one| one.path().is_dir())
     {

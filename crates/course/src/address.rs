@@ -3,7 +3,8 @@
 //!
 //! `#/` is the course page, `#/05-sharding` a lesson as it opens, `#/05-sharding?run=3.…` a
 //! lesson with a run; `&embed` shows the stage alone, for other people's pages. `story=3.…` has
-//! somebody's own steps in the place of the lesson's. `#/speaker` is the speaker's window.
+//! somebody's own steps in the place of the lesson's. `#/speaker` is the speaker's window,
+//! and `#/glossary/quorum` the glossary at a term.
 
 use std::fmt;
 
@@ -22,6 +23,8 @@ pub enum Address {
     Course,
     /// The speaker's window of the lesson that has opened it.
     Speaker,
+    /// The glossary, at the term of this id if it is not empty.
+    Glossary(String),
     /// A lesson, or a bare system by its name.
     Lesson {
         /// E.g. "05-sharding".
@@ -77,6 +80,13 @@ impl Address {
         }
         if fragment == "/speaker" {
             return Ok(Address::Speaker);
+        }
+        match fragment.strip_prefix("/glossary") {
+            Some("" | "/") => return Ok(Address::Glossary(String::new())),
+            Some(rest) if rest.strip_prefix('/').is_some_and(is_name) => {
+                return Ok(Address::Glossary(rest[1..].to_owned()));
+            }
+            _ => {}
         }
         let (path, query) = fragment.split_once('?').unwrap_or((fragment, ""));
         let slug = path
@@ -254,6 +264,8 @@ impl fmt::Display for Address {
         match self {
             Address::Course => f.write_str("#/"),
             Address::Speaker => f.write_str("#/speaker"),
+            Address::Glossary(id) if id.is_empty() => f.write_str("#/glossary"),
+            Address::Glossary(id) => write!(f, "#/glossary/{id}"),
             Address::Lesson {
                 slug,
                 code,

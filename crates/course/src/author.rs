@@ -1,13 +1,16 @@
 //! Lesson folders: reading them, saying what is wrong with them, playing them through.
 //!
 //! A lesson is a folder `NN-slug` with `lesson.toml` (everything a machine acts on) and
-//! `lesson.md` (everything a person reads); `course.toml` beside the folders names the tracks.
+//! `lesson.md` (everything a person reads); `course.toml` beside the folders names the tracks,
+//! and `glossary.toml` defines the terms.
 //! The caller reads the files and hands them over as a map from path to text, so that this crate
 //! needs no file system.
 
 mod archive;
 mod diagnostic;
+mod figures;
 mod folder;
+mod glossary;
 mod manifest;
 mod markdown;
 pub mod migrate;
@@ -17,6 +20,7 @@ mod rules;
 pub mod screens;
 mod still;
 mod story;
+mod syllabus;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,6 +32,7 @@ use crate::lesson::{Course, Lesson};
 use crate::recording::Engine;
 use crate::session::Session;
 use diagnostic::{Diagnostics, Source};
+use glossary::Glossary;
 use manifest::Manifest;
 
 /// Files of a lessons folder: path within it, with `/` between folders, to text. E.g.
@@ -37,7 +42,7 @@ pub type Files = BTreeMap<String, String>;
 /// Bytes that one file of a lessons folder may have.
 pub const MAX_FILE_BYTES: usize = 64 * 1024;
 /// The most steps of a lesson.
-pub const MAX_STEPS_PER_LESSON: usize = 12;
+pub const MAX_STEPS_PER_LESSON: usize = 100;
 
 /// A lesson as read, with where its parts stand in its files.
 struct Draft<'a> {
@@ -56,7 +61,7 @@ struct Draft<'a> {
 /// lessons are played: [`lint`] finds that too.
 pub fn compile(files: &Files) -> Result<Course, Vec<Diagnostic>> {
     let mut diagnostics = Diagnostics::default();
-    let (course, _) = read(files, &mut diagnostics);
+    let (course, ..) = read(files, &mut diagnostics);
     let diagnostics = diagnostics.sorted();
     if diagnostics.is_empty() {
         Ok(course)
@@ -80,21 +85,26 @@ pub fn lint_watching(
     watch: &mut dyn FnMut(&Session),
 ) -> Vec<Diagnostic> {
     let mut diagnostics = Diagnostics::default();
-    let (course, drafts) = read(files, &mut diagnostics);
+    let (course, drafts, glossary) = read(files, &mut diagnostics);
     for draft in &drafts {
         // One that cannot be opened is faulted already.
         if !diagnostics.any_in(&draft.lesson.slug) {
             play::play(&course, draft, engine, watch, &mut diagnostics);
+        }
+        if draft.manifest.is_strict() {
+            glossary.check_teaches(draft, &mut diagnostics);
+            rules::check_feedback(draft, &mut diagnostics);
         }
     }
     diagnostics.sorted()
 }
 
 /// Reads what can be read.
-fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Draft<'a>>) {
+fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Draft<'a>>, Glossary) {
     let folders = folder::sort_out(files, diagnostics);
     let tracks = folder::tracks(files, diagnostics);
     let slugs: BTreeSet<&str> = folders.iter().map(|folder| folder.slug).collect();
+    let mut glossary = Glossary::read(files, &slugs, diagnostics);
     let mut drafts = Vec::new();
     for folder in &folders {
         let manifest = manifest::read(&folder.toml, diagnostics);
@@ -115,6 +125,7 @@ fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Dra
         {
             lesson.duration = info.duration.to_string();
         }
+        glossary.link(&mut lesson);
         drafts.push(Draft {
             lesson,
             manifest,
@@ -124,11 +135,12 @@ fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Dra
         });
     }
     let lessons = drafts.iter().map(|draft| draft.lesson.clone()).collect();
-    (
-        Course {
-            tracks: tracks.into_iter().map(|(track, _)| track).collect(),
-            lessons,
-        },
-        drafts,
-    )
+    let course = Course {
+        tracks: tracks.iter().map(|(track, _)| track.clone()).collect(),
+        lessons,
+        glossary: glossary.terms.clone(),
+    };
+    syllabus::check_order(files, &tracks, &slugs, diagnostics);
+    syllabus::check_prerequisites(&course, &drafts, &slugs, diagnostics);
+    (course, drafts, glossary)
 }

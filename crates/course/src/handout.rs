@@ -7,8 +7,9 @@ use faultline_view::svg::{self, Description, escaped};
 use faultline_view::theme::Theme;
 use faultline_view::{Panel, sentences};
 
+use crate::address::Address;
 use crate::html::{self, blocks, element, inlines};
-use crate::lesson::{Block, Lesson};
+use crate::lesson::{Block, Lesson, plain};
 use crate::session::Session;
 
 /// The picture, pixels: at the width of a page its letters have about 8 points.
@@ -21,49 +22,95 @@ const PICTURE: Size = Size {
 /// A longer program has no room on the first page.
 const PROGRAM_LINES: usize = 10;
 
-/// For the class: the promise and a session's stage, each step with room for an answer, and what
-/// to remember.
+/// [`worksheet`] for a site whose address is not known.
 pub fn sheet(lesson: &Lesson, session: &Session) -> String {
+    worksheet(lesson, session, "")
+}
+
+/// For the class: a session's stage, the lesson's address on a site, and the questions with room
+/// for answers.
+pub fn worksheet(lesson: &Lesson, session: &Session, site: &str) -> String {
     let code = &lesson.opening.code;
     let program = (1..=PROGRAM_LINES)
         .contains(&code.lines().count())
         .then(|| Block::Code(code.clone()));
+    let promise = match lesson.subtitle.as_str() {
+        "" => &lesson.promise,
+        question => question,
+    };
     let front = [
         element("p class=name", "Name"),
-        element(
-            "p class=caption",
-            &format!("Faultline, lesson {}", lesson.number),
-        ),
+        element("p class=caption", &escaped(&caption(lesson, site))),
         element("h1", &escaped(&lesson.title)),
-        element("p class=promise", &escaped(&lesson.promise)),
+        element("p class=promise", &escaped(promise)),
         html::stage(session, PICTURE),
         legend(session),
         blocks(&lesson.intro),
         blocks(program.as_slice()),
     ];
     let mut parts = vec![element("header", &front.concat())];
-    let mut follows_question = false;
+    let first_question = lesson
+        .steps
+        .iter()
+        .position(|step| !step.options.is_empty());
     for (index, step) in lesson.steps.iter().enumerate() {
-        let asks = !step.options.is_empty();
-        let task = match step.action.label.as_str() {
-            _ if asks => "Tick one before you read on. Why that one?".to_owned(),
-            _ if step.by_code => "What did you change in the program?".to_owned(),
-            "" => "In your own words:".to_owned(),
-            label => format!("Press “{label}”. What do you see?"),
+        // Later steps explain the answers to earlier ones, so only what they ask is printed.
+        let is_told = first_question.is_none_or(|first| index <= first);
+        let (text, task) = match step.action.label.as_str() {
+            _ if step.by_code => (
+                inlines(&step.say),
+                "What did you change, and why?".to_owned(),
+            ),
+            _ if !step.options.is_empty() => {
+                let text = match is_told {
+                    true => inlines(&step.say),
+                    false => escaped(last_sentence(&plain(&step.say))),
+                };
+                (
+                    text,
+                    "Tick your prediction before you run it. What happened, and why?".to_owned(),
+                )
+            }
+            _ if !is_told => continue,
+            "" => (inlines(&step.say), "In your own words:".to_owned()),
+            label => (
+                inlines(&step.say),
+                format!("Press “{label}”. What do you see?"),
+            ),
         };
         let options = step.options.iter().map(|one| element("li", &escaped(one)));
         let step = [
-            // What has happened after a question is its answer.
-            heading(lesson, index, !follows_question),
-            element("p", &inlines(&step.say)),
+            heading(lesson, index, is_told),
+            element("p", &text),
             element("ul class=boxes", &options.collect::<String>()),
             element("p class=task", &escaped(&task)),
         ];
         parts.push(element("section", &step.concat()));
-        follows_question = asks;
     }
-    parts.push(section("What to remember", &lesson.remember));
+    if lesson.story.is_none() {
+        let task = format!("Explain in your own words: {}.", lesson.teaches.join(", "));
+        let terms = element("h2", "Terms") + &element("p class=task", &escaped(&task));
+        parts.push(element("section", &terms));
+    }
     element("article class=handout", &parts.join("\n"))
+}
+
+/// Where the lesson is. A story's link is too long to type, so it has none.
+fn caption(lesson: &Lesson, site: &str) -> String {
+    match lesson.story {
+        Some(_) => "Faultline".to_owned(),
+        None => format!("Faultline: {}", Address::lesson(&lesson.slug).on(site)),
+    }
+}
+
+fn last_sentence(text: &str) -> &str {
+    let ends = text
+        .rmatch_indices(['.', '?', '!'])
+        .map(|(at, _)| &text[at + 1..]);
+    let mut rests = ends.filter_map(|rest| rest.strip_prefix(' '));
+    rests
+        .find(|rest| !rest.starts_with(char::is_lowercase))
+        .unwrap_or(text)
 }
 
 /// For the instructor: each step with its answer and the reasons, the solution, and the notes.
@@ -79,6 +126,7 @@ pub fn key(lesson: &Lesson) -> String {
             right
                 .map(|right| element("p class=right", &right))
                 .unwrap_or_default(),
+            element("p", &inlines(&step.feedback)),
             blocks(&step.why),
         ];
         parts.push(element("section", &step.concat()));
@@ -90,6 +138,7 @@ pub fn key(lesson: &Lesson) -> String {
     {
         parts.push(section("A solution", &[Block::Code(code.solution.clone())]));
     }
+    parts.push(section("Recap", &lesson.remember));
     parts.push(section("For the presenter", &lesson.notes));
     element("article class=handout", &parts.join("\n"))
 }

@@ -8,6 +8,7 @@ use faultline_view::svg::{self, Description, escaped};
 use faultline_view::theme::Theme;
 
 use crate::address::Address;
+use crate::glossary::{LINK_PREFIX, Term};
 use crate::lesson::{Block, Inline, Step};
 use crate::session::Session;
 
@@ -89,6 +90,11 @@ fn inline(inline: &Inline) -> String {
         Inline::Strong(inner) => element("strong", &inlines(inner)),
         Inline::Code(text) => element("code", &escaped(text)),
         Inline::Link { to, text } => {
+            if let Some(id) = to.strip_prefix(LINK_PREFIX) {
+                let id = escaped(id);
+                let start = format!("button type=button class=term popovertarget=\"term-{id}\"");
+                return element(&start, &inlines(text));
+            }
             let to = match to.starts_with("https://") {
                 true => to.clone(),
                 false => Address::lesson(to).to_string(),
@@ -96,6 +102,21 @@ fn inline(inline: &Inline) -> String {
             element(&format!("a href=\"{}\"", escaped(&to)), &inlines(text))
         }
     }
+}
+
+/// The popovers that terms in a text open. A page needs them once.
+pub fn definitions(terms: &[Term]) -> String {
+    let definition = |term: &Term| {
+        let link = format!("a href=\"{}\"", Address::Glossary(term.id()));
+        let parts = [
+            element("b", &escaped(&term.heading())),
+            element("p", &escaped(&term.definition)),
+            element(&link, "Open the glossary"),
+        ];
+        let start = format!("div popover class=definition id=\"term-{}\"", term.id());
+        element(&start, &parts.concat())
+    };
+    terms.iter().map(definition).collect()
 }
 
 /// The stage at the cursor in light colours, laid out for a size; it shrinks to the width there is.

@@ -5,6 +5,7 @@ use faultline_sim::Span;
 use faultline_systems::SystemInfo;
 use serde::{Deserialize, Serialize};
 
+use crate::glossary::Term;
 use crate::puzzle::Puzzle;
 pub use crate::run::Action;
 use crate::run::{Panes, Run};
@@ -13,10 +14,10 @@ use crate::staging::Staging;
 
 /// Characters of a lesson's title.
 pub const MAX_TITLE: usize = 50;
-/// Characters of the sentence beneath the stage: two lines on a laptop, three on a phone.
-pub const MAX_SENTENCE: usize = 100;
+/// Characters of a step's narration. A laptop shows about 300 without scrolling.
+pub const MAX_SENTENCE: usize = 1_000;
 /// Characters of an answer.
-pub const MAX_OPTION: usize = 28;
+pub const MAX_OPTION: usize = 40;
 /// Answers to one question.
 pub const MAX_OPTIONS: usize = 4;
 
@@ -27,6 +28,9 @@ pub struct Course {
     pub tracks: Vec<Track>,
     /// Lessons in order of their number.
     pub lessons: Vec<Lesson>,
+    /// The terms of the field, in alphabetical order.
+    #[serde(default)]
+    pub glossary: Vec<Term>,
 }
 
 /// A track of the course, from `lessons/course.toml`.
@@ -39,6 +43,9 @@ pub struct Track {
     pub title: String,
     /// One sentence.
     pub summary: String,
+    /// Slugs of its lessons in the order of study. Those not listed follow, by number.
+    #[serde(default)]
+    pub order: Vec<String>,
 }
 
 /// A lesson.
@@ -50,12 +57,21 @@ pub struct Lesson {
     pub number: u32,
     /// The track's id.
     pub track: String,
-    /// The question that it answers, e.g. "Where does a key live?".
+    /// Its topic, e.g. "Consistent hashing".
     pub title: String,
+    /// The question that it answers, e.g. "Where does a key live?"; may be empty.
+    #[serde(default)]
+    pub subtitle: String,
+    /// Slugs of the lessons to take first.
+    #[serde(default)]
+    pub requires: Vec<String>,
     /// The promise, one sentence.
     pub promise: String,
     /// The field's terms for what it teaches, by which the course's search finds it.
     pub teaches: Vec<String>,
+    /// The names and definitions of the terms that it teaches or links to.
+    #[serde(default)]
+    pub terms: Vec<Term>,
     /// What stands in hand-outs that this lesson is about: programs such as "client.py", and how
     /// addresses begin, such as "localhost:700".
     pub hand_outs: Vec<String>,
@@ -63,6 +79,9 @@ pub struct Lesson {
     pub minutes: u32,
     /// The run with which it opens.
     pub opening: Run,
+    /// The run that stands for the whole lesson, if that is not the opening.
+    #[serde(default)]
+    pub reference: Option<Run>,
     /// The names of the parameters that the lesson shows, in order.
     pub controls: Vec<String>,
     /// Its panes stand one beneath the other, on a common scale, rather than side by side.
@@ -134,6 +153,9 @@ pub struct Step {
     pub options: Vec<String>,
     /// Index of the right answer.
     pub answer: usize,
+    /// Why that answer is right, shown with the next step.
+    #[serde(default)]
+    pub feedback: Vec<Inline>,
     /// What the button does, and its text; no text in the last step, and where options take its
     /// place.
     pub action: Action,
@@ -222,7 +244,7 @@ pub enum Inline {
     Strong(Vec<Inline>),
     /// Code within text.
     Code(String),
-    /// A link; `to` is an https address or a lesson's slug.
+    /// A link; `to` is an https address, a lesson's slug, or `glossary/` and a term's id.
     Link {
         /// Where it leads.
         to: String,
@@ -235,9 +257,24 @@ impl Course {
     /// A course of one lesson.
     pub fn of(lesson: Lesson) -> Self {
         Self {
-            tracks: Vec::new(),
             lessons: vec![lesson],
+            ..Self::default()
         }
+    }
+
+    /// The lessons in the order of study, track by track.
+    pub fn syllabus(&self) -> impl Iterator<Item = &Lesson> {
+        self.tracks.iter().flat_map(|track| self.lessons_of(track))
+    }
+
+    /// A track's lessons in the order of study.
+    pub fn lessons_of<'a>(&'a self, track: &'a Track) -> impl Iterator<Item = &'a Lesson> {
+        let listed = track.order.iter().filter_map(|slug| self.lesson(slug));
+        let others = self.lessons.iter();
+        let others = others.filter(|lesson| !track.order.contains(&lesson.slug));
+        listed
+            .chain(others)
+            .filter(|lesson| lesson.track == track.id)
     }
 
     /// The lesson of this slug.
@@ -245,13 +282,13 @@ impl Course {
         self.lessons.iter().find(|lesson| lesson.slug == slug)
     }
 
-    /// The run of a name: a lesson as it opens, or a system with its defaults.
+    /// The run of a name: a lesson's reference run, or a system with its defaults.
     ///
     /// # Errors
     /// A name that is neither.
     pub fn run_of(&self, name: &str, seed: u64) -> Result<Run, RunError> {
         if let Some(lesson) = self.lesson(name) {
-            return Ok(lesson.opening.clone());
+            return Ok(lesson.reference_run().clone());
         }
         if faultline_systems::find(name).is_some() {
             return Ok(Run::of_system(name, seed));
@@ -302,6 +339,11 @@ impl Lesson {
         }
     }
 
+    /// The run that the command line means by the lesson's name.
+    pub fn reference_run(&self) -> &Run {
+        self.reference.as_ref().unwrap_or(&self.opening)
+    }
+
     /// What a list of lessons needs of it: all but its prose and what its steps do.
     pub fn entry(&self) -> Lesson {
         let step = |step: &Step| Step {
@@ -314,6 +356,8 @@ impl Lesson {
                 system: self.opening.system.clone(),
                 ..Run::default()
             },
+            reference: None,
+            terms: Vec::new(),
             intro: Vec::new(),
             failures: Vec::new(),
             puzzles: Vec::new(),
@@ -361,6 +405,23 @@ impl Step {
     /// The right answer; none if it asks nothing.
     pub fn right(&self) -> Option<&str> {
         self.options.get(self.answer).map(String::as_str)
+    }
+}
+
+impl Block {
+    /// Its words, without code and without how they look.
+    pub fn plain(&self) -> String {
+        let lines: Vec<String> = match self {
+            Block::Paragraph(text) | Block::Heading(text) => return plain(text),
+            Block::Code(_) => Vec::new(),
+            Block::List { items, .. } => items.iter().flatten().map(Block::plain).collect(),
+            Block::Quote(inner) => inner.iter().map(Block::plain).collect(),
+            Block::Table { head, rows } => {
+                let cells = head.iter().chain(rows.iter().flatten());
+                cells.map(|cell| plain(cell)).collect()
+            }
+        };
+        lines.join("\n")
     }
 }
 

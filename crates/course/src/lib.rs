@@ -6,6 +6,7 @@
 //! - [`link`] and [`address`] write a run into an address and read it back from untrusted text.
 //! - [`explore`] looks for faults that break what must hold, [`puzzle`] has learners do it.
 //! - [`export`] writes a run into files: figures, trace, metrics, the run itself.
+//! - [`glossary`] defines the terms, and [`words`] finds them in any form.
 //! - [`handout`] is a lesson on paper, made of prose and stages as [`html`].
 //! - [`story`] is somebody's own steps, shown instead of a lesson's.
 //! - [`pacing`] slows playback down for quick messages.
@@ -25,6 +26,7 @@ pub mod author;
 pub mod check;
 pub mod console;
 pub mod export;
+pub mod glossary;
 pub mod handout;
 pub mod html;
 pub mod lesson;
@@ -40,6 +42,7 @@ pub mod statistics;
 pub mod story;
 pub mod sweep;
 pub mod walkthrough;
+pub mod words;
 
 pub use address::*;
 #[cfg(feature = "author")]

@@ -124,6 +124,8 @@ impl Story {
             failures: base.failures.clone(),
             code: base.code.clone(),
             title,
+            subtitle: String::new(),
+            requires: Vec::new(),
             ..base.entry()
         })
     }

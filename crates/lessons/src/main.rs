@@ -53,6 +53,7 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
     let index = Course {
         tracks: course.tracks.clone(),
         lessons: course.lessons.iter().map(Lesson::entry).collect(),
+        glossary: Vec::new(),
     };
     let titles: BTreeMap<_, _> = (course.lessons.iter())
         .map(|lesson| (&lesson.slug, [&lesson.title, &lesson.promise]))

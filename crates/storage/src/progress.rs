@@ -107,6 +107,18 @@ impl Progress {
         for (slug, progress) in &mut self.0 {
             if let Some(lesson) = course.lesson(slug) {
                 first_course::migrate(progress, lesson);
+                // A lesson that was finished stays so when steps are added to it.
+                let ids = lesson.steps.iter().map(|step| step.id.clone());
+                if ids
+                    .clone()
+                    .next_back()
+                    .is_some_and(|last| progress.is_done(&last))
+                {
+                    progress.merge(LessonProgress {
+                        done: ids.collect(),
+                        guesses: Vec::new(),
+                    });
+                }
             }
         }
         self

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use faultline_sim::Time;
 
 use super::diagnostic::{Diagnostics, Source};
+use super::glossary::GLOSSARY_FILE;
 use super::manifest::{
     self, ActionEntry, CheckEntry, CommandEntry, ExampleEntry, Manifest, PaneEntry, PuzzleEntry,
     RunEntry, StepEntry, plain, text,
@@ -83,10 +84,11 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
                     format!("has no place in a lesson's folder: {allowed}"),
                 );
             }
-            None if path == COURSE_FILE || path == "README.md" => {}
+            None if [COURSE_FILE, GLOSSARY_FILE, "README.md"].contains(&&**path) => {}
             None => {
-                let message =
-                    format!("has no place here: lesson folders, {COURSE_FILE}, README.md");
+                let message = format!(
+                    "has no place here: lesson folders, {COURSE_FILE}, {GLOSSARY_FILE}, README.md"
+                );
                 diagnostics.add_file(path, message);
             }
         }
@@ -218,6 +220,7 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
         if let Some(said) = said {
             step.event = std::mem::take(&mut said.event);
             step.say = std::mem::take(&mut said.say);
+            step.feedback = std::mem::take(&mut said.feedback);
             step.why = std::mem::take(&mut said.why);
         }
         step
@@ -233,20 +236,25 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
         faults: entry.faults.clone(),
         par: run(&entry.par, &of),
     };
+    let with_starter = |entry: &RunEntry| Run {
+        code: folder.program(STARTER),
+        ..run(entry, &of)
+    };
     let [remember, reading, notes] = prose.sections;
     Lesson {
         slug: folder.slug.to_owned(),
         number: folder.number,
         track: manifest.track.get_ref().clone(),
         title: manifest.title.get_ref().clone(),
+        subtitle: text(&manifest.subtitle),
+        requires: texts(&manifest.requires),
+        terms: Vec::new(),
         promise: manifest.promise.get_ref().clone(),
         teaches: texts(manifest.teaches.get_ref()),
         hand_outs: texts(&manifest.hand_outs),
         minutes: *manifest.minutes.get_ref(),
-        opening: Run {
-            code: folder.program(STARTER),
-            ..run(&manifest.opening, &of)
-        },
+        opening: with_starter(&manifest.opening),
+        reference: manifest.reference.as_ref().map(with_starter),
         controls: texts(&manifest.controls),
         stacked: manifest.stacked,
         duration: text(&manifest.duration),

@@ -17,12 +17,19 @@ pub(super) type Text = Spanned<String>;
 /// Names with values, each with its place.
 pub(super) type Settings = BTreeMap<Text, Spanned<Scalar>>;
 
+/// The only `format` that a lesson may state; the two before it had no such field.
+pub(super) const FORMAT: u32 = 3;
+
 /// All of `lesson.toml`.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Manifest {
+    pub format: Option<Spanned<u32>>,
     pub track: Text,
     pub title: Text,
+    pub subtitle: Option<Text>,
+    #[serde(default)]
+    pub requires: Vec<Text>,
     pub promise: Text,
     pub teaches: Spanned<Vec<Text>>,
     #[serde(default)]
@@ -38,6 +45,7 @@ pub(super) struct Manifest {
     #[serde(default)]
     pub stacked: bool,
     pub opening: RunEntry,
+    pub reference: Option<RunEntry>,
     pub steps: Spanned<Vec<StepEntry>>,
     #[serde(default)]
     pub failures: Vec<FailureEntry>,
@@ -47,17 +55,25 @@ pub(super) struct Manifest {
 }
 
 impl Manifest {
+    /// Whether lint also checks its terms, its feedback and the source of every number.
+    pub fn is_strict(&self) -> bool {
+        self.format.is_some()
+    }
+
     /// What all buttons do.
     pub fn actions(&self) -> impl Iterator<Item = &ActionEntry> {
         let steps = self.steps.get_ref().iter().map(|step| &step.action);
         steps.chain(self.failures.iter().map(|failure| &failure.action))
     }
 
-    /// The runs that there are: the opening, and those of buttons and puzzles.
+    /// The runs that there are: the opening, the reference, and those of buttons and puzzles.
     pub fn runs(&self) -> impl Iterator<Item = &RunEntry> {
         let others = self.actions().filter_map(|action| action.run.as_ref());
         let puzzles = self.puzzles.iter().map(|puzzle| &puzzle.par);
-        std::iter::once(&self.opening).chain(others).chain(puzzles)
+        std::iter::once(&self.opening)
+            .chain(&self.reference)
+            .chain(others)
+            .chain(puzzles)
     }
 }
 
@@ -141,6 +157,20 @@ pub(super) struct StepEntry {
     pub reveal: Vec<Text>,
     /// The id of a pane.
     pub follow: Option<Text>,
+    #[serde(default)]
+    pub figures: Vec<FigureEntry>,
+    /// Words of the step's text whose numbers do not come from the run.
+    #[serde(default)]
+    pub constants: Vec<Text>,
+}
+
+/// Words of a step's text that state the value of a metric.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct FigureEntry {
+    pub says: Text,
+    pub pane: Option<String>,
+    pub metric: String,
 }
 
 /// What a button does.

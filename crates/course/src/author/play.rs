@@ -6,6 +6,7 @@ use faultline_view::picture::says;
 use toml::Spanned;
 
 use super::diagnostic::Diagnostics;
+use super::figures::FigureCheck;
 use super::manifest::{StepEntry, Text};
 use super::{Draft, screens};
 use crate::format::text::normalize;
@@ -50,9 +51,11 @@ pub(super) fn play(
     let Some(mut session) = player.open(course) else {
         return;
     };
+    let mut figures = FigureCheck::default();
     for (index, step) in draft.manifest.steps.get_ref().iter().enumerate() {
         player.names_what_is_there(&session, index);
         player.stages_what_is_there(&session, step);
+        figures.step(draft, &session, player.diagnostics);
         watch(&session);
         if !player.step(&mut session, step) {
             // What follows would be faulted for this step's sake.

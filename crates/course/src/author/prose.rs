@@ -1,4 +1,4 @@
-//! `lesson.md`: an introduction, a heading with its text for each step, then `## Remember`,
+//! `lesson.md`: an introduction, a heading with its text for each step, then `## Recap`,
 //! `## Read on` and `## Notes`.
 
 use std::collections::BTreeSet;
@@ -9,9 +9,13 @@ use super::markdown::{Part, Reader};
 use crate::lesson::{Block, Inline, MAX_SENTENCE, plain, text_problem};
 
 /// The sections after the steps, in this order; `Notes` may be missing.
-const SECTIONS: [&str; 3] = ["Remember", "Read on", "Notes"];
+const SECTIONS: [&str; 3] = ["Recap", "Read on", "Notes"];
+/// The first section's other name.
+const RECAP_ALIAS: &str = "Remember";
+/// The heading above the feedback on a question.
+const FEEDBACK: &str = "Feedback";
 /// Characters of the line above the stage.
-pub(super) const MAX_EVENT: usize = 60;
+pub(super) const MAX_EVENT: usize = 90;
 
 /// All of `lesson.md`.
 #[derive(Default)]
@@ -29,6 +33,8 @@ pub(super) struct StepProse {
     pub span: Range<usize>,
     /// Its first paragraph.
     pub say: Vec<Inline>,
+    /// The paragraph under [`FEEDBACK`].
+    pub feedback: Vec<Inline>,
     /// The rest.
     pub why: Vec<Block>,
 }
@@ -37,6 +43,7 @@ pub(super) struct StepProse {
 enum At {
     Intro,
     Step,
+    Feedback,
     Section(usize),
 }
 
@@ -62,6 +69,7 @@ pub(super) fn read<'a>(
                         event: text,
                         span,
                         say: Vec::new(),
+                        feedback: Vec::new(),
                         why: Vec::new(),
                     });
                     at = At::Step;
@@ -70,11 +78,16 @@ pub(super) fn read<'a>(
             },
             (Part::Block(block), At::Intro) => prose.intro.push(block),
             (Part::Block(block), At::Section(index)) => prose.sections[*index].push(block),
-            (Part::Block(block), At::Step) => {
+            (Part::Block(block), At::Step | At::Feedback) => {
                 let Some(step) = prose.steps.last_mut() else {
                     continue;
                 };
                 match block {
+                    Block::Heading(text) if plain(&text) == FEEDBACK => at = At::Feedback,
+                    Block::Paragraph(text) if matches!(at, At::Feedback) => {
+                        step.feedback = text;
+                        at = At::Step;
+                    }
                     Block::Paragraph(say) if step.say.is_empty() => step.say = say,
                     block => step.why.push(block),
                 }
@@ -93,9 +106,14 @@ fn enter(
     source: &Source,
     diagnostics: &mut Diagnostics,
 ) -> At {
+    let name = if name == RECAP_ALIAS {
+        SECTIONS[0]
+    } else {
+        name
+    };
     let Some(index) = SECTIONS.iter().position(|section| *section == name) else {
         let message = format!(
-            "{name:?} is neither a step, as in ## A machine dies. {{#crash}}, nor one of: {}",
+            "{name:?} is neither a step, as in ## A node crashes. {{#crash}}, nor one of: {}",
             SECTIONS.join(", ")
         );
         diagnostics.add(source, span, message);
@@ -122,8 +140,8 @@ fn check(prose: &Prose, source: &Source, diagnostics: &mut Diagnostics) {
     }
     for step in &prose.steps {
         let texts = [
-            ("what has happened", step.event.clone(), MAX_EVENT),
-            ("the sentence", plain(&step.say), MAX_SENTENCE),
+            ("the heading", step.event.clone(), MAX_EVENT),
+            ("the narration", plain(&step.say), MAX_SENTENCE),
         ];
         for (what, text, most) in texts {
             if let Some(problem) = text_problem(&text, most) {
@@ -134,7 +152,7 @@ fn check(prose: &Prose, source: &Source, diagnostics: &mut Diagnostics) {
         let links = |inline: &Inline| matches!(inline, Inline::Link { .. });
         if step.say.iter().any(links) {
             let message = format!(
-                "step {:?}: a link has no place in the sentence; put it into the text after it",
+                "step {:?}: links are not allowed in the narration; move it to a later paragraph",
                 step.id
             );
             diagnostics.add(source, step.span.clone(), message);

@@ -9,16 +9,18 @@ use faultline_sim::Span;
 use toml::Spanned;
 
 pub(super) use code::check_code;
-pub(super) use steps::{MAX_BUTTON, MAX_FAILURES, check_steps_match};
+pub(super) use steps::{MAX_BUTTON, MAX_FAILURES, check_feedback, check_steps_match};
 
 use super::diagnostic::{Diagnostics, Source};
 use super::folder::Folder;
-use super::manifest::{Manifest, Text};
+use super::manifest::{FORMAT, Manifest, Text};
 use crate::lesson::{MAX_TITLE, Track, text_problem};
 use crate::link::is_name;
 use crate::session::listed;
 use text::is_one_sentence;
 
+/// Characters of a subtitle.
+const MAX_SUBTITLE: usize = 80;
 /// Terms by which a lesson is found.
 const MAX_TERMS: usize = 16;
 /// Virtual seconds per real second.
@@ -47,6 +49,9 @@ pub(super) fn check_manifest(
         );
     }
     rules.text("title", &manifest.title, MAX_TITLE);
+    if let Some(subtitle) = &manifest.subtitle {
+        rules.text("subtitle", subtitle, MAX_SUBTITLE);
+    }
     rules.text("promise", &manifest.promise, 200);
     if !is_one_sentence(manifest.promise.get_ref()) {
         rules.at(
@@ -95,7 +100,19 @@ pub(super) fn check_alone(manifest: &Manifest, folder: &Folder, diagnostics: &mu
         diagnostics,
         manifest,
     };
-    rules.run(&manifest.opening);
+    if let Some(format) = manifest
+        .format
+        .as_ref()
+        .filter(|one| *one.get_ref() != FORMAT)
+    {
+        rules.at(
+            format,
+            format!("this version reads format {FORMAT}, and lessons that state none"),
+        );
+    }
+    for run in std::iter::once(&manifest.opening).chain(&manifest.reference) {
+        rules.run(run);
+    }
     rules.steps();
     rules.failures();
     for run in manifest.runs() {

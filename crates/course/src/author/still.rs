@@ -6,10 +6,10 @@ use crate::lesson::{Course, Lesson};
 use crate::recording::Recorded;
 use crate::session::Session;
 
-/// The stages with which a lesson opens, from a real run. Empty if it does not run;
+/// The stages of a lesson's reference run. Empty if it does not run;
 /// [`lint`](super::lint) says why.
 pub fn still(course: &Course, lesson: &Lesson) -> Vec<View> {
-    let mut opening = lesson.opening.clone();
+    let mut opening = lesson.reference_run().clone();
     if opening.panes.is_empty() {
         // Nobody is asked here; what a program would build alone stands there without one, too.
         opening.code.clear();

@@ -230,7 +230,7 @@ fn prose_of(lesson: &Lesson, base: &Lesson) -> String {
             remember = format!("{say} {}", step.right().unwrap_or_default());
         }
     }
-    parts.push(format!("## Remember\n\n{}", literal(remember.trim())));
+    parts.push(format!("## Recap\n\n{}", literal(remember.trim())));
     parts.push(format!(
         "## Read on\n\nThe lesson “{}”\n",
         literal(&base.title)

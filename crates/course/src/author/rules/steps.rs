@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use super::Rules;
-use crate::author::MAX_STEPS_PER_LESSON;
 use crate::author::diagnostic::{Diagnostics, Source};
 use crate::author::manifest::{ActionEntry, Manifest, RunEntry, StepEntry, Text};
 use crate::author::prose::Prose;
+use crate::author::{Draft, MAX_STEPS_PER_LESSON};
 use crate::lesson::{MAX_OPTION, MAX_OPTIONS};
 use crate::link::{MAX_PANES, MAX_TITLE_BYTES};
 use crate::session::listed;
@@ -14,7 +14,7 @@ use crate::session::listed;
 /// Failure modes of a lesson.
 pub(in crate::author) const MAX_FAILURES: usize = 8;
 /// Characters of the black button.
-pub(in crate::author) const MAX_BUTTON: usize = 28;
+pub(in crate::author) const MAX_BUTTON: usize = 40;
 
 impl Rules<'_, '_> {
     pub fn failures(&mut self) {
@@ -103,7 +103,7 @@ impl Rules<'_, '_> {
         }
         for check in &step.checks {
             if let Some(says) = &check.says {
-                self.text("what a check says", says, 90);
+                self.text("what a check says", says, 160);
             }
         }
         if asks {
@@ -191,5 +191,23 @@ pub(in crate::author) fn check_steps_match(
         );
         let step = prose.steps.iter().find(|step| step.id == said[index]);
         diagnostics.add(md, step.map_or(0..0, |step| step.span.clone()), message);
+    }
+}
+
+/// Checks that every question, and nothing else, has feedback.
+pub(in crate::author) fn check_feedback(draft: &Draft, diagnostics: &mut Diagnostics) {
+    for (entry, step) in draft
+        .manifest
+        .steps
+        .get_ref()
+        .iter()
+        .zip(&draft.lesson.steps)
+    {
+        let message = match (step.options.is_empty(), step.feedback.is_empty()) {
+            (false, true) => "this question needs a paragraph under ### Feedback in lesson.md",
+            (true, false) => "this step has feedback in lesson.md, but asks no question",
+            _ => continue,
+        };
+        diagnostics.add(&draft.toml, entry.id.span(), message);
     }
 }

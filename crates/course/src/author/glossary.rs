@@ -1,0 +1,174 @@
+//! `glossary.toml`, and the links from lessons to its terms.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use toml::Spanned;
+
+use super::diagnostic::{Diagnostics, Source};
+use super::{Draft, Files, manifest};
+use crate::glossary::{LINK_PREFIX, Term};
+use crate::lesson::{Block, Inline, Lesson, Step, plain, text_problem};
+use crate::words::{has_phrase, stems};
+
+/// The file beside the lesson folders; a course need not have one.
+pub(super) const GLOSSARY_FILE: &str = "glossary.toml";
+/// Characters of a name or a synonym.
+const MAX_NAME: usize = 40;
+/// Characters of a definition.
+const MAX_DEFINITION: usize = 400;
+
+/// The terms in alphabetical order, found by any form of any of their names.
+#[derive(Default)]
+pub(super) struct Glossary {
+    pub terms: Vec<Term>,
+    by_name: BTreeMap<String, usize>,
+    by_stems: BTreeMap<Vec<String>, usize>,
+}
+
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+struct GlossaryFile {
+    terms: Vec<Spanned<Term>>,
+}
+
+impl Glossary {
+    pub fn read(files: &Files, slugs: &BTreeSet<&str>, diagnostics: &mut Diagnostics) -> Self {
+        let mut glossary = Self::default();
+        let Some(text) = files.get(GLOSSARY_FILE) else {
+            return glossary;
+        };
+        let source = Source {
+            path: GLOSSARY_FILE,
+            text,
+        };
+        let file: Option<GlossaryFile> = manifest::read(&source, diagnostics);
+        let mut entries = file.map(|file| file.terms).unwrap_or_default();
+        entries.sort_by_cached_key(|entry| entry.get_ref().id());
+        for entry in entries {
+            let span = entry.span();
+            for problem in glossary.add(entry.into_inner(), slugs) {
+                diagnostics.add(&source, span.clone(), problem);
+            }
+        }
+        glossary
+    }
+
+    /// Adds a term, and says what is wrong with it.
+    fn add(&mut self, term: Term, slugs: &BTreeSet<&str>) -> Vec<String> {
+        let (index, mut problems) = (self.terms.len(), Vec::new());
+        for name in term.names() {
+            problems.extend(text_problem(name, MAX_NAME).map(|why| format!("a name {why}")));
+            self.by_stems.entry(stems(name)).or_insert(index);
+            let owner = *self.by_name.entry(name.to_lowercase()).or_insert(index);
+            if let Some(other) = self.terms.get(owner) {
+                problems.push(format!("{name:?} already names the term {:?}", other.name));
+            }
+        }
+        if term.id().is_empty() {
+            problems.push("a term's name needs an ASCII letter or digit for its address".into());
+        }
+        let definition = text_problem(&term.definition, MAX_DEFINITION);
+        problems.extend(definition.map(|why| format!("the definition {why}")));
+        let unknown = term.lessons.iter().filter(|slug| !slugs.contains(&***slug));
+        problems.extend(unknown.map(|slug| format!("there is no lesson {slug:?}")));
+        self.terms.push(term);
+        problems
+    }
+
+    fn find(&self, name: &str) -> Option<usize> {
+        // Different terms may share a stem, as "coordinator" and "coordination" do.
+        let name = name.to_lowercase();
+        let singular = || self.by_name.get(name.strip_suffix('s')?);
+        let exact = self.by_name.get(&name).or_else(singular);
+        exact.or_else(|| self.by_stems.get(&stems(&name))).copied()
+    }
+
+    /// Links the emphasised terms in a lesson's text, gives the lesson the entries that it needs,
+    /// and lists the lesson under those that it teaches.
+    pub fn link(&mut self, lesson: &mut Lesson) {
+        let mut linker = Linker {
+            glossary: self,
+            used: BTreeSet::new(),
+        };
+        for step in &mut lesson.steps {
+            linker.inlines(&mut step.say);
+            linker.inlines(&mut step.feedback);
+            linker.blocks(&mut step.why);
+        }
+        linker.blocks(&mut lesson.intro);
+        linker.blocks(&mut lesson.remember);
+        let mut used = linker.used;
+        for name in &mut lesson.teaches {
+            let Some(index) = self.find(name) else {
+                continue;
+            };
+            used.insert(index);
+            let term = &mut self.terms[index];
+            name.clone_from(&term.name);
+            if !term.lessons.contains(&lesson.slug) {
+                term.lessons.push(lesson.slug.clone());
+            }
+        }
+        let entry = |index: usize| Term {
+            name: self.terms[index].name.clone(),
+            definition: self.terms[index].definition.clone(),
+            ..Term::default()
+        };
+        lesson.terms = used.into_iter().map(entry).collect();
+    }
+
+    /// Reports each term that a lesson claims to teach but that is undefined or never narrated.
+    pub fn check_teaches(&self, draft: &Draft, diagnostics: &mut Diagnostics) {
+        let narration =
+            |step: &Step| [&*step.event, &plain(&step.say), &plain(&step.feedback)].map(stems);
+        let narration: Vec<_> = draft.lesson.steps.iter().flat_map(narration).collect();
+        for name in draft.manifest.teaches.get_ref() {
+            let phrase = stems(name.get_ref());
+            let problem = match self.find(name.get_ref()) {
+                None => "is not in glossary.toml",
+                Some(_) if narration.iter().any(|text| has_phrase(text, &phrase)) => continue,
+                Some(_) => {
+                    "is never used in the narration; a word that is only for the search belongs in glossary.toml"
+                }
+            };
+            let message = format!("the term {:?} {problem}", name.get_ref());
+            diagnostics.add(&draft.toml, name.span(), message);
+        }
+    }
+}
+
+struct Linker<'a> {
+    glossary: &'a Glossary,
+    used: BTreeSet<usize>,
+}
+
+impl Linker<'_> {
+    fn blocks(&mut self, blocks: &mut [Block]) {
+        for block in blocks {
+            match block {
+                Block::Paragraph(text) => self.inlines(text),
+                Block::List { items, .. } => items.iter_mut().for_each(|item| self.blocks(item)),
+                Block::Quote(inner) => self.blocks(inner),
+                Block::Heading(_) | Block::Code(_) | Block::Table { .. } => {}
+            }
+        }
+    }
+
+    fn inlines(&mut self, inlines: &mut [Inline]) {
+        for inline in inlines {
+            match inline {
+                Inline::Strong(inner) => self.inlines(inner),
+                Inline::Emphasis(text) => {
+                    if let Some(index) = self.glossary.find(&plain(text)) {
+                        self.used.insert(index);
+                        *inline = Inline::Link {
+                            to: format!("{LINK_PREFIX}{}", self.glossary.terms[index].id()),
+                            text: std::mem::take(text),
+                        };
+                    }
+                }
+                Inline::Text(_) | Inline::Code(_) | Inline::Link { .. } => {}
+            }
+        }
+    }
+}

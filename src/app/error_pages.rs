@@ -21,10 +21,10 @@ pub struct Pages {
 }
 
 static PAGES: Pages = Pages {
-    nowhere: |site, why| nowhere(site, "That address leads nowhere", why.to_string()),
+    nowhere: |site, why| nowhere(site, "Page not found", why.to_string()),
     no_lesson: |site, slug| {
-        let why = format!("The address names \"{slug}\".");
-        nowhere(site, "There is no such lesson", why)
+        let why = format!("There is no lesson called \"{slug}\".");
+        nowhere(site, "Lesson not found", why)
     },
     broken_link,
 };
@@ -48,9 +48,9 @@ fn nowhere(site: &Site, title: &'static str, why: String) -> Html {
     };
     let body = el("div")
         .class("text")
-        .child(el("p").text("These lessons are open:"))
+        .child(el("p").text("These lessons are available:"))
         .child(el("ul").children(course().lessons.iter().map(lesson)));
-    let way = ("#/".to_owned(), "To the course".to_owned());
+    let way = ("#/".to_owned(), "Go to the course".to_owned());
     page(site, title, why, body, way)
 }
 
@@ -60,10 +60,11 @@ fn broken_link(site: &Site, lesson: LessonRef, why: &RunError) -> Html {
         return nowhere(site, "This run cannot be opened", why.to_string());
     }
     let body = el("p").text(
-        "The lesson itself is fine. Ask for the link again, or begin with the lesson as it opens.",
+        "The lesson itself is fine. Ask for the link again, or start the lesson from the \
+         beginning.",
     );
     let afresh = Address::lesson(&lesson.0.slug).to_string();
-    let words = format!("Open \u{201c}{}\u{201d} afresh", lesson.0.title);
+    let words = format!("Start \u{201c}{}\u{201d}", lesson.0.title);
     page(
         site,
         "This run cannot be opened",

@@ -15,8 +15,8 @@ pub fn loading(site: &Site, title: &'static str) -> Html {
 /// A part did not load; `retry` tries again.
 pub fn unloaded(site: &Site, title: &'static str, retry: Callback<MouseEvent>) -> Html {
     let why = el("p").class("why").id("why").set("role", "alert").text(
-        "A part of this page did not load. \
-         Check the connection, then try again; nothing of yours is lost.",
+        "Part of this page did not load. Check your connection and try again. None of your work \
+         has been lost.",
     );
     let again = button_of("black", "Try again").id("retry").on_click(retry);
     let course = el("a").class("btn").set("href", "#/").text("All lessons");

@@ -59,7 +59,7 @@ fn show(reason: &str) -> Result<(), JsValue> {
         &main,
         "p",
         "kicker",
-        "Something broke, and not on purpose",
+        "Something broke, and this time not on purpose",
     )?;
     let heading = add(&document, &main, "h1", "", "The lab has stopped")?;
     add(
@@ -67,7 +67,8 @@ fn show(reason: &str) -> Result<(), JsValue> {
         &main,
         "p",
         "",
-        "This is a fault in Faultline, not in what you did. Your run is safe: this link holds it.",
+        "This is a bug in Faultline, not something you did wrong. Your run is saved in this \
+         link.",
     )?;
     let field = add(&document, &main, "input", "field", "")?;
     field.set_attribute("readonly", "")?;
@@ -77,16 +78,10 @@ fn show(reason: &str) -> Result<(), JsValue> {
     why.set_attribute("role", "alert")?;
 
     let row = add(&document, &main, "div", "row", "")?;
-    let again = add(
-        &document,
-        &row,
-        "button",
-        "btn primary",
-        "Open the run again",
-    )?;
+    let again = add(&document, &row, "button", "btn primary", "Reopen the run")?;
     again.set_attribute("type", "button")?;
     again.add_event_listener_with_callback("click", &reload(&window)?)?;
-    let fresh = add(&document, &row, "a", "btn", "Start the lesson afresh")?;
+    let fresh = add(&document, &row, "a", "btn", "Restart the lesson")?;
     let afresh = address
         .split_once('?')
         .map_or(address.as_str(), |(lesson, _)| lesson);

@@ -46,7 +46,7 @@ pub fn Part<T: Lazy = Tools>(props: &Props<T>) -> Html {
         Some(Err(Unloaded)) => el("p")
             .class("loading")
             .set("role", "alert")
-            .text("This part did not load. Check the connection. ")
+            .text("This part did not load. Check your connection. ")
             .child(button_of("btn", "Try again").on_click(load.reform(|_| ())))
             .into(),
         None => el("p")

@@ -66,7 +66,7 @@ fn Keeping(props: &Props) -> Html {
                 .push_str(&Backup::of(&Local, &progress).to_text());
             said.set(match file.save(FILE_NAME, "application/json") {
                 true => Said::Done(format!("Saved as {FILE_NAME}.")),
-                false => Said::Failed("This browser does not let the page save a file.".into()),
+                false => Said::Failed("Your browser blocked the download.".into()),
             });
         })
     };
@@ -96,7 +96,7 @@ fn Keeping(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| {
             on_all.emit(Progress::default());
             said.set(Said::Done(
-                "Forgotten. Every lesson begins afresh.".to_owned(),
+                "Progress reset. Every lesson will start from the beginning.".to_owned(),
             ));
         })
     };
@@ -115,11 +115,12 @@ fn Keeping(props: &Props) -> Html {
     };
     let sure = (*said == Said::Sure).then(|| {
         let ask = el("p").text(
-            "Forget every step and prediction on this device? Your programs and stories stay.",
+            "Clear all completed steps and predictions on this device? Your programs and stories \
+             will be kept.",
         );
         let ways = el("p").class("row").children([
-            button("forget-yes", "btn", "Forget all").on_click(forget),
-            button("forget-no", "btn", "Keep it").on_click(keep),
+            button("forget-yes", "btn", "Reset progress").on_click(forget),
+            button("forget-no", "btn", "Cancel").on_click(keep),
         ]);
         el("div")
             .set("role", "group")
@@ -131,13 +132,14 @@ fn Keeping(props: &Props) -> Html {
         .set("type", "file")
         .set("accept", ".json,application/json")
         .on_change(on_pick);
-    let label = el("label")
-        .set("for", "open-progress")
-        .text("Restore a backup. It is added to the work in this browser, and replaces nothing.");
+    let label = el("label").set("for", "open-progress").text(
+        "Restore a backup. It is merged with the work in this browser, so nothing is \
+             overwritten.",
+    );
     let part = |children: [El; 2]| el("section").class("share-part").children(children);
     el("div")
         .child(el("p").text(format!(
-            "{done} of {all} steps are done. Your work is saved only in this browser."
+            "You have completed {done} of {all} steps. Your work is saved only in this browser."
         )))
         .child(part([
             el("p").class("muted").text(
@@ -153,7 +155,7 @@ fn Keeping(props: &Props) -> Html {
         .child(words)
         .child_some(props.can_reset.then(|| {
             part([
-                el("p").child(button("forget", "btn", "Begin afresh\u{2026}").on_click(ask)),
+                el("p").child(button("forget", "btn", "Reset progress\u{2026}").on_click(ask)),
                 el("div").child_some(sure),
             ])
         }))
@@ -163,7 +165,7 @@ fn Keeping(props: &Props) -> Html {
 async fn read(file: &web_sys::File) -> Result<Backup, String> {
     if file.size() > MAX_BYTES as f64 {
         return Err(format!(
-            "{} is too large: a backup has at most {} MB.",
+            "{} is too large: the limit for a backup is {} MB.",
             file.name(),
             MAX_BYTES >> 20
         ));
@@ -199,5 +201,5 @@ async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> 
         false => "",
     };
     let unit = if steps == 1 { "step" } else { "steps" };
-    Ok(format!("Taken over: {steps} {unit} done.{rest}"))
+    Ok(format!("Backup restored: {steps} {unit} done.{rest}"))
 }

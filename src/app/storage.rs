@@ -7,10 +7,10 @@ use faultline_storage::{Full, Store, history, recovery};
 use yew::Callback;
 
 /// What the learner is told when the device keeps nothing.
-const OFF: &str = "This browser keeps nothing new for this page: its storage is full or switched off. \
-                   Before you close the page, copy your program or a link to your run.";
-const CORRUPT: &str = "Some saved data was not readable. It has been set aside, not deleted, and \
-                       backups include it.";
+const OFF: &str = "Your work cannot be saved, because this browser's storage is full or \
+     disabled. Before you close the page, copy your program or a link to your run.";
+const CORRUPT: &str = "Some saved data could not be read. It has been set aside rather than \
+     deleted, and is included in backups.";
 
 thread_local! {
     static SAID: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };

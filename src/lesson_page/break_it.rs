@@ -24,7 +24,7 @@ use crate::workspace::network::network;
 pub fn content(workspace: &Workspace, lesson: LessonRef, is_open: bool) -> Html {
     let hint = (workspace.selected.what == Selection::None && !workspace.cutting).then(|| {
         el("p").class("muted").text(
-            "Click a node or a message on the stage to break it or to inspect it. Drag across the \
+            "Click a node or a message on the stage to break or inspect it. Drag across the \
              links to partition the network.",
         )
     });
@@ -102,7 +102,7 @@ fn more(workspace: &Workspace) -> El {
     el("details")
         .class("more-faults")
         .id("more-faults")
-        .child(el("summary").text("All commands, and the network"))
+        .child(el("summary").text("All commands and network settings"))
         .child(
             el("div")
                 .class("commands")
@@ -128,7 +128,7 @@ fn done(workspace: &Workspace) -> Option<El> {
         el("section")
             .class("done")
             .set("aria-labelledby", "done-title")
-            .child(el("h2").id("done-title").text("What was done"))
+            .child(el("h2").id("done-title").text("Faults and commands"))
             .child(el("ol").children(lines))
     })
 }
@@ -136,7 +136,7 @@ fn done(workspace: &Workspace) -> Option<El> {
 fn command(workspace: &Workspace, one: &PlacedCommand, whose: String, answer: Vec<String>) -> El {
     let (id, at) = (one.id, clock::long(one.at.as_nanos()));
     let words = format!("{whose}{}", one.text);
-    let label = AttrValue::from(format!("Take off: {words} at {at}"));
+    let label = AttrValue::from(format!("Remove: {words} at {at}"));
     let undo = el("button")
         .class("undo")
         .set("type", "button")
@@ -145,12 +145,10 @@ fn command(workspace: &Workspace, one: &PlacedCommand, whose: String, answer: Ve
         .on_click(workspace.on_intent.reform(move |_| Intent::Remove(id)))
         .child(icon(Icon::Cross));
     let refused = one.refused.as_ref();
-    let refused = refused.map(|why| el("p").class("fault").text(format!("did nothing: {why}")));
+    let refused = refused.map(|why| el("p").class("fault").text(format!("had no effect: {why}")));
     let answer = (!answer.is_empty()).then(|| {
         let lines = answer.into_iter().map(|line| el("li").text(line));
-        el("ul")
-            .set("aria-label", "What came of it")
-            .children(lines)
+        el("ul").set("aria-label", "Result").children(lines)
     });
     el("li")
         .children([

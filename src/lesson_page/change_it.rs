@@ -65,15 +65,15 @@ fn seed(props: &DoorProps) -> Html {
         .class("btn")
         .id("another-seed")
         .set("type", "button")
-        .set("title", "The same run with other luck")
+        .set("title", "Repeat the run with different random choices")
         .on_click(another)
-        .text("Other luck");
+        .text("New seed");
     el("div")
         .class("control")
         .child(
             el("div")
                 .class("control-head")
-                .child(el("label").set("for", "seed").text("Seed of all chance"))
+                .child(el("label").set("for", "seed").text("Random seed"))
                 .child(field),
         )
         .child(dice)

@@ -38,10 +38,10 @@ pub fn control(shown: &Shown, on_set: &Callback<(&'static str, String)>) -> El {
         el("button")
             .class("undo")
             .set("type", "button")
-            .set("title", "Back to the lesson's value")
+            .set("title", "Reset to the lesson's value")
             .set(
                 "aria-label",
-                format!("{}: back to the lesson's value", spec.label),
+                format!("{}: reset to the lesson's value", spec.label),
             )
             .on_click(reset)
             .child(icon(Icon::Undo))
@@ -181,7 +181,7 @@ fn number(
         .set("type", "text")
         .set("inputmode", if is_span { "text" } else { "decimal" })
         .set("size", "7")
-        .set("aria-label", format!("{}, exactly", spec.label))
+        .set("aria-label", format!("{}, exact value", spec.label))
         .set_some("aria-invalid", invalid.then_some("true"))
         .set_some("aria-errormessage", invalid.then(|| format!("{id}-fault")))
         .value(value.to_string())

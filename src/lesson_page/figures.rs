@@ -46,7 +46,7 @@ pub fn content(props: &DoorProps) -> Html {
 pub fn holds(workspace: &Workspace) -> El {
     let panes = 0..workspace.player.read(Session::pane_count);
     let holds = panes.filter_map(|pane| properties(workspace, pane));
-    part("holds-title", "What must hold").children(holds)
+    part("holds-title", "Invariants and goals").children(holds)
 }
 
 /// A part with its heading.
@@ -148,7 +148,10 @@ fn run(workspace: &Workspace) -> El {
         el("dt").text("Events"),
         el("dd").set("data-events", "").text(events.to_string()),
         el("dt")
-            .set("title", "Equal wherever the same run is replayed")
+            .set(
+                "title",
+                "A hash of the run, identical wherever it is replayed",
+            )
             .text("Fingerprint"),
         el("dd").child(fingerprint),
     ]);

@@ -77,7 +77,7 @@ impl LessonPage {
                 .set("aria-label", "Your program")
                 .child(html! { <Part<CodeTools> {content} /> })
         });
-        let about = (lesson.0.code.is_some() && !self.is_written()).then_some("your own rule");
+        let about = (lesson.0.code.is_some() && !self.is_written()).then_some("your own algorithm");
         let on_door = link.callback(Msg::Door);
         let strip = el("div")
             .class("strip")
@@ -285,7 +285,7 @@ impl LessonPage {
                 .id("always")
                 .checked(self.always)
                 .on_change(on_change);
-            let words = el("span").text("Always open: this page remembers");
+            let words = el("span").text("Always keep this panel open");
             el("label").class("always").child(input).child(words)
         });
         let close = el("button")
@@ -317,7 +317,7 @@ impl LessonPage {
             .set_some("id", is_open.then_some("drawer"))
             .flag("hidden", !is_open)
             .set("tabindex", "-1")
-            .set("aria-label", "What is open")
+            .set("aria-label", "Open panel")
             .child(if is_open {
                 head.into()
             } else {
@@ -329,7 +329,7 @@ impl LessonPage {
 
     fn over(&self, ctx: &Context<Self>, player: &Player, over: Over) -> Html {
         let (id, title) = match over {
-            Over::Text => ("text-dialog", "The whole lesson"),
+            Over::Text => ("text-dialog", "Full lesson text"),
             Over::Recap => ("recap-dialog", "Recap"),
             Over::Share => ("share-dialog", "Share this run"),
             Over::Backup => ("progress-dialog", "Back up or restore"),

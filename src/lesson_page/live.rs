@@ -146,7 +146,7 @@ impl LessonPage {
         if let Some(why) = player.read(find).and_then(|command| command.refused) {
             // A command that does nothing is no reason to leave the lesson's run.
             player.change(Session::take_back);
-            self.refused = Some(format!("Nothing happened: {why}.").into());
+            self.refused = Some(format!("That had no effect: {why}.").into());
         }
         // What was refused stays open, with the text that was typed.
         if self.refused.is_none() {

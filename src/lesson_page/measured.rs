@@ -56,7 +56,7 @@ pub fn Measured(props: &Props) -> Html {
         }
     });
     let find = (all > ROWS_MAX).then(|| find(&wanted, found, all));
-    part("measured-title", "Measured")
+    part("measured-title", "Metrics")
         .child_some(find)
         .child(table)
         .into()
@@ -73,15 +73,15 @@ fn find(wanted: &UseStateHandle<String>, found: usize, all: usize) -> El {
         .class("field")
         .id("find-figure")
         .set("type", "search")
-        .set("placeholder", "Find a figure: node 7")
-        .set("aria-label", "Find a figure")
+        .set("placeholder", "Find a metric, e.g. node 7")
+        .set("aria-label", "Find a metric")
         .set("autocomplete", "off")
         .set("spellcheck", "false")
         .on_input(on_input);
     let count = match found {
-        0 => format!("None of {all} figures has these words."),
-        _ if found > ROWS_MAX => format!("The first {ROWS_MAX} of {found} figures."),
-        _ => format!("{found} of {all} figures."),
+        0 => format!("None of the {all} metrics match."),
+        _ if found > ROWS_MAX => format!("Showing the first {ROWS_MAX} of {found} metrics."),
+        _ => format!("Showing {found} of {all} metrics."),
     };
     el("div")
         .class("find-figure")

@@ -5,8 +5,8 @@ use yew::Context;
 use super::LessonPage;
 use crate::workspace::player::Player;
 
-const DIFFERENT: &str = "This run replays differently than when it was saved: either Faultline's \
-    simulation has changed since then, or the run was edited.";
+const DIFFERENT: &str = "This run replays differently from when it was saved. Either Faultline's \
+     simulation has changed since then, or the run was edited.";
 
 impl LessonPage {
     /// Checks each saved fingerprint once, as soon as its run is on the stage and recorded.

@@ -33,9 +33,10 @@ const PICTURE: Size = Size {
 };
 /// The most nodes that get a button in the speaker's window.
 const NODES_MAX: usize = 9;
-const OFF_SCRIPT: &str = "The run was changed, so the room does not see this step's text.";
-const BLOCKED: &str = "The browser did not open the speaker's window. Allow pop-up windows for this \
-                       page, and try again.";
+const OFF_SCRIPT: &str =
+    "You have changed the run, so this step's text is hidden from the audience.";
+const BLOCKED: &str =
+    "Your browser blocked the speaker view. Allow pop-ups for this page and try again.";
 
 /// All that the speaker's window shows.
 #[derive(Deserialize, PartialEq, Serialize)]
@@ -180,8 +181,8 @@ impl LessonPage {
             _ if self.is_playground() => None,
             (Onward::Return, _) => Some(("Back to the lesson", Press::Onward)),
             (Onward::Skip(_), _) => Some(("Skip ahead", Press::Onward)),
-            (Onward::CloseVote, _) => Some(("Go on", Press::Onward)),
-            (_, None) if self.is_story() => Some(("Begin again", Press::Again)),
+            (Onward::CloseVote, _) => Some(("Continue", Press::Onward)),
+            (_, None) if self.is_story() => Some(("Start again", Press::Again)),
             (_, None) => self
                 .lesson
                 .following()

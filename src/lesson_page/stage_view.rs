@@ -108,8 +108,8 @@ impl StageView {
         let has_panes = session.pane_count() > 1 && shown != Shown::Result;
         el("div")
             .class("view-switch")
-            .child_some(has_panes.then(|| group("runs", "Whose cluster is shown").children(panes)))
-            .child(group("views", "What the stage shows").children(views))
+            .child_some(has_panes.then(|| group("runs", "Run to show").children(panes)))
+            .child(group("views", "Stage view").children(views))
     }
 }
 

@@ -96,13 +96,12 @@ pub fn in_words(workspace: &Workspace) -> Html {
 
 /// How the page works, and every key, made from the table that handles them.
 pub fn help() -> Html {
-    let words = "Read the sentence beneath the stage and press the black button: it leads on. \
-                 Everything else can be tried at any time, and taken back with Undo. Click a node \
-                 or a message on the stage to break it, and drag across links to partition the \
-                 network.";
-    let room = "In a room, hold the pointer down to draw on the stage; a long, straight stroke across links \
-                partitions them. While the room votes, the \
-                keys 1 to 4 count a hand, and take one back with Shift.";
+    let words = "Read the text below the stage, then press the black button to continue. You can \
+         experiment at any time, and Undo reverses any change. Click a node or a message on the \
+         stage to break it, or drag across links to partition the network.";
+    let room = "In presenter mode, drag to draw on the stage. A long, straight stroke across links \
+         partitions the network. During a vote, press 1 to 4 to add a vote, or hold Shift to \
+         remove one.";
     el("div")
         .child(el("p").text(words))
         .child(el("p").text(room))

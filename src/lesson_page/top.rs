@@ -28,7 +28,7 @@ impl LessonPage {
             .class("title")
             .id("title")
             .set("type", "button")
-            .set("title", "The whole lesson as text")
+            .set("title", "Read the full lesson text")
             .on_click(link.callback(|_| Msg::Over(Some(Over::Text))))
             .child(el("h1").text(self.title()))
             .child(
@@ -90,10 +90,10 @@ impl LessonPage {
                 .on_click(link.callback(move |_| Msg::Press(press)))
         };
         let site = &ctx.props().site;
-        let theme = format!("Colours: {}", site.choice.name());
+        let theme = format!("Theme: {}", site.choice.name());
         let letters = match site.letter_keys {
-            true => "Letter keys: on",
-            false => "Letter keys: off",
+            true => "Letter shortcuts: on",
+            false => "Letter shortcuts: off",
         };
         let print = |id, name, paper| {
             button_of("", name)
@@ -108,12 +108,12 @@ impl LessonPage {
             narrow(item("more-words", "In words", Press::Words)),
             narrow(glossary()),
             narrow(item("more-help", "Help", Press::Help)),
-            always(item("share", "Share, or tell your own story", Press::Share)),
-            always(item("redo", "Do again what was undone", Press::Redo)),
-            always(item("present", "Full screen, for a room", Press::Present)),
-            always(item("speaker", "Speaker's window", Press::Speaker)),
-            always(print("print", "Print a hand-out", Paper::Sheet)),
-            always(print("print-key", "Print its key", Paper::Key)),
+            always(item("share", "Share, or create a story", Press::Share)),
+            always(item("redo", "Redo", Press::Redo)),
+            always(item("present", "Presenter mode", Press::Present)),
+            always(item("speaker", "Speaker view", Press::Speaker)),
+            always(print("print", "Print a worksheet", Paper::Sheet)),
+            always(print("print-key", "Print the answer key", Paper::Key)),
             always(
                 button_of("", theme)
                     .id("theme")
@@ -129,7 +129,7 @@ impl LessonPage {
                     .id("backup")
                     .on_click(link.callback(|_| Msg::Over(Some(Over::Backup)))),
             ),
-            always(item("again", "Begin this lesson again", Press::Again)),
+            always(item("again", "Restart this lesson", Press::Again)),
             always(el("a").set("href", "#/").text("All lessons")),
         ];
         el("details")
@@ -171,7 +171,7 @@ impl LessonPage {
         let bar = el("section")
             .class("compare")
             .set("aria-label", "Comparison")
-            .child(el("span").text("What you do now goes to:"))
+            .child(el("span").text("Apply changes to:"))
             .child(
                 el("span")
                     .class("segments")

@@ -35,7 +35,7 @@ impl LessonPage {
             Msg::Tools(tools) => {
                 self.tools = tools.or(self.tools);
                 if tools.is_none() {
-                    let words = "What runs programs did not load. Check the connection.";
+                    let words = "The code runner did not load. Check your connection.";
                     ctx.props().site.on_notice.emit(words.to_owned());
                 }
             }
@@ -164,7 +164,7 @@ impl LessonPage {
             Press::Previous => {
                 player.pause();
                 let what = player.change(Session::back_to_notable);
-                self.said = what.unwrap_or_else(|| "The start".to_owned()).into();
+                self.said = what.unwrap_or_else(|| "Start of the run".to_owned()).into();
             }
             Press::Extend => {
                 if player.change(Session::extend) {
@@ -198,9 +198,10 @@ impl LessonPage {
                     Session::redo
                 };
                 let words = match (player.change(change), press) {
-                    (false, _) => "There is nothing more.",
-                    (true, Press::Undo) => "Taken back.",
-                    (true, _) => "Done again.",
+                    (false, Press::Undo) => "Nothing to undo.",
+                    (false, _) => "Nothing to redo.",
+                    (true, Press::Undo) => "Undone.",
+                    (true, _) => "Redone.",
                 };
                 self.walk.stop();
                 self.said = words.into();
@@ -212,7 +213,9 @@ impl LessonPage {
                 // The next thing that a reader wants is to change something in one of them.
                 self.to = Panes::Only(1);
                 self.said =
-                    "Two runs now: one stays as it was, what you do goes to the other.".into();
+                    "Comparing two runs. Your changes apply to the copy, and the original stays \
+                     as it is."
+                        .into();
             }
             Press::Keep(pane) => {
                 player.pause();
@@ -429,9 +432,13 @@ impl LessonPage {
                 Some(SearchGoal::Check(check)) => format!("At {at}: {} is {what}", check.metric),
                 _ => format!("At {at}: {what}"),
             },
-            SearchResult::Ended(None) => format!("The end, {at}: nothing more until here."),
+            SearchResult::Ended(None) => {
+                format!("Reached the end, at {at}, without finding anything more.")
+            }
             SearchResult::Ended(Some(last)) => {
-                format!("The end, {at}, was reached without it; it was {last} there.")
+                format!(
+                    "The condition was not met by the end, at {at}. The final value was {last}."
+                )
             }
         };
         if self.sought.is_some() {

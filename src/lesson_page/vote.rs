@@ -12,9 +12,9 @@ pub fn view(vote: &Vote, right: Option<usize>, on_press: &Callback<Press>) -> El
     let choice = |(index, (words, hands)): (usize, &(String, u32))| {
         let is_right = right == Some(index);
         let percent = (hands * 100 + all / 2) / all.max(1);
-        let count = format!("{hands} hand{}", if *hands == 1 { "" } else { "s" });
+        let count = format!("{hands} vote{}", if *hands == 1 { "" } else { "s" });
         let (choice, count, percent) = match right {
-            Some(_) => (el("div"), format!("{count}, {percent} %"), percent),
+            Some(_) => (el("div"), format!("{count}, {percent}%"), percent),
             None => {
                 let hand = move |event: MouseEvent| {
                     Press::Hand(index, if event.shift_key() { -1 } else { 1 })
@@ -47,6 +47,6 @@ pub fn view(vote: &Vote, right: Option<usize>, on_press: &Callback<Press>) -> El
     el("section")
         .class("vote")
         .id("vote")
-        .set("aria-label", "The room's vote")
+        .set("aria-label", "Audience vote")
         .children(vote.choices.iter().enumerate().map(choice))
 }

@@ -203,7 +203,7 @@ impl Component for Charts {
             }
             Msg::Save => {
                 if !self.save(ctx) {
-                    let why = "This browser does not let the page save a file.";
+                    let why = "Your browser blocked the download.";
                     ctx.props().workspace.intend(Intent::Refuse(why.to_owned()));
                 }
             }
@@ -287,7 +287,7 @@ impl Charts {
             .set("type", "button")
             .set(
                 "title",
-                "Every metric at these times, as a file for a spreadsheet",
+                "Download every metric over time, for use in a spreadsheet",
             )
             .on_click(link.callback(|_| Msg::Save))
             .text("Save as CSV");
@@ -328,7 +328,7 @@ impl Charts {
             .id("chart-metric")
             .set("aria-label", "Metric")
             .on_change(on_pick)
-            .children([group("Worth a look", true), group("Others", false)])
+            .children([group("Key metrics", true), group("Other metrics", false)])
     }
 
     /// How far the samples are, while they come in.
@@ -340,7 +340,7 @@ impl Charts {
         }
         let share =
             sampled.samples.next().as_nanos() as f64 / sampled.known.as_nanos().max(1) as f64;
-        place.text(format!("{:.0} % measured", share * 100.0))
+        place.text(format!("{:.0}% measured", share * 100.0))
     }
 
     fn save(&self, ctx: &Context<Self>) -> bool {

@@ -76,7 +76,7 @@ pub fn short(nanos: u64) -> String {
 pub fn read(text: &str) -> Result<u64, String> {
     nanos(text).ok_or_else(|| {
         format!(
-            "{text:?} is not a time: give seconds, such as 12.4, or minutes and seconds, 1:02.5"
+            "{text:?} is not a valid time. Enter seconds (12.4) or minutes and seconds (1:02.5)."
         )
     })
 }

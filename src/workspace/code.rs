@@ -38,7 +38,7 @@ const REST_MS: u32 = 400;
 /// been drawn and is at rest; until then there is a plain field.
 const EDITOR_AFTER_MS: u32 = 2_500;
 /// What is said when the reader has stopped a program.
-const STOPPED: &str = "Stopped. What you wrote is still here.";
+const STOPPED: &str = "Stopped. Your code is unchanged.";
 /// Lines of what the program printed that are shown.
 const PRINTED_MAX: usize = 200;
 
@@ -136,7 +136,7 @@ fn unasked(session: &Session) -> Option<String> {
     });
     session
         .asked_nothing()
-        .then(|| format!("The run asked your program nothing.{hint}"))
+        .then(|| format!("Your program was never called in this run.{hint}"))
 }
 
 /// The run is again what it was before the change that failed.
@@ -395,12 +395,12 @@ impl Component for Code {
                 // In a lesson on programs it may be what the step waits for.
                 if is_same && !lesson.0.is_written() {
                     self.last = kept::Last::said(
-                        "This program is the one that runs: change it, then run it again.",
+                        "This program has already run. Edit it, then run it again.",
                     );
                 } else {
                     kept::attempt(&self.text);
                     if is_same {
-                        let words = "This program has run already: change it, or press Solution.";
+                        let words = "This program has already run. Edit it, or press Solution.";
                         kept::came(kept::Last::said(words));
                     }
                     workspace.intend(Intent::Code(self.text.clone()));
@@ -496,7 +496,7 @@ impl Component for Code {
         let own = kept::written(ctx.props().lesson);
         let hint = match own.is_empty() || own == self.text {
             true => el("span").text("You can edit this"),
-            false => button_of("why", "Bring back what I wrote")
+            false => button_of("why", "Restore my code")
                 .id("code-own")
                 .on_click(ctx.link().callback(move |_| Msg::Design(own.clone()))),
         };
@@ -578,7 +578,7 @@ impl Code {
         let reset = plain("code-reset", "Reset")
             .set(
                 "title",
-                "Back to the program that the lesson began with; yours stays in History",
+                "Go back to the starter code. Your version is kept in History",
             )
             .on_click(link.callback(|_| Msg::Reset));
         let history = plain("code-history", "History")
@@ -596,8 +596,8 @@ impl Code {
                 .set(
                     "title",
                     match waits {
-                        true => "Run a program of your own first",
-                        false => "Show a program that works; yours stays in History",
+                        true => "Run your own attempt first",
+                        false => "Show a working solution. Your version is kept in History",
                     },
                 )
                 .on_click(link.callback(|_| Msg::Solution))
@@ -679,7 +679,7 @@ impl Code {
                     .class("code-fault")
                     .id("code-fault")
                     .set("type", "button")
-                    .set("title", "Go there")
+                    .set("title", "Go to the error")
                     .on_click(ctx.link().callback(|_| Msg::GoTo))
                     .text(self.last.said.clone()),
             ),
@@ -699,11 +699,11 @@ impl Code {
         let ask = || {
             button_of("btn", "Was that luck?")
                 .id("code-luck-run")
-                .set("title", "Run it many times, each time with other chance")
+                .set("title", "Repeat the run with different random seeds")
                 .on_click(ctx.link().callback(|_| Msg::Luck))
         };
         let said = |luck: &Tally| {
-            let words = luck.said("Below: the least and the most");
+            let words = luck.said("The last row shows the range");
             el("p")
                 .id("code-luck-said")
                 .set("role", "status")
@@ -719,7 +719,7 @@ impl Code {
             el("pre")
                 .class("code-printed")
                 .set("tabindex", "0")
-                .set("aria-label", "What your program printed")
+                .set("aria-label", "Program output")
                 .text(shown.join("\n"))
         })
     }

@@ -49,8 +49,8 @@ fn row(difference: &Difference, panes: &[String; 2]) -> El {
     let differs = difference.first != difference.second;
     let by = match &difference.by {
         Some(by) if differs => signed(by),
-        _ if difference.first.is_none() => "only when changed".to_owned(),
-        _ if difference.second.is_none() => "only as it was".to_owned(),
+        _ if difference.first.is_none() => "changed run only".to_owned(),
+        _ if difference.second.is_none() => "original only".to_owned(),
         _ if differs => "differs".to_owned(),
         _ => "=".to_owned(),
     };

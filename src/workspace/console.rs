@@ -131,8 +131,8 @@ impl Component for Content {
         });
         let hint = self.console.entries().is_empty().then(|| {
             el("p").class("muted").text(
-                "Type a command such as help, or paste lines of a hand-out. Each becomes a command \
-                 on the timeline.",
+                "Type a command such as help, or paste commands from a workshop guide. Commands \
+                 that change the run are added to the timeline.",
             )
         });
         let offered = (!self.offered.is_empty())
@@ -142,7 +142,7 @@ impl Component for Content {
             .id("console-log")
             .set("role", "log")
             .set("tabindex", "0")
-            .set("aria-label", "What was typed, and the answers")
+            .set("aria-label", "Terminal output")
             // What changes many times a second is read aloud once it stands.
             .set_some("aria-busy", is_busy.then_some("true"))
             .node(&self.log)

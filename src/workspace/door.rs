@@ -47,7 +47,7 @@ impl Tab {
         (Self::Messages, "Messages", "tab-messages"),
         (Self::Log, "Log", "tab-log"),
         (Self::Charts, "Charts", "tab-charts"),
-        (Self::Figures, "Figures", "tab-figures"),
+        (Self::Figures, "Metrics", "tab-figures"),
     ];
 }
 

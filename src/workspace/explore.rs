@@ -134,14 +134,14 @@ impl Component for Explore {
         let panes = (panes.len() > 1).then(|| {
             list(
                 "explore-pane",
-                "In which run",
+                "Run to search",
                 (&panes, self.pane),
                 link.callback(Msg::Pane),
             )
         });
         let properties = list(
             "explore-rule",
-            "Which rule",
+            "Invariant to check",
             (&texts, self.property),
             link.callback(Msg::Property),
         );
@@ -156,7 +156,7 @@ impl Component for Explore {
         };
         let faults = el("fieldset")
             .class("kinds")
-            .child(el("legend").text("What may happen"))
+            .child(el("legend").text("Allowed faults"))
             .children(FaultKind::ALL.iter().map(fault));
         let search = el("section")
             .class("explore")
@@ -241,7 +241,8 @@ impl Explore {
             .read(|session| session.undisturbed(self.pane))
             != request.run
         {
-            self.state = State::Failed("The run was changed meanwhile. Search again.".to_owned());
+            self.state =
+                State::Failed("The run changed during the search. Search again.".to_owned());
             return;
         }
         let faults = request.faults.unwrap_or_default();
@@ -257,9 +258,9 @@ impl Explore {
             ..
         } = &self.explored;
         let tried = match states {
-            0 => format!("{} runs tried", grouped(*runs)),
+            0 => format!("Checked {} runs", grouped(*runs)),
             _ => format!(
-                "{} runs and {} states tried",
+                "Checked {} runs and {} states",
                 grouped(*runs),
                 grouped(*states)
             ),
@@ -274,7 +275,7 @@ impl Explore {
         };
         let bar = since_ms.map(|since_ms| {
             el("progress")
-                .set("aria-label", "Time searched")
+                .set("aria-label", "Search time")
                 .set("max", SEARCH_S.to_string())
                 .set(
                     "value",
@@ -282,19 +283,24 @@ impl Explore {
                 )
         });
         let said = match (&self.state, found) {
-            (State::Idle, _) => "Thousands of runs, each with other faults.".to_owned(),
+            (State::Idle, _) => {
+                "Tries thousands of fault schedules to find one that violates the invariant."
+                    .to_owned()
+            }
             (State::Searching(..), None) => tried,
-            (State::Searching(..), Some(_)) => "Broken. Now with fewer faults\u{2026}".to_owned(),
+            (State::Searching(..), Some(_)) => {
+                "Found a counterexample. Shrinking it\u{2026}".to_owned()
+            }
             (State::Failed(why), _) => why.clone(),
-            (State::Over, None) => format!("{tried}: none breaks it."),
+            (State::Over, None) => format!("{tried} and found no counterexample."),
             (State::Over, Some(found)) => {
                 let faults = match found.commands.len() {
-                    0 => "It breaks without any fault".to_owned(),
-                    1 => "One fault breaks it".to_owned(),
-                    count => format!("{count} faults break it"),
+                    0 => "The invariant is violated without any faults".to_owned(),
+                    1 => "One fault violates the invariant".to_owned(),
+                    count => format!("{count} faults violate the invariant"),
                 };
                 format!(
-                    "{faults}, at {}: see the timeline. {tried}.",
+                    "{faults} at {}: see the timeline. {tried}.",
                     clock::short(found.at)
                 )
             }

@@ -61,13 +61,13 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
     let name = &node.name;
     let if_in = |allowed: &[NodeStatus]| match node.status {
         status if allowed.contains(&status) => Ok(()),
-        NodeStatus::Up => Err("It is up already."),
-        NodeStatus::Down => Err("It is down."),
-        NodeStatus::Paused => Err("It is paused already."),
+        NodeStatus::Up => Err("The node is already up."),
+        NodeStatus::Down => Err("The node is down."),
+        NodeStatus::Paused => Err("The node is already paused."),
     };
     let (up, down, paused) = (NodeStatus::Up, NodeStatus::Down, NodeStatus::Paused);
     let resume = match node.status {
-        NodeStatus::Up => Err("It is not paused."),
+        NodeStatus::Up => Err("The node is not paused."),
         _ => if_in(&[paused]),
     };
     [
@@ -84,7 +84,7 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
             format!("restart {name}"),
         ),
         Fault::new(
-            "Restart empty",
+            "Wipe and restart",
             "",
             Ok(()),
             format!("restart {name} --empty"),
@@ -113,10 +113,11 @@ pub fn delay(message: &MessageReport) -> Fault {
 pub fn flies(message: &MessageReport) -> Result<(), &'static str> {
     match message.end {
         None => Ok(()),
-        Some(MessageEnd::Delivered { .. }) => {
-            Err("It has arrived already: step back first, or drag its arrow under Look inside.")
-        }
-        Some(MessageEnd::Lost { .. }) => Err("It is lost already."),
+        Some(MessageEnd::Delivered { .. }) => Err(
+            "The message has already arrived. Step back first, or drag its arrow in Look \
+                 inside.",
+        ),
+        Some(MessageEnd::Lost { .. }) => Err("The message is already lost."),
     }
 }
 
@@ -151,7 +152,7 @@ fn command(workspace: &Workspace, press: Press) -> Result<String, String> {
                 Press::Restart => restart,
                 Press::Hold if node.status == NodeStatus::Paused => resume,
                 Press::Hold => pause,
-                _ => return Err("A message can be duplicated, a machine cannot.".to_owned()),
+                _ => return Err("Only messages can be duplicated, not nodes.".to_owned()),
             }
         }
         Some(Seen::Message(message)) => {
@@ -160,7 +161,7 @@ fn command(workspace: &Workspace, press: Press) -> Result<String, String> {
                 Press::Break => drop,
                 Press::Copy => copy,
                 Press::Hold => delay(&message),
-                _ => return Err("A machine can be started, a message cannot.".to_owned()),
+                _ => return Err("Only nodes can be restarted, not messages.".to_owned()),
             }
         }
         None => return Err("Select a node or a message on the stage first.".to_owned()),

@@ -72,25 +72,25 @@ fn selected(workspace: &Workspace, title: String, aside: String) -> El {
 
 fn node(workspace: &Workspace, report: &NodeReport) -> El {
     let status = match report.status {
-        NodeStatus::Up => "runs",
+        NodeStatus::Up => "is up",
         NodeStatus::Down => "is down",
         NodeStatus::Paused => "is paused",
     };
     let speed = match report.slowness {
         1.0 => String::new(),
-        factor => format!(", takes {factor} times as long"),
+        factor => format!(", slowdown ×{factor}"),
     };
     let (now, line) = workspace.player.read(|session| {
         let lab = session.lab(workspace.selected.pane);
         (session.now(), lab.line_of(&report.name))
     });
     let made = line.map_or_else(String::new, |line| {
-        format!("; line {line} of your program made it")
+        format!("; created by line {line} of your program")
     });
     let faults = to_node(report);
     let memory = match report.status {
-        NodeStatus::Down => "Its memory is gone with the crash.",
-        _ => "Nothing.",
+        NodeStatus::Down => "Its in-memory state was lost in the crash.",
+        _ => "Empty.",
     };
     selected(
         workspace,
@@ -101,21 +101,21 @@ fn node(workspace: &Workspace, report: &NodeReport) -> El {
     .child(slow(workspace, report))
     .children([
         facts("State", &report.state, memory),
-        facts("On its disk", &report.disk, "Nothing."),
+        facts("On disk", &report.disk, "Empty."),
         timers(&report.timers, now),
     ])
 }
 
 fn message(workspace: &Workspace, report: &MessageReport) -> El {
     let now = workspace.player.read(|session| session.now());
-    let copy = if report.copy { ", a copy" } else { "" };
+    let copy = if report.copy { ", duplicate" } else { "" };
     let way = format!("{} → {}{copy}", report.from, report.to);
     let time = |at: Time| clock::long(at.as_nanos());
     let arrives = report.arrives.map(time);
     let (label, end) = match (&report.end, arrives) {
         (Some(MessageEnd::Delivered { at }), _) => ("arrived", time(*at)),
         (Some(MessageEnd::Lost { at, why }), _) => ("lost", format!("{}: {why}", time(*at))),
-        (None, Some(at)) if report.arrives <= Some(now) => ("waits since", at),
+        (None, Some(at)) if report.arrives <= Some(now) => ("waiting since", at),
         (None, at) => ("arrives", at.unwrap_or_else(|| "never".to_owned())),
     };
     let times: [Field; 3] = [
@@ -127,8 +127,8 @@ fn message(workspace: &Workspace, report: &MessageReport) -> El {
         .child(buttons(workspace, &to_message(report)))
         .child(delay(workspace, report))
         .children([
-            facts("On its way", &times, ""),
-            facts("What it says", &report.fields, "Nothing more."),
+            facts("Delivery", &times, ""),
+            facts("Contents", &report.fields, "No payload."),
         ])
 }
 
@@ -146,9 +146,9 @@ fn mark(workspace: &Workspace, id: &str) -> El {
     };
     let now = workspace.player.read(|session| session.now());
     let what = match &command.refused {
-        Some(why) => format!("It did nothing: {why}."),
-        None if command.at > now => "It has not applied yet.".to_owned(),
-        None => "It was done.".to_owned(),
+        Some(why) => format!("This command had no effect: {why}."),
+        None if command.at > now => "This command has not run yet.".to_owned(),
+        None => "This command has run.".to_owned(),
     };
     let at = format!("at {}", clock::long(command.at.as_nanos()));
     selected(workspace, command.text, at).child(el("p").text(what))
@@ -179,7 +179,8 @@ fn gone(workspace: &Workspace) -> El {
         Selection::Message(id) => format!("Message {id}"),
         Selection::Mark(_) | Selection::None => "Not in this run".to_owned(),
     };
-    selected(workspace, title, String::new()).child(el("p").text("It is not there at this time."))
+    selected(workspace, title, String::new())
+        .child(el("p").text("It does not exist at this point in the run."))
 }
 
 fn buttons(workspace: &Workspace, faults: &[Fault]) -> El {
@@ -204,8 +205,8 @@ fn fault_button(workspace: &Workspace, fault: &Fault) -> El {
     });
     let title = match (&why, fault.key) {
         (Some(why), _) => why.clone(),
-        (None, "") => "Forgets its disk too".to_owned(),
-        (None, key) => format!("Key {key}"),
+        (None, "") => "Erase the node's disk, then restart it".to_owned(),
+        (None, key) => format!("Shortcut: {key}"),
     };
     el("button")
         .class("btn")
@@ -246,7 +247,7 @@ fn slow(workspace: &Workspace, report: &NodeReport) -> El {
         .children(FACTORS.iter().map(option));
     let label = el("label")
         .set("for", "slow-factor")
-        .text("Takes so many times as long");
+        .text("Slowdown factor");
     el("div").class("fault-field").child(label).child(list)
 }
 
@@ -264,7 +265,7 @@ fn delay(workspace: &Workspace, report: &MessageReport) -> El {
             text: format!("delay {id} {}ms", given(&form, "#delay-ms")),
         }
     });
-    let label = el("label").set("for", "delay-ms").text("Arrives later by");
+    let label = el("label").set("for", "delay-ms").text("Delay by");
     let field = number("delay-ms", "1", DELAY_MS_MAX, "1")
         .set("value", delay_ms(report).to_string())
         .flag("disabled", refused.is_some());
@@ -274,7 +275,7 @@ fn delay(workspace: &Workspace, report: &MessageReport) -> El {
         .set("data-fault", "Delay")
         .set(
             "title",
-            refused.unwrap_or("Key H: as long again as it takes"),
+            refused.unwrap_or("Shortcut: H doubles the message's latency"),
         )
         .set_some("aria-disabled", refused.map(|_| "true"))
         .text("Delay");
@@ -338,7 +339,7 @@ fn timers(timers: &[TimerReport], now: Time) -> El {
         [el("dt").text(name), el("dd").text(left)]
     };
     let body = match timers.is_empty() {
-        true => el("p").class("muted").text("None is set."),
+        true => el("p").class("muted").text("No timers are set."),
         false => el("dl")
             .class("facts")
             .children(timers.iter().flat_map(line)),

@@ -333,7 +333,7 @@ impl Content {
     fn go_to_cause(&mut self, ctx: &Context<Self>, id: u64) {
         let cause = self.entry(ctx, id).and_then(|entry| entry.cause);
         let Some(cause) = cause else {
-            let words = "Nothing in the log caused this.".to_owned();
+            let words = "This event has no cause in the log.".to_owned();
             ctx.props().workspace.intend(Intent::Say(words));
             return;
         };

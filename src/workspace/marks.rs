@@ -142,7 +142,7 @@ fn Marks(props: &Props) -> Html {
             { el("ul")
                 .class("marks")
                 .node(&handles.list)
-                .set("aria-label", "What you did, and what broke")
+                .set("aria-label", "Commands and violations")
                 .children(marks) }
             { el("div").class("stems").set("aria-hidden", "true").children(stems) }
             { for editor }
@@ -161,7 +161,7 @@ fn mark(handles: &Handles, one: &PlacedCommand, place: f64, room: f64) -> El {
     let name = mark_of(&handles.workspace.player, selected.pane, one.id);
     let chosen = open || name.is_some_and(|name| name == selected.what);
     let fate = match &one.refused {
-        Some(why) => format!(", did nothing: {why}"),
+        Some(why) => format!(", had no effect: {why}"),
         None => String::new(),
     };
     let only = handles
@@ -202,7 +202,7 @@ fn mark(handles: &Handles, one: &PlacedCommand, place: f64, room: f64) -> El {
 
 /// The way to the moment at which a rule was broken.
 fn broken_mark(handles: &Handles, at: u64, rule: &str, place: f64) -> El {
-    let name = format!("Not true from {} on: {rule}", clock::long(at));
+    let name = format!("Violated at {}: {rule}", clock::long(at));
     let go_there = handles
         .workspace
         .on_intent

@@ -27,9 +27,9 @@ pub fn network(workspace: &Workspace) -> Html {
         .class("btn")
         .set("type", "button")
         .on_click(workspace.on_intent.reform(|_| Intent::Cut(true)))
-        .text("Divide…");
+        .text("Partition…");
     let heal = workspace.on_intent.reform(move |_| match whole {
-        true => Intent::Refuse("Heal: the network is whole.".to_owned()),
+        true => Intent::Refuse("There is no partition to heal.".to_owned()),
         false => Intent::Place {
             at: None,
             text: "heal".to_owned(),
@@ -41,9 +41,9 @@ pub fn network(workspace: &Workspace) -> Html {
         .set(
             "title",
             if whole {
-                "The network is whole"
+                "There is no partition to heal"
             } else {
-                "Key J"
+                "Shortcut: J"
             },
         )
         .set_some("aria-disabled", whole.then_some("true"))
@@ -52,13 +52,18 @@ pub fn network(workspace: &Workspace) -> Html {
     let high = high.map(millis).unwrap_or_else(|| millis(low));
     el("div")
         .class("network")
-        .child(el("h3").text("The network"))
+        .child(el("h3").text("Network"))
         .child(el("div").class("fault-buttons").children([cut, heal]))
-        .child(share(workspace, "loss", "Loses", report.loss_percent))
+        .child(share(
+            workspace,
+            "loss",
+            "Message loss",
+            report.loss_percent,
+        ))
         .child(share(
             workspace,
             "duplication",
-            "Delivers twice",
+            "Duplication",
             report.duplicate_percent,
         ))
         .child(latency(workspace, &millis(low), &high))
@@ -105,10 +110,10 @@ fn latency(workspace: &Workspace, low: &str, high: &str) -> El {
         .class("fault-field")
         .on_submit(on_submit)
         .children([
-            el("label").set("for", "latency-min").text("Takes"),
-            field("latency-min", "Takes at least, in milliseconds", low),
+            el("label").set("for", "latency-min").text("Latency"),
+            field("latency-min", "Minimum latency in milliseconds", low),
             el("span").class("unit").text("to"),
-            field("latency-max", "Takes at most, in milliseconds", high),
+            field("latency-max", "Maximum latency in milliseconds", high),
             el("span").class("unit").text("ms"),
             set(),
         ])
@@ -141,16 +146,16 @@ pub fn Sides(props: &Props) -> Html {
         session.lab(pane).node_names()
     });
     let on_close = workspace.on_intent.reform(|_| Intent::Cut(false));
-    let words = "Draw a line across the stage, or choose who is on one side.";
+    let words = "Draw a line across the stage, or select the nodes on one side.";
     let sides = section(
         workspace,
-        "Divide the network".to_owned(),
+        "Partition the network".to_owned(),
         String::new(),
         on_close,
     )
     .child(el("p").text(words));
     if names.len() > BOXES_MAX {
-        let words = "There are too many nodes for a box each: draw the line.";
+        let words = "There are too many nodes to list, so draw a line instead.";
         return sides.child(el("p").class("muted").text(words)).into();
     }
     let one = |(index, name): (usize, &Label)| {
@@ -172,7 +177,7 @@ pub fn Sides(props: &Props) -> Html {
     };
     let boxes = el("fieldset")
         .class("sides")
-        .child(el("legend").text("On one side"))
+        .child(el("legend").text("Nodes on one side"))
         .children(names.iter().enumerate().map(one));
     let command = partition_command(&names, |index| chosen.contains(&index));
     let ready = command.is_ok();
@@ -185,7 +190,7 @@ pub fn Sides(props: &Props) -> Html {
             });
             on_intent.emit(Intent::Cut(false));
         }
-        Err(why) => on_intent.emit(Intent::Refuse(format!("Divide: {why}"))),
+        Err(why) => on_intent.emit(Intent::Refuse(format!("Cannot partition: {why}"))),
     });
     let cut = el("button")
         .class("btn primary")
@@ -193,7 +198,7 @@ pub fn Sides(props: &Props) -> Html {
         .set("type", "button")
         .set_some("aria-disabled", (!ready).then_some("true"))
         .on_click(on_cut)
-        .text("Divide here");
+        .text("Partition");
     sides
         .child(boxes)
         .child(el("div").class("fault-buttons").child(cut))

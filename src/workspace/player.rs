@@ -377,7 +377,7 @@ impl Player {
     pub fn focus_on_step(&self, is_narrated: bool) {
         let mut focus = self.read(Session::focus);
         focus.marks.retain(|_| is_narrated);
-        focus.hint = "Click a node or a message. Drag across links to cut them.";
+        focus.hint = "Click a node or message. Drag to partition the network.";
         if self.0.borrow().focus != focus {
             self.0.borrow_mut().focus = focus;
             self.repaint();

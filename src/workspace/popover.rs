@@ -141,7 +141,7 @@ fn isolate(workspace: &Workspace, node: &NodeReport) -> Fault {
         (lab.node_names(), lab.network().parts)
     });
     if parts.iter().any(|part| *part == [node.name.clone()]) {
-        return Fault::new("Heal the network", "J", Ok(()), "heal".to_owned());
+        return Fault::new("Heal the partition", "J", Ok(()), "heal".to_owned());
     }
     let command = if parts.is_empty() {
         partition_command(&names, |index| names[index] == node.name).map_err(|why| why.0)

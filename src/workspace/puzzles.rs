@@ -97,13 +97,13 @@ pub fn show(
         let rule = rules.iter().find(|rule| rule.name == puzzle.property);
         let kinds: Vec<_> = puzzle.faults.iter().map(|kind| kind.text()).collect();
         let allowed = format!(
-            "Make this untrue. Allowed: {}. Par, the fewest that the search needed: {}.",
+            "Violate this invariant. Allowed faults: {}. Par (the search's best): {}.",
             kinds.join(", "),
             faults(puzzle.par())
         );
         let attempt = workspace.player.read(|session| puzzle.attempt(session));
         let cut = (attempt.is_some() && puzzle.faults.contains(&FaultKind::Partition)).then(|| {
-            button_of("btn", "Cut a cable\u{2026}")
+            button_of("btn", "Partition\u{2026}")
                 .on_click(workspace.on_intent.reform(|_| Intent::Cut(true)))
         });
         let status = attempt.map(|attempt| {
@@ -121,7 +121,7 @@ pub fn show(
             let link = link.text(faults(best.fault_count()));
             Some(el("span").text("Your best: ").child(link))
         });
-        let begin = button_of("btn", "Begin").on_click(on_begin.reform(move |_| index));
+        let begin = button_of("btn", "Start").on_click(on_begin.reform(move |_| index));
         el("li")
             .set("data-puzzle", puzzle.property.clone())
             .child(
@@ -161,9 +161,11 @@ fn words(attempt: &Attempt, tried: &Tried) -> String {
         Attempt {
             refused: Some(text),
             ..
-        } => format!("Not allowed here: {text}. Take it off."),
+        } => format!(
+            "This puzzle does not allow \u{201c}{text}\u{201d}. Remove it from the timeline."
+        ),
         Attempt { broken: None, .. } => {
-            format!("{count}, and it holds so far. Add a fault, or play on.")
+            format!("The invariant still holds with {count}. Add a fault, or keep playing.")
         }
         Attempt {
             broken: Some(at),
@@ -172,12 +174,12 @@ fn words(attempt: &Attempt, tried: &Tried) -> String {
         } => {
             let at = clock::short(at.as_nanos());
             let verdict = match faults.cmp(&tried.puzzle.par()) {
-                _ if !tried.begun => "press Begin to try it yourself.",
-                std::cmp::Ordering::Less => "fewer than any search has needed!",
-                std::cmp::Ordering::Equal => "as few as the search needed!",
+                _ if !tried.begun => "press Start to try it yourself.",
+                std::cmp::Ordering::Less => "you beat the search!",
+                std::cmp::Ordering::Equal => "you matched the search!",
                 std::cmp::Ordering::Greater => "it can be done with fewer.",
             };
-            format!("Broken at {at} with {count}: {verdict}")
+            format!("Violated at {at} with {count}: {verdict}")
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::app::el::{El, el};
 pub fn rule(report: &PropertyReport, on_intent: &Callback<Intent>) -> El {
     let (sign, words, class, at) = match report.state {
         PropertyState::Open if report.kind == "always" => ("✓", "holds so far: ", "open", None),
-        PropertyState::Open => ("…", "so far: ", "open", None),
+        PropertyState::Open => ("…", "not yet: ", "open", None),
         PropertyState::Held { at } => ("✓", "held: ", "held", Some(at)),
         PropertyState::Violated { at } => ("✕", "violated: ", "violated", Some(at)),
     };
@@ -22,7 +22,7 @@ pub fn rule(report: &PropertyReport, on_intent: &Callback<Intent>) -> El {
         el("button")
             .class("moment")
             .set("type", "button")
-            .set("title", format!("Go to {time}, where it came about"))
+            .set("title", format!("Go to {time}, when this happened"))
             .on_click(on_intent.reform(move |_| Intent::Seek(nanos)))
             .text(time)
     });

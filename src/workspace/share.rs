@@ -79,28 +79,28 @@ enum Kind {
 /// Kinds of files, by what they hold: what that is, what it is for, and the files.
 const FILES: [(&str, &str, &[Kind]); 5] = [
     (
-        "Picture",
-        "This moment, for a slide or a paper.",
+        "Image",
+        "The stage as it is now, for a slide or a paper.",
         &[Kind::ClusterSvg, Kind::Svg, Kind::Png],
     ),
     (
-        "Figures",
-        "Everything measured, at this moment.",
+        "Metrics",
+        "The current value of every metric.",
         &[Kind::CsvNow, Kind::Json],
     ),
     (
         "Over time",
-        "Everything measured, from the start to this moment.",
+        "Every metric, from the start of the run until now.",
         &[Kind::CsvOverTime],
     ),
     (
         "Events",
-        "Every message and fault up to this moment. ShiViz, a web page, draws its log.",
+        "Every message and fault so far. ShiViz is an online tool that visualises such logs.",
         &[Kind::JsonLines, Kind::ShiViz],
     ),
     (
-        "The run",
-        "Small, and opens again: here, or by faultline replay.",
+        "Run",
+        "A small file that you can reopen here or with faultline replay.",
         &[Kind::RunFile],
     ),
 ];
@@ -113,7 +113,7 @@ impl Kind {
             Self::Png => "Results, PNG",
             Self::CsvNow | Self::CsvOverTime => "CSV",
             Self::Json => "JSON",
-            Self::JsonLines => "JSON lines",
+            Self::JsonLines => "JSON Lines",
             Self::ShiViz => "ShiViz log",
             Self::RunFile => "Run file",
         }
@@ -335,12 +335,12 @@ impl Component for Share {
             .class("muted")
             .text("Fingerprint ")
             .child(fingerprint)
-            .text(": equal wherever the run is replayed.");
+            .text(": identical wherever the run is replayed.");
         let link = match address(false) {
             Ok(address) => self.link(ctx, address),
             Err(why) => vec![
                 el("p").class("fault").set("role", "alert").text(why),
-                el("p").text("The run file below holds it all the same."),
+                el("p").text("You can still save it as a run file below."),
             ],
         };
         let frame = address(true).ok().map(|address| self.frame(ctx, &address));
@@ -384,7 +384,7 @@ impl Share {
             .id("story-tells")
             .checked(tells);
         let tick = tick.on_change(ctx.link().callback(move |_| Msg::Tell(!tells)));
-        let words = format!("Link and frame tell my story, \u{201c}{title}\u{201d}");
+        let words = format!("Link to and embed my story, \u{201c}{title}\u{201d}");
         Some(el("label").class("tick").child(tick).text(words))
     }
 
@@ -393,14 +393,14 @@ impl Share {
             Copied::NotYet => "",
             Copied::Yes(what) => what,
             Copied::ByHand => {
-                "This browser does not let the page copy. It is selected: press Ctrl+C or ⌘C."
+                "Your browser blocked copying. The text is selected, so press Ctrl+C or ⌘C."
             }
         };
         let chars = address.chars().count();
         let long = (chars > SHORT_CHARS).then(|| {
             el("p").class("muted").text(format!(
-                "The link has {chars} characters, and some programs cut long links. If it does \
-                 not arrive whole, send the run file."
+                "This link is {chars} characters long, and some apps truncate long links. If \
+                 that happens, send the run file instead."
             ))
         });
         let field = el("input")
@@ -414,15 +414,15 @@ impl Share {
             .id("copy")
             .set("type", "button")
             .on_click(ctx.link().callback(|_| Msg::Copy(LINK)))
-            .text("Copy the link");
+            .text("Copy link");
         let words = el("p").text(match self.told() {
             Some(_) => {
-                "This link is your story, with every step and its run. Whoever opens it \
-                 begins at your first step."
+                "This link contains your whole story. Anyone who opens it starts at your first \
+                 step."
             }
             None => {
-                "This link is the run: lesson, parameters, seed, what you did, and this moment. \
-                 Whoever opens it sees what you see."
+                "This link contains the whole run: the lesson, parameters, seed, your changes \
+                 and the current time. Anyone who opens it sees exactly what you see."
             }
         });
         let row = el("p").class("row link-row").child(field).child(button);
@@ -448,18 +448,20 @@ impl Share {
             .class("field")
             .id(FRAME)
             .flag("readonly", true)
-            .set("aria-label", "HTML of the frame")
+            .set("aria-label", "Embed code")
             .value(code);
         let button = el("button")
             .class("btn")
             .id("copy-frame")
             .set("type", "button")
             .on_click(ctx.link().callback(|_| Msg::Copy(FRAME)))
-            .text("Copy the HTML");
-        part("In a page of yours", "frame-title")
-            .child(el("p").class("muted").text(
-                "The stage with its time, live, in a frame. Paste this into the page's HTML.",
-            ))
+            .text("Copy HTML");
+        part("Embed in a web page", "frame-title")
+            .child(
+                el("p").class("muted").text(
+                    "Paste this into your page's HTML to embed the live stage and its timeline.",
+                ),
+            )
             .child(el("p").class("row link-row").child(field).child(button))
     }
 
@@ -514,7 +516,7 @@ impl Share {
                 .children(titles.iter().enumerate().map(option));
             let label = el("label")
                 .set("for", "save-pane")
-                .text("Pictures and events of");
+                .text("Images and events from");
             el("p").class("row").child(label).child(list)
         };
         (titles.len() > 1).then(list)
@@ -540,7 +542,7 @@ impl Share {
         let said = el("p").id("saved").set("role", "status");
         if let Some(job) = &*self.job.borrow() {
             let bar = el("progress")
-                .set("aria-label", "Written")
+                .set("aria-label", "Export progress")
                 .set("max", "1")
                 .set("value", format!("{:.3}", job.share));
             let cancel = el("button")
@@ -573,7 +575,7 @@ impl Share {
             .on_change(on_pick);
         let label = el("label")
             .set("for", "open-run")
-            .text("A run file that somebody saved; or drop it anywhere on the page.");
+            .text("Choose a saved run file, or drop one anywhere on the page.");
         part("Open a run file", "open-title")
             .child(el("p").class("muted").child(label))
             .child(el("p").child(field))
@@ -608,7 +610,7 @@ impl Share {
                     let said = ctx.link().callback(Msg::Said);
                     return match picture::png(session, pane, workspace.theme, name, said) {
                         true => Ok(Some(String::new())),
-                        false => Err("This browser does not make pictures of this kind.".into()),
+                        false => Err("Your browser cannot create PNG images.".into()),
                     };
                 }
                 Kind::CsvNow => Format::Csv { every: None },
@@ -652,7 +654,7 @@ fn part(title: &'static str, id: &'static str) -> El {
 fn saved(done: bool, name: String) -> Result<String, String> {
     match done {
         true => Ok(format!("Saved as {name}.")),
-        false => Err("This browser does not let the page save a file.".to_owned()),
+        false => Err("Your browser blocked the download.".to_owned()),
     }
 }
 
@@ -670,7 +672,7 @@ fn copy(id: &'static str, done: Callback<Copied>) {
         let what = if id == LINK {
             "Copied."
         } else {
-            "Copied the HTML."
+            "HTML copied."
         };
         done.emit(if copied {
             Copied::Yes(what)

@@ -32,11 +32,11 @@ use edit::moment;
 use tools::Tool;
 
 /// How the keys work, for those who do not see the buttons.
-const KEYS: &str = "Left and right go from message to message, up and down from node to node. \
-                    Shift with left or right moves what is selected in time, Delete loses a \
-                    message or removes a command, C copies a message. Enter goes to its moment. \
-                    Plus and minus zoom, Page Up and Page Down move the window, W shows the \
-                    whole run, F follows time.";
+const KEYS: &str = "The left and right arrows move between messages, and the up and down arrows \
+     between nodes. Shift with left or right moves the selection earlier or later. Delete drops \
+     a message or removes a command, and C duplicates a message. Enter moves the timeline to the \
+     selection. Plus and minus zoom, Page Up and Page Down scroll, W shows the whole run, and F \
+     follows the current time.";
 
 /// What *Look inside* shows.
 pub fn content(workspace: &Workspace) -> Html {
@@ -236,7 +236,7 @@ impl Content {
             .child(tools::editing(diagram, self.asks, ctx))
             .child_some(panes(
                 &diagram.player,
-                "The diagram is of",
+                "Run shown in the diagram",
                 diagram.pane,
                 ctx.link().callback(|pane| Msg::Tool(Tool::Pane(pane))),
             ))

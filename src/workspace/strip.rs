@@ -52,7 +52,7 @@ pub fn player(props: &Time) -> El {
     };
     let (face, name) = match props.playing {
         true => (Icon::Pause, "Pause"),
-        false if props.at_end => (Icon::Play, "Play again from the start"),
+        false if props.at_end => (Icon::Play, "Replay from the start"),
         false => (Icon::Play, "Play"),
     };
     let play = button("press-play", face, name)
@@ -95,8 +95,8 @@ pub fn player(props: &Time) -> El {
         .set("role", "textbox")
         .set("contenteditable", "true")
         .set("spellcheck", "false")
-        .set("aria-label", "Time: type another to go there")
-        .set("title", "Type a time to go there")
+        .set("aria-label", "Current time. Type a time to jump to it")
+        .set("title", "Type a time to jump to it")
         .on_key_down(typed(&props.on_typed))
         .on_blur(props.on_left.reform(|_| ()));
     let more = props.at_end.then(|| {
@@ -104,25 +104,25 @@ pub fn player(props: &Time) -> El {
             .class("btn quiet")
             .id("press-extend")
             .set("type", "button")
-            .set("title", "A longer timeline")
+            .set("title", "Extend the timeline")
             .on_click(props.on_press.reform(|_| Press::Extend))
-            .text("more time")
+            .text("Extend")
     });
     let slow_motion = el("button")
         .set("type", "button")
         .text("Slow-mo")
         .class_if("btn quiet slow-motion", props.slow_motion.1, "now")
         .id("slow-motion")
-        .set("title", "Slow down while a quick message is in flight")
+        .set("title", "Slow down while a fast message is in flight")
         .state("aria-pressed", props.slow_motion.0)
         .on_click(props.on_press.reform(|_| Press::SlowMotion));
     el("section")
         .class("player")
-        .set("aria-label", "Time")
+        .set("aria-label", "Playback")
         .child(press(
             "press-back",
             Icon::Back,
-            "One step back",
+            "Back one event",
             Press::Back,
             props.at_start,
         ))
@@ -130,7 +130,7 @@ pub fn player(props: &Time) -> El {
         .child(press(
             "press-forward",
             Icon::Forward,
-            "One step forward",
+            "Forward one event",
             Press::Forward,
             props.at_end,
         ))
@@ -195,6 +195,6 @@ pub fn doors(open: Option<Door>, code: Option<&'static str>, on_door: &Callback<
     let code = code.map(|about| (Door::Code, "door-code", "Code it", about));
     el("nav")
         .class("doors")
-        .set("aria-label", "What you can do")
+        .set("aria-label", "Panels")
         .children(all.into_iter().chain(code).chain([typed]).map(door))
 }

@@ -23,7 +23,7 @@ const COMPARISONS: [(Comparison, &str); 6] = [
 const STATES: [(&str, &str); 3] = [
     ("violated", "is violated"),
     ("held", "has held"),
-    ("open", "is open"),
+    ("open", "is undecided"),
 ];
 
 /// The form.
@@ -64,7 +64,8 @@ fn Until(props: &Props) -> Html {
             .map(|index| title(session, index).to_string())
             .collect::<Vec<_>>()
     });
-    let pane_list = (panes.len() > 1).then(|| list("until-pane", "In", &panes, *pane, &pane));
+    let pane_list =
+        (panes.len() > 1).then(|| list("until-pane", "Run to check", &panes, *pane, &pane));
     let texts: Vec<String> = choices.iter().map(|(_, text)| text.clone()).collect();
     let what_list = list("until-what", "Run until", &texts, *what, &what);
     let compare: Vec<&str> = match is_property {
@@ -148,7 +149,7 @@ fn Until(props: &Props) -> Html {
         .read(|session| (session.now().as_nanos(), session.end().as_nanos()));
     let progress = hunting.then(|| {
         el("p").class("figures").text(format!(
-            "Looking: {} of {}",
+            "Searching: {} of {}",
             clock::long(at),
             clock::short(end)
         ))

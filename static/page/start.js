@@ -31,8 +31,8 @@ function fail(reason) {
   if (!progress) return; // The page is up; its own error page takes over.
   progress.setAttribute("role", "alert");
   progress.textContent =
-    `The lab could not start: ${reason}. Reload to try again; ` +
-    "it needs a browser of the last two or three years.";
+    `The lab could not start: ${reason}. Reload to try again. ` +
+    "Faultline needs a browser from the last two or three years.";
 }
 
 window.addEventListener("unloaded", () => beginAgain().catch(() => {})); // Then it says so itself.

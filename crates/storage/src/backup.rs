@@ -110,13 +110,14 @@ impl Backup {
         })?;
         if head.product != "Faultline progress" {
             return Err(bad(&format!(
-                "its product is {:?}. Run files open under Share in a lesson",
+                "its product field is {:?}. Open run files under Share in a lesson",
                 head.product
             )));
         }
         if head.version > VERSION {
             return Err(BackupError(format!(
-                "This backup has version {}, from a newer Faultline. Reload the page to update it.",
+                "This backup (version {}) was made by a newer Faultline. Reload the page to \
+                 update.",
                 head.version
             )));
         }

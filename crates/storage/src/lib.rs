@@ -34,5 +34,5 @@ pub trait Store {
 
 /// The store refused a write.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("this browser's storage is full or switched off")]
+#[error("this browser's storage is full or disabled")]
 pub struct Full;

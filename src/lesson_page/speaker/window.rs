@@ -19,7 +19,7 @@ use crate::workspace::clock;
 use crate::workspace::door::{Door, Tab};
 use crate::workspace::keys::{self, Mode, Press};
 
-const TITLE: &str = "Speaker's window";
+const TITLE: &str = "Speaker view";
 /// Between two questions to the lesson; after so many without an answer it is gone.
 const ASK_EVERY_MS: u32 = 500;
 const UNANSWERED_MAX: u32 = 10;
@@ -113,7 +113,8 @@ impl Component for Speaker {
             let words = match projected() {
                 Some(_) => "Waiting for a lesson in the other window.",
                 None => {
-                    "This window belongs to no lesson. Open one, and choose More, Speaker's window."
+                    "This window is not connected to a lesson. Open one and choose Speaker view \
+                     from the More menu."
                 }
             };
             return main
@@ -125,7 +126,7 @@ impl Component for Speaker {
         let on_press = ctx.link().callback(Msg::Press);
         let keys = self.shows_keys.then(|| {
             let (content, on_close) = (Html::from(text::keys()), on_press.reform(|()| Press::Help));
-            html! { <Dialog id="help-dialog" title="Keys" {content} {on_close} /> }
+            html! { <Dialog id="help-dialog" title="Keyboard shortcuts" {content} {on_close} /> }
         });
         // After a click, Enter leads on rather than pressing the same button again.
         let let_go = Callback::from(|event: MouseEvent| {
@@ -162,10 +163,10 @@ impl Speaker {
                 .text(format!("Step {} of {count}", index + 1)),
             spent,
             el("span").text(format!(
-                "of {} min. It is {hours:02}:{minutes:02}.",
+                "of {} min. Time now: {hours:02}:{minutes:02}",
                 cue.minutes
             )),
-            button_of("btn", "Reset the clock").on_click(reset),
+            button_of("btn", "Reset timer").on_click(reset),
         ])
     }
 }
@@ -178,15 +179,13 @@ fn column(name: &'static str) -> El {
 /// What the room sees.
 fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
     let hint = match &cue.vote {
-        Some((_, None)) => "The keys 1 to 4 count a hand; with Shift they take one back.",
-        _ if cue.is_full_screen => {
-            "To draw, hold the pointer down on the stage of the other window."
-        }
-        _ => "Move the other window to the projector, and press F in it for the full screen.",
+        Some((_, None)) => "Press 1 to 4 to add a vote, or hold Shift to remove one.",
+        _ if cue.is_full_screen => "To draw, drag on the stage in the other window.",
+        _ => "Move the other window to the projector, then press F in it to go full screen.",
     };
-    column("What the room sees")
+    column("Audience view")
         .child(el("h2").text(format!(
-            "The room sees, at {} of the run",
+            "Audience view, {} into the run",
             clock::seconds(cue.time_ns)
         )))
         .child(el("h3").id("event").text(cue.now.event.clone()))
@@ -233,12 +232,12 @@ fn notes(cue: &Cue) -> El {
     };
     let options = &cue.now.options;
     let answer = options.get(cue.now.answer).map(|right| {
-        part("answer", "The answer")
+        part("answer", "Answer")
             .child(el("h3").text(right.clone()))
             .child(
                 el("p")
                     .class("muted")
-                    .text(format!("Of: {}", options.join(" \u{b7} "))),
+                    .text(format!("Options: {}", options.join(" \u{b7} "))),
             )
     });
     let next = match &cue.next {
@@ -251,7 +250,7 @@ fn notes(cue: &Cue) -> El {
             ),
         None => part("next", "Next").child(el("p").text("This is the last step.")),
     };
-    column("For you alone")
+    column("Speaker notes")
         .child_some(answer)
         .child(next)
         .child_some(prose("notes", "Notes on this step", &cue.now.notes))
@@ -265,7 +264,7 @@ fn buttons(cue: &Cue, on_press: &Callback<Press>) -> El {
     let tabs = [
         ("Diagram (G)", Tab::Messages),
         ("Charts (V)", Tab::Charts),
-        ("Figures (M)", Tab::Figures),
+        ("Metrics (M)", Tab::Figures),
     ];
     let tabs = tabs.map(|(words, tab)| {
         let door = Door::Inside(tab);
@@ -285,8 +284,8 @@ fn buttons(cue: &Cue, on_press: &Callback<Press>) -> El {
                 .map(|(words, press)| button("btn", words, *press).id("offer")),
         )
         .child(el("span").class("space"))
-        .child(button("btn", "Play, pause (K)", Press::Play))
+        .child(button("btn", "Play/pause (K)", Press::Play))
         .child(button("btn", "Cluster or results (U)", Press::View))
         .children(tabs)
-        .child(button("btn", "All keys", Press::Help))
+        .child(button("btn", "Shortcuts", Press::Help))
 }

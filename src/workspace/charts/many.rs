@@ -138,15 +138,16 @@ impl Component for Many {
         let changed =
             work.state != State::Idle && workspace.player.read(|session| !work.is_of(session));
         let stale = changed.then(|| {
-            let words = "The run has changed since. Run again to see what it does now.";
+            let words =
+                "The run has changed, so these results are out of date. Run again to update them.";
             el("p").class("many-note").text(words)
         });
         let results = ctx.props().metric.filter(|_| !outcomes.is_empty());
         let results = results.map(|spec| results_of(workspace, &work, spec, outcomes));
         let hint = (work.state == State::Idle).then(|| {
             el("p").class("many-note").text(
-                "One run is one roll of the dice. Run the same thing with the seeds 1, 2, 3 and \
-                 so on, to the end of the timeline, and see how much is luck.",
+                "A single run may be lucky or unlucky. Repeat it to the end of the timeline with \
+                 random seeds 1, 2, 3 and so on, to see how much the results vary.",
             )
         });
         el("div")
@@ -175,7 +176,7 @@ impl Many {
         let list = el("select")
             .class("select")
             .id("many-runs")
-            .set("aria-label", "How many runs")
+            .set("aria-label", "Number of runs")
             .on_change(on_pick)
             .children(RUNS.iter().map(option));
         let runs = work.state == State::Running;
@@ -193,7 +194,7 @@ impl Many {
         let done = work.outcomes().len();
         let bar = runs.then(|| {
             el("progress")
-                .set("aria-label", "Runs done")
+                .set("aria-label", "Runs completed")
                 .set("max", work.runs.to_string())
                 .set("value", done.to_string())
         });
@@ -201,7 +202,10 @@ impl Many {
             State::Idle => String::new(),
             State::Running => format!("{done} of {}", work.runs),
             State::Stopped => format!("Stopped after {done} of {} runs.", work.runs),
-            State::Done => format!("{done} runs, seeds 1 to {done}, each to {}.", work.until),
+            State::Done => format!(
+                "{done} runs with seeds 1 to {done}, each lasting {}.",
+                work.until
+            ),
             State::Failed(why) => format!("Stopped after {done} of {} runs: {why}", work.runs),
         };
         // Each run that is through would be too much to listen to.
@@ -358,7 +362,7 @@ fn results_of(
                 let chart = Histogram::of(&values, metric.whole)
                     .map(|histogram| chart(&histogram, &metric.summary, spec));
                 if let Some(chart) = chart {
-                    let label = format!("How many runs came to what: {name}");
+                    let label = format!("Histogram across runs: {name}");
                     pictures.push(html! {
                         <Drawn chart={Rc::new(chart)} theme={workspace.theme} {label} title={name} />
                     });
@@ -378,7 +382,7 @@ fn results_of(
         .class("many-figures")
         .set("tabindex", "0")
         .set("role", "region")
-        .set("aria-label", "Figures of all runs")
+        .set("aria-label", "Statistics across all runs")
         .child(table);
     el("div")
         .class("many-results")
@@ -392,7 +396,7 @@ const PICTURES: usize = 4;
 fn row(work: &Work, name: &str, metric: &str, summary: &Summary) -> El {
     let plain = |value: f64| el("td").text(short(value));
     let seed = |value: f64, seed: u64| {
-        let words = format!("{} runs with seed {seed}", short(value));
+        let words = format!("Open the run with seed {seed}, which gave {}", short(value));
         let cell = el("td").text(short(value)).text(" ");
         match work.address(seed) {
             Some(address) => cell.child(

@@ -123,7 +123,7 @@ impl Component for Plot {
         let on_point = |event: PointerEvent| Msg::Point(event.offset_x().into());
         let read = self.read.map(|index| index.min(last));
         let more = (data.left_out > 0).then(|| {
-            let words = format!("{} more lines are in the file.", data.left_out);
+            let words = format!("Plus {} more in the CSV file.", data.left_out);
             el("p").class("plot-more").text(words)
         });
         el("div")

@@ -60,7 +60,7 @@ pub fn show(
     let rows: Vec<_> = designs.0.iter().enumerate().rev().map(row).collect();
     let luck = luck.and_then(|tally| spans(info, tally));
     (!rows.is_empty() || luck.is_some()).then(|| {
-        let caption = el("caption").text("Your last designs");
+        let caption = el("caption").text("Your recent designs");
         el("table")
             .class("designs")
             .id("code-designs")

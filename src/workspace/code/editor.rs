@@ -16,8 +16,8 @@ use crate::content::Unloaded;
 
 /// Its name for a screen reader, and what its keys do.
 pub const LABEL: &str = "Your program, in Python syntax";
-const KEYS: &str = "Escape, then Tab, leaves the editor. Ctrl and Enter run the program. F8 goes to \
-                    what is wrong.";
+const KEYS: &str = "Press Escape and then Tab to leave the editor, Ctrl+Enter to run the \
+     program, or F8 to go to the error.";
 
 #[wasm_bindgen]
 extern "C" {

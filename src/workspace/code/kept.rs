@@ -143,6 +143,6 @@ pub fn choices(lesson: LessonRef, now: &str) -> Vec<(String, String)> {
     let examples = examples.map(|example| (example.label.clone(), example.code.clone()));
     let own = Some(written(lesson)).filter(|code| !code.is_empty() && code != now);
     examples
-        .chain(own.map(|code| ("What you wrote".to_owned(), code)))
+        .chain(own.map(|code| ("Your latest code".to_owned(), code)))
         .collect()
 }

@@ -104,7 +104,10 @@ impl Ranks {
         let Some(ranking) = &self.ranking else {
             return is_asked(player).then(|| {
                 button("code-rank", tell, || Msg::Rank)
-                    .set("title", "Run the others on the same requests, and compare")
+                    .set(
+                        "title",
+                        "Compare your program with the built-in algorithms on the same requests",
+                    )
                     .text("Rank")
             });
         };
@@ -118,15 +121,15 @@ impl Ranks {
             None => ranking.ranked().to_vec(),
         };
         let title = match (self.through, over_seeds) {
-            (_, Some((_, tally))) => tally.said(&format!("{what}, the lowest first: the mean")),
-            (true, None) => format!("{what}: the lowest first."),
-            (false, None) => "Running the others\u{2026}".to_owned(),
+            (_, Some((_, tally))) => tally.said(&format!("{what}, lowest first, averaged")),
+            (true, None) => format!("{what}, lowest first."),
+            (false, None) => "Running the other algorithms\u{2026}".to_owned(),
         };
         let more = (self.through && over_seeds.is_none()).then(|| {
             button("code-rank-seeds", tell, || Msg::RankSeeds)
                 .set(
                     "title",
-                    "One run may be luck: run all of them with other seeds, too",
+                    "A single run may be lucky, so repeat the ranking with different seeds",
                 )
                 .text(format!("Rank over {SEEDS} seeds"))
         });

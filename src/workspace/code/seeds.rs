@@ -77,7 +77,7 @@ impl Tally {
         match (&self.runs, &self.failed) {
             (Some(_), _) => format!("Running {SEEDS} times\u{2026}"),
             (None, Some(why)) => format!("Stopped after {done} of {SEEDS} runs: {why}"),
-            (None, None) => format!("{figures} of {done} runs."),
+            (None, None) => format!("{figures} over {done} runs."),
         }
     }
 }

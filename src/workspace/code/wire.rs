@@ -19,14 +19,15 @@ pub fn lost() -> &'static str {
     }
 }
 
-const LOST: &str = "The engine did not start, or ran out of memory. Try again.";
-const FORBIDDEN: &str = "The page around this lesson lets no program run in it. Open the lesson \
-                             in a window of its own.";
+const LOST: &str = "The simulation engine failed to start or ran out of memory. Try again.";
+const FORBIDDEN: &str = "The page that embeds this lesson does not allow programs to run. Open \
+     the lesson in its own window.";
 /// What is said when it does not understand the page.
-pub const OTHER_VERSION: &str = "The engine is of another version than this page. Reload the page.";
+pub const OTHER_VERSION: &str =
+    "The simulation engine and this page are different versions. Reload the page.";
 
 /// What is said when it does not come back.
-pub const LATE: &str = "The program took too long and was ended.";
+pub const LATE: &str = "The program took too long and was stopped.";
 
 /// What comes from a worker.
 pub enum Heard {

@@ -9,7 +9,7 @@ pub const COLUMNS: [(&str, &str); 7] = [
     ("No.", "log-id"),
     ("Time", "log-time"),
     ("Node", "log-node"),
-    ("What", "log-what"),
+    ("Event", "log-what"),
     ("Message", "log-message"),
     ("Details", "log-details"),
     ("Cause", "log-cause"),
@@ -41,7 +41,7 @@ impl Kinds {
         (Self::Lost, "Lost messages"),
         (Self::Done, "Faults and commands"),
         (Self::Timers, "Timers"),
-        (Self::Notes, "Notes and disks"),
+        (Self::Notes, "Notes and disk writes"),
     ];
 
     /// Whether a kind of entry is among them.

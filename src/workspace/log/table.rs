@@ -200,11 +200,8 @@ impl Table {
             let mut rows = shown.rows.iter();
             rows.any(|(_, entry)| entry.id == *id)
         });
-        let empty = (shown.count == 0).then(|| {
-            el("p")
-                .class("loading")
-                .text("Nothing has happened yet that would be shown here.")
-        });
+        let empty =
+            (shown.count == 0).then(|| el("p").class("loading").text("No matching events yet."));
         el("div")
             .class("log-body")
             .id("log-body")
@@ -249,7 +246,7 @@ fn line(row: usize, entry: &LogEntry, shown: &Shown) -> El {
             let cause = el("span")
                 .class("link")
                 .set("data-cause", entry.id.to_string())
-                .set("title", "Go to what caused this");
+                .set("title", "Go to the event that caused this");
             return cell.child(cause.text(format!("↑ {text}")));
         }
         if !searched || shown.needle.is_empty() {

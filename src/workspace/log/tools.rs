@@ -25,12 +25,16 @@ pub fn tools(ctx: &Context<Content>, pane: usize, current: Option<&LogEntry>) ->
     };
     let editing = current.map(|entry| {
         let id = entry.id;
-        let go = button("log-go", "Go to its moment", "Enter, or a double click")
-            .on_click(link.callback(move |_| Msg::Go(id)));
+        let go = button(
+            "log-go",
+            "Go to this time",
+            "Move the timeline to this event (Enter or double-click)",
+        )
+        .on_click(link.callback(move |_| Msg::Go(id)));
         let cause = button(
             "log-cause",
-            "Go to its cause",
-            "The entry that led to it: C",
+            "Go to cause",
+            "Select the event that caused this one (C)",
         )
         .flag("disabled", entry.cause.is_none())
         .on_click(link.callback(move |_| Msg::Cause(id)));
@@ -42,7 +46,7 @@ pub fn tools(ctx: &Context<Content>, pane: usize, current: Option<&LogEntry>) ->
         .child_some(editing)
         .child_some(panes(
             player,
-            "The log is of",
+            "Run shown in the log",
             pane,
             link.callback(Msg::Pane),
         ))
@@ -93,8 +97,8 @@ pub fn search(ctx: &Context<Content>, pane: usize, book: &Book, current: Option<
         .on_submit(on_submit)
         .child(field)
         .child_some(found)
-        .child(step("log-before", "↑", "The match before", false))
-        .child(step("log-next", "↓", "The next match", true))
+        .child(step("log-before", "↑", "Previous match", false))
+        .child(step("log-next", "↓", "Next match", true))
         .child(nodes(ctx, pane, book.filter()))
         .child(kinds(ctx, book.filter()))
 }
@@ -123,7 +127,7 @@ fn nodes(ctx: &Context<Content>, pane: usize, filter: &Filter) -> El {
     el("select")
         .class("select quiet")
         .id("log-node")
-        .set("aria-label", "Only of this node")
+        .set("aria-label", "Filter by node")
         .on_change(on_pick)
         .child(all)
         .children(names.iter().map(option))
@@ -149,7 +153,7 @@ fn kinds(ctx: &Context<Content>, filter: &Filter) -> El {
     el("select")
         .class("select quiet")
         .id("log-kind")
-        .set("aria-label", "Only of this kind")
+        .set("aria-label", "Filter by event type")
         .on_change(on_pick)
         .children(Kinds::ALL.iter().map(option))
 }

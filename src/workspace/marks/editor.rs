@@ -86,7 +86,7 @@ pub fn Editor(props: &Props) -> Html {
     let fields = el("div").class("row").children([
         field(
             "mark-at",
-            "At, seconds",
+            "Time in seconds",
             clock::typed(command.at.as_nanos()),
         )
         .node(&at),
@@ -97,7 +97,7 @@ pub fn Editor(props: &Props) -> Html {
         el("button")
             .class("btn primary")
             .set("type", "submit")
-            .text("Change"),
+            .text("Apply"),
         remove,
         close,
     ]);
@@ -105,13 +105,13 @@ pub fn Editor(props: &Props) -> Html {
     let refused = refused.map(|why| {
         el("p")
             .class("fault")
-            .text(format!("It did nothing: {why}."))
+            .text(format!("This command had no effect: {why}."))
     });
     let fault = (*fault).clone();
     let fault = fault.map(|why| el("p").class("fault").set("role", "alert").text(why));
     el("form")
         .class("pop mark-editor")
-        .set("aria-label", format!("Change {}", command.text))
+        .set("aria-label", format!("Edit {}", command.text))
         .on_submit(on_submit)
         .on_key_down(on_key)
         .child(fields)

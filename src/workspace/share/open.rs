@@ -19,7 +19,7 @@ pub fn open(file: File, refuse: Callback<String>) {
     spawn_local(async move {
         match read(&file).await {
             Ok(address) => dom::go(&address.to_string()),
-            Err(why) => refuse.emit(format!("{} was not opened: {why}", file.name())),
+            Err(why) => refuse.emit(format!("Could not open {}: {why}", file.name())),
         }
     });
 }
@@ -28,7 +28,7 @@ async fn read(file: &File) -> Result<Address, String> {
     // Before it is read: a film takes its time, and much memory.
     if file.size() > MAX_FILE_BYTES as f64 {
         return Err(format!(
-            "it has {} bytes, and a run file has at most {MAX_FILE_BYTES}.",
+            "it is {} bytes long, and the limit for a run file is {MAX_FILE_BYTES}.",
             file.size()
         ));
     }

@@ -156,9 +156,9 @@ impl Component for Editor {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { player, story, .. } = ctx.props();
-        let words = "Your steps in the place of the lesson's. Bring the stage to a moment, add it here and \
-                     write a sentence. Then close this, go to the next moment, and come back (key S). \
-                     This device keeps it.";
+        let words = "A story replaces the lesson's steps with your own. Pause the run at an interesting \
+             moment, add it here and write a caption. Then close this dialog, move to the next \
+             moment and press S to come back. Stories are saved on this device.";
         let title = field(ctx, &story.title, MAX_TITLE, Msg::Title).id("story-title");
         let now = clock::seconds(player.read(Session::now).as_nanos());
         let add = match story.steps.len() < MAX_STORY_STEPS {
@@ -166,7 +166,7 @@ impl Component for Editor {
                 Msg::Add
             })
             .id("story-add"),
-            false => el("span").text(format!("A story has at most {MAX_STORY_STEPS} steps.")),
+            false => el("span").text(format!("A story can have up to {MAX_STORY_STEPS} steps.")),
         };
         let undo = self
             .undo
@@ -247,7 +247,7 @@ fn step(ctx: &Context<Editor>, index: usize, step: &StoryStep) -> El {
             .set("type", "radio")
             .id(id(&format!("right-{}", place + 1)))
             .set("name", id("right"))
-            .set("aria-label", format!("{name} is right"))
+            .set("aria-label", format!("{name} is correct"))
             .checked(place == step.answer)
             .on_change(ctx.link().callback(move |_| msg(Edit::Right(place))));
         let words = step.options.get(place).map_or("", String::as_str);
@@ -261,7 +261,8 @@ fn step(ctx: &Context<Editor>, index: usize, step: &StoryStep) -> El {
     };
     let asks = !step.options.is_empty();
     let choices = asks.then(|| {
-        let words = "Ask in the sentence. Write two to four choices, and mark the right one.";
+        let words =
+            "Put the question in the caption. Write two to four choices and mark the correct one.";
         el("div")
             .class("choices")
             .child(el("p").class("muted").text(words))
@@ -269,12 +270,12 @@ fn step(ctx: &Context<Editor>, index: usize, step: &StoryStep) -> El {
     });
     let tools = el("div")
         .class("row")
-        .child(el("label").class("row").text("At second").child(time))
-        .child(press("Take this moment", Edit::Retake))
+        .child(el("label").class("row").text("Time (s)").child(time))
+        .child(press("Use this moment", Edit::Retake))
         .child(
             press(
                 if asks {
-                    "No question"
+                    "Remove question"
                 } else {
                     "Add a question"
                 },
@@ -286,12 +287,12 @@ fn step(ctx: &Context<Editor>, index: usize, step: &StoryStep) -> El {
         .child(press("Remove", Edit::Remove).id(id("remove")));
     el("fieldset")
         .child(el("legend").text(format!("Step {}", index + 1)))
-        .child(labelled("Sentence", say.id(id("say"))))
+        .child(labelled("Caption", say.id(id("say"))))
         .child(labelled(
             "Note",
             note.id(id("note")).set(
                 "placeholder",
-                "If you like: for the speaker's window, and under Why?",
+                "Optional: shown in the speaker view and under Why?",
             ),
         ))
         .child(tools)
@@ -316,7 +317,7 @@ fn uses(ctx: &Context<Editor>) -> El {
                     .on_click(show),
             )
             .child(
-                button_of("btn", "Copy its link")
+                button_of("btn", "Copy story link")
                     .id("story-copy")
                     .on_click(on_copy.reform(|_| ())),
             )
@@ -345,7 +346,7 @@ fn others(ctx: &Context<Editor>) -> El {
     };
     let own = (*story != Story::default()).then(|| {
         [
-            button(ctx, "Begin another story", || Msg::Open(Story::default())),
+            button(ctx, "Start a new story", || Msg::Open(Story::default())),
             button(ctx, "Delete this story", || Msg::Delete).id("story-delete"),
         ]
     });
@@ -375,7 +376,7 @@ fn importer(ctx: &Context<Editor>) -> El {
         .on_change(on_pick);
     el("label")
         .class("row")
-        .text("Import a story: its zip file, or the files of its folder")
+        .text("Import a story from a zip file, or from the files in its folder")
         .child(field)
 }
 

@@ -78,10 +78,11 @@ impl Answers {
         Some(match self.verdict.as_ref()? {
             _ if self.operations.iter().all(|one| one.end.is_none()) => return None,
             Verdict::Linearizable => line.text(format!(
-                "✓ Every answer up to {until} fits one order of all requests."
+                "✓ Linearizable up to {until}: one order of operations explains every response."
             )),
             Verdict::Undecided => line.text(format!(
-                "Whether all answers up to {until} fit one order could not be decided in time."
+                "The checker could not decide in time whether the history up to {until} is \
+                 linearizable."
             )),
             Verdict::NotLinearizable { .. } => {
                 let (operation, name) = self.unexplained()?;
@@ -92,8 +93,11 @@ impl Answers {
                     .set("title", "Show it in the diagram")
                     .on_click(ctx.link().callback(|_| Msg::Tool(Tool::Answer)))
                     .text(told(operation, name));
-                line.child(el("b").text("✗ No order of all requests explains this answer:"))
-                    .child(show)
+                line.child(
+                    el("b")
+                        .text("✗ Not linearizable. No order of operations explains this response:"),
+                )
+                .child(show)
             }
         })
     }
@@ -107,10 +111,10 @@ fn told(operation: &Operation, name: &str) -> String {
         Action::Read {
             result: Some(value),
         } => format!("read {}", brief(value)),
-        Action::Write { .. } | Action::Append { .. } => "wrote".to_owned(),
+        Action::Write { .. } | Action::Append { .. } => "completed a write".to_owned(),
         Action::Cas { changed, .. } => match changed {
-            true => "changed it".to_owned(),
-            false => "could not change it".to_owned(),
+            true => "succeeded in a compare-and-set".to_owned(),
+            false => "failed a compare-and-set".to_owned(),
         },
     };
     format!("{at}: {name} {what}")

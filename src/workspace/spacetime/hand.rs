@@ -266,9 +266,9 @@ impl Diagram {
                     let planned = message.planned_ns.or(message.arrives_ns).unwrap_or(at);
                     format!("{} later", moment(at - planned))
                 }
-                Aim::Early(at) => format!("not before {}", moment(at)),
-                Aim::Drop(at) => format!("lost at {}", moment(at)),
-                Aim::Copy(_) => "a copy".to_owned(),
+                Aim::Early(at) => format!("cannot arrive before {}", moment(at)),
+                Aim::Drop(at) => format!("dropped at {}", moment(at)),
+                Aim::Copy(_) => "duplicate".to_owned(),
             }),
             Grab::Mark(mark) => {
                 let at = moment(self.put_at(mark, held));

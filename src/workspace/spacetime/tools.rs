@@ -96,27 +96,30 @@ pub fn editing(diagram: &Diagram, asks: bool, ctx: &Context<Content>) -> El {
                     .class("btn quiet")
                     .id("st-delay")
                     .set("type", "button")
-                    .set("title", "Let it arrive later: drag its head, or Shift+→")
+                    .set(
+                        "title",
+                        "Delay this message (drag the arrowhead, or press Shift+→)",
+                    )
                     .on_click(ctx.link().callback(|_| Msg::Ask(true)))
                     .text("Delay…");
                 let drop = tool(
                     ctx,
                     Tool::Remove,
                     "Drop",
-                    "Lose it on its way: tear its head off, or Delete",
+                    "Drop this message (drag the arrowhead off its line, or press Delete)",
                 );
                 let copy = tool(
                     ctx,
                     Tool::Copy,
-                    "Copy",
-                    "Let it arrive twice: Alt-drag its head, or C",
+                    "Duplicate",
+                    "Deliver this message twice (Alt-drag the arrowhead, or press C)",
                 );
                 let undo = message.command.map(|_| {
                     tool(
                         ctx,
                         Tool::Restore,
                         "Undo",
-                        "As it was before you changed it",
+                        "Undo your change to this message",
                     )
                 });
                 tools
@@ -128,13 +131,23 @@ pub fn editing(diagram: &Diagram, asks: bool, ctx: &Context<Content>) -> El {
         },
         Selection::Mark(id) => match diagram.mark(id) {
             Some(mark) if mark.command.is_some() => {
-                let earlier = tool(ctx, Tool::Shift(-1), "Earlier", "Drag its flag, or Shift+←");
-                let later = tool(ctx, Tool::Shift(1), "Later", "Drag its flag, or Shift+→");
+                let earlier = tool(
+                    ctx,
+                    Tool::Shift(-1),
+                    "Earlier",
+                    "Drag its flag, or press Shift+←",
+                );
+                let later = tool(
+                    ctx,
+                    Tool::Shift(1),
+                    "Later",
+                    "Drag its flag, or press Shift+→",
+                );
                 let remove = tool(
                     ctx,
                     Tool::Remove,
                     "Remove",
-                    "Take it off the timeline: Delete",
+                    "Remove it from the timeline (Delete)",
                 );
                 tools.child(name(&mark.label, "")).children([
                     earlier.id("st-earlier"),
@@ -149,7 +162,7 @@ pub fn editing(diagram: &Diagram, asks: bool, ctx: &Context<Content>) -> El {
         Selection::None => tools.child(
             el("p")
                 .class("st-hint")
-                .text("Drag an arrow’s head to delay or lose it."),
+                .text("Drag an arrowhead to delay or drop a message."),
         ),
     }
 }
@@ -175,7 +188,7 @@ fn later(diagram: &Diagram, ctx: &Context<Content>) -> El {
     el("form")
         .class("st-later")
         .on_submit(on_submit)
-        .child(el("label").set("for", LATER).text("Later by"))
+        .child(el("label").set("for", LATER).text("Delay by"))
         .child(
             el("input")
                 .id(LATER)
@@ -203,19 +216,17 @@ fn later(diagram: &Diagram, ctx: &Context<Content>) -> El {
 pub fn zoom(diagram: &Diagram, ctx: &Context<Content>) -> El {
     let (_, end) = diagram.times();
     let (whole, follows) = (diagram.camera.is_whole(end), diagram.camera.follows());
-    let wider = tool(ctx, Tool::Wider, "−", "Show more of the run: minus");
-    let closer = tool(ctx, Tool::Closer, "+", "Look closer: plus");
-    let all = tool(ctx, Tool::Whole, "Whole run", "Show the whole run: W");
-    let follow = tool(ctx, Tool::Follow, "Follow", "Go with the cursor: F");
+    let wider = tool(ctx, Tool::Wider, "−", "Zoom out (−)");
+    let closer = tool(ctx, Tool::Closer, "+", "Zoom in (+)");
+    let all = tool(ctx, Tool::Whole, "Whole run", "Show the whole run (W)");
+    let follow = tool(ctx, Tool::Follow, "Follow", "Follow the current time (F)");
     el("div")
         .class("st-zoom")
         .set("role", "group")
-        .set("aria-label", "What the diagram shows")
+        .set("aria-label", "Diagram zoom")
         .children([
-            wider
-                .set("aria-label", "Show more of the run")
-                .id("st-wider"),
-            closer.set("aria-label", "Look closer").id("st-closer"),
+            wider.set("aria-label", "Zoom out").id("st-wider"),
+            closer.set("aria-label", "Zoom in").id("st-closer"),
             all.state("aria-pressed", whole).id("st-whole"),
             follow
                 .state("aria-pressed", follows && !whole)

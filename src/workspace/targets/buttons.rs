@@ -152,7 +152,10 @@ impl Buttons {
                 && let Some(target) = targets.get(heir)
             {
                 let label = &self.all[self.at].label;
-                said = Some(format!("{label}: gone. Now at {}.", list.str(target.label)));
+                said = Some(format!(
+                    "{label} has gone. Focus moved to {}.",
+                    list.str(target.label)
+                ));
             }
             heir
         });

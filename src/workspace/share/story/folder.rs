@@ -18,7 +18,7 @@ use crate::lazy::lazy;
 use crate::workspace::download;
 use crate::workspace::share::saved;
 
-const UNLOADED: &str = "What reads and writes folders did not load. Check the connection.";
+const UNLOADED: &str = "The import and export tools did not load. Check your connection.";
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 /// A file's name and its bytes.
@@ -51,7 +51,7 @@ pub async fn import(files: Vec<File>, base: &Lesson) -> Result<Story, String> {
     for file in files {
         let name = file.name();
         if file.size() > MAX_BYTES as f64 {
-            return Err(refused(format!("{name} has more than {MAX_BYTES} bytes")));
+            return Err(refused(format!("{name} is larger than {MAX_BYTES} bytes")));
         }
         let bytes = JsFuture::from(file.array_buffer()).await;
         let bytes = bytes.map_err(|_| refused(format!("the browser could not read {name}")))?;
@@ -63,7 +63,7 @@ pub async fn import(files: Vec<File>, base: &Lesson) -> Result<Story, String> {
         let mut lessons = course().lessons.iter();
         match lessons.find(|one| one.opening.system == story.steps[0].moment.system) {
             Some(fits) => refused(format!(
-                "{why}. Import it in a lesson on its system, such as {}",
+                "{why}. Import it into a lesson that uses the same system, such as lesson {}",
                 fits.number
             )),
             None => refused(why.to_string()),

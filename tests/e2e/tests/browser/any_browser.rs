@@ -59,7 +59,7 @@ async fn runs_a_program(page: &Page) -> Result<()> {
     let start = Instant::now();
     loop {
         let said = content(page, "#code-said").await?;
-        if said.starts_with("Ran in") || said.contains("has run already") {
+        if said.starts_with("Ran in") || said.contains("has already run") {
             return Ok(());
         }
         if start.elapsed() > Duration::from_secs(30) {

@@ -21,8 +21,7 @@ async fn a_frame_that_runs_no_programs_says_so() -> Result<()> {
     visit("sandboxed", site.visit(), async |page| {
         page.open("host.html").await?;
         page.client.enter_frame(0).await?;
-        page.wait_for_text("#refused", "in a window of its own")
-            .await?;
+        page.wait_for_text("#refused", "in its own window").await?;
         page.client.enter_parent_frame().await?;
         Ok(())
     })

@@ -22,7 +22,7 @@ async fn a_machine_is_crashed_by_keyboard_alone() -> Result<()> {
         let at = focus(page).await?.name;
         ensure!(at.contains("Node B"), "the arrow keys go to {at}");
         press(page, [Key::Enter.into()]).await?;
-        page.wait_for_text("#inspector", "runs").await?;
+        page.wait_for_text("#inspector", "is up").await?;
         page.assert_accessible().await?;
 
         let before = lesson::done(page).await?;
@@ -31,11 +31,11 @@ async fn a_machine_is_crashed_by_keyboard_alone() -> Result<()> {
         comes_to(page, &format!("{before}; crash B")).await?;
         // Once more does nothing, and says why.
         press(page, [Key::Delete.into()]).await?;
-        page.wait_for_text("#refused", "It is down.").await?;
+        page.wait_for_text("#refused", "The node is down.").await?;
         comes_to(page, &format!("{before}; crash B")).await?;
 
         press(page, ['o']).await?;
-        page.wait_for_text("#inspector", "runs").await?;
+        page.wait_for_text("#inspector", "is up").await?;
         press(page, [Key::Escape.into()]).await?;
         let open = "return document.querySelector('#inspector .fault-buttons') !== null;";
         ensure!(page.run(open).await? == false, "Escape closes nothing");
@@ -74,7 +74,7 @@ async fn a_message_is_lost_and_delayed_by_clicking_it() -> Result<()> {
         ensure!(after.contains(&format!("drop {id}")), "{after}");
         // What is lost cannot be lost again: the button is still there, and says so.
         page.click("[data-fault='Drop']").await?;
-        page.wait_for_text("#refused", "It is lost already.")
+        page.wait_for_text("#refused", "The message is already lost.")
             .await?;
 
         page.run("document.activeElement.blur()").await?;

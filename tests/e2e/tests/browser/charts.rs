@@ -179,7 +179,7 @@ pub(super) async fn many(
         .await?;
     page.click("#many-run").await?;
     meanwhile(page).await?;
-    page.wait_for_text("#many-said", "20 runs, seeds 1 to 20")
+    page.wait_for_text("#many-said", "20 runs with seeds 1 to 20")
         .await?;
     page.assert_accessible().await?;
     ensure!(

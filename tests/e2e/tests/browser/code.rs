@@ -394,7 +394,7 @@ async fn nothing_takes_the_learners_program_away() -> Result<()> {
         lesson::open_with_figures(page, HASH).await?;
         until_written(page, "").await?;
         let list = page.wait_for("#code-load").await?;
-        list.select_by_label("What you wrote").await?;
+        list.select_by_label("Your latest code").await?;
         until_written(page, own).await?;
         page.click("#code-run").await?;
         until_said(page, "Ran in").await?;

@@ -70,7 +70,7 @@ async fn a_line_of_another_lesson_opens_it_and_what_is_typed_can_be_undone() -> 
         page.wait_for_text(ANSWER, "Done.").await?;
         page.click("#undo").await?;
         page.wait_for("#said").await?;
-        ensure!(lesson::content(page, "#said").await? == "Taken back.");
+        ensure!(lesson::content(page, "#said").await? == "Undone.");
 
         page.click(FIELD).await?;
         types(

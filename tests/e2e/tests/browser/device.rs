@@ -99,7 +99,7 @@ async fn storage_that_is_forbidden_is_survived() -> Result<()> {
             });",
         )
         .await?;
-        works_and_says(page, "keeps nothing").await
+        works_and_says(page, "cannot be saved").await
     })
     .await
 }
@@ -119,7 +119,7 @@ async fn storage_that_is_full_or_corrupt_is_survived() -> Result<()> {
                 serde_json::json!(text)
             ))
             .await?;
-            works_and_says(page, "not readable").await?;
+            works_and_says(page, "could not be read").await?;
         }
         // Afresh, and then kept again.
         page.open("").await?;
@@ -133,7 +133,7 @@ async fn storage_that_is_full_or_corrupt_is_survived() -> Result<()> {
             };",
         )
         .await?;
-        works_and_says(page, "keeps nothing").await
+        works_and_says(page, "cannot be saved").await
     })
     .await
 }

@@ -25,7 +25,7 @@ async fn a_puzzle_is_solved_by_hand_and_by_the_search() -> Result<()> {
             press(page, [key]).await?;
         }
         lesson::seek(page, 9_000).await?;
-        page.wait_for_text(".attempt", "as few as the search")
+        page.wait_for_text(".attempt", "you matched the search")
             .await?;
         page.assert_accessible().await?;
         let best = page.wait_for("[data-puzzle] a").await?.attr("href").await?;

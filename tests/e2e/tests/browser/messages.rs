@@ -371,10 +371,10 @@ async fn a_store_is_told_whether_its_answers_fit_together() -> Result<()> {
         // Who waits for two has no stale read; who waits for one has.
         lesson::open(page, "#/06-quorums").await?;
         door(page, "#tab-messages").await?;
-        page.wait_for_text("#st-answers", "Every answer up to 4.1 s fits")
+        page.wait_for_text("#st-answers", "Linearizable up to 4.1 s:")
             .await?;
         page.click(".st-panes button").await?;
-        page.wait_for_text("#st-answers", "No order of all requests explains")
+        page.wait_for_text("#st-answers", "No order of operations explains")
             .await?;
         let before = pixels::hashes(page, "#space-time").await?;
         page.click("#st-answer").await?;

@@ -111,7 +111,7 @@ async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
         press(page, "ma".chars()).await?;
         page.wait_for(".ballot").await?;
         press(page, "122234".chars()).await?;
-        page.wait_for_text(".ballot:nth-child(2)", "3 hands")
+        page.wait_for_text(".ballot:nth-child(2)", "3 votes")
             .await?;
         page.wait_for(".room:not(:has(.right, .verdict, #drawer))")
             .await?;
@@ -131,7 +131,7 @@ async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
         page.wait_for(".ink path[d^=M]").await?;
 
         press(page, [Key::Enter.into(); 2]).await?;
-        page.wait_for_text(".ballot.right", "3 hands, 60 %").await?;
+        page.wait_for_text(".ballot.right", "3 votes, 60%").await?;
         page.wait_for(".ink path[d='']").await?;
         let now = page.run(HEIGHT).await?;
         ensure!(

@@ -237,7 +237,7 @@ async fn progress_goes_along_as_a_file_and_can_be_forgotten() -> Result<()> {
         page.click("#forget-no").await?;
         page.click("#forget").await?;
         page.click("#forget-yes").await?;
-        page.wait_for_text("#kept", "Forgotten").await?;
+        page.wait_for_text("#kept", "Progress reset.").await?;
         let stored = page
             .run("return localStorage.getItem('faultline.progress');")
             .await?;

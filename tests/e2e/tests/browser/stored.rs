@@ -48,7 +48,7 @@ async fn stored_work_travels_through_a_backup() -> Result<()> {
         come_back_with(page, "{}").await?;
         page.click("#your-progress").await?;
         choose(page, "#open-progress", &file).await?;
-        page.wait_for_text("#kept", "Taken over: 15 steps done.")
+        page.wait_for_text("#kept", "Backup restored: 15 steps done.")
             .await?;
         assert_eq!(
             page.run("return { ...localStorage };").await?,
@@ -130,7 +130,7 @@ async fn pinned_files_and_stories_open() -> Result<()> {
     visit("stored-files", Visit::at_start(), async |page| {
         page.click("#your-progress").await?;
         choose(page, "#open-progress", &pinned("1386b63/progress.json")).await?;
-        page.wait_for_text("#kept", "Taken over: 15 steps done.")
+        page.wait_for_text("#kept", "Backup restored: 15 steps done.")
             .await?;
 
         lesson::open_with_figures(page, "#/09-bully").await?;

@@ -182,7 +182,7 @@ async fn the_clock_takes_a_time() -> Result<()> {
             lesson::time(page).await?
         );
         type_in("soon").await?;
-        page.wait_for_text("#refused", "give seconds").await?;
+        page.wait_for_text("#refused", "Enter seconds").await?;
         ensure!(
             lesson::time(page).await? == "1.2 s",
             "nonsense leads somewhere"

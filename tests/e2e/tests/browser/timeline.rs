@@ -54,7 +54,7 @@ async fn a_mark_is_moved_rewritten_and_removed_by_keyboard() -> Result<()> {
         field.send_keys("restart B\u{e007}").await?;
         page.wait_for(".mark.refused").await?;
         let name = lesson::label(page, ".mark.refused").await?;
-        ensure!(name.contains("did nothing: node B is up"), "{name}");
+        ensure!(name.contains("had no effect: node B is up"), "{name}");
         press(page, [Key::Delete.into()]).await?;
         comes_to(page, "lookup user_123").await
     })
@@ -75,7 +75,7 @@ async fn a_search_stops_where_it_holds_or_says_that_it_does_not() -> Result<()> 
 
         value.clear().await?;
         value.send_keys("5000\u{e007}").await?;
-        page.wait_for_text("#found", "was reached without it")
+        page.wait_for_text("#found", "was not met by the end")
             .await?;
 
         // From one event of interest to the next, and back to the very same.

@@ -157,7 +157,7 @@ impl Component for Editor {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { player, story, .. } = ctx.props();
         let words = "A story replaces the lesson's steps with your own. Pause the run at an interesting \
-             moment, add it here and write a caption. Then close this dialog, move to the next \
+             moment, add it here and write its narration. Then close this dialog, move to the next \
              moment and press S to come back. Stories are saved on this device.";
         let title = field(ctx, &story.title, MAX_TITLE, Msg::Title).id("story-title");
         let now = clock::seconds(player.read(Session::now).as_nanos());
@@ -262,7 +262,7 @@ fn step(ctx: &Context<Editor>, index: usize, step: &StoryStep) -> El {
     let asks = !step.options.is_empty();
     let choices = asks.then(|| {
         let words =
-            "Put the question in the caption. Write two to four choices and mark the correct one.";
+            "Put the question in the narration. Write two to four choices and mark the correct one.";
         el("div")
             .class("choices")
             .child(el("p").class("muted").text(words))
@@ -287,7 +287,7 @@ fn step(ctx: &Context<Editor>, index: usize, step: &StoryStep) -> El {
         .child(press("Remove", Edit::Remove).id(id("remove")));
     el("fieldset")
         .child(el("legend").text(format!("Step {}", index + 1)))
-        .child(labelled("Caption", say.id(id("say"))))
+        .child(labelled("Narration", say.id(id("say"))))
         .child(labelled(
             "Note",
             note.id(id("note")).set(

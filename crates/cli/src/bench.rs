@@ -17,29 +17,28 @@ use crate::output::{Plain, json};
 /// How often each takes its turn with --limit; odd, so that there is a middle one.
 const TURNS: usize = 7;
 
-/// Measures the kernel by one of its fixed workloads.
+/// Benchmark the simulation kernel on a fixed workload.
 ///
-/// The workloads run through the real world, network, timers and outbox.
-/// What they compute is defined to the bit: `check` is the same on every machine, and only the
-/// times differ.
-/// Measure one workload per process, on a machine that is otherwise idle.
+/// The workloads use the real world, network, timer and outbox code. Their results are
+/// deterministic: `check` is identical on every machine, and only the timings differ. Measure one
+/// workload per process, on an otherwise idle machine.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Which one.
+    /// The workload to run.
     #[arg(value_enum, value_name = "WORKLOAD")]
     workload: Workload,
-    /// Also runs a bare loop over the standard library's binary heap, turn about in the same
-    /// process, and prints how much of its speed the kernel reaches: the medians of 7 turns.
+    /// Also run a bare loop over the standard library's binary heap, alternating with the kernel in
+    /// the same process, and report the kernel's relative speed (medians of 7 rounds).
     #[arg(long)]
     limit: bool,
-    /// Records the full trace while it runs, bounded in memory.
+    /// Record the full trace during the run, in bounded memory.
     #[arg(long)]
     trace: bool,
-    /// The workload's seed; the reference values are those of 42.
+    /// The workload's seed; the reference values are for seed 42.
     #[arg(long, value_name = "NUMBER", default_value_t = workloads::SEED, value_parser = seed, allow_negative_numbers = true)]
     seed: u32,
-    /// What to print.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
 }
@@ -57,7 +56,7 @@ enum Workload {
     Mm1,
     /// A thousand tokens round a ring of a thousand nodes, two million deliveries.
     Pingring,
-    /// Ten thousand nodes with heartbeats and time-outs, for ten seconds.
+    /// Ten thousand nodes with heartbeats and timeouts, for ten seconds.
     Timers,
 }
 
@@ -236,19 +235,19 @@ fn text(measurement: &Measurement, out: &mut dyn Write) -> io::Result<()> {
             hash,
         } => writeln!(
             out,
-            "  {heartbeats} heartbeats, {deliveries} deliveries, {timeouts} time-outs, hash {hash}"
+            "  {heartbeats} heartbeats, {deliveries} deliveries, {timeouts} timeouts, hash {hash}"
         )?,
     }
     if let Some(limit) = &measurement.limit {
         let agrees = if limit.agrees {
-            "the same values"
+            "results match"
         } else {
-            "OTHER VALUES"
+            "RESULTS DIFFER"
         };
         writeln!(
             out,
-            "  bare heap loop: {:.2} million events/s, {agrees}; the kernel reaches {:.3} of it \
-             (medians of {} turns)",
+            "  bare heap loop: {:.2} million events/s, {agrees}; the kernel reaches {:.3} of \
+             that speed (medians of {} rounds)",
             limit.events_per_s / MILLION,
             limit.ratio,
             limit.turns

@@ -21,39 +21,39 @@ use crate::output::{Plain, json};
 use crate::program;
 use crate::run::setting;
 
-/// Looks for faults that break what must always hold in a system, and makes what it finds small.
+/// Search for a fault schedule that violates an invariant, then shrink it.
 ///
-/// Each property names the faults that it claims to survive; the search uses only those, unless
-/// --faults says otherwise. First come random faults over many seeds, then also one fault more in each
-/// state that no run has been in yet.
+/// Each property declares the faults that it should tolerate, and the search injects only those
+/// unless you set --faults. It starts with random faults over many seeds, then also injects one
+/// extra fault in each state that no earlier run has reached.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A system, as `faultline list` names them.
+    /// The system to check; see `faultline list`.
     system: String,
-    /// Sets a parameter; may be repeated. `faultline list <system>` shows what there is.
+    /// Set a parameter; may be repeated. `faultline list <system>` shows the parameters.
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
     set: Vec<(String, String)>,
-    /// A program in Python syntax, for a system that asks one.
+    /// A program in Python syntax, for a system that accepts one.
     #[arg(long, value_name = "FILE")]
     code: Option<PathBuf>,
-    /// The invariant or liveness property to check; all invariants when not given.
+    /// The invariant or liveness property to check; defaults to all invariants.
     #[arg(long, value_name = "NAME", default_value = "")]
     property: String,
-    /// What may happen: kinds of faults, with commas between them.
+    /// The types of fault to inject, separated by commas.
     #[arg(long, value_name = "KINDS", value_delimiter = ',')]
     faults: Option<Vec<FaultKind>>,
     /// How long to search, in real time: 30s, 5m.
     #[arg(long, value_name = "TIME", default_value = "30s")]
     budget: Span,
-    /// Gives up once this many runs have found nothing, for a result that is the same on every
-    /// computer. Runs come in batches of up to 32, and --budget still applies.
+    /// Stop after this many runs without a counterexample, so that the result is the same on every
+    /// computer. Runs are made in batches of up to 32, and --budget still applies.
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u64).range(1..))]
     runs: Option<u64>,
-    /// The seed of the first run, and of the search.
+    /// The seed for the first run and for the search.
     #[arg(long, value_name = "NUMBER", default_value_t = 1)]
     seed: u64,
-    /// What to print.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
 }
@@ -182,7 +182,7 @@ fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
     let (runs, states) = (grouped(report.explored), grouped(report.states));
     writeln!(
         out,
-        "{runs} runs tried, and one fault more in {states} states:"
+        "Tried {runs} runs ({states} states explored systematically):"
     )?;
     for Promise { name, faults } in &report.properties {
         let faults: Vec<_> = faults.iter().map(|kind| kind.name()).collect();
@@ -194,12 +194,12 @@ fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
         writeln!(out, "  {name}: with {faults}")?;
     }
     let Some(broken) = &report.broken else {
-        writeln!(out, "None of them breaks that.")?;
+        writeln!(out, "No counterexample found.")?;
         return Ok(());
     };
     writeln!(
         out,
-        "{} is broken at {} with seed {}:",
+        "{} is violated at {} with seed {}:",
         broken.property, broken.at, broken.seed
     )?;
     for Step { at, command } in &broken.schedule {

@@ -24,8 +24,8 @@ const BUILT_IN: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/lessons.r
 /// Where the lessons are.
 #[derive(clap::Args)]
 pub struct LessonsFolder {
-    /// The lessons' folder; by default the nearest `lessons` from here upward, or else the built-in
-    /// course.
+    /// The lessons folder; defaults to the nearest `lessons` in or above the current directory, or
+    /// else the built-in course.
     #[arg(long, value_name = "FOLDER")]
     lessons: Option<PathBuf>,
 }
@@ -81,7 +81,7 @@ impl LessonsFolder {
             let slugs: Vec<_> = course.lessons.iter().map(|one| &*one.slug).collect();
             let hint = did_you_mean(name, slugs.iter().copied());
             Failure::Refused(match slugs.is_empty() {
-                true => "the lessons folder has no lessons; see --lessons".to_owned(),
+                true => "the lessons folder is empty; see --lessons".to_owned(),
                 false => format!(
                     "{name:?} is not a lesson; allowed: {}{hint}",
                     slugs.join(", ")
@@ -109,7 +109,7 @@ pub fn run_named(course: &Course, name: &str, seed: u64) -> Result<Run, Failure>
             return Failure::refused(error);
         };
         let no_lessons = match course.lessons.is_empty() {
-            true => " (the lessons folder has no lessons; see --lessons)",
+            true => " (the lessons folder is empty; see --lessons)",
             false => "",
         };
         let hint = did_you_mean(name, allowed.split(", "));
@@ -160,7 +160,7 @@ fn compiled(files: &Files, origin: &str) -> Result<Course, Failure> {
     compile(files).map_err(|faults| {
         let first = faults.first().map_or_else(String::new, ToString::to_string);
         Failure::Failed(format!(
-            "{origin}: {first} ({} in all; see faultline lint)",
+            "{origin}: {first} ({} in total; see faultline lint)",
             faults.len()
         ))
     })
@@ -170,7 +170,7 @@ fn compiled(files: &Files, origin: &str) -> Result<Course, Failure> {
 pub fn read_files(folder: &Path) -> Result<Files, Failure> {
     if !folder.is_dir() {
         return Err(Failure::Refused(format!(
-            "{} is not a folder; give the folder that holds the lessons' folders",
+            "{} is not a folder; specify the folder that contains the lesson folders",
             folder.display()
         )));
     }

@@ -36,8 +36,8 @@ pub fn go_on(session: &mut Session, until: Time, program: &str) -> Result<(), Fa
     while !session.settle(EVENTS_AT_ONCE).reached {
         if session.events() > EVENTS_MAX {
             return Err(Failure::Failed(format!(
-                "stopped at {} after {EVENTS_MAX} events, which is the most a run may take; use \
-                 a shorter --until",
+                "stopped at {} after {EVENTS_MAX} events, the limit for one run; use a shorter \
+                 --until",
                 session.now()
             )));
         }
@@ -51,7 +51,7 @@ pub fn note_what_did_nothing(session: &Session) {
     for command in session.commands() {
         if let Some(why) = &command.refused {
             let line = format!(
-                "note: at {}, {:?} did nothing: {why}",
+                "note: at {}, {:?} had no effect: {why}",
                 command.at, command.text
             );
             say(&one_line(&line));
@@ -62,7 +62,7 @@ pub fn note_what_did_nothing(session: &Session) {
         let hint = choice.map_or_else(String::new, |(param, (value, _))| {
             format!("; use --set {}={value}", param.name)
         });
-        say(&format!("note: the run asked the program nothing{hint}"));
+        say(&format!("note: the run never called the program{hint}"));
     }
 }
 

@@ -13,23 +13,23 @@ use crate::program;
 /// How the page lays out what it prints.
 pub const CSS: &str = include_str!("../../../static/page/handout.css");
 
-/// Write a lesson's worksheet, as the page prints it.
+/// Write a lesson's printable worksheet.
 ///
 /// The result is one self-contained HTML file for A4 or Letter paper, with the opening picture and
-/// the questions. The answers are only in the key.
+/// the questions. The answers appear only in the key (--key).
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lesson, as `faultline list` names it, or a story: its link, a text file with the link, or
+    /// A lesson (see `faultline list`) or a story: its link, a text file containing the link, or
     /// its zip file.
     lesson: String,
-    /// What to print.
+    /// The output format.
     #[arg(long, default_value = "html", value_parser = ["html"])]
     format: String,
-    /// The key instead: answers, reasons, the solution and the presenter's notes.
+    /// Write the answer key instead: answers, explanations, the solution and the presenter's notes.
     #[arg(long)]
     key: bool,
-    /// The address of your site, printed before the lesson's own.
+    /// The URL of your site, printed in front of the lesson's address.
     #[arg(
         long,
         default_value = "",

@@ -17,75 +17,77 @@ use crate::history_file::{HistoryFile, brief, to_json};
 use crate::output::{Plain, json};
 use crate::transactions;
 
-/// Says whether a recorded history is linearizable, and which answer is the first that breaks it;
-/// or which isolation levels recorded transactions keep.
+/// Check a recorded history for linearizability, or transactions for isolation anomalies.
 ///
-/// A history is linearizable if each operation can be given a moment between its start and its
-/// end at which it took effect, so that all answers are right.
-/// Exit code 0 if it is, 1 if it is not, 3 if the budget was too small to tell; for transactions 0
-/// whatever the verdicts, 3 if one is missing.
+/// A history is linearizable if every operation appears to take effect at a single instant between
+/// its start and its end. If it is not, the first response that violates this is reported. For
+/// transactions, the report shows which isolation levels the history satisfies.
+///
+/// The exit code is 0 if the history is linearizable, 1 if it is not, and 3 if the budget was too
+/// small to decide. For transactions it is 0 whatever the verdicts, or 3 if any is undecided.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A file with an operation a line, as below; - for standard input.
+    /// A file with one operation per line, as described below; - for standard input.
     file: PathBuf,
-    /// What was recorded.
+    /// The data model of the history.
     #[arg(long, value_enum)]
     model: Recorded,
     /// How long to search, in real time: 10s, 5m.
     #[arg(long, value_name = "TIME", default_value = "10s")]
     budget: Span,
-    /// What to print.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Recorded {
-    /// Operations on registers: read, write, cas (compare and set).
+    /// Operations on registers: read, write, cas (compare-and-set).
     Register,
-    /// Operations on texts of a key-value store: get, put, append.
+    /// Operations on the strings in a key-value store: get, put, append.
     Kv,
-    /// Transactions on registers and lists, a history a line.
+    /// Transactions on registers and lists, one history per line.
     Transactions,
 }
 
-const EXAMPLES: &str = r#"The file:
+const EXAMPLES: &str = r#"File format:
   {"client":3,"op":"cas","key":"r","value":[1,2],"result":true,"start":17,"end":20}
 
   op      value            result
-  read    null             what was read, null if it was never written
+  read    null             the value read, or null if it was never written
   write   the new value    null
-  cas     [expected, new]  true if it was changed, false if the value was another one
-  get     null             the text, "" if there is none
-  put     the new text     null
-  append  what is added    null
+  cas     [expected, new]  true if it was swapped, false if the value did not match
+  get     null             the string, or "" if there is none
+  put     the new string   null
+  append  the suffix       null
 
-  start and end are whole numbers in any unit. An operation that ends when another starts is at
-  the same time. One that was never answered has null for end and result: it may have taken effect
-  at any time after its start, or never. Lines may be in any order.
+  start and end are whole numbers in any unit. If one operation ends exactly when another starts,
+  they count as concurrent. An operation with no response has null for end and result: it may have
+  taken effect at any time after its start, or never. Lines may be in any order.
 
 JSON:
   {"linearizable":false,"breaks_at":20,"operation":{...},"possible":[...]}
 
-  linearizable is null if the budget was too small. breaks_at is the end of the first answer that
-  no order of the operations explains: up to there the history is not linearizable, up to just
-  before it is. It is null if the budget was too small to be sure that no other is the first.
-  possible has answers of a read that could have been explained.
+  linearizable is null if the budget was too small. breaks_at is the end time of the first
+  response that no valid order explains: the history is linearizable until just before that time.
+  It is null if the budget was too small to rule out an earlier violation. For a read, possible
+  lists results that would have been valid.
 
 Transactions:
   {"id":"H1","txns":[{"txn":"T1","state":"ok","start":0,"end":5,"ops":[["r","x",1],["w","x",2]]},
                      {"txn":"T2","state":"unknown","start":3,"end":null,"ops":[["a","y",1]]}]}
 
-  state is ok, aborted, or unknown: then all of it happened or nothing. ["w",key,value] writes a
-  register, ["a",key,value] appends to a list. ["r",key,value] read a value, a list, or null for
-  nothing; null in an unknown transaction is an answer that never came.
+  state is ok, aborted or unknown (it either committed in full or had no effect). ["w",key,value]
+  writes a register, and ["a",key,value] appends to a list. ["r",key,value] is a read that returned
+  a value, a list, or null for nothing. In an unknown transaction, null means no response arrived.
 
   {"id":"H1","read_committed":true,"snapshot_isolation":false,"serialisable":false,"strict":false,
    "anomaly":"G-single","because":"T2 read x from T1, T1 wrote y after T2 read it"}
 
-  strict is serialisable in an order that keeps to real time. A level is null if the budget was too
-  small. anomaly is what the weakest level that is broken minds, by its name in the literature.
+  strict means strictly serialisable: the serial order also respects real time. A level is null if
+  the budget was too small. anomaly is the standard name of the anomaly that violates the weakest
+  failing level.
 
 Examples:
   faultline history log.jsonl --model register
@@ -156,10 +158,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 fn sentence(report: &Report, budget: Span) -> String {
     let Some(line) = &report.operation else {
         return match report.linearizable {
-            Some(_) => "Linearizable: an order of the operations explains all answers.".to_owned(),
+            Some(_) => {
+                "Linearizable: a valid order of the operations explains every response.".to_owned()
+            }
             None => format!(
-                "Undecided: in {budget} no order was found that explains all answers, and not all \
-                 were ruled out. A longer --budget may tell."
+                "Undecided: the checker could neither find a valid order nor rule one out in \
+                 {budget}. Try a longer --budget."
             ),
         };
     };
@@ -180,16 +184,16 @@ fn sentence(report: &Report, budget: Span) -> String {
     let some: Vec<_> = report.possible.iter().take(5).map(brief).collect();
     let possible = match some.len() {
         0 => String::new(),
-        1 => format!("; {} would have been possible", some[0]),
-        _ => format!("; possible would have been {}", some.join(", ")),
+        1 => format!("; {} would have been valid", some[0]),
+        _ => format!("; valid results would have been {}", some.join(", ")),
     };
     let sure = match report.breaks_at {
         Some(_) => "",
-        None => " Perhaps an earlier answer does too: --budget was too small to tell.",
+        None => " There may be an earlier violation: --budget was too small to tell.",
     };
     format!(
-        "Not linearizable: client {client}'s {op}{value} of {} (start {start}, end {end}) answered \
-         {}, which no order of the operations explains{possible}.{sure}",
+        "Not linearizable: client {client}'s {op}{value} of {} (start {start}, end {end}) \
+         returned {}, which no valid order of the operations explains{possible}.{sure}",
         brief(key),
         brief(result)
     )

@@ -41,7 +41,9 @@ impl HistoryFile {
             lines.push(number);
         }
         if operations.is_empty() {
-            let why = format!(" it is empty; a history has an operation a line, such as {EXAMPLE}");
+            let why = format!(
+                " the file is empty; a history has one operation per line, such as {EXAMPLE}"
+            );
             return Err(refused(why));
         }
         Ok(Self {
@@ -69,7 +71,7 @@ fn parse(line: &str) -> Result<HistoryLine, String> {
         // Its own place is always in line 1.
         let text = error.to_string();
         let why = text.split(" at line ").next().unwrap_or_default();
-        format!("{why}; a line is like {EXAMPLE}")
+        format!("{why}; expected a line such as {EXAMPLE}")
     })
 }
 
@@ -80,14 +82,14 @@ fn operation(line: &HistoryLine, model: Model) -> Result<Operation, String> {
         Value::Null => None,
         _ => Some(
             whole("end", &line.end, start)
-                .map_err(|why| why + "; null if it was never answered")?,
+                .map_err(|why| why + "; null if there was no response")?,
         ),
     };
     Ok(Operation {
         client: whole("client", &line.client, 0)?,
         key: match &line.key {
             Value::String(key) => key.clone(),
-            other => return Err(refusal("key", other, "a text")),
+            other => return Err(refusal("key", other, "a string")),
         },
         action: action(line, model, end.is_some())?,
         start,
@@ -99,8 +101,8 @@ fn action(line: &HistoryLine, model: Model, is_answered: bool) -> Result<Action,
     const REGISTER: [&str; 3] = ["read", "write", "cas"];
     const KV: [&str; 3] = ["get", "put", "append"];
     let (names, others, held) = match model {
-        Model::Register => (REGISTER, KV, "a whole number, a text, true, false"),
-        Model::Kv => (KV, REGISTER, "a text"),
+        Model::Register => (REGISTER, KV, "a whole number, a string, true, false"),
+        Model::Kv => (KV, REGISTER, "a string"),
     };
     let op = line.op.as_str().unwrap_or_default();
     if !names.contains(&op) {
@@ -119,7 +121,7 @@ fn action(line: &HistoryLine, model: Model, is_answered: bool) -> Result<Action,
         None => Err(refusal(&format!("{part} of a {op}"), value, held)),
     };
     if !is_answered && !line.result.is_null() {
-        let allowed = "null, because end is null: it was never answered";
+        let allowed = "null, because end is null (there was no response)";
         return Err(refusal("result", &line.result, allowed));
     }
     Ok(match op {
@@ -162,7 +164,7 @@ fn action(line: &HistoryLine, model: Model, is_answered: bool) -> Result<Action,
 
 pub fn whole(part: &str, value: &Value, from: u64) -> Result<u64, String> {
     let number = value.as_u64().filter(|number| *number >= from);
-    number.ok_or_else(|| refusal(part, value, &format!("a whole number from {from} on")))
+    number.ok_or_else(|| refusal(part, value, &format!("a whole number of at least {from}")))
 }
 
 pub fn refusal(part: &str, value: &Value, allowed: &str) -> String {

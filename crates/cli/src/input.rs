@@ -13,18 +13,18 @@ pub const STDIN: &str = "-";
 
 /// Reads at most `limit` bytes. `what` names the kind of file in an error, as in "a program".
 pub fn bytes(path: &Path, what: &str, limit: usize) -> Result<Vec<u8>, String> {
-    read(path, limit)?.ok_or_else(|| format!("{what} has at most {limit} bytes"))
+    read(path, limit)?.ok_or_else(|| format!("{what} may have at most {limit} bytes"))
 }
 
 /// Like [`bytes`], with the limit applying to the decoded text.
 pub fn text(path: &Path, what: &str, limit: usize) -> Result<String, String> {
     let bytes = read(path, text::max_encoded_length(limit))?
-        .ok_or_else(|| format!("{what} has at most {limit} bytes"))?;
+        .ok_or_else(|| format!("{what} may have at most {limit} bytes"))?;
     let text = text::decode(&bytes).map_err(|why| why.to_string())?;
     match text.len() {
-        length if length > limit => {
-            Err(format!("it has {length} bytes; {what} has at most {limit}"))
-        }
+        length if length > limit => Err(format!(
+            "it has {length} bytes; the limit for {what} is {limit}"
+        )),
         _ => Ok(text),
     }
 }

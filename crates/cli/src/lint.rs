@@ -10,15 +10,15 @@ use crate::course::{nearest_folder, read_files};
 use crate::failure::Failure;
 use crate::program;
 
-/// Checks lesson folders.
+/// Check lesson folders for problems.
 ///
-/// Every fault is one line, `file:line:column: message`, as editors and CI services read it.
-/// Exit code 0 when there is none, 1 when there is one.
+/// Each problem is reported on one line as `file:line:column: message`, which editors and CI
+/// services can parse. The exit code is 0 if there are no problems, and 1 otherwise.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The folder that holds the lessons' folders; the nearest `lessons` from here upward when
-    /// not given.
+    /// The folder that contains the lesson folders; defaults to the nearest `lessons` in or above
+    /// the current directory.
     folder: Option<PathBuf>,
 }
 
@@ -29,7 +29,7 @@ Examples:
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let folder = args.folder.clone().or_else(nearest_folder).ok_or_else(|| {
-        Failure::refused("there is no folder named lessons in this directory or above it; name one")
+        Failure::refused("there is no folder named lessons in or above this directory; specify one")
     })?;
     // Who has unpacked a story may name the folder above the lessons, or the lesson's own.
     let near = [folder.clone(), folder.join("lessons"), folder.join("..")];
@@ -57,8 +57,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         "{} checked: {}",
         counted(lessons, "lesson"),
         match faults.len() {
-            0 => "no faults".to_owned(),
-            count => counted(count, "fault"),
+            0 => "no problems".to_owned(),
+            count => counted(count, "problem"),
         }
     )?;
     Ok(if faults.is_empty() {

@@ -13,17 +13,17 @@ use crate::course::{LessonsFolder, system_named};
 use crate::failure::Failure;
 use crate::output::{Plain, json, table};
 
-/// Lists the lessons and the systems: parameters, commands and metrics.
+/// List the lessons and systems, with their parameters, commands and metrics.
 ///
-/// A parameter is shown with what it may be, its default and its unit.
-/// Lessons are read from the `lessons` folder of the working directory or of the nearest folder
-/// above it. Without such a folder, the built-in course is listed.
+/// Each parameter is shown with its allowed values, default and unit. Lessons are read from the
+/// nearest `lessons` folder in or above the current directory. If there is none, the built-in
+/// course is listed.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Only this system.
+    /// Show only this system.
     system: Option<String>,
-    /// What to print.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
     #[command(flatten)]
@@ -187,7 +187,7 @@ fn text(
         if lessons.is_empty() {
             writeln!(
                 out,
-                "  none here: no lessons folder in this directory or above it"
+                "  none: there is no lessons folder in or above this directory"
             )?;
         }
         writeln!(out)?;
@@ -197,7 +197,7 @@ fn text(
         writeln!(out, "  {}", system.summary)?;
         writeln!(
             out,
-            "  A run lasts {}, unless --until says otherwise.",
+            "  A run lasts {} unless you set --until.",
             system.duration
         )?;
         section(
@@ -212,7 +212,7 @@ fn text(
         )?;
         let functions = system.code.as_ref().map_or(&[][..], |code| code.functions);
         section(
-            "Functions of a program (--code FILE)",
+            "Functions that a program can define (--code FILE)",
             functions
                 .iter()
                 .map(|one| vec![one.usage.to_owned(), one.help.to_owned()]),
@@ -221,7 +221,7 @@ fn text(
         section("Metrics", system.metrics.iter().map(metric_row), out)?;
         writeln!(out)?;
     }
-    writeln!(out, "Commands of every system")?;
+    writeln!(out, "Commands common to all systems")?;
     table::write(
         &COMMON_COMMANDS.iter().map(command_row).collect::<Vec<_>>(),
         "  ",

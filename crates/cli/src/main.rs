@@ -35,12 +35,11 @@ use failure::Failure;
 #[global_allocator]
 static ALLOCATOR: Counting = Counting;
 
-/// Runs distributed systems in virtual time, without a browser.
+/// Simulate distributed systems in virtual time, without a browser.
 ///
-/// Every run is decided by its parameters, its seed and its commands alone: the same ones give
-/// the same run, event for event, here and in the page.
-/// What goes to standard output is meant for scripts as much as for people; what is wrong with
-/// an argument is said in one line on standard error, with exit code 2.
+/// Runs are deterministic: the same parameters, seed and commands produce the same events, here and
+/// in the web app. Standard output is designed for scripts as well as people. An invalid argument
+/// is reported in one line on standard error, with exit code 2.
 #[derive(Parser)]
 #[command(name = "faultline", version, after_help = EXAMPLES, max_term_width = 100)]
 struct Cli {

@@ -12,15 +12,15 @@ use faultline_lessons::{ORIGINAL_SUFFIX, read_folder};
 use crate::failure::{Failure, one_line};
 use crate::lint::{Engine, counted};
 
-/// Converts lesson folders of release 4f50318 to the current format.
+/// Convert lesson folders from release 4f50318 to the current format.
 ///
-/// Lessons are converted in place, and the originals stay beside them as lesson.toml.orig and
-/// lesson.md.orig. No text is lost. The report lists what the author should review.
-/// Exit code 1 when a lesson could not be converted.
+/// Lessons are converted in place, and the originals are kept as lesson.toml.orig and
+/// lesson.md.orig. No text is lost. The report lists what the author should review. The exit code
+/// is 1 if a lesson could not be converted.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A course's folder, or that of one lesson.
+    /// A course folder or a single lesson folder.
     folder: PathBuf,
 }
 
@@ -85,7 +85,7 @@ fn lesson_folders(given: &Path) -> Result<Vec<PathBuf>, Failure> {
         }
     }
     Err(Failure::Refused(format!(
-        "found no lesson.toml in {}; name the folder of a course or of one lesson",
+        "found no lesson.toml in {}; specify a course folder or a lesson folder",
         given.display()
     )))
 }
@@ -121,7 +121,7 @@ fn keep(file: &Path, copy: &Path) -> io::Result<()> {
         fs::copy(file, copy)?;
     } else if fs::read(copy)? != fs::read(file)? {
         return Err(io::Error::other(
-            "it exists with other contents; move it away first",
+            "it already exists with different contents; move it away first",
         ));
     }
     Ok(())

@@ -22,18 +22,18 @@ use serde_json::{Value, json};
 use crate::failure::{Failure, say};
 use crate::program;
 
-/// Runs your program as one machine: a real process that others talk to.
+/// Run your program as a single node in a real process, using Maelstrom's protocol.
 ///
-/// Messages are lines of JSON, as Maelstrom's protocol has them: what others say on standard
-/// input, what the program says on standard output, and what it logs on standard error. It is the
-/// same program that `faultline run lab --code` and the page run.
+/// Each message is one line of JSON. The node receives messages on standard input, sends them on
+/// standard output and logs to standard error. The same program also runs in `faultline run lab
+/// --code` and in the web app.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Your program.
+    /// The program to run.
     #[arg(long, value_name = "FILE")]
     code: PathBuf,
-    /// What random numbers come from.
+    /// The seed for the program's random numbers.
     #[arg(long, default_value_t = 1)]
     seed: u64,
 }
@@ -43,7 +43,7 @@ const EXAMPLES: &str = r#"Examples:
   maelstrom test -w echo --bin ./node.sh --node-count 1 --time-limit 10
       where node.sh is: exec faultline node --code echo.star
 
-The first message names the machine:
+The first message tells the node its ID:
   {"src":"c0","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1","n2"]}}"#;
 
 /// Steps and memory of a program that runs for hours.
@@ -63,7 +63,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     };
     let work = |program: Rc<dyn Program>| {
         if !program.defines(ON_MESSAGE) {
-            let why = format!("{name} has no on_message(node, message), which every machine needs");
+            let why =
+                format!("{name} does not define on_message(node, message), which every node needs");
             return Err(Failure::Refused(why));
         }
         serve(&*program, out)
@@ -108,7 +109,7 @@ fn serve(program: &dyn Program, out: &mut dyn Write) -> Result<(), Failure> {
         let (from, body) = match read(&line) {
             Ok(message) => message,
             Err(why) => {
-                say(&format!("not understood: {why}"));
+                say(&format!("invalid message: {why}"));
                 continue;
             }
         };
@@ -119,7 +120,7 @@ fn serve(program: &dyn Program, out: &mut dyn Write) -> Result<(), Failure> {
                 new.call(program, ON_START, None, out)?;
                 machine = Some(new);
             }
-            (None, kind) => say(&format!("the first message is init, not {kind:?}")),
+            (None, kind) => say(&format!("the first message must be init, not {kind:?}")),
             (Some(machine), "topology") => {
                 machine.connect(&body);
                 machine.send(&from, &answer(&body, "topology_ok"), out)?;
@@ -143,7 +144,7 @@ fn read(line: &str) -> Result<(String, Body), String> {
     let message: Value = serde_json::from_str(line).map_err(|error| error.to_string())?;
     let (Some(from), Some(Datum::Dict(body))) = (message["src"].as_str(), datum(&message["body"]))
     else {
-        return Err("a message has a src, a dest and a body".into());
+        return Err("a message must have a src, a dest and a body".into());
     };
     Ok((from.into(), Body(Rc::new(body))))
 }

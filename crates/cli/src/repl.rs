@@ -21,15 +21,15 @@ use crate::execute::{execute, go_on};
 use crate::failure::Failure;
 use crate::program::UNNAMED;
 
-/// Opens a terminal for a run: one types commands, or pastes the lines of a hand-out.
+/// Control a run interactively, by typing commands or pasting them from a workshop guide.
 ///
-/// `help` lists the commands. Each line takes a second of virtual time, or as long as its answer;
-/// `sleep 5` lets five seconds pass. Lines may also come from a file:
+/// `help` lists the commands. Each line takes one second of virtual time, or as long as its
+/// response takes; `sleep 5` advances time by five seconds. To read commands from a file:
 ///
-///   faultline repl service < lines.txt
+/// faultline repl service < lines.txt
 #[derive(clap::Args)]
 pub struct Args {
-    /// A system or a lesson, as `faultline list` names them.
+    /// A system or a lesson; see `faultline list`.
     #[arg(value_name = "SYSTEM_OR_LESSON")]
     of: String,
     #[command(flatten)]
@@ -87,7 +87,7 @@ impl Terminal {
     fn talk(&mut self, out: &mut dyn Write) -> Result<(), Failure> {
         let failed = |error: ReadlineError| Failure::Failed(error.to_string());
         let mut editor: Editor<Words, DefaultHistory> = Editor::new().map_err(failed)?;
-        writeln!(out, "help lists the commands, exit leaves.")?;
+        writeln!(out, "Type help to list the commands, or exit to quit.")?;
         loop {
             out.flush()?;
             editor.set_helper(Some(Words(Completion::of(&self.session))));

@@ -12,25 +12,24 @@ use crate::output::{self, Format, Sampling};
 use crate::program;
 use crate::source::Source;
 
-/// Runs a shared link or a run file again and prints what came of it.
+/// Replay a shared link or a run file and print the result.
 ///
-/// The run goes to where its cursor was left.
-/// Its fingerprint is the one the page showed there: a run gives the same one everywhere.
-/// Neither needs anything else: a run of a lesson stays as it is when the lesson changes.
-/// If the fingerprint is not the one saved with the run, a warning goes to standard error and the
-/// JSON gains `replays_differently` and `saved_fingerprint`.
+/// The run is replayed up to its saved cursor position. Runs are deterministic, so the fingerprint
+/// matches the one that the web app showed at that point. Links and run files are self-contained:
+/// later changes to a lesson do not affect them. If the fingerprint differs from the saved one, a
+/// warning goes to standard error and the JSON gains `replays_differently` and `saved_fingerprint`.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A link: the whole address, the part from # on, or the code alone. Or a run file, as the
-    /// page and `--format run` write it. Or a text file with a link, a story's link or zip file,
+    /// A shared link (the whole URL, the part from # onwards, or just the code), a run file saved
+    /// by the web app or `--format run`, a text file containing a link, a story's link or zip file,
     /// or - for standard input.
     #[arg(value_name = "LINK_OR_FILE", allow_hyphen_values = true)]
     kept: String,
-    /// For a story: the step to replay, counted from 1; the last one when not given.
+    /// For a story, the step to replay, counting from 1; defaults to the last.
     #[arg(long, value_name = "NUMBER")]
     step: Option<usize>,
-    /// What to print.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Json)]
     format: Format,
     #[command(flatten)]

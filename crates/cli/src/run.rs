@@ -16,46 +16,47 @@ use crate::program;
 use crate::source::{Source, names_file};
 use crate::sweep::{self, Seeds};
 
-/// Runs a system or a lesson and prints what came of it.
+/// Run a system or a lesson and print the result.
 ///
-/// A system is run with its default parameters, a lesson with those it opens with, a run file
-/// with its own; --set changes them, --at adds commands.
-/// A lesson that shows several runs side by side gives all of them as text, JSON and CSV, and the
-/// first of them as a trace or a picture.
-/// With --seeds the run is repeated for every seed, on all processors, and every metric that is a
-/// number is summed up: mean, standard deviation, smallest, median, 95th percentile, largest.
+/// A system starts with its default parameters, a lesson with its opening parameters, and a run
+/// file with its saved ones. Use --set to change them and --at to add commands. If a lesson
+/// compares several runs, text, JSON and CSV output include all of them, while a trace or an image
+/// shows only the first.
+///
+/// With --seeds, the run is repeated for every seed, using all cores, and each numeric metric is
+/// summarised: mean, standard deviation, minimum, median, 95th percentile and maximum.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A system or a lesson, as `faultline list` names them; or a run file, as the page and
-    /// `--format run` write it.
+    /// A system or a lesson (see `faultline list`), or a run file saved by the web app or `--format
+    /// run`.
     #[arg(value_name = "SYSTEM_OR_LESSON")]
     of: String,
-    /// Sets a parameter; may be repeated. `faultline list <system>` shows what there is.
+    /// Set a parameter; may be repeated. `faultline list <system>` shows the parameters.
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
     set: Vec<(String, String)>,
-    /// The only source of chance; the lesson's or the file's own, or 1, when not given.
+    /// The seed for all randomness in the run; defaults to the lesson's or file's seed, or else 1.
     #[arg(long, value_name = "NUMBER", value_parser = seed, allow_negative_numbers = true)]
     seed: Option<u64>,
-    /// Where the run ends, in virtual time: 60s, 1500ms.
+    /// When the run ends, in virtual time: 60s, 1500ms.
     #[arg(long, value_name = "TIME", value_parser = time)]
     until: Option<Time>,
-    /// Gives a command at a time; may be repeated, and equal times keep their order.
+    /// Schedule a command; may be repeated. Commands at the same time run in the order given.
     #[arg(long, num_args = 2, value_names = ["TIME", "COMMAND"])]
     at: Vec<String>,
-    /// A program in Python syntax, for a system that asks one: `faultline list <system>` shows
-    /// the functions.
+    /// A program in Python syntax, for a system that accepts one. `faultline list <system>` shows
+    /// the functions to define.
     #[arg(long, value_name = "FILE")]
     code: Option<PathBuf>,
-    /// What to print.
+    /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     #[command(flatten)]
     sampling: Sampling,
-    /// Repeats the run for every seed of a range, both ends included: 1..200.
+    /// Repeat the run for every seed in an inclusive range: 1..200.
     #[arg(long, value_name = "FROM..TO", conflicts_with_all = ["seed", "link"])]
     seeds: Option<Seeds>,
-    /// Prints the link of this run, for the page or for `faultline replay`, and not its result.
+    /// Print a link to the run, for the web app or `faultline replay`, instead of its result.
     #[arg(long, conflicts_with = "format")]
     link: bool,
     #[command(flatten)]
@@ -177,7 +178,9 @@ pub fn setting(text: &str) -> Result<(String, String), String> {
         Some((name, value)) if !name.trim().is_empty() => {
             Ok((name.trim().to_owned(), value.trim().to_owned()))
         }
-        _ => Err(format!("{text:?} is not name=value, such as nodes=5")),
+        _ => Err(format!(
+            "{text:?} is not of the form name=value, such as nodes=5"
+        )),
     }
 }
 

@@ -12,18 +12,17 @@ use crate::execute::{execute, go_on};
 use crate::failure::Failure;
 use crate::{handout, program};
 
-/// Writes a lesson as one page: each moment's stage with its sentence, as the lesson's buttons
-/// lead to it. For looking a lesson over.
+/// Write a lesson as one HTML page for review, with the stage and narration of every step.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lesson, as `faultline list` names it, or a story: its link, a text file with the link, or
+    /// A lesson (see `faultline list`) or a story: its link, a text file containing the link, or
     /// its zip file.
     lesson: String,
-    /// The stages' width, pixels.
+    /// The width of each stage, in pixels.
     #[arg(long, default_value_t = 1352, value_parser = clap::value_parser!(u16).range(200..=8000))]
     width: u16,
-    /// The stages' height, pixels.
+    /// The height of each stage, in pixels.
     #[arg(long, default_value_t = 620, value_parser = clap::value_parser!(u16).range(200..=8000))]
     height: u16,
     #[command(flatten)]

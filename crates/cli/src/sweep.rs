@@ -45,7 +45,7 @@ impl FromStr for Seeds {
             .ok_or_else(|| format!("{text:?} is not a range of seeds such as 1..200"))?;
         if from > to {
             return Err(format!(
-                "{text} is empty: the first seed comes first, such as 1..200"
+                "{text} is an empty range: put the lower seed first, as in 1..200"
             ));
         }
         if to - from >= SEEDS_MAX {

@@ -140,7 +140,9 @@ fn read(path: &Path) -> Result<Vec<History>, Failure> {
         .collect();
     let histories = histories?;
     if histories.is_empty() {
-        let why = format!(" it is empty; transactions are a history a line, such as {EXAMPLE}");
+        let why = format!(
+            " the file is empty; expected one transaction history per line, such as {EXAMPLE}"
+        );
         return Err(refused(why));
     }
     Ok(histories)
@@ -148,13 +150,13 @@ fn read(path: &Path) -> Result<Vec<History>, Failure> {
 
 fn history(line: &str, number: usize) -> Result<History, String> {
     if line.len() > MAX_BYTES {
-        return Err(format!("a history has at most {MAX_BYTES} bytes"));
+        return Err(format!("a history may have at most {MAX_BYTES} bytes"));
     }
     let line: TransactionsLine = serde_json::from_str(line).map_err(|error| {
         // Its own place is always in line 1.
         let text = error.to_string();
         let why = text.split(" at line ").next().unwrap_or_default();
-        format!("{why}; a line is like {EXAMPLE}")
+        format!("{why}; expected a line such as {EXAMPLE}")
     })?;
     let names: Vec<String> = line.txns.iter().map(|one| called(&one.txn)).collect();
     let transactions = line.txns.iter().zip(&names);
@@ -204,7 +206,7 @@ fn transaction(line: &TransactionRecord) -> Result<Transaction, String> {
 
 fn operation(operation: &Value, outcome: Outcome) -> Result<Operation, String> {
     let Some([action, key, value]) = operation.as_array().map(Vec::as_slice) else {
-        return Err("an operation is like [\"r\",\"x\",1]".to_owned());
+        return Err("expected an operation such as [\"r\",\"x\",1]".to_owned());
     };
     let action = match action.as_str().unwrap_or_default() {
         "r" => Action::Read(match value {
@@ -215,12 +217,12 @@ fn operation(operation: &Value, outcome: Outcome) -> Result<Operation, String> {
         }),
         "w" => Action::Write(written(value)?),
         "a" | "append" => Action::Append(written(value)?),
-        _ => return Err(refusal("what it does", action, "r, w, a")),
+        _ => return Err(refusal("operation type", action, "r, w, a")),
     };
     let key = match key {
         Value::String(key) => key.clone(),
         Value::Number(key) => key.to_string(),
-        other => return Err(refusal("key", other, "a text, a whole number")),
+        other => return Err(refusal("key", other, "a string, a whole number")),
     };
     Ok(Operation { key, action })
 }
@@ -235,7 +237,7 @@ fn written(value: &Value) -> Result<String, String> {
     Err(refusal(
         "value",
         value,
-        "a whole number, a text, true, false",
+        "a whole number, a string, true, false",
     ))
 }
 
@@ -252,8 +254,8 @@ fn check_keys(transactions: &[Transaction], names: &[String]) -> Result<(), Stri
             };
             if *lists.entry(key).or_insert(is_list) != is_list {
                 return Err(format!(
-                    "{name}: {key} is a list here and a register there; allowed: w for a register, \
-                     a for a list"
+                    "{name}: {key} is used both as a list and as a register; allowed: w for a \
+                     register, a for a list"
                 ));
             }
         }

@@ -23,7 +23,7 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
         // clap's message is the whole help.
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             let names: Vec<_> = names().collect();
-            return format!("which command? allowed: {}; see --help", names.join(", "));
+            return format!("missing command; allowed: {}; see --help", names.join(", "));
         }
         ErrorKind::InvalidSubcommand => names().collect(),
         ErrorKind::UnknownArgument => {

@@ -50,8 +50,8 @@ pub enum AddressError {
     },
     /// A part after the question mark that means nothing here.
     #[error(
-        "{given:?} means nothing in an address; allowed after the lesson are story=<code>, \
-         run=<code> and embed"
+        "{given:?} is not recognised in an address; the lesson may be followed by story=<code>, \
+         run=<code> or embed"
     )]
     Query {
         /// The part, shortened.

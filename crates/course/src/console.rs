@@ -216,7 +216,7 @@ impl Console {
                 self.entries = current.into_iter().collect();
                 return;
             }
-            "exit" => return self.say("The run stays as it is. Close this panel, or keep typing."),
+            "exit" => return self.say("The run is unchanged. Close this panel, or keep typing."),
             "sleep" => {
                 let span = line
                     .arguments
@@ -271,7 +271,7 @@ impl Console {
             let hint = did_you_mean(&line.program, verbs.chain(OWN.iter().copied()));
             let program = excerpt(&line.program);
             self.say(&format!(
-                "{program}: not a command here{hint}; help lists them"
+                "{program}: command not found{hint}; type help to list the commands"
             ));
         }
         Ok(())
@@ -318,7 +318,7 @@ impl Console {
     }
 
     fn go_to(&mut self, lesson: &Lesson) {
-        self.say(&format!("The lesson \"{}\" opens now.", lesson.title));
+        self.say(&format!("Opening the lesson \"{}\".", lesson.title));
         if let Some(entry) = self.entries.last_mut() {
             entry.lesson = Some(lesson.slug.clone());
         }
@@ -421,7 +421,7 @@ impl Running {
         match (lines.is_empty(), went > Span::ZERO) {
             (false, _) => lines.join("\n"),
             (true, true) if !lab(session).is_awaited() => "Done.".into(),
-            (true, true) if went > PATIENCE => "No answer.".into(),
+            (true, true) if went > PATIENCE => "No response.".into(),
             _ => String::new(),
         }
     }
@@ -502,13 +502,16 @@ fn help(session: &Session) -> String {
     lines.push("\nOn every system:".into());
     lines.extend(common.map(line));
     for (usage, does) in [
-        ("status", "Lists the machines, and which of them run."),
+        ("status", "Lists the nodes and shows which are running."),
         (
             "ping <node>",
             "Shows whether a node is up, and who can reach it.",
         ),
         ("netstat", "Lists the ports that nodes listen on."),
-        ("sleep <seconds>", "Lets so much time pass."),
+        (
+            "sleep <seconds>",
+            "Advances virtual time by this many seconds.",
+        ),
         ("open <number>", "Opens another lesson."),
     ] {
         lines.push(format!("{usage:<34} {does}"));

@@ -451,7 +451,7 @@ pub(crate) fn text_problem(text: &str, most: usize) -> Option<String> {
             "has {length} characters; at most {most} are allowed"
         ))
     } else if text.chars().any(char::is_control) {
-        Some("holds a line break or control character".to_owned())
+        Some("contains a line break or control character".to_owned())
     } else if text.trim() != text {
         Some("begins or ends with a space".to_owned())
     } else {

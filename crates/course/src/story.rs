@@ -60,7 +60,7 @@ impl Story {
         let title = line("title", &self.title, MAX_TITLE).map_err(LinkError::Story)?;
         let count = self.steps.len();
         if !(1..=MAX_STORY_STEPS).contains(&count) {
-            let problem = format!("steps are {count}; 1 to {MAX_STORY_STEPS} are allowed");
+            let problem = format!("length is {count} steps; 1 to {MAX_STORY_STEPS} are allowed");
             return Err(LinkError::Story(problem));
         }
         let mut steps: Vec<StoryStep> = Vec::new();
@@ -91,7 +91,7 @@ impl Story {
             let asks = !own.options.is_empty();
             let next = steps.get(index + 1).or(asks.then_some(own));
             let action = next.map(|next| Action {
-                label: if asks { "" } else { "Go on" }.to_owned(),
+                label: if asks { "" } else { "Continue" }.to_owned(),
                 ..way(&own.moment, &next.moment, base.speed)
             });
             let note = Block::Paragraph(vec![Inline::Text(own.note.clone())]);
@@ -133,7 +133,7 @@ impl Story {
 
 impl StoryStep {
     fn checked(&self, before: Option<&StoryStep>) -> Result<StoryStep, String> {
-        let say = line("its sentence", &self.say, MAX_SENTENCE)?;
+        let say = line("its narration", &self.say, MAX_SENTENCE)?;
         let note = match self.note.trim() {
             "" => String::new(),
             note => line("its note", note, MAX_NOTE)?,
@@ -141,9 +141,7 @@ impl StoryStep {
         let (options, answer) = self.checked_options()?;
         self.moment.check_limits().map_err(|why| why.to_string())?;
         if reach_ns(&self.moment) > MAX_END.as_nanos() {
-            return Err(format!(
-                "its moment is too late; at most {MAX_END} is allowed"
-            ));
+            return Err(format!("it is too late in the run; the limit is {MAX_END}"));
         }
         if self.moment.code.is_empty() && before.is_some_and(|one| !one.moment.code.is_empty()) {
             return Err("it has no program; put it before the steps that have one".to_owned());
@@ -178,16 +176,13 @@ impl StoryStep {
         for option in written {
             let option = line("a choice", option, MAX_OPTION)?;
             if options.contains(&option) {
-                return Err(format!("the choice {option:?} is there twice"));
+                return Err(format!("the choice {option:?} appears twice"));
             }
             options.push(option);
         }
         let right = self.options.get(self.answer).map_or("", |one| one.trim());
         let answer = options.iter().position(|one| one == right);
-        Ok((
-            options,
-            answer.ok_or("mark one of its choices as the right one")?,
-        ))
+        Ok((options, answer.ok_or("mark one of its choices as correct")?))
     }
 }
 

@@ -97,7 +97,7 @@ impl Anomaly {
                 DependencyKind::WriteWrite => format!("{second} wrote {key} after {first}"),
                 DependencyKind::WriteRead => format!("{second} read {key} from {first}"),
                 DependencyKind::ReadWrite => format!("{second} wrote {key} after {first} read it"),
-                DependencyKind::Time => format!("{second} began after {first} was answered"),
+                DependencyKind::Time => format!("{second} began after {first} completed"),
             }
         });
         steps.collect::<Vec<_>>().join(", ")
@@ -119,13 +119,13 @@ impl ReadFault {
 
     const fn text(self) -> &'static str {
         match self {
-            Self::Aborted => "from a transaction that was undone",
-            Self::Intermediate => "while its writer was not done with it",
-            Self::Future => "as it wrote it only later itself",
-            Self::Unwritten => "as nobody has written it",
-            Self::OtherOrder => "in another order than others",
-            Self::Torn => "with an element twice or out of place",
-            Self::Internal => "not as it had just written or read it itself",
+            Self::Aborted => "from an aborted transaction",
+            Self::Intermediate => "and saw another transaction's intermediate write",
+            Self::Future => "and saw a value that it only wrote later",
+            Self::Unwritten => "and saw a value that was never written",
+            Self::OtherOrder => "in an order that conflicts with other reads",
+            Self::Torn => "with an element duplicated or out of place",
+            Self::Internal => "and contradicted its own earlier read or write",
         }
     }
 }

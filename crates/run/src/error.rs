@@ -40,7 +40,7 @@ pub enum RunError {
         why: CommandError,
     },
     /// No command has this id.
-    #[error("no command on the timeline has the number {id}")]
+    #[error("there is no command {id} on the timeline")]
     NoCommand {
         /// The id given.
         id: u64,
@@ -54,13 +54,13 @@ pub enum RunError {
         allowed: String,
     },
     /// A program for a system that runs none.
-    #[error("{system} takes no program: open the run without it")]
+    #[error("{system} does not accept a program; open the run without one")]
     NoProgram {
         /// The system's name.
         system: &'static str,
     },
     /// Parameters that need a program.
-    #[error("{name}={value} needs a program with {usage}")]
+    #[error("{name}={value} needs a program that defines {usage}")]
     NeedsProgram {
         /// The function, as it is written.
         usage: &'static str,
@@ -70,7 +70,7 @@ pub enum RunError {
         value: String,
     },
     /// A run over other seeds where there is no engine to ask its program.
-    #[error("a run with a program is recorded for each seed by itself")]
+    #[error("a run with a program must be recorded separately for each seed")]
     OtherSeeds,
     /// More than a link can hold.
     #[error(transparent)]

@@ -55,11 +55,12 @@ pub const MAX_TIME_NS: u64 = 1_000_000_000_000_000;
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum LinkError {
     /// An address without a run.
-    #[error("the address holds no run; a shared link has ?run=3.… after the lesson's name")]
+    #[error("the address contains no run; a shared link has ?run=3.… after the lesson's name")]
     NoRun,
     /// No version in front.
     #[error(
-        "a run's code starts with its version, such as \"3.\"; this one starts with \"{start}\""
+        "a run's code must start with its version, such as \"3.\"; this one starts with \
+         \"{start}\""
     )]
     NoVersion {
         /// The first characters given.
@@ -68,7 +69,7 @@ pub enum LinkError {
     /// Made by a later Faultline.
     #[error(
         "the link has version {given}, made by a newer Faultline; this one reads versions up to \
-         {LINK_VERSION}: update it, or reload its page"
+         {LINK_VERSION}, so update it or reload the page"
     )]
     Newer {
         /// The version given.
@@ -81,9 +82,7 @@ pub enum LinkError {
         given: usize,
     },
     /// A character that no code has.
-    #[error(
-        "character {position} of the link's code is {character:?}; allowed are A-Z a-z 0-9 - _"
-    )]
+    #[error("character {position} of the link's code is {character:?}; allowed: A-Z a-z 0-9 - _")]
     Character {
         /// Counted from 1, after the version.
         position: usize,
@@ -91,15 +90,15 @@ pub enum LinkError {
         character: char,
     },
     /// Cut off or changed on its way.
-    #[error("the link is cut off or damaged, its checksum does not fit: copy it again, all of it")]
+    #[error(
+        "the link is cut off or damaged (its checksum does not match); copy the whole link again"
+    )]
     Damaged,
     /// Unpacks to more than a run may have.
-    #[error(
-        "the link unpacks to more than {MAX_RUN_BYTES} bytes, which is the most a run may have"
-    )]
+    #[error("the link unpacks to more than {MAX_RUN_BYTES} bytes, the limit for a run")]
     TooLarge,
     /// Intact, but what it holds is not a run.
-    #[error("the link is intact but holds no run; allowed are links that Faultline made")]
+    #[error("the link is intact but contains no run; use a link created by Faultline")]
     NotARun,
     /// A part of the run breaks a limit.
     #[error("the run's {what} {problem}")]
@@ -113,7 +112,7 @@ pub enum LinkError {
     #[error("the story's {0}")]
     Story(String),
     /// An address that names one lesson and holds a run of another.
-    #[error("the address is of {address}, but the run in it is of {run}")]
+    #[error("the address is for {address}, but the run in it is for {run}")]
     OtherLesson {
         /// As the address says.
         address: String,
@@ -208,7 +207,7 @@ impl Run {
         {
             return Err(limit(
                 "program",
-                format!("holds the control character {bad:?}"),
+                format!("contains the control character {bad:?}"),
             ));
         }
         at_most("list of panes", self.panes.len(), MAX_PANES, "entries")?;
@@ -226,12 +225,13 @@ impl Run {
             check_line(&what, &command.text, MAX_COMMAND_BYTES)?;
             let is_late = index > 0 && commands[index - 1].at > command.at;
             if is_late {
-                let problem = "stands before the one before it; the order is that of their times";
+                let problem =
+                    "is earlier than the previous command; commands must be in time order";
                 return Err(limit(&what, problem.to_owned()));
             }
             let panes = self.panes.len().max(1);
             if matches!(command.panes, Panes::Only(pane) if pane >= panes) {
-                let problem = format!("is for a pane that is not there; there are {panes}");
+                let problem = format!("refers to a pane that does not exist; the run has {panes}");
                 return Err(limit(&what, problem));
             }
         }
@@ -392,7 +392,7 @@ fn check_time(what: &str, at: u64) -> Result<(), LinkError> {
     }
     Err(limit(
         what,
-        format!("stands at {at} ns; at most {MAX_TIME_NS} ns are allowed"),
+        format!("is at {at} ns; at most {MAX_TIME_NS} ns are allowed"),
     ))
 }
 
@@ -400,7 +400,10 @@ fn check_time(what: &str, at: u64) -> Result<(), LinkError> {
 fn check_line(what: &str, text: &str, allowed: usize) -> Result<(), LinkError> {
     at_most(what, text.len(), allowed, "bytes")?;
     match text.chars().find(|c| c.is_control()) {
-        Some(bad) => Err(limit(what, format!("holds the control character {bad:?}"))),
+        Some(bad) => Err(limit(
+            what,
+            format!("contains the control character {bad:?}"),
+        )),
         None => Ok(()),
     }
 }
@@ -416,7 +419,7 @@ pub(crate) fn check_name(what: &str, name: &str, may_be_empty: bool) -> Result<(
     }
     Err(limit(
         what,
-        format!("is named {name:?}; names are made of a-z 0-9 - _"),
+        format!("is named {name:?}; names may contain only a-z 0-9 - _"),
     ))
 }
 

@@ -62,7 +62,7 @@ impl FunctionSpec {
     /// ([`Caller::command`]) and wait ([`Caller::wait`]).
     pub const MAIN: Self = Self {
         usage: "main()",
-        help: "Drives the run from its start: what it calls happens in virtual time.",
+        help: "Drives the run from the start. Everything it calls happens in virtual time.",
     };
 
     /// Its name, e.g. "hash".
@@ -126,8 +126,8 @@ impl Datum {
             Datum::Bool(true) => "True".into(),
             Datum::Bool(false) => "False".into(),
             Datum::Int(value) => value.to_string(),
-            Datum::Large(_) => "a whole number over 2**63".into(),
-            Datum::Float(_) => "a number with a point".into(),
+            Datum::Large(_) => "an integer above 2**63".into(),
+            Datum::Float(_) => "a float".into(),
             Datum::Text(text) => format!("\"{}\"", excerpt(text)),
             Datum::List(_) => "a list".into(),
             Datum::Record(_) => "a record".into(),

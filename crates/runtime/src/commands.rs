@@ -31,71 +31,71 @@ pub const COMMON_COMMANDS: &[CommandSpec] = &[
     CommandSpec {
         usage: "crash <node>",
         label: "Crash",
-        help: "Stops a node at once; its disk stays. Also: kill, fail.",
+        help: "Crashes a node immediately; its disk survives. Aliases: kill, fail.",
     },
     CommandSpec {
         usage: "restart <node> [--empty]",
         label: "Restart",
-        help: "Starts a node that is down from its disk; with --empty, any node from an empty \
-               one. Also: start.",
+        help: "Restarts a crashed node from its disk. With --empty, restarts any node with an \
+             empty disk. Alias: start.",
     },
     CommandSpec {
         usage: "pause <node>",
         label: "Pause",
-        help: "Freezes a node; what arrives waits until it resumes.",
+        help: "Freezes a node; incoming messages wait until it resumes.",
     },
     CommandSpec {
         usage: "resume <node>",
         label: "Resume",
-        help: "Lets a paused node go on.",
+        help: "Resumes a paused node.",
     },
     CommandSpec {
         usage: "partition <nodes>|<nodes>",
         label: "Partition",
-        help: "Splits the network, as in partition 1,2|3,4,5 or 1-20; nodes not named form one \
-               more part.",
+        help: "Partitions the network, as in partition 1,2|3,4,5 or 1-20. Any nodes not listed \
+             form one more group.",
     },
     CommandSpec {
         usage: "cut <from>><to>",
         label: "Cut one way",
-        help: "Nothing that the first node sends reaches the second, as in cut 1>3; the way back \
-               stays open.",
+        help: "Drops every message from the first node to the second, as in cut 1>3. The opposite \
+             direction still works.",
     },
     CommandSpec {
         usage: "heal",
         label: "Heal",
-        help: "Ends the partition and joins every cut link.",
+        help: "Heals the network partition and restores every cut link.",
     },
     CommandSpec {
         usage: "slow <node> <factor>",
         label: "Slow down",
-        help: "Makes a node and its messages take so many times as long; 1 is normal.",
+        help: "Slows a node and its messages by this factor; 1 is normal speed.",
     },
     CommandSpec {
         usage: "clock <node> <factor>",
-        label: "Set the clock's speed",
-        help: "Makes a node's clock run so many times as fast as time, and with it its timers; 1 is \
-               right.",
+        label: "Set clock speed",
+        help: "Runs a node's clock, and so its timers, at this multiple of the true rate; 1 is \
+             accurate.",
     },
     CommandSpec {
         usage: "loss <percent>",
         label: "Lose messages",
-        help: "Every link loses this share of its messages, 0 to 100.",
+        help: "Drops this percentage of messages on every link, from 0 to 100.",
     },
     CommandSpec {
         usage: "duplication <percent>",
         label: "Duplicate messages",
-        help: "Every link delivers this share of its messages twice, 0 to 100.",
+        help: "Delivers this percentage of messages twice on every link, from 0 to 100.",
     },
     CommandSpec {
         usage: "latency <a>-<b>ms",
         label: "Set the latency",
-        help: "Every message takes between a and b milliseconds.",
+        help: "Sets the latency of every message to between a and b milliseconds.",
     },
     CommandSpec {
         usage: "drop <message>",
         label: "Drop",
-        help: "Loses a message in flight, named sender.number.",
+        help: "Drops a message in flight, identified as sender.number.",
     },
     CommandSpec {
         usage: "duplicate <message>",
@@ -105,7 +105,7 @@ pub const COMMON_COMMANDS: &[CommandSpec] = &[
     CommandSpec {
         usage: "delay <message> <time>",
         label: "Delay",
-        help: "Holds a message in flight back for a time such as 50ms.",
+        help: "Delays a message in flight by a duration such as 50ms.",
     },
 ];
 
@@ -135,7 +135,7 @@ impl<'a> Words<'a> {
     pub fn new(text: &'a str) -> Result<Self, CommandError> {
         let text = text.trim();
         if text.is_empty() {
-            return Err(CommandError("an empty command does nothing".into()));
+            return Err(CommandError("the command is empty".into()));
         }
         if text.chars().count() > COMMAND_CHARS_MAX {
             return Err(CommandError(format!(
@@ -257,7 +257,7 @@ impl Names<'_> {
         let bad = || {
             let example = self.0.last().map_or("1", |name| name);
             CommandError(format!(
-                "'{}' names no message; use sender.number such as {example}.17",
+                "'{}' is not a message ID; use sender.number such as {example}.17",
                 excerpt(given)
             ))
         };
@@ -353,7 +353,7 @@ pub fn partition_command(
     let mut groups = vec![side(true), side(false)];
     if groups.iter().any(Vec::is_empty) {
         return Err(CommandError(
-            "all nodes are on one side; a partition needs some on each".into(),
+            "all nodes are on one side; a partition needs at least one node on each side".into(),
         ));
     }
     // The smaller side first; of equal ones, the one that is written in fewer ranges.
@@ -371,8 +371,8 @@ pub fn partition_command(
     let text = fault_text(&Fault::Partition { groups }, Names(names));
     if text.chars().count() > COMMAND_CHARS_MAX {
         return Err(CommandError(format!(
-            "these sides take more than {COMMAND_CHARS_MAX} characters to name; choose nodes that \
-             follow each other"
+            "listing these groups takes more than {COMMAND_CHARS_MAX} characters; choose \
+             consecutive nodes"
         )));
     }
     Ok(text)
@@ -433,7 +433,7 @@ fn partition(words: &Words, names: Names) -> Result<Fault, CommandError> {
             for node in range(part.trim(), names)? {
                 if seen.contains(&node) {
                     return Err(CommandError(format!(
-                        "partition: node {} stands twice; name each node once",
+                        "partition: node {} is listed twice; list each node once",
                         names.of(node)
                     )));
                 }
@@ -451,7 +451,7 @@ fn cut(words: &Words, names: Names) -> Result<Fault, CommandError> {
     let [link] = words.arguments(usage)?;
     let (from, to) = link.split_once('>').ok_or_else(|| {
         CommandError(format!(
-            "'cut {}' names no link; use {usage} such as cut {}",
+            "'cut {}' does not specify a link; use {usage} such as cut {}",
             excerpt(link),
             listed(names.0.iter().take(2), ">").replace(" > ", ">")
         ))

@@ -598,6 +598,6 @@ fn check_room(commands: usize, most: usize) -> Result<(), CommandError> {
         return Ok(());
     }
     Err(CommandError(format!(
-        "there are {most} commands on the timeline already, the most allowed"
+        "the timeline has reached its limit of {most} commands"
     )))
 }

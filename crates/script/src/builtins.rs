@@ -51,7 +51,7 @@ pub fn take_random() -> Option<Stream> {
 fn random<T>(draw: impl FnOnce(&mut Stream) -> T) -> starlark::Result<T> {
     RANDOM.with_borrow_mut(|stream| match stream {
         Some(stream) => Ok(draw(stream)),
-        None => Err(wrong("no random numbers here")),
+        None => Err(wrong("random numbers are not available here")),
     })
 }
 
@@ -179,11 +179,8 @@ fn best<'v>(
             best = Some((key, value));
         }
     }
-    best.map(|(_, value)| value).ok_or_else(|| {
-        wrong(format!(
-            "{name}() of an empty list: check with if x: before"
-        ))
-    })
+    best.map(|(_, value)| value)
+        .ok_or_else(|| wrong(format!("{name}() of an empty list: check first with if x:")))
 }
 
 #[starlark_module]
@@ -271,7 +268,7 @@ fn texts(builder: &mut GlobalsBuilder) {
     ) -> starlark::Result<BigInt> {
         let Some(text) = text.unpack_str() else {
             return Err(wrong(format!(
-                "sha256() takes a text, and this is {}: write sha256(str(x))",
+                "sha256() takes a string, not {}: write sha256(str(x))",
                 with_article(text.get_type())
             )));
         };
@@ -292,7 +289,7 @@ fn lists(builder: &mut GlobalsBuilder) {
             Some(bits) if bits < 64 => Ok(i64::unpack_value(value)?.unwrap_or(i64::MAX)),
             Some(_) => Ok(i64::MAX),
             None => Err(wrong(format!(
-                "range() takes whole numbers, and this is {}: write int(x) or x // n",
+                "range() takes integers, not {}: write int(x) or x // n",
                 with_article(value.get_type())
             ))),
         };
@@ -460,7 +457,9 @@ fn lists(builder: &mut GlobalsBuilder) {
         let items = positional.first().and_then(|first| length(*first));
         room_for_items(heap, 8 * (items.unwrap_or(0) + names.len()))?;
         if positional.len() > 1 {
-            return Err(wrong("dict() takes one list of pairs, or names: dict(a=1)"));
+            return Err(wrong(
+                "dict() takes one list of pairs, or keyword arguments: dict(a=1)",
+            ));
         }
         let dict = heap.alloc(starlark::values::dict::AllocDict::EMPTY);
         let mut entries = Vec::new();
@@ -487,7 +486,7 @@ fn lists(builder: &mut GlobalsBuilder) {
 
     fn r#struct<'v>(args: &Arguments<'v, '_>, heap: Heap<'v>) -> starlark::Result<Value<'v>> {
         if args.positions(heap)?.next().is_some() {
-            return Err(wrong("struct() takes fields with names: struct(x=1, y=2)"));
+            return Err(wrong("struct() takes keyword arguments: struct(x=1, y=2)"));
         }
         let names = args.names_map()?;
         let record = heap.alloc(AllocStruct(
@@ -525,7 +524,7 @@ fn numbers(builder: &mut GlobalsBuilder) {
         for value in elements(heap, values)? {
             if walk::bits(value).is_none() && UnpackFloat::unpack_value(value)?.is_none() {
                 return Err(wrong(format!(
-                    "sum() adds numbers, and here is {}",
+                    "sum() takes numbers, not {}",
                     with_article(value.get_type())
                 )));
             }
@@ -543,7 +542,7 @@ fn numbers(builder: &mut GlobalsBuilder) {
     ) -> starlark::Result<BigInt> {
         let whole = |value: Value<'v>| match BigInt::unpack_value(value)? {
             Some(int) => Ok(int),
-            None => Err(wrong("pow() takes whole numbers: write x * x for others")),
+            None => Err(wrong("pow() takes integers: for floats, write x * x")),
         };
         let (base, exponent) = (whole(base)?, whole(exponent)?);
         if exponent.sign() == Sign::Minus {
@@ -552,7 +551,7 @@ fn numbers(builder: &mut GlobalsBuilder) {
         if let Some(modulus) = modulus {
             let modulus = whole(modulus)?;
             if modulus.sign() != Sign::Plus {
-                return Err(wrong("the third number of pow() has to be above 0"));
+                return Err(wrong("the modulus of pow() must be above 0"));
             }
             let words = 1 + modulus.bits() / 64;
             meter::spend(heap, exponent.bits() * words * words / 8, 0)?;
@@ -564,7 +563,8 @@ fn numbers(builder: &mut GlobalsBuilder) {
         let bits = base.bits().saturating_mul(u64::from(times));
         if bits > most && base.bits() > 1 {
             return Err(over(format!(
-                "this number gets too large: at most {} bits. pow(x, n, m) keeps it below m",
+                "this number is too large: the limit is {} bits. Use pow(x, n, m) to keep it \
+                 below m",
                 grouped(most)
             )));
         }
@@ -601,9 +601,9 @@ fn numbers(builder: &mut GlobalsBuilder) {
         }
         match UnpackFloat::unpack_value(value)? {
             Some(UnpackFloat(float)) if float.is_finite() => Ok(heap.alloc(whole(float))),
-            Some(_) => Err(wrong("this number is infinite, or no number at all")),
+            Some(_) => Err(wrong("this number is infinite or NaN")),
             None => Err(wrong(format!(
-                "int() takes a number or a text, and this is {}",
+                "int() takes a number or a string, not {}",
                 with_article(value.get_type())
             ))),
         }
@@ -619,14 +619,14 @@ fn numbers(builder: &mut GlobalsBuilder) {
         }
         let Some(UnpackFloat(float)) = UnpackFloat::unpack_value(value)? else {
             return Err(wrong(format!(
-                "round() takes a number, and this is {}",
+                "round() takes a number, not {}",
                 with_article(value.get_type())
             )));
         };
         match digits {
             // Halves go to the even neighbour, as in Python.
             None if float.is_finite() => Ok(heap.alloc(whole(float.round_ties_even()))),
-            None => Err(wrong("this number is infinite, or no number at all")),
+            None => Err(wrong("this number is infinite or NaN")),
             Some(digits) => {
                 let digits = digits.clamp(0, 12) as usize;
                 // The shortest decimal is exact on every platform; scaling would round twice.
@@ -661,17 +661,17 @@ fn whole(float: f64) -> BigInt {
 fn parsed(text: &str, base: i32) -> starlark::Result<BigInt> {
     let no_number = || {
         let shown: String = text.chars().take(20).collect();
-        wrong(format!("this text is no whole number: \"{shown}\""))
+        wrong(format!("this string is not an integer: \"{shown}\""))
     };
     let base = match u32::try_from(base) {
         Ok(base @ 2..=36) => base,
         Ok(0) => 10,
-        _ => return Err(wrong("the base of int() is from 2 to 36")),
+        _ => return Err(wrong("the base of int() must be from 2 to 36")),
     };
     let text = text.trim();
     if text.len() > DIGITS_MAX {
         return Err(over(format!(
-            "this text has too many digits: at most {}",
+            "this string has too many digits: at most {}",
             grouped(DIGITS_MAX as u64)
         )));
     }
@@ -706,7 +706,7 @@ fn chance(builder: &mut GlobalsBuilder) {
     ) -> starlark::Result<i64> {
         if a > b {
             return Err(wrong(format!(
-                "randint(a, b) needs a not above b, and {a} is above {b}"
+                "randint(a, b) needs a <= b, but {a} is greater than {b}"
             )));
         }
         let width = a.abs_diff(b);

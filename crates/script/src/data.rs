@@ -101,7 +101,7 @@ fn convert<'v>(
         return Datum::Float(float);
     }
     let mut nested = |left: &mut usize, value| convert(value, depth + 1, left, other);
-    let deep = || Datum::Other("a value with lists nested too deep".into());
+    let deep = || Datum::Other("a value with lists nested too deeply".into());
     if let Some(list) = ListRef::from_value(value) {
         if depth >= NESTING_MAX {
             return deep();
@@ -129,7 +129,7 @@ fn convert<'v>(
         let mut entries = Vec::new();
         for (key, held) in dict.iter() {
             if !is_scalar(key) {
-                return Datum::Other("a dict with keys that are no texts or numbers".into());
+                return Datum::Other("a dict with keys that are not strings or numbers".into());
             }
             entries.push((nested(left, key), nested(left, held)));
         }
@@ -143,14 +143,14 @@ fn whole(value: Value<'_>) -> Datum {
         return Datum::Int(i64::from(int));
     }
     let Ok(Some(int)) = BigInt::unpack_value(value) else {
-        return Datum::Other("a whole number".into());
+        return Datum::Other("an integer".into());
     };
     if let Ok(int) = i64::try_from(&int) {
         return Datum::Int(int);
     }
     let (sign, bytes) = int.to_bytes_be();
     if sign == Sign::Minus {
-        return Datum::Other("a whole number below -2^63".into());
+        return Datum::Other("an integer below -2^63".into());
     }
     let mut large = [0; 32];
     match large.len().checked_sub(bytes.len()) {
@@ -158,6 +158,6 @@ fn whole(value: Value<'_>) -> Datum {
             large[start..].copy_from_slice(&bytes);
             Datum::Large(large)
         }
-        None => Datum::Other("a whole number above 2^256 - 1".into()),
+        None => Datum::Other("an integer above 2^256 - 1".into()),
     }
 }

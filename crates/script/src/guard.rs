@@ -172,7 +172,8 @@ fn look_numbers(
     let most = meter::sizes().int_bits;
     if result_bits > most {
         return Err(over(format!(
-            "this number gets too large: at most {} bits. Keep it small with & 0xFFFFFFFF or % n",
+            "this number is too large: the limit is {} bits. Keep it small with & 0xFFFFFFFF or \
+             % n",
             grouped(most)
         )));
     }
@@ -203,7 +204,7 @@ pub fn room_for_text(heap: Heap<'_>, bytes: usize) -> starlark::Result<()> {
     let most = meter::sizes().text_bytes;
     if bytes > most {
         return Err(over(format!(
-            "this text gets too long: at most {} characters",
+            "this string is too long: at most {} characters",
             grouped(most as u64)
         )));
     }
@@ -215,7 +216,7 @@ pub fn room_for_items(heap: Heap<'_>, items: usize) -> starlark::Result<()> {
     let most = meter::sizes().list_items;
     if items > most {
         return Err(over(format!(
-            "this list gets too long: at most {} elements",
+            "this list is too long: at most {} elements",
             grouped(most as u64)
         )));
     }
@@ -696,7 +697,7 @@ pub fn comparisons(builder: &mut GlobalsBuilder) {
         let items = length(list).unwrap_or(0);
         if items > STAR_ARGUMENTS_MAX {
             return Err(over(format!(
-                "too many arguments: *list gives at most {}",
+                "too many arguments: *list can pass at most {}",
                 grouped(STAR_ARGUMENTS_MAX as u64)
             )));
         }

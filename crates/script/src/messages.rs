@@ -93,8 +93,7 @@ pub fn does_not_fit(error: &starlark::Error) -> bool {
 
 fn say(error: &starlark::Error, code: &str) -> (Kind, String) {
     if let ErrorKind::StackOverflow(_) = error.kind() {
-        let message = "too many calls within calls: does a function call itself without end? \
-                       Write a loop instead";
+        let message = "too many nested calls: is there infinite recursion? Use a loop instead";
         return (Kind::Limit, message.into());
     }
 

@@ -33,7 +33,7 @@ pub struct OutOfTime;
 
 impl std::fmt::Display for OutOfTime {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("stopped: its time was up")
+        f.write_str("stopped: the time limit was reached")
     }
 }
 
@@ -240,7 +240,8 @@ fn check_steps(meter: &Meter) -> starlark::Result<()> {
 
 /// What a program is told that takes too many steps.
 pub fn too_many_steps() -> String {
-    "this takes too many steps: does a loop never end? Leave it with break, or loop fewer times"
+    "this takes too many steps: is there an infinite loop? Exit it with break, or loop fewer \
+     times"
         .into()
 }
 
@@ -287,10 +288,11 @@ fn check_memory(meter: &Meter, heap: Heap<'_>, bytes: usize) -> starlark::Result
     let limit_mb = limit >> 20;
     Err(over(if limit_mb > 0 {
         format!(
-            "this needs more memory than the {limit_mb} MB there are: keep less, or smaller, lists and texts"
+            "this exceeds the memory limit of {limit_mb} MB: keep fewer or smaller lists and \
+             strings"
         )
     } else {
-        "this needs more memory than there is: keep less, or smaller, lists and texts".into()
+        "out of memory: keep fewer or smaller lists and strings".into()
     }))
 }
 

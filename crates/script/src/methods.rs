@@ -136,7 +136,7 @@ pub fn field<'v>(
     let field = object.get_attr(name, heap)?;
     if field.is_some() && StructRef::from_value(object).is_none() {
         return Err(wrong(format!(
-            "call {name} where it stands: write x.{name}( ), with what it takes"
+            "the method {name} must be called directly: write x.{name}(...) with its arguments"
         )));
     }
     Ok(field)

@@ -173,7 +173,7 @@ fn missing(spec: Option<&CodeSpec>) -> String {
         .map(|spec| format!("def {}:", spec.usage))
         .collect();
     format!(
-        "this program has none of the functions that it could be asked for; write {}",
+        "this program defines none of the functions that the system calls; write {}",
         usages.join(" or ")
     )
 }
@@ -182,7 +182,7 @@ fn missing_one(spec: Option<&CodeSpec>, name: &str) -> String {
     let functions = spec.map_or(&[][..], |spec| spec.functions);
     let usage = functions.iter().find(|spec| spec.name() == name);
     let usage = usage.map_or(name, |spec| spec.usage);
-    format!("this run asks for a function that the program has not got; write def {usage}:")
+    format!("this run calls a function that the program does not define; write def {usage}:")
 }
 
 impl From<CodeError> for ProgramError {

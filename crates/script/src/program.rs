@@ -168,13 +168,14 @@ impl Code {
     /// The system asked for what is no function.
     pub fn no_function(&self, function: &str) -> CodeError {
         let usage = self.usage(function);
-        let message = format!("{function} has to be a function: write def {usage}:");
+        let message = format!("{function} must be a function: write def {usage}:");
         self.text.fault(Kind::Answer, self.place(function), message)
     }
 
     /// The answers take more memory than a program has.
     pub fn too_many_answers(&self, function: &str) -> CodeError {
-        let message = format!("the answers of {function} take too much memory: return less");
+        let message =
+            format!("the return values of {function} use too much memory: return less data");
         self.text.fault(Kind::Limit, self.place(function), message)
     }
 
@@ -186,7 +187,7 @@ impl Code {
         let usage = self.usage(function);
         let message = match fault.kind {
             Kind::Runtime if fault.message.starts_with(messages::THIS_CALL) => {
-                format!("this function does not fit: write def {usage}:")
+                format!("this function has the wrong parameters: write def {usage}:")
             }
             _ => fault.message,
         };
@@ -197,6 +198,6 @@ impl Code {
     pub fn nothing(&self) -> CodeError {
         let start = Part { begin: 0, end: 0 };
         self.text
-            .fault(Kind::Runtime, start, "the program gave no answer")
+            .fault(Kind::Runtime, start, "the program returned no result")
     }
 }

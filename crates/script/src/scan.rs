@@ -28,7 +28,7 @@ pub fn scan(text: Text, limits: &Limits, dialect: &Dialect) -> Result<Text, Code
     let bytes = text.as_str().len();
     if bytes > MAX_CODE_BYTES {
         let message = format!(
-            "this program is too long: {} characters of at most {}",
+            "this program is too long: it has {} characters, and the limit is {}",
             grouped(bytes as u64),
             grouped(MAX_CODE_BYTES as u64)
         );
@@ -131,7 +131,7 @@ fn tokens(
                     }
                     Some(bracket) => {
                         let message = format!(
-                            "this {} does not close the {} in line {}",
+                            "this {} does not match the {} on line {}",
                             prepared.get(begin..end).unwrap_or_default(),
                             opening_text(&bracket.opening),
                             prepared[..bracket.part.begin].matches('\n').count() + 1,
@@ -140,7 +140,7 @@ fn tokens(
                     }
                     None => {
                         let bracket = prepared.get(begin..end).unwrap_or_default();
-                        let message = format!("this {bracket} closes nothing");
+                        let message = format!("this {bracket} has no matching opening bracket");
                         return Err(text.fault(Kind::Syntax, part, message));
                     }
                 };
@@ -160,8 +160,8 @@ fn tokens(
                 blocks += 1;
                 if blocks > BLOCK_DEPTH_MAX {
                     return limit(format!(
-                        "too many blocks within blocks: at most {BLOCK_DEPTH_MAX}. \
-                         Put the inner ones into a function of their own"
+                        "too many nested blocks: at most {BLOCK_DEPTH_MAX}. Move the inner ones \
+                         into a separate function"
                     ));
                 }
             }
@@ -170,7 +170,8 @@ fn tokens(
                 branches += 1;
                 if branches > BRANCHES_MAX {
                     return limit(format!(
-                        "too many elif: at most {BRANCHES_MAX}. Look the value up in a dict"
+                        "too many elif branches: at most {BRANCHES_MAX}. Look the value up in a \
+                         dict"
                     ));
                 }
             }
@@ -181,7 +182,7 @@ fn tokens(
             Token::Identifier(name) => {
                 let ours = name.starts_with("__") && name != "__name__";
                 if ours || (name.starts_with(HIDDEN) && name[HIDDEN.len()..].starts_with('_')) {
-                    let message = format!("the name {name} is kept for the language: take another");
+                    let message = format!("the name {name} is reserved: choose another");
                     return Err(text.fault(Kind::Syntax, part, message));
                 }
             }
@@ -219,8 +220,8 @@ fn tokens(
         }
         if depth > EXPRESSION_DEPTH_MAX {
             return limit(
-                "this expression has too many parts within parts: give some of them a name, \
-                 each in a line of its own"
+                "this expression is nested too deeply: assign parts of it to variables on \
+                 separate lines"
                     .into(),
             );
         }

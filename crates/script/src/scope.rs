@@ -156,7 +156,7 @@ impl Look {
                 for param in &lambda.params {
                     if let ParameterP::Args(..) = &param.node {
                         let say = |_: &str, _: &_, _: &_| {
-                            "a lambda takes no *values here: write a def".to_owned()
+                            "a lambda cannot take *args here: use def".to_owned()
                         };
                         self.unknown("*", param.span.into(), say);
                     }
@@ -294,44 +294,44 @@ fn unset(name: &str, _: &BTreeSet<String>, scopes: &[Scope]) -> String {
     };
     if outside.names.contains(name) {
         return format!(
-            "a function cannot change a name outside of it: keep what changes in a dict, as in \
+            "a function cannot reassign an outer variable: keep changing state in a dict, as in \
              state = {{\"{name}\": 0}}, and write state[\"{name}\"] += 1"
         );
     }
     let near = within.iter().flat_map(|scope| &scope.names);
     let near = nearest(name, near.chain(&outside.names).map(String::as_str));
     match near {
-        Some(near) => format!("{name} has no value here yet: did you mean {near}?"),
-        None => format!("{name} has no value here yet: write {name} = 0 before"),
+        Some(near) => format!("{name} is used before it is assigned: did you mean {near}?"),
+        None => format!("{name} is used before it is assigned: write {name} = 0 first"),
     }
 }
 
 /// What a learner is told of an unknown name.
 fn unknown(name: &str, known: &BTreeSet<String>, scopes: &[Scope]) -> String {
     let hint = match name {
-        "..." => return "... stands for nothing here: write pass".into(),
-        "set" => "use a dict: seen = {}, and seen[x] = True",
-        "math" => "x // n, pow(x, n), round(x), abs(x), min and max are here without it",
+        "..." => return "... is not supported: write pass".into(),
+        "set" => "use a dict: seen = {}, then seen[x] = True",
+        "math" => "x // n, pow(x, n), round(x), abs(x), min and max are built in",
         "hashlib" => "write sha256(text)",
-        "time" | "datetime" => "a program gives the same in every run, so it has no clock",
-        "json" | "os" | "sys" | "re" | "numpy" | "np" => "nothing can be imported",
-        "self" => "there are no classes: keep values in a dict outside of the functions",
+        "time" | "datetime" => "programs must be deterministic, so they cannot read the real clock",
+        "json" | "os" | "sys" | "re" | "numpy" | "np" => "modules cannot be imported",
+        "self" => "classes are not supported, so keep values in a dict outside the functions",
         "isinstance" => "write type(x) == \"int\" or type(x) == \"string\"",
-        "open" | "input" | "eval" | "exec" => "a program sees only what it is given",
+        "open" | "input" | "eval" | "exec" => "a program can use only the values passed to it",
         "null" | "nil" => "write None",
 
         _ => "",
     };
     if !hint.is_empty() {
-        return format!("there is no {name}: {hint}");
+        return format!("{name} is not available: {hint}");
     }
     let visible = known.iter().filter(|name| !name.starts_with("__"));
     let bound = scopes.iter().flat_map(|scope| &scope.names);
     match nearest(name, bound.chain(visible).map(String::as_str)) {
-        Some(near) => format!("there is no name {name}: did you mean {near}?"),
+        Some(near) => format!("{name} is not defined: did you mean {near}?"),
         None => format!(
-            "there is no name {name}: give it a value first, as in {name} = 0, or put a text in \
-             quotes"
+            "{name} is not defined: assign it first, as in {name} = 0, or add quotes if you \
+             meant a string"
         ),
     }
 }

@@ -238,9 +238,10 @@ fn bind<'v>(
         let more = positional.len() - parameters.len();
         return Err(wrong(match parameters.len() {
             1 => format!(
-                "{function}() takes one value, as in {usage}: write several as a list, [a, b]"
+                "{function}() takes one argument, as in {usage}: pass several values as a list, \
+                 [a, b]"
             ),
-            _ => format!("{function}() is given {more} too many: write {usage}"),
+            _ => format!("{function}() was given too many arguments ({more} extra): write {usage}"),
         }));
     }
     if let Some((name, _)) = named.iter().find(|(name, _)| {
@@ -248,7 +249,7 @@ fn bind<'v>(
         place.is_none_or(|place| place < positional.len())
     }) {
         return Err(wrong(format!(
-            "{function}() takes nothing more that is called {name}"
+            "{function}() got an unexpected or repeated argument, {name}"
         )));
     }
     let module = eval.module();
@@ -263,7 +264,11 @@ fn bind<'v>(
         let value = positional.get(index).copied().or_else(named);
         bound.push(match (value, default) {
             (Some(value), _) => argument(value, eval),
-            (None, None) => return Err(wrong(format!("{function}() needs a value for {name}"))),
+            (None, None) => {
+                return Err(wrong(format!(
+                    "{function}() is missing the argument {name}"
+                )));
+            }
             (None, Some("None")) => Datum::None,
             (None, Some("True")) => Datum::Bool(true),
             (None, Some("False")) => Datum::Bool(false),
@@ -348,7 +353,7 @@ impl Asked<'_, '_, '_, '_> {
         let cell = Context::of(self.eval).map(|context| &context.budget.run);
         let run = cell.and_then(RefCell::take);
         let (Some(cell), Some(mut run)) = (cell, run) else {
-            let why = "this does something to the run, which only main() can";
+            let why = "this changes the run, which only main() may do";
             return Err(why.into());
         };
         let result = meter::aside(|| work(&mut run));
@@ -361,7 +366,7 @@ impl Caller for Asked<'_, '_, '_, '_> {
     fn call(&mut self, function: &Function, arguments: &[Datum]) -> Given {
         let module = self.eval.module();
         let Some(function) = kept(module, function) else {
-            return Err("this function is of another program".into());
+            return Err("this function belongs to another program".into());
         };
         let arguments: Vec<_> = arguments
             .iter()
@@ -370,10 +375,10 @@ impl Caller for Asked<'_, '_, '_, '_> {
         let answer = self.eval.eval_function(function, &arguments, &[]);
         if answer.as_ref().is_err_and(messages::does_not_fit) {
             let takes = match arguments.len() {
-                1 => "one value in its ( ), as in def rule(user):".to_owned(),
-                count => format!("{count} values in its ( )"),
+                1 => "one argument, as in def rule(user):".to_owned(),
+                count => format!("{count} arguments"),
             };
-            return Err(format!("this function has to take {takes}").into());
+            return Err(format!("this function must take {takes}").into());
         }
         let answer = self.or_ended(answer)?;
         Ok(argument(answer, self.eval))

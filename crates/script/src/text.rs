@@ -152,10 +152,10 @@ impl Text {
 /// A type with its article, as a beginner calls it: "a text".
 pub fn with_article(kind: &str) -> String {
     match kind {
-        "string" => "a text".into(),
-        "int" => "a whole number".into(),
-        "float" => "a number with a fraction".into(),
-        "bool" => "True or False".into(),
+        "string" => "a string".into(),
+        "int" => "an integer".into(),
+        "float" => "a float".into(),
+        "bool" => "a boolean".into(),
         "NoneType" => "None".into(),
         "function" | "native_function" | "built-in" => "a function".into(),
         other if other.starts_with(['a', 'e', 'i', 'o', 'u']) => format!("an {other}"),

@@ -67,13 +67,13 @@ impl Walk {
         self.extent.parts += 1;
         if self.extent.parts > self.sizes.list_items {
             return Err(over(format!(
-                "this is too large to look at as a whole: it holds more than {} values",
+                "this value is too large to process: it contains more than {} values",
                 grouped(self.sizes.list_items as u64)
             )));
         }
         if depth > self.sizes.nesting {
             return Err(over(format!(
-                "this is nested too deep: lists may be {} levels deep here",
+                "this is nested too deeply: lists may be at most {} levels deep here",
                 self.sizes.nesting
             )));
         }
@@ -148,9 +148,8 @@ pub fn keep_shallow(value: Value<'_>) -> starlark::Result<()> {
         return Ok(());
     }
     let mut left = TUPLE_PARTS_MAX;
-    parts(value, 0, &mut left).ok_or_else(|| {
-        over("too many tuples within tuples: use a list, or a struct with a few fields")
-    })
+    parts(value, 0, &mut left)
+        .ok_or_else(|| over("too many nested tuples: use a list, or a struct with a few fields"))
 }
 
 /// The bits of a whole number; one more where it is just below a power of 2.

@@ -139,7 +139,7 @@ pub fn percent<'v>(heap: Heap<'v>, format: &str, values: Value<'v>) -> starlark:
         }
         let Some(letter) = rest.chars().next() else {
             return Err(wrong(
-                "this text ends with a single %: write %% for a percent sign",
+                "this format string ends with a single %: write %% for a percent sign",
             ));
         };
         rest = &rest[letter.len_utf8()..];
@@ -149,7 +149,7 @@ pub fn percent<'v>(heap: Heap<'v>, format: &str, values: Value<'v>) -> starlark:
         }
         let value = values
             .next()
-            .ok_or_else(|| wrong("there are more % in this text than values after it"))?;
+            .ok_or_else(|| wrong("this format string has more % placeholders than values"))?;
         match letter {
             's' => add(heap, &mut out, value, false)?,
             'r' => add(heap, &mut out, value, true)?,
@@ -161,7 +161,7 @@ pub fn percent<'v>(heap: Heap<'v>, format: &str, values: Value<'v>) -> starlark:
             }
             _ => {
                 return Err(wrong(format!(
-                    "%{letter} means nothing here: write %s, %d, %x or %.2f"
+                    "%{letter} is not a supported placeholder: write %s, %d, %x or %.2f"
                 )));
             }
         }
@@ -169,8 +169,10 @@ pub fn percent<'v>(heap: Heap<'v>, format: &str, values: Value<'v>) -> starlark:
     }
     if values.next().is_some() {
         return Err(wrong(match format.contains('%') {
-            true => "there are fewer % in this text than values after it",
-            false => "a text cannot be divided: make a number of it first, as in len(text) % 5",
+            true => "this format string has fewer % placeholders than values",
+            false => {
+                "a string cannot be divided: convert it to a number first, as in len(text) % 5"
+            }
         }));
     }
     out.push_str(rest);
@@ -182,7 +184,7 @@ pub fn percent<'v>(heap: Heap<'v>, format: &str, values: Value<'v>) -> starlark:
 fn put_fixed(out: &mut String, value: Value<'_>, digits: usize) -> starlark::Result<()> {
     let Some(UnpackFloat(float)) = UnpackFloat::unpack_value(value)? else {
         return Err(wrong(format!(
-            "%f writes a number, and this is {}",
+            "%f needs a number, not {}",
             with_article(value.get_type())
         )));
     };
@@ -214,7 +216,7 @@ pub fn format<'v>(
             .and_then(|inner| inner.split_once('}'));
         let Some((inner, after)) = inner else {
             return Err(wrong(
-                "a { or } alone means nothing here: write {{ or }} for one",
+                "unmatched { or } in a format string: write {{ or }} for a literal brace",
             ));
         };
         rest = after;
@@ -237,8 +239,8 @@ pub fn format<'v>(
             let shown: String = inner.chars().take(20).collect();
             wrong(match name.contains(':') {
                 true => {
-                    "no format such as :.2f can stand in the { } of format(): round the number, \
-                         as in \"{}\".format(round(x, 2))"
+                    "format() does not support format specifiers such as :.2f: round the number \
+                     instead, as in \"{}\".format(round(x, 2))"
                         .to_owned()
                 }
                 false => format!("format() has no value for {{{shown}}}"),

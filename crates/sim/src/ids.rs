@@ -79,7 +79,8 @@ impl fmt::Display for MessageId {
 /// A text that names no message.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error(
-    "\"{given}\" names no message: expected sender.number such as 2.17, or sender.c1 for a copy"
+    "\"{given}\" is not a message ID: expected sender.number such as 2.17, or sender.c1 for a \
+     duplicate"
 )]
 pub struct MessageIdError {
     /// The text as given.

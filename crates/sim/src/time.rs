@@ -35,7 +35,7 @@ pub enum TimeError {
         given: String,
     },
     /// The unit is missing or unknown.
-    #[error("\"{given}\" has no known unit: allowed are ns, us, ms, s, m")]
+    #[error("\"{given}\" has no known unit: use ns, us, ms, s or m")]
     NoUnit {
         /// The text as given.
         given: String,
@@ -325,7 +325,7 @@ mod tests {
             Err(TimeError::TooLong { .. })
         ));
         let message = nanos("3 weeks").unwrap_err().to_string();
-        assert!(message.contains("ns, us, ms, s, m"), "{message}");
+        assert!(message.contains("ns, us, ms, s or m"), "{message}");
     }
 
     #[test]

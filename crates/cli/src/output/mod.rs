@@ -21,28 +21,28 @@ const EVENTS_AT_ONCE: u64 = 10_000;
 /// The form of a run's output.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
 pub enum Format {
-    /// What the run has to say, for people.
+    /// A human-readable summary.
     Text,
     /// One object: system, seed, parameters, time, events, fingerprint, metrics, properties.
     Json,
-    /// The trace, one entry a line; times in nanoseconds.
+    /// The trace, one entry per line; times in nanoseconds.
     Jsonl,
-    /// What clients asked and were answered, one operation a line, for `faultline history`.
+    /// Client requests and responses, one operation per line, for `faultline history`.
     History,
     /// The trace as a log for ShiViz's default parser.
     Shiviz,
     /// The metrics as a table: at the end of the run or, with --every, over time.
     Csv,
-    /// The picture at the end of the run.
+    /// An image of the stage at the end of the run.
     Svg,
-    /// The run itself as a file, which `run`, `replay` and the page open again.
+    /// A run file, which `run`, `replay` and the web app can open.
     Run,
 }
 
 /// The form of every other output.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
 pub enum Plain {
-    /// For people.
+    /// Human-readable text.
     Text,
     /// One object, on one line.
     Json,
@@ -51,8 +51,8 @@ pub enum Plain {
 /// How often the metrics are sampled.
 #[derive(clap::Args)]
 pub struct Sampling {
-    /// With --format csv, samples the metrics that are numbers at this interval of virtual time,
-    /// from 0 to the end: 100ms, 1s.
+    /// With --format csv, sample the numeric metrics at this interval of virtual time, from 0 to
+    /// the end: 100ms, 1s.
     #[arg(long, value_name = "TIME")]
     every: Option<Span>,
 }

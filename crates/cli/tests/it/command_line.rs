@@ -263,7 +263,7 @@ fn lists_are_complete() {
 
 #[test]
 fn lint_finds_the_lessons_and_their_faults() {
-    check(&["lint"], Expect::Text(&["1 lesson checked: no faults"]));
+    check(&["lint"], Expect::Text(&["1 lesson checked: no problems"]));
     let folder = "../../../faulty";
     check(
         &["lint", folder],
@@ -288,7 +288,7 @@ fn lint_finds_the_lessons_and_their_faults() {
     }
     assert_eq!(
         last,
-        format!("2 lessons checked: {} faults", faults.lines().count())
+        format!("2 lessons checked: {} problems", faults.lines().count())
     );
     check(
         &["run", "01-small", "--lessons", folder],

@@ -50,8 +50,8 @@ fn a_verdict_is_for_programs_and_for_people() {
     check(
         &args,
         Expect::Failed(&[
-            "Not linearizable: client 3's read of \"x\" (start 5, end 8) answered 1, which no order \
-             of the operations explains; possible would have been 2, 3.",
+            "Not linearizable: client 3's read of \"x\" (start 5, end 8) returned 1, which no \
+         valid order of the operations explains; valid results would have been 2, 3.",
         ]),
     );
     let output = faultline(&[&args[..], &["--format", "json"]].concat());
@@ -123,7 +123,7 @@ fn every_operation_of_both_models_is_read() {
     let register = file("all-register.jsonl", register.concat());
     check(
         &["history", &register, "--model", "register"],
-        Expect::Failed(&["answered \"-1\"", "; -1 would have been possible"]),
+        Expect::Failed(&["answered \"-1\"", "; -1 would have been valid"]),
     );
     let kv = [
         line(1, "get", Value::Null, json!(""), 0, Some(1)),
@@ -202,8 +202,8 @@ fn a_file_that_is_no_history_is_refused_with_its_line() {
         format!("{good}\n{}", good.replace(from, to))
     };
     let table: &[(String, &[&str])] = &[
-        (String::new(), &["it is empty", "{\"client\":1,"]),
-        ("\n\n".to_owned(), &["it is empty"]),
+        (String::new(), &["the file is empty", "{\"client\":1,"]),
+        ("\n\n".to_owned(), &["the file is empty"]),
         ("[\n".to_owned(), &[":1: ", "{\"client\":1,"]),
         (with("}", ""), &[":3: EOF", "{\"client\":1,"]),
         (with("\"end\"", "\"ends\""), &[":3: missing field `end`"]),
@@ -219,10 +219,10 @@ fn a_file_that_is_no_history_is_refused_with_its_line() {
             with("\"read\"", "7"),
             &["op is 7; allowed: read, write, cas"],
         ),
-        (with("\"x\"", "null"), &["key is null; allowed: a text"]),
+        (with("\"x\"", "null"), &["key is null; allowed: a string"]),
         (
             with("\"client\":1", "\"client\":-1"),
-            &["client is -1; allowed: a whole number from 0 on"],
+            &["client is -1; allowed: a whole number of at least 0"],
         ),
         (
             with("\"start\":0", "\"start\":0.5"),
@@ -230,7 +230,7 @@ fn a_file_that_is_no_history_is_refused_with_its_line() {
         ),
         (
             with("\"start\":0", "\"start\":2"),
-            &["end is 1; allowed: a whole number from 2 on; null if"],
+            &["end is 1; allowed: a whole number of at least 2; null if"],
         ),
         (
             with("\"value\":null", "\"value\":1"),
@@ -238,7 +238,7 @@ fn a_file_that_is_no_history_is_refused_with_its_line() {
         ),
         (
             with("\"result\":null", "\"result\":1.5"),
-            &["result of a read is 1.5; allowed: a whole number, a text"],
+            &["result of a read is 1.5; allowed: a whole number, a string"],
         ),
         (
             with("\"result\":null", "\"result\":[1]"),
@@ -246,7 +246,7 @@ fn a_file_that_is_no_history_is_refused_with_its_line() {
         ),
         (
             with("\"read\"", "\"write\""),
-            &["value of a write is null; allowed: a whole number, a text"],
+            &["value of a write is null; allowed: a whole number, a string"],
         ),
         (
             with("\"read\"", "\"cas\""),
@@ -345,7 +345,7 @@ fn transactions_are_judged_by_four_levels() {
             2,
             [true, true, true, false],
             "real time",
-            "T2 began after T1 was answered, T1 wrote x after T2 read it",
+            "T2 began after T1 completed, T1 wrote x after T2 read it",
         ),
         broken(
             3,
@@ -357,7 +357,7 @@ fn transactions_are_judged_by_four_levels() {
             4,
             [false; 4],
             "G1a",
-            "T2 read 7 from a transaction that was undone",
+            "T2 read 7 from an aborted transaction",
         ),
         levels(5, [true; 4]),
     ];
@@ -381,7 +381,7 @@ fn transactions_that_are_none_are_refused_with_their_line() {
         format!("{good}\n{}", good.replace(from, to))
     };
     let table: &[(String, &[&str])] = &[
-        (String::new(), &["it is empty", "{\"txns\":["]),
+        (String::new(), &["the file is empty", "{\"txns\":["]),
         (with("\"txns\"", "\"ops\""), &[":3: missing field `txns`"]),
         (
             with("\"end\":1", "\"ends\":1"),
@@ -401,23 +401,23 @@ fn transactions_that_are_none_are_refused_with_their_line() {
         ),
         (
             with("\"w\"", "\"v\""),
-            &[":3: T1: [\"v\",\"x\",1]: what it does is \"v\"; allowed: r, w, a"],
+            &[":3: T1: [\"v\",\"x\",1]: operation type is \"v\"; allowed: r, w, a"],
         ),
         (
             with("[\"w\",\"x\",1]", "[\"w\",\"x\"]"),
-            &["an operation is like [\"r\",\"x\",1]"],
+            &["expected an operation such as [\"r\",\"x\",1]"],
         ),
         (
             with("\"x\",1", "\"x\",1.5"),
-            &["value is 1.5; allowed: a whole number, a text"],
+            &["value is 1.5; allowed: a whole number, a string"],
         ),
         (
             with("\"x\",1", "null,1"),
-            &["key is null; allowed: a text, a whole number"],
+            &["key is null; allowed: a string, a whole number"],
         ),
         (
             with("\"r\",\"x\",null", "\"a\",\"x\",2"),
-            &[":3: T2: x is a list here and a register there"],
+            &[":3: T2: x is used both as a list and as a register"],
         ),
     ];
     for (content, texts) in table {

@@ -101,7 +101,7 @@ fn a_program_that_is_asked_nothing_is_noted() {
     let output = faultline(&["run", "service", "--code", &file]);
     let said = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{said}");
-    let note = "note: the run asked the program nothing; use --set policy=custom";
+    let note = "note: the run never called the program; use --set policy=custom";
     assert_eq!(said.trim(), note);
 }
 
@@ -117,7 +117,7 @@ fn what_is_wrong_has_its_place() {
     refused(
         "wrong.star",
         "def hash(key):\n    return key.nosuch\n",
-        ":2:12: a text has no .nosuch",
+        ":2:12: a string has no .nosuch",
     );
     refused(
         "minus.star",
@@ -133,11 +133,11 @@ fn what_is_wrong_has_its_place() {
     refused("empty.star", " \n", "empty");
     check(
         &["run", "gossip", "--code", &program("gossip.star", FNV)],
-        Expect::Refused(&["gossip takes no program"]),
+        Expect::Refused(&["gossip does not accept a program"]),
     );
     check(
         &["run", "service", "--set", "policy=custom"],
-        Expect::Refused(&["policy=custom needs a program with pick(request, workers)"]),
+        Expect::Refused(&["policy=custom needs a program that defines pick(request, workers)"]),
     );
     check(
         &[

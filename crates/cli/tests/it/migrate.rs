@@ -50,7 +50,7 @@ fn the_whole_course_converts_without_losing_text() {
         .lines()
         .filter(|line| line.contains("To fix"))
         .collect();
-    let why = "this does not hold once the step's button has played (found: 9)";
+    let why = "this check fails after the step's button has played (found: 9)";
     let outdated = |line| format!("To fix: 12-discovery/lesson.toml:{line}:29: {why}");
     assert_eq!(to_fix, [87, 89].map(outdated));
     for (path, old) in files.iter().filter(|(path, _)| path.contains("/lesson.")) {

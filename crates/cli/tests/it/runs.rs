@@ -327,7 +327,7 @@ fn a_command_that_does_nothing_is_noted() {
     let notes = String::from_utf8(output.stderr).expect("the notes are text");
     assert_eq!(notes.lines().count(), 1, "{notes}");
     assert!(
-        notes.starts_with("note: at 3s, \"crash A\" did nothing: "),
+        notes.starts_with("note: at 3s, \"crash A\" had no effect: "),
         "{notes}"
     );
 }
@@ -338,8 +338,8 @@ fn a_restart_of_what_is_up_is_noted() {
     assert!(output.status.success());
     assert_eq!(
         String::from_utf8(output.stderr).expect("the notes are text"),
-        "note: at 2s, \"restart A\" did nothing: node A is up; crash it first, or restart it with \
-         --empty\n"
+        "note: at 2s, \"restart A\" had no effect: node A is up; crash it first, or restart \
+         it with --empty\n"
     );
 }
 
@@ -409,7 +409,7 @@ fn a_file_that_is_no_run_file_is_refused() {
         (
             "link.json",
             &link.as_bytes()[..60],
-            ["cut off", "copy it again"],
+            ["cut off", "copy the whole link again"],
         ),
         ("trace.json", trace.as_bytes(), ["not a run file", "line 1"]),
         (

@@ -26,9 +26,9 @@ impl Story {
                 continue;
             }
             let zip = ZipArchive::new(Cursor::new(bytes));
-            let mut zip = zip.map_err(|_| format!("{name} is damaged, or no zip file"))?;
+            let mut zip = zip.map_err(|_| format!("{name} is damaged or is not a zip file"))?;
             if zip.len() > MAX_FILES {
-                return Err(format!("{name} holds more than {MAX_FILES} files"));
+                return Err(format!("{name} contains more than {MAX_FILES} files"));
             }
             for index in 0..zip.len() {
                 let file = zip.by_index(index).map_err(|why| why.to_string())?;

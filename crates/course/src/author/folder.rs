@@ -81,13 +81,14 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
                 let allowed = format!("{}, *{PROGRAM_END}", LESSON_FILES.join(", "));
                 diagnostics.add_file(
                     path,
-                    format!("has no place in a lesson's folder: {allowed}"),
+                    format!("does not belong in a lesson folder; allowed: {allowed}"),
                 );
             }
             None if [COURSE_FILE, GLOSSARY_FILE, "README.md"].contains(&&**path) => {}
             None => {
                 let message = format!(
-                    "has no place here: lesson folders, {COURSE_FILE}, {GLOSSARY_FILE}, README.md"
+                    "does not belong here; allowed: lesson folders, {COURSE_FILE}, \
+                     {GLOSSARY_FILE}, README.md"
                 );
                 diagnostics.add_file(path, message);
             }
@@ -96,8 +97,8 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
     let mut folders: Vec<Folder> = Vec::new();
     for (slug, found) in by_slug {
         let Some(number) = number_of(slug) else {
-            let message = "a lesson's folder is named with two digits, a hyphen and small \
-                           letters, digits or hyphens, as in 05-sharding";
+            let message = "a lesson folder's name must be two digits, a hyphen, then lower-case letters, \
+                 digits or hyphens, as in 05-sharding";
             diagnostics.add_file(&format!("{slug}/lesson.toml"), message);
             continue;
         };
@@ -150,7 +151,7 @@ pub(super) fn tracks(files: &Files, diagnostics: &mut Diagnostics) -> Vec<(Track
         tracks: Vec<toml::Spanned<Track>>,
     }
     let Some(text) = files.get(COURSE_FILE) else {
-        diagnostics.add_file(COURSE_FILE, "this file is missing; it names the tracks");
+        diagnostics.add_file(COURSE_FILE, "this file is missing; it lists the tracks");
         return Vec::new();
     };
     let source = Source {
@@ -166,7 +167,7 @@ pub(super) fn tracks(files: &Files, diagnostics: &mut Diagnostics) -> Vec<(Track
             diagnostics.add(
                 &source,
                 span.clone(),
-                format!("there are two tracks {:?}", track.id),
+                format!("duplicate track {:?}", track.id),
             );
         }
         for (name, text, most) in [

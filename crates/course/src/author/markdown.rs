@@ -61,7 +61,7 @@ impl<'a> Reader<'a> {
             self.next += 1;
             match level {
                 HeadingLevel::H1 => {
-                    let message = "a lesson's title stands in lesson.toml: use ##";
+                    let message = "the lesson's title belongs in lesson.toml: use ## here";
                     diagnostics.add(&self.source, span, message);
                 }
                 HeadingLevel::H2 => {
@@ -77,14 +77,14 @@ impl<'a> Reader<'a> {
     fn block(&mut self, depth: usize, diagnostics: &mut Diagnostics) -> Option<Block> {
         let (event, span) = self.take()?;
         if depth > MAX_DEPTH {
-            let message = format!("lists and quotations nest at most {MAX_DEPTH} deep");
+            let message = format!("lists and quotations may be nested at most {MAX_DEPTH} deep");
             return self.refuse(&event, span, &message, diagnostics);
         }
         let block = match event {
             Event::Start(Tag::Paragraph) => Block::Paragraph(self.inlines(diagnostics)),
             Event::Start(Tag::List(first)) => {
                 if first.is_some_and(|first| first != 1) {
-                    diagnostics.add(&self.source, span, "numbered lists start at 1");
+                    diagnostics.add(&self.source, span, "numbered lists must start at 1");
                 }
                 Block::List {
                     ordered: first.is_some(),
@@ -103,8 +103,8 @@ impl<'a> Reader<'a> {
                 );
             }
             _ => {
-                let message = "this has no place here; allowed are paragraphs, lists, code, \
-                               quotations, tables and ### headings";
+                let message = "this is not allowed here; use paragraphs, lists, code, quotations, tables \
+                     or ### headings";
                 return self.refuse(&event, span, message, diagnostics);
             }
         };
@@ -202,18 +202,18 @@ impl<'a> Reader<'a> {
                     inlines.push(Inline::Link { to, text });
                 }
                 Event::Start(Tag::Image { .. }) => {
-                    let message = "pictures are not allowed: the stage is the picture";
+                    let message = "images are not allowed: use the stage to illustrate the lesson";
                     self.refuse(&event, span, message, diagnostics);
                 }
                 Event::InlineHtml(_) => {
                     diagnostics.add(&self.source, span, "HTML is not allowed: use Markdown");
                 }
                 Event::HardBreak => {
-                    let message = "a line break within a paragraph: start a new paragraph";
+                    let message = "hard line breaks are not allowed: start a new paragraph";
                     diagnostics.add(&self.source, span, message);
                 }
                 _ => {
-                    let message = "allowed within text are emphasis, code and links";
+                    let message = "only emphasis, code and links are allowed within text";
                     self.refuse(&event, span, message, diagnostics);
                 }
             }
@@ -241,7 +241,7 @@ impl<'a> Reader<'a> {
         if kind == LinkType::Email || !plain || !has_host || to.len() > 500 {
             let lessons: Vec<&str> = self.slugs.iter().copied().collect();
             let message = format!(
-                "a link to {to:?}; allowed are https:// addresses and lessons ({})",
+                "cannot link to {to:?}; use an https:// address or a lesson ({})",
                 lessons.join(", ")
             );
             diagnostics.add(&self.source, span, message);

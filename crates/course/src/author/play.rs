@@ -94,12 +94,13 @@ impl Player<'_, '_, '_> {
                 self.record(&mut session, place).then_some(session)
             }
             Ok(_) => {
-                let message = "the opening takes too many events: open earlier, or make it smaller";
+                let message = "the opening takes too many events: open at an earlier time, or make the run \
+                     smaller";
                 self.at(place, message.to_owned());
                 None
             }
             Err(error) => {
-                self.at(place, format!("does not open: {error}"));
+                self.at(place, format!("fails to open: {error}"));
                 None
             }
         }
@@ -122,7 +123,8 @@ impl Player<'_, '_, '_> {
             // A program stands on the stage's side, and is marked there.
             if !is_said(&words) && !session.code().contains(&words) {
                 let message = format!(
-                    "the sentence of {:?} marks {words:?}, which the stage does not say then",
+                    "the narration of {:?} highlights {words:?}, which is not on the stage at \
+                     that point",
                     step.id
                 );
                 self.diagnostics.add_file(self.draft.md.path, message);
@@ -163,8 +165,8 @@ impl Player<'_, '_, '_> {
                 if status.holds && !check.already {
                     good = false;
                     let message = format!(
-                        "this holds before the step's button is pressed{}: check what that \
-                         changes, or mark it already = true",
+                        "this check passes before the step's button is pressed{}: check \
+                         something that the button changes, or set already = true",
                         found(status.found.as_ref())
                     );
                     self.at(&check.metric, message);
@@ -178,7 +180,7 @@ impl Player<'_, '_, '_> {
             if !status.holds {
                 good = false;
                 let message = format!(
-                    "this does not hold once the step's button has played{}",
+                    "this check fails after the step's button has played{}",
                     found(status.found.as_ref())
                 );
                 self.at(&check.metric, message);
@@ -227,14 +229,16 @@ impl Player<'_, '_, '_> {
     fn puzzle(&mut self, course: &Course, place: &Text, puzzle: &Puzzle) {
         for (run, breaks) in [(puzzle.start(), false), (puzzle.par.clone(), true)] {
             let message = match attempt(course, run, puzzle) {
-                Err(error) => format!("does not run: {error}"),
+                Err(error) => format!("fails to run: {error}"),
                 Ok(Some(Attempt {
                     refused: Some(text),
                     ..
-                })) => format!("{text:?} is none of the faults that are allowed"),
+                })) => format!("{text:?} is not one of the allowed faults"),
                 Ok(Some(attempt)) if attempt.broken.is_some() == breaks => continue,
-                Ok(_) if breaks => "what is on the timeline does not break this".to_owned(),
-                Ok(_) => "this breaks without any fault".to_owned(),
+                Ok(_) if breaks => {
+                    "the faults on the timeline do not violate this property".to_owned()
+                }
+                Ok(_) => "this property is violated without any faults".to_owned(),
             };
             return self.at(place, message);
         }
@@ -285,8 +289,10 @@ impl Player<'_, '_, '_> {
                 good = false;
                 let id = step.id.get_ref();
                 let message = match path == self.draft.toml.path {
-                    true => format!("{id:?} is done before anything is written: check for more"),
-                    false => format!("this wrong program does the step {id:?}: check for more"),
+                    true => {
+                        format!("{id:?} passes before any code is written: add stricter checks")
+                    }
+                    false => format!("this wrong program passes step {id:?}: add stricter checks"),
                 };
                 self.diagnostics.add_file(path, message);
             }
@@ -306,6 +312,6 @@ fn attempt(course: &Course, run: Run, puzzle: &Puzzle) -> Result<Option<Attempt>
 fn found(found: Option<&crate::check::Found>) -> String {
     match found {
         Some(found) => format!(" (found: {found})"),
-        None => " (there is no such value then)".to_owned(),
+        None => " (no such value exists at that point)".to_owned(),
     }
 }

@@ -61,7 +61,7 @@ pub(super) fn read<'a>(
             (Part::Heading { text, id, span }, _) => match id {
                 Some(id) => {
                     if let At::Section(_) = at {
-                        let message = format!("steps come before ## {}", SECTIONS[0]);
+                        let message = format!("steps must come before ## {}", SECTIONS[0]);
                         diagnostics.add(source, span.clone(), message);
                     }
                     prose.steps.push(StepProse {
@@ -121,7 +121,7 @@ fn enter(
     };
     if matches!(at, At::Section(current) if current >= index) {
         let order = SECTIONS.join(", ");
-        let message = format!("{name:?} comes too late or twice; the order: {order}");
+        let message = format!("{name:?} is repeated or out of order; expected order: {order}");
         diagnostics.add(source, span, message);
     }
     At::Section(index)

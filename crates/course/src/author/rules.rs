@@ -56,26 +56,31 @@ pub(super) fn check_manifest(
     if !is_one_sentence(manifest.promise.get_ref()) {
         rules.at(
             &manifest.promise,
-            "the promise is one sentence, ending in . ! or ?",
+            "the promise must be one sentence, ending in . ! or ?",
         );
     }
     let teaches = manifest.teaches.get_ref();
     if !(1..=MAX_TERMS).contains(&teaches.len()) {
-        let message = format!("teaches has 1 to {MAX_TERMS} terms, by which the lesson is found");
+        let message = format!(
+            "teaches must list 1 to {MAX_TERMS} terms, which are used to search for the lesson"
+        );
         rules.at(&manifest.teaches, message);
     }
     for term in teaches {
         rules.text("a term", term, 40);
     }
     if !(1..=120).contains(manifest.minutes.get_ref()) {
-        rules.at(&manifest.minutes, "minutes is a whole number from 1 to 120");
+        rules.at(
+            &manifest.minutes,
+            "minutes must be a whole number from 1 to 120",
+        );
     }
     let actions = manifest
         .actions()
         .filter_map(|action| action.speed.as_ref());
     for speed in manifest.speed.iter().chain(actions) {
         if !(SPEED.0..=SPEED.1).contains(speed.get_ref()) {
-            let message = format!("speed is a number from {} to {}", SPEED.0, SPEED.1);
+            let message = format!("speed must be a number from {} to {}", SPEED.0, SPEED.1);
             rules.at(speed, message);
         }
     }
@@ -107,7 +112,7 @@ pub(super) fn check_alone(manifest: &Manifest, folder: &Folder, diagnostics: &mu
     {
         rules.at(
             format,
-            format!("this version reads format {FORMAT}, and lessons that state none"),
+            format!("this version reads only format {FORMAT} and lessons that specify no format"),
         );
     }
     for run in std::iter::once(&manifest.opening).chain(&manifest.reference) {
@@ -152,7 +157,7 @@ impl Rules<'_, '_> {
         if id.get_ref().len() > 40 || id.get_ref().is_empty() || !is_name(id.get_ref()) {
             self.at(
                 id,
-                format!("{what} is 1 to 40 of the characters a-z 0-9 - _"),
+                format!("{what} must be 1 to 40 characters from a-z 0-9 - _"),
             );
         }
     }

@@ -55,7 +55,7 @@ impl Story {
         let track = [
             field("id", &*lesson.track),
             field("title", "Stories"),
-            field("summary", "Lessons of one's own."),
+            field("summary", "Your own lessons."),
         ];
         files.insert(
             COURSE_FILE.to_owned(),
@@ -79,7 +79,8 @@ impl Story {
         let [home] = homes[..] else {
             let count = homes.len();
             return Err(format!(
-                "it has {count} files lesson.toml; a story has one, and a lesson.md"
+                "it contains {count} lesson.toml files; a story must have exactly one, and a \
+                 lesson.md"
             ));
         };
         let slug = Story::default().slug();

@@ -101,10 +101,10 @@ impl Format {
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum ExportError {
     /// The session's cursor has not arrived.
-    #[error("the run is still being computed; export it when its cursor stands")]
+    #[error("the run is still being computed; export it once the cursor has stopped")]
     OnItsWay,
     /// There is no such pane.
-    #[error("there is no pane {given}; allowed are 0 to {last}")]
+    #[error("there is no pane {given}; allowed: 0 to {last}")]
     NoPane {
         /// The index given.
         given: usize,
@@ -112,13 +112,16 @@ pub enum ExportError {
         last: usize,
     },
     /// The system has no clients that record what they ask.
-    #[error("no client reads or writes here; the system quorum has one that does")]
+    #[error(
+        "this run has no client reads or writes to export; try a system that has them, such as \
+         quorum"
+    )]
     NoOperations,
     /// The run that was opened does not open a second time.
-    #[error("the run does not start again: {0}")]
+    #[error("the run could not be restarted: {0}")]
     Again(#[from] RunError),
     /// The run left more trace entries at once than are kept.
-    #[error("the trace lacks its entries {from} to {to}")]
+    #[error("entries {from} to {to} are missing from the trace")]
     Gap {
         /// The first that is missing.
         from: u64,
@@ -127,8 +130,8 @@ pub enum ExportError {
     },
     /// Too often, for how long the run is.
     #[error(
-        "sampling every {given} until {until} makes more than {MAX_ROWS} rows; sample every {least} \
-         or less often"
+        "sampling every {given} until {until} would produce more than {MAX_ROWS} rows; sample \
+         every {least} or less often"
     )]
     Interval {
         /// The interval given.
@@ -146,8 +149,8 @@ pub enum ExportError {
     },
     /// More than ShiViz can draw.
     #[error(
-        "the trace has more than {MAX_LOG_ENTRIES} entries, or its vector clocks more than \
-         {MAX_CLOCK_CELLS} numbers, which ShiViz cannot draw; end the run earlier than at {until}"
+        "the trace has more than {MAX_LOG_ENTRIES} entries, or its vector clocks have more than \
+         {MAX_CLOCK_CELLS} numbers, which is too many for ShiViz; end the run before {until}"
     )]
     Log {
         /// Where the run ends.

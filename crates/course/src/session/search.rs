@@ -63,7 +63,7 @@ impl Session {
             && !std::mem::replace(&mut search.begun, true)
             && self.holds(check)
         {
-            return SearchResult::Found("It holds already".to_owned());
+            return SearchResult::Found("The condition already holds".to_owned());
         }
         let end = self.end();
         for _ in 0..max_events {

@@ -200,8 +200,8 @@ fn a_rule_that_takes_nothing_is_told_what_it_has_to_take() {
     };
     assert_eq!(
         told("def rule(): return 1"),
-        "this function has to take one value in its ( ), as in def rule(user):"
+        "this function must take one argument, as in def rule(user):"
     );
     let within = "def one(): return 1\ndef rule(user): return one(user)";
-    assert_eq!(told(within), "one() is given 1 too many");
+    assert_eq!(told(within), "one() was given too many arguments (1 extra)");
 }

@@ -272,7 +272,7 @@ fn what_cannot_be_exported_is_refused() {
         export.err().expect("it is refused").to_string()
     };
     let said = refusal(&session, 1, Format::ShiViz);
-    assert_eq!(said, "there is no pane 1; allowed are 0 to 0");
+    assert_eq!(said, "there is no pane 1; allowed: 0 to 0");
     let said = refusal(&session, 0, Format::History);
     assert!(said.starts_with("no client reads or writes"), "{said}");
     session.seek(Time::from_secs(10), 1);

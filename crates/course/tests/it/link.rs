@@ -98,26 +98,26 @@ fn each_fault_has_its_own_answer() {
     };
     let code = sample().to_link().expect("within the limits");
 
-    check("", "holds no run");
-    check("https://example.org/#/05-sharding", "holds no run");
-    check("https://example.org/#/05-sharding?embed", "holds no run");
+    check("", "contains no run");
+    check("https://example.org/#/05-sharding", "contains no run");
+    check("https://example.org/#/05-sharding?embed", "contains no run");
     check(
         "hello",
-        "starts with its version, such as \"3.\"; this one starts with \"hello\"",
+        "must start with its version, such as \"3.\"; this one starts with \"hello\"",
     );
-    check("0.abc", "starts with its version");
+    check("0.abc", "must start with its version");
     check(
         "4.abc",
         "version 4, made by a newer Faultline; this one reads versions up to 3",
     );
-    check("99999999999999999999999.abc", "reload its page");
+    check("99999999999999999999999.abc", "reload the page");
     check(
         &format!("1.{}", "a".repeat(MAX_LINK_CHARS)),
         "at most 32768 are allowed",
     );
     check(
         "1.eJ+rVq",
-        "character 3 of the link's code is '+'; allowed are A-Z a-z 0-9 - _",
+        "character 3 of the link's code is '+'; allowed: A-Z a-z 0-9 - _",
     );
     check("1.", "cut off or damaged");
     for cut in 3..code.len() {
@@ -126,10 +126,10 @@ fn each_fault_has_its_own_answer() {
     check(&pack(&[b' '; 300 * 1024]), "more than 262144 bytes");
     let whole = bytes(&sample());
     for cut in 0..whole.len() {
-        check(&pack(&whole[..cut]), "holds no run");
+        check(&pack(&whole[..cut]), "contains no run");
     }
-    check(&pack(b"{}"), "holds no run");
-    check(&pack(&[whole.as_slice(), &[0]].concat()), "holds no run");
+    check(&pack(b"{}"), "contains no run");
+    check(&pack(&[whole.as_slice(), &[0]].concat()), "contains no run");
 
     let run = |change: &dyn Fn(&mut Run), wanted: &str| {
         let mut run = sample();
@@ -140,9 +140,9 @@ fn each_fault_has_its_own_answer() {
     run(&|run| run.system.clear(), "system has no name");
     run(
         &|run| run.lesson = "<b>".into(),
-        "names are made of a-z 0-9 - _",
+        "names may contain only a-z 0-9 - _",
     );
-    run(&|run| run.at = MAX_TIME_NS + 1, "cursor stands at");
+    run(&|run| run.at = MAX_TIME_NS + 1, "cursor is at");
     run(&|run| run.steps = 1_000_001, "cursor takes 1000001 steps");
     run(
         &|run| run.params = pairs(&[("a", "1"), ("a", "2")]),
@@ -154,11 +154,11 @@ fn each_fault_has_its_own_answer() {
     );
     run(
         &|run| run.commands = commands(&[(0, "a\0")]),
-        "command 1 holds the control",
+        "command 1 contains the control",
     );
     run(
         &|run| run.commands = commands(&[(2, ""), (1, "")]),
-        "command 2 stands before",
+        "command 2 is earlier than",
     );
     run(
         &|run| run.commands = commands(&[(0, &"y".repeat(1_025))]),
@@ -170,11 +170,11 @@ fn each_fault_has_its_own_answer() {
     );
     run(
         &|run| run.commands[0].panes = Panes::Only(1),
-        "for a pane that is not there; there are 1",
+        "refers to a pane that does not exist; the run has 1",
     );
     run(
         &|run| run.code = "\u{7}".into(),
-        "program holds the control",
+        "program contains the control",
     );
     run(&|run| run.step.clone_from(&long), "step has 201 bytes");
     let pane = |id: &str, title: &str| Pane {
@@ -192,7 +192,7 @@ fn each_fault_has_its_own_answer() {
     );
     run(
         &|run| run.panes = vec![pane("a", "x\ny")],
-        "pane's title holds the control",
+        "pane's title contains the control",
     );
 }
 

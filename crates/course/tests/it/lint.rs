@@ -92,7 +92,11 @@ fn a_folder_has_these_files_and_no_others() {
     expect(&without("course.toml"), "course.toml:1:1: ", "missing");
     expect(&without(TOML), "01-tiny/lesson.toml:1:1: ", "missing");
     expect(&without(MD), "01-tiny/lesson.md:1:1: ", "missing");
-    expect(&with("notes.txt", ""), "notes.txt:1:1: ", "no place here");
+    expect(
+        &with("notes.txt", ""),
+        "notes.txt:1:1: ",
+        "does not belong here",
+    );
     expect(
         &with("01-tiny/evil.html", ""),
         "01-tiny/evil.html:1:1: ",
@@ -101,7 +105,7 @@ fn a_folder_has_these_files_and_no_others() {
     expect(
         &with("01-tiny/a/lesson.md", ""),
         "01-tiny/a/lesson.md:1:1: ",
-        "no place in a lesson",
+        "does not belong in a lesson",
     );
     expect(
         &with("1-tiny/lesson.md", ""),
@@ -148,7 +152,7 @@ fn the_course_file_is_strict() {
                 "[[tracks]]",
                 "a track's title is empty",
             ),
-            (again, &two, second, "two tracks \"workshop\""),
+            (again, &two, second, "duplicate track \"workshop\""),
         ],
     );
 }
@@ -234,15 +238,25 @@ fn texts_have_limits() {
                 "\"See",
                 "one sentence, ending in . ! or ?",
             ),
-            ("[\"sharding\"]", "[]", "[]", "teaches has 1 to 16 terms"),
+            (
+                "[\"sharding\"]",
+                "[]",
+                "[]",
+                "teaches must list 1 to 16 terms",
+            ),
             ("minutes = 5", "minutes = 0", "0\nsystem", "from 1 to 120"),
             (
                 "speed = 0.5",
                 "speed = 0.0",
                 "0.0\n",
-                "speed is a number from 0.001 to 1000",
+                "speed must be a number from 0.001 to 1000",
             ),
-            ("speed = 0.5", "speed = nan", "nan", "speed is a number"),
+            (
+                "speed = 0.5",
+                "speed = nan",
+                "nan",
+                "speed must be a number",
+            ),
             (
                 "\"Ask\"",
                 &format!("{button:?}"),
@@ -403,16 +417,21 @@ fn times_fit_the_lesson() {
                 "\"0s\"",
                 "more than 0s",
             ),
-            (at, "at = \"11s\"", "\"11s\"", "at most the duration, 10s"),
-            (at, &late, "\"11s\"", "at is at most the duration, 10s"),
-            (at, &mixed, "\"1s\"", "in the order of their times"),
-            (at, &wrong, "\"sharding\"\nduration", "does not open"),
+            (
+                at,
+                "at = \"11s\"",
+                "\"11s\"",
+                "must not exceed the duration, 10s",
+            ),
+            (at, &late, "\"11s\"", "at must not exceed the duration, 10s"),
+            (at, &mixed, "\"1s\"", "in time order"),
+            (at, &wrong, "\"sharding\"\nduration", "fails to open"),
             (at, &nowhere, "\"x\"", "no such pane; allowed: left, right"),
             (
                 "play = \"100ms\"",
                 "play = \"11s\"",
                 "\"11s\"",
-                "play is at most the duration, 10s",
+                "play must not exceed the duration, 10s",
             ),
             (
                 "play = \"1s\" }",
@@ -443,7 +462,7 @@ fn steps_and_panes_are_well_formed() {
                 "id = \"right\"",
                 "id = \"left\"",
                 "\"left\" },\n]",
-                "two panes \"left\"",
+                "duplicate pane \"left\"",
             ),
             (
                 "id = \"right\"",
@@ -461,7 +480,7 @@ fn steps_and_panes_are_well_formed() {
                 "id = \"more\"",
                 "id = \"grow\"",
                 "\"grow\"\nbutton",
-                "two steps \"grow\"",
+                "duplicate step \"grow\"",
             ),
             (
                 "id = \"more\"",
@@ -491,7 +510,7 @@ fn steps_and_panes_are_well_formed() {
                 "id = \"end\"",
                 "id = \"end\"\nbutton = \"Go\"",
                 "\"end\"",
-                "the last step has neither",
+                "the last step ends the lesson, so it cannot have",
             ),
             (
                 "set = { keys = 200 }",
@@ -510,7 +529,7 @@ fn steps_and_panes_are_well_formed() {
                 "answer = \"Much\"",
                 "",
                 "\"grow\"",
-                "a question has an answer",
+                "a question must have an answer",
             ),
             (
                 "[\"Little\", \"Much\"]",
@@ -522,7 +541,7 @@ fn steps_and_panes_are_well_formed() {
                 "\"Little\"",
                 "\"Much\"",
                 "\"Much\"]",
-                "\"Much\" is there twice",
+                "duplicate option \"Much\"",
             ),
             (
                 "[[failures]]\nbutton = \"Crash A\"",
@@ -534,7 +553,7 @@ fn steps_and_panes_are_well_formed() {
                 "value = 200",
                 "value = 200, already = true",
                 "\"more\"",
-                "all checks hold already",
+                "every check is marked as passing already",
             ),
         ],
     );
@@ -551,12 +570,7 @@ fn both_files_have_the_same_steps() {
                 "## It grew",
                 "no step \"less\" in lesson.toml, which has: ask",
             ),
-            (
-                "{#more}",
-                "{#grow}",
-                "## It grew",
-                "\"grow\" is written twice",
-            ),
+            ("{#more}", "{#grow}", "## It grew", "\"grow\" appears twice"),
         ],
     );
     check(
@@ -574,7 +588,7 @@ fn both_files_have_the_same_steps() {
         .replacen("{#ask}", "{#x}", 1)
         .replacen("{#grow}", "{#ask}", 1)
         .replacen("{#x}", "{#grow}", 1);
-    expect(&files, "01-tiny/lesson.md:7:1: ", "another order");
+    expect(&files, "01-tiny/lesson.md:7:1: ", "not in the same order");
 }
 
 #[test]
@@ -592,21 +606,21 @@ fn prose_has_its_sections() {
                 "## Notes",
                 "## Remember",
                 "## Remember\n\nWait",
-                "too late or twice",
+                "repeated or out of order",
             ),
             (
                 "## Notes",
                 "## Late. {#end}",
                 "## Late",
-                "steps come before ## Remember",
+                "steps must come before ## Remember",
             ),
             (
                 "Two *clusters*",
                 "# Title\n\nTwo",
                 "# Title",
-                "title stands in lesson.toml",
+                "title belongs in lesson.toml",
             ),
-            ("It grew.", "It grew.\n\n---", "---", "has no place here"),
+            ("It grew.", "It grew.\n\n---", "---", "is not allowed here"),
         ],
     );
     let end = |files: &Files| {
@@ -647,15 +661,10 @@ fn prose_is_plain() {
                 it,
                 "![it](https://example.org/x.png)",
                 "![it]",
-                "pictures are not allowed",
+                "images are not allowed",
             ),
-            (
-                it,
-                "- Ask ![it](x.png)",
-                "![it]",
-                "pictures are not allowed",
-            ),
-            (it, "<me@example.org>", "<me@", "a link to"),
+            (it, "- Ask ![it](x.png)", "![it]", "images are not allowed"),
+            (it, "<me@example.org>", "<me@", "cannot link to"),
             (it, "Ask\\\nit.", "\\\nit", "start a new paragraph"),
             ("1. Add it.\n2. ", "3. Add it.\n4. ", "3. Add", "start at 1"),
             (
@@ -680,7 +689,7 @@ fn prose_is_plain() {
         "#ask",
         "",
     ] {
-        let wanted = "allowed are https:// addresses and lessons (01-tiny)";
+        let wanted = "use an https:// address or a lesson (01-tiny)";
         check(MD, &[(it, &format!("[it]({to})"), "[it](", wanted)]);
     }
 }
@@ -694,31 +703,31 @@ fn lessons_must_be_playable() {
                 "\"keys_moved\", is = \"above\"",
                 "\"keys_moved\", is = \"below\"",
                 "\"keys_moved\"",
-                "holds before the step's button is pressed (found: 0)",
+                "passes before the step's button is pressed (found: 0)",
             ),
             (
                 "value = 50",
                 "value = 100",
                 "\"keys_moved\"",
-                "does not hold once the step's button has played",
+                "fails after the step's button has played",
             ),
             (
                 "node.D.keys",
                 "node.F.keys",
                 "\"node.F.keys\"",
-                "there is no such value then",
+                "no such value exists at that point",
             ),
             (
                 ", already = true",
                 "",
                 "\"property.no",
-                "mark it already = true",
+                "set already = true",
             ),
             (
                 "value = \"open\"",
                 "value = \"violated\"",
                 "\"property.no",
-                "does not hold once",
+                "fails after",
             ),
             (
                 "[\"lookup x\"]",
@@ -740,7 +749,7 @@ fn lessons_must_be_playable() {
     expect(
         &files,
         "01-tiny/lesson.md:1:1: ",
-        "marks \"magic\", which the stage does not say then",
+        "highlights \"magic\", which is not on the stage at that point",
     );
 }
 

@@ -195,7 +195,7 @@ fn a_program_is_asked_for_where_it_is_needed_and_refused_where_it_is_not() {
     };
     assert_eq!(
         message(without),
-        "policy=custom needs a program with pick(request, workers)"
+        "policy=custom needs a program that defines pick(request, workers)"
     );
     let gossip = Run {
         system: "gossip".into(),
@@ -203,7 +203,7 @@ fn a_program_is_asked_for_where_it_is_needed_and_refused_where_it_is_not() {
     };
     assert_eq!(
         message(gossip),
-        "gossip takes no program: open the run without it"
+        "gossip does not accept a program; open the run without one"
     );
 }
 

@@ -108,14 +108,17 @@ fn each_fault_has_its_own_answer() {
         ("null", "invalid type: null"),
         ("[]", "not a run file"),
         ("{\"id\":1,\"cause\":null}", "missing field `product`"),
-        (&with("Faultline", "Fault Line"), "its product is another"),
+        (
+            &with("Faultline", "Fault Line"),
+            "its \"product\" field does not match",
+        ),
         (
             &with("\"version\": 1", "\"version\": \"1\""),
             "invalid type: string \"1\"",
         ),
         (
             &with("\"version\": 1", "\"version\": 0"),
-            "no whole number from 1",
+            "not a positive whole number",
         ),
         (
             &with("\"version\": 1", "\"version\": 4, \"new\": 1"),
@@ -123,7 +126,7 @@ fn each_fault_has_its_own_answer() {
         ),
         (
             &with("\"pane\": \"ring\"", "\"pane\": \"x\""),
-            "there is no pane \"x\"",
+            "pane \"x\", which does not exist",
         ),
         (
             &with("\"id\": \"ring\"", "\"ix\": \"ring\""),
@@ -144,7 +147,7 @@ fn each_fault_has_its_own_answer() {
             "duplicate field `system`",
         ),
         (&with("\"sharding\"", &name), "65 bytes; at most 64"),
-        (&with("\"sharding\"", "\"../x\""), "names are made of"),
+        (&with("\"sharding\"", "\"../x\""), "names may contain only"),
         (&with("\"nodes\"", "\"strategy\""), "strategy is set twice"),
         (&with("\"4\"", "4"), "expected a string at line 9"),
         (&with("\"1s\"", "\"soon\""), "\"soon\" is not a time"),

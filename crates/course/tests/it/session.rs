@@ -109,7 +109,7 @@ fn what_cannot_be_opened_says_why() {
             code: "x".into(),
             ..of("bully")
         },
-        "bully takes no program",
+        "bully does not accept a program",
     );
     check(
         Run {
@@ -696,7 +696,7 @@ fn a_search_stops_at_the_first_event_after_which_it_holds() {
     assert_eq!(state(&session), after);
     assert_eq!(
         search(&mut session, above("keys_moved", "5")),
-        SearchResult::Found("It holds already".into())
+        SearchResult::Found("The condition already holds".into())
     );
     // What never comes is looked for up to the end, and no further.
     let SearchResult::Ended(Some(last)) = search(&mut session, above("keys_moved", "1000")) else {

@@ -116,9 +116,9 @@ fn what_cannot_be_told_says_what_is_allowed() {
     );
     refused(
         |story| story.steps[1].say = "a".repeat(101),
-        "step 2: its sentence has 101",
+        "step 2: its narration has 101",
     );
-    refused(|story| story.steps[2].answer = 1, "as the right one");
+    refused(|story| story.steps[2].answer = 1, "as correct");
     refused(|story| story.steps[2].options.truncate(2), "2 to 4 choices");
     refused(|story| story.steps[1].moment.at *= 1_000, "too late");
     refused(

@@ -39,7 +39,7 @@ pub struct LessonSteps {
 
 /// Why a text is no progress file.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("this is not a file of progress, {{\"product\": \"Faultline progress\", ...}}: {0}")]
+#[error("this is not a progress file, {{\"product\": \"Faultline progress\", ...}}: {0}")]
 pub struct ProgressFileError(String);
 
 #[derive(Deserialize)]
@@ -91,13 +91,13 @@ pub fn read_progress_file(text: &str) -> Result<Vec<LessonSteps>, ProgressFileEr
     if text.len() > MAX_PROGRESS_BYTES {
         let bytes = text.len();
         return Err(bad(&format!(
-            "it has {bytes} bytes, at most {MAX_PROGRESS_BYTES} are allowed"
+            "it has {bytes} bytes; at most {MAX_PROGRESS_BYTES} are allowed"
         )));
     }
     let text = text.trim_start_matches('\u{feff}');
     let file: File = serde_json::from_str(text).map_err(|why| bad(&why.to_string()))?;
     if file.product != PRODUCT {
-        return Err(bad("its product is another"));
+        return Err(bad("its \"product\" field does not match"));
     }
     if file.version != VERSION {
         return Err(bad(&format!(
@@ -110,7 +110,7 @@ pub fn read_progress_file(text: &str) -> Result<Vec<LessonSteps>, ProgressFileEr
         let guesses = guesses.0;
         let steps = done.iter().chain(guesses.iter().map(|(step, _)| step));
         if let Some(name) = [&slug].into_iter().chain(steps).find(|name| !is_word(name)) {
-            return Err(bad(&format!("{name:?} is no name of a lesson or step")));
+            return Err(bad(&format!("{name:?} is not a valid lesson or step name")));
         }
         lessons.push(LessonSteps {
             slug,

@@ -41,7 +41,7 @@ const PRODUCT: &str = "Faultline";
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RunFileError {
     /// Larger than any run.
-    #[error("the file has {given} bytes; a run file has at most {MAX_FILE_BYTES}")]
+    #[error("the file has {given} bytes; the limit for a run file is {MAX_FILE_BYTES}")]
     TooLarge {
         /// How many.
         given: usize,
@@ -54,15 +54,15 @@ pub enum RunFileError {
     },
     /// Made by a later Faultline.
     #[error(
-        "the run file has version {given}, made by a newer Faultline; this one reads versions up to \
-         {VERSION}: update it, or reload its page"
+        "the run file has version {given}, made by a newer Faultline; this one reads versions up \
+         to {VERSION}, so update it or reload the page"
     )]
     Newer {
         /// The version given.
         given: u32,
     },
     /// A run file that does not keep to its form.
-    #[error("the run file is not well formed: {why}")]
+    #[error("the run file is malformed: {why}")]
     Malformed {
         /// What the reader met, with line and column.
         why: String,
@@ -157,14 +157,14 @@ impl SavedRun {
         };
         let head: Head = serde_json::from_str(text).map_err(|why| other(&why.to_string()))?;
         if head.product != PRODUCT {
-            return Err(other("its product is another"));
+            return Err(other("its \"product\" field does not match"));
         }
         match head.version {
             // Two releases used the number 1. Only the first had "of".
             1 if head.of.is_none() => {}
             1 | 2 => return Ok(first_release::read(text)?.upgrade(openings)?.into()),
             VERSION => {}
-            0 => return Err(other("its version is no whole number from 1 on")),
+            0 => return Err(other("its version is not a positive whole number")),
             given => return Err(RunFileError::Newer { given }),
         }
         let file: File = serde_json::from_str(text).map_err(malformed)?;
@@ -294,7 +294,9 @@ fn hexadecimal<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u64>
     let text = String::deserialize(deserializer)?;
     match u64::from_str_radix(&text, 16) {
         Ok(number) if text.len() == 16 => Ok(Some(number)),
-        _ => Err(D::Error::custom("a fingerprint has 16 hexadecimal digits")),
+        _ => Err(D::Error::custom(
+            "a fingerprint must have 16 hexadecimal digits",
+        )),
     }
 }
 
@@ -325,8 +327,11 @@ impl File {
                 None => Panes::All,
                 Some(id) => {
                     let index = run.panes.iter().position(|pane| pane.id == id);
-                    let unknown =
-                        || malformed(format!("there is no pane {id:?}, for which a command is"));
+                    let unknown = || {
+                        malformed(format!(
+                            "a command refers to pane {id:?}, which does not exist"
+                        ))
+                    };
                     Panes::Only(index.ok_or_else(unknown)?)
                 }
             };

@@ -70,7 +70,7 @@ fn two_sides_are_named_in_as_few_words_as_they_need() {
         command.map_err(|error| error.to_string())
     };
     assert_eq!(split(&few, &[0, 2]), Ok("partition client,B|A,C,D".into()));
-    let one_side = "all nodes are on one side; a partition needs some on each";
+    let one_side = "all nodes are on one side; a partition needs at least one node on each side";
     assert_eq!(split(&few, &[]), Err(one_side.into()));
     assert_eq!(split(&few, &[0, 1, 2, 3, 4]), Err(one_side.into()));
     let many: Vec<Label> = (1..=1000).map(|id| id.to_string().into()).collect();
@@ -92,7 +92,7 @@ fn every_common_command_is_read() {
 #[test]
 fn errors_name_what_is_allowed() {
     for (given, message) in [
-        ("", "an empty command does nothing"),
+        ("", "the command is empty"),
         (
             "explode A",
             "'explode' is not a command; use crash, restart, pause, resume, partition, cut, heal, \
@@ -128,11 +128,11 @@ fn errors_name_what_is_allowed() {
         ),
         (
             "drop 17",
-            "'17' names no message; use sender.number such as D.17",
+            "'17' is not a message ID; use sender.number such as D.17",
         ),
         (
             "drop A.0",
-            "'A.0' names no message; use sender.number such as D.17",
+            "'A.0' is not a message ID; use sender.number such as D.17",
         ),
         ("drop E.1", "there is no node 'E'; use client, A, B, C or D"),
         (
@@ -141,7 +141,7 @@ fn errors_name_what_is_allowed() {
         ),
         (
             "partition A|A",
-            "partition: node A stands twice; name each node once",
+            "partition: node A is listed twice; list each node once",
         ),
         (
             "partition C-A",

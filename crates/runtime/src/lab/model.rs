@@ -109,7 +109,7 @@ fn refusal(error: &FaultError, fault: &Fault, names: Names) -> CommandError {
     let named = |node: &NodeId, what: &str| format!("node {} {what}", names.of(*node));
     CommandError(match error {
         FaultError::Down { node } => named(node, "is down"),
-        FaultError::AlreadyPaused { node } => named(node, "is paused already"),
+        FaultError::AlreadyPaused { node } => named(node, "is already paused"),
         FaultError::NotPaused { node } => named(node, "is not paused"),
         FaultError::TwoGroups { node } => named(node, "is in two groups of the partition"),
         FaultError::NotInFlight { id } => {

@@ -148,14 +148,15 @@ impl Words<'_> {
         let request = self.request().filter(|one| one.is_post && one.path == path);
         let port = request.map(|request| request.port);
         let port = port.filter(|port| (ports_after + 1..=last).contains(port));
-        port.map(|port| NodeId(port - ports_after - 1)).ok_or_else(|| {
-            CommandError(format!(
-                "'curl {}' reaches no node; use curl -X POST http://localhost:<port>/{path} with \
-                 a port from {} to {last}",
-                excerpt(self.rest()),
-                ports_after + 1,
-            ))
-        })
+        port.map(|port| NodeId(port - ports_after - 1))
+            .ok_or_else(|| {
+                CommandError(format!(
+                    "'curl {}' does not reach a node; use curl -X POST \
+                 http://localhost:<port>/{path} with a port from {} to {last}",
+                    excerpt(self.rest()),
+                    ports_after + 1,
+                ))
+            })
     }
 }
 

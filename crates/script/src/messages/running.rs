@@ -10,7 +10,8 @@ use crate::text::with_article;
 /// Methods that a message lists, at most.
 const LISTED: usize = 12;
 
-const FORMAT: &str = "this % or format() does not fit its values: f\"{x}\" is easier";
+const FORMAT: &str =
+    "this format string does not match its arguments: try an f-string, as in f\"{x}\"";
 
 /// What is wrong, from what Starlark said and the code at that place.
 pub fn say(said: &str, code: &str) -> String {
@@ -27,21 +28,21 @@ pub fn say(said: &str, code: &str) -> String {
         return not_supported(part(0), part(1));
     }
     if said.contains("ivision by zero") || said.contains("divide by zero") {
-        return "division by 0: check before with if n != 0:".into();
+        return "division by zero: check first with if n != 0:".into();
     }
     if said.contains("odulo by zero") {
-        return "the rest of a division by 0: check before with if n != 0:".into();
+        return "modulo by zero: check first with if n != 0:".into();
     }
     if said.starts_with("Key") {
         return format!(
-            "this dict has no key {}: check before with if key in table:, or write \
-             table.get(key, 0)",
+            "this dict has no key {}: check first with if key in table:, or write table.get(key, \
+             0)",
             short(0)
         );
     }
     if said.starts_with("Index") {
         return format!(
-            "there is no element {}: the first is [0], the last is [len(x) - 1]",
+            "index {} is out of range: the first element is [0] and the last is [len(x) - 1]",
             short(0)
         );
     }
@@ -52,52 +53,55 @@ pub fn say(said: &str, code: &str) -> String {
             .filter(|rest| rest.starts_with('_'))
             .unwrap_or(name);
         return format!(
-            "{name} has no value here yet. A function cannot change a name outside of it: keep \
-             what changes in a dict, as in state = {{\"{name}\": 0}} and state[\"{name}\"] += 1"
+            "{name} is used before it is assigned. A function cannot reassign an outer variable: \
+             keep changing state in a dict, as in state = {{\"{name}\": 0}} and \
+             state[\"{name}\"] += 1"
         );
     }
     if said.contains("Immutable") {
-        return "this cannot be changed".into();
+        return "this value is immutable".into();
     }
     if said.contains("mutates an iterable") {
-        return "a list cannot change while a loop goes through it: go through list(x) instead"
+        return "a list cannot be modified while you loop over it: loop over list(x) instead"
             .into();
     }
     if said.contains("not hashable") {
-        return "only texts, numbers and tuples of them can be keys of a dict".into();
+        return "dict keys must be strings, numbers or tuples of them".into();
     }
     if let Some(counts) = said.strip_prefix("Unpacked ") {
         let mut numbers = counts
             .split(|c: char| !c.is_ascii_digit())
             .filter(|n| !n.is_empty());
         let (got, wanted) = (numbers.next().unwrap_or("?"), numbers.next().unwrap_or("?"));
-        return format!("there are {got} values here for {wanted} names");
+        return format!("cannot unpack {got} values into {wanted} variables");
     }
     if let Some(message) = arguments(said, &named, code) {
         return message;
     }
     if let Some((_, got)) = said.split_once(": expected string or bytes, got '") {
         let got = with_article(got.trim_end_matches('\''));
-        return format!("this takes a text, and it is given {got}");
+        return format!("expected a string, not {got}");
     }
     if let Some(("ord()", given)) = said.split_once(": ") {
         let given = given.trim_end_matches(" is not a single character string");
-        return format!("ord() takes one character, not {given}: the first of a text is text[0]");
+        return format!(
+            "ord() takes one character, not {given}: use text[0] for the first character"
+        );
     }
     if said.contains("not callable") {
-        return "this is no function, so it cannot be called with ( )".into();
+        return "this is not a function, so it cannot be called".into();
     }
     if said.contains("format") || said.contains("Format") {
         return FORMAT.into();
     }
     if said.starts_with("Type of parameter") || said.starts_with("Expected") {
-        return format!("this takes another type: {}", shown(said, 100));
+        return format!("wrong argument type: {}", shown(said, 100));
     }
     if said.contains("Too many recursion levels") {
-        return "this is nested too deep".into();
+        return "this is nested too deeply".into();
     }
     if said.contains("Negative") {
-        return "a shift cannot be negative".into();
+        return "a shift count cannot be negative".into();
     }
     shown(said, 160)
 }
@@ -117,7 +121,7 @@ pub fn no_field(kind: &str, name: &str, own: &[String]) -> String {
         return format!("{owner} has no .{name}: did you mean .{near}?");
     }
     if matches!(kind, "function" | "native_function") {
-        return format!("{owner} has no .{name}: write it alone with ( ), as in random()");
+        return format!("{owner} has no .{name}: call it directly, as in random()");
     }
     if names.is_empty() {
         return format!("{owner} has no .{name}");
@@ -131,10 +135,11 @@ pub fn no_field(kind: &str, name: &str, own: &[String]) -> String {
 fn instead(kind: &str, name: &str) -> Option<&'static str> {
     Some(match (kind, name) {
         ("string", "encode") => {
-            "a text is its letters here: write for letter in key:, and ord(letter) for its number"
+            "loop over the characters with for letter in key:, and use ord(letter) to get each \
+             one's code"
         }
         ("string", "zfill" | "rjust" | "ljust" | "center") => {
-            "put the spaces in front yourself, as in \" \" * 3 + text"
+            "add the padding yourself, as in \" \" * 3 + text"
         }
         ("string", "isnumeric" | "isdecimal") => "write text.isdigit()",
         ("list", "sort") => "write names = sorted(names)",
@@ -193,16 +198,19 @@ fn operation(sign: &str, left: &str, right: &str) -> String {
     let is_text = |kind: &str| kind == "string";
     match sign {
         "+" if is_text(left) || is_text(right) => {
-            let number = "for the number of a letter write ord(letter)";
-            format!("{one} + {other}: {number}, to make both texts str(x) or f\"{{x}}\"")
+            let number = "use ord(letter) to get a character's code";
+            format!(
+                "cannot add {one} and {other}: {number}, or str(x) or f\"{{x}}\" to make both \
+                 strings"
+            )
         }
         "in" => format!("{one} cannot be looked up in {other}"),
         "compare" | "cmp()" | "<" | ">" => format!("{one} cannot be compared with {other}"),
-        "[]" => format!("{one} takes no {other} in [ ]"),
+        "[]" => format!("{one} cannot be indexed by {other}"),
         _ if left == "NoneType" || right == "NoneType" => {
-            format!("{one} {sign} {other}: one side has no value; does a function lack its return?")
+            format!("{one} {sign} {other}: one side is None; is a function missing its return?")
         }
-        _ => format!("{one} {sign} {other} means nothing"),
+        _ => format!("{one} {sign} {other} is not supported"),
     }
 }
 
@@ -210,23 +218,23 @@ fn not_supported(what: &str, kind: &str) -> String {
     let owner = with_article(kind);
     match what {
         "(iter)" | "iterate" => match kind {
-            "string" => "a loop cannot go through a text: write for c in text.elems():".into(),
-            "int" => "a loop cannot go through a whole number: write for i in range(n):".into(),
-            _ => format!("a loop cannot go through {owner}"),
+            "string" => "cannot loop over a string: write for c in text.elems():".into(),
+            "int" => "cannot loop over an integer: write for i in range(n):".into(),
+            _ => format!("cannot loop over {owner}"),
         },
-        "call()" => format!("{owner} is no function, so it cannot be called with ( )"),
+        "call()" => format!("{owner} is not a function, so it cannot be called"),
         "len" | "len()" | "length" => {
-            format!("{owner} has no length: len() takes a text, a list or a dict")
+            format!("{owner} has no length: len() takes a string, a list or a dict")
         }
-        "[]" => format!("{owner} has no elements: [ ] needs a list, a text or a dict"),
+        "[]" => format!("{owner} cannot be indexed: [ ] needs a list, a string or a dict"),
         "[] =" | "[]=" => format!("an element of {owner} cannot be changed"),
-        "[::]" => format!("{owner} has no parts: [a:b] needs a list or a text"),
+        "[::]" => format!("{owner} cannot be sliced: [a:b] needs a list or a string"),
         _ if what.starts_with('.') && what.ends_with('=') => {
-            format!("a field of {owner} cannot be changed: keep what changes in a dict")
+            format!("a field of {owner} cannot be changed: keep changing state in a dict")
         }
         _ if what.starts_with('.') => format!("{owner} has no {what}"),
         _ if what.starts_with("format") => FORMAT.into(),
-        _ => format!("{owner} cannot do {what}"),
+        _ => format!("{owner} does not support {what}"),
     }
 }
 
@@ -240,29 +248,29 @@ fn arguments(said: &str, named: &[&str], code: &str) -> Option<String> {
     };
     if said.starts_with("Missing") && said.contains("parameter") {
         return Some(format!(
-            "{} needs a value for {first}",
+            "{} is missing the argument {first}",
             call(super::THIS_CALL)
         ));
     }
     if said.contains("extra positional argument") {
         let count = said.split_whitespace().nth(1).unwrap_or("some");
         return Some(format!(
-            "{} is given {count} too many",
+            "{} was given too many arguments ({count} extra)",
             call(super::THIS_CALL)
         ));
     }
     if said.contains("extra named parameter") {
         return Some(format!(
-            "{} takes nothing that is called {first}",
+            "{} has no parameter named {first}",
             call(super::THIS_CALL)
         ));
     }
     if said.contains("occurs more than once") {
-        return Some(format!("{first} is given twice"));
+        return Some(format!("the argument {first} is given twice"));
     }
     if said.contains("Wrong number of positional") {
         return Some(format!(
-            "{} is given the wrong number of values",
+            "{} was given the wrong number of arguments",
             call(super::THIS_CALL)
         ));
     }

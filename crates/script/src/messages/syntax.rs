@@ -6,35 +6,36 @@ use crate::text::Part;
 /// What Python has and this language has not, by the word that begins it.
 fn missing_word(word: &str) -> &'static str {
     match word {
-        "while" => "there is no while: write for i in range(1000): and leave it with break",
-        "class" => "there is no class: keep values in a dict, or make one with struct(x=1, y=2)",
+        "while" => "while is not supported: write for i in range(1000): and exit with break",
+        "class" => "class is not supported: keep values in a dict, or use struct(x=1, y=2)",
         "try" | "except" | "finally" => {
-            "there is no try: check before, as in if key in table: or if n != 0:"
+            "try is not supported: check first, as in if key in table: or if n != 0:"
         }
-        "raise" => "there is no raise: write fail(\"what is wrong\")",
-        "assert" => "there is no assert: write if not ok: fail(\"what is wrong\")",
+        "raise" => "raise is not supported: write fail(\"what is wrong\")",
+        "assert" => "assert is not supported: write if not ok: fail(\"what is wrong\")",
         "import" | "from" => {
-            "there is nothing to import: sha256, random, randint, choice, pow and struct are here \
-             already. Only import simulator may stand here"
+            "there is nothing to import: sha256, random, randint, choice, pow and struct are \
+             built in. Only import simulator is allowed"
         }
-        "is" => "there is no is: write == (and == None)",
+        "is" => "the is operator is not supported: write == (as in x == None)",
         "global" | "nonlocal" => {
-            "there is no global: keep what changes in a dict outside of the function, as in \
+            "global is not supported: keep changing state in a dict outside the function, as in \
              state = {\"count\": 0}, and write state[\"count\"] += 1"
         }
-        "del" => "there is no del: write table.pop(key)",
-        "with" => "there is no with: write the lines without it",
-        "yield" => "there is no yield: put the values into a list and return it",
-        "as" => "there is no as: give the value a name with =",
-        _ => "there is no async: write the function without it",
+        "del" => "del is not supported: write table.pop(key)",
+        "with" => "with is not supported: write the statements without it",
+        "yield" => "yield is not supported: collect the values in a list and return it",
+        "as" => "as is not supported: assign the value with =",
+        _ => "async is not supported: write an ordinary function",
     }
 }
 
-const NO_FORMAT: &str = "no format such as :.2f can stand in the { } of f\"...\": round the number, as in f\"{round(x, 2)}\"";
+const NO_FORMAT: &str = "f-strings do not support format specifiers such as :.2f: round the number instead, as in \
+     f\"{round(x, 2)}\"";
 const NO_EQUALS: &str =
-    "no = can stand in the { } of f\"...\": write the name before it, as in f\"x = {x}\"";
+    "f-strings do not support = inside { }: write the name out, as in f\"x = {x}\"";
 const NO_SET: &str =
-    "there is no set: use a list, [1, 2, 3], or a dict: seen = {}, and seen[x] = True";
+    "sets are not supported: use a list, [1, 2, 3], or a dict: seen = {}, then seen[x] = True";
 
 /// Whether a place is within the { } of an f"..." in its line.
 fn is_in_f_string(text: &str, at: usize) -> bool {
@@ -72,16 +73,14 @@ pub fn say(text: &str, part: Part, said: &str) -> (Part, String) {
         return (part, invalid(text, part, first));
     }
     if said.contains("unfinished string literal") {
-        return here("this text has no closing quote in its line");
+        return here("this string has no closing quote on its line");
     }
     if said.contains("string escape") {
-        return here(
-            "this \\ needs a letter after it that means something, as in \\n; for a \\ alone write \\\\",
-        );
+        return here("invalid escape sequence: use one such as \\n, or write \\\\ for a backslash");
     }
     if said.contains("incorrect indentation") {
-        let message = "this line begins where no line above it begins: put as many spaces in front \
-                       as its neighbours have, and no tabs";
+        let message = "this line's indentation does not match any enclosing block: align it with its \
+             neighbours, using spaces rather than tabs";
         let line = text.get(..part.end).and_then(|before| before.rfind('\n'));
         let begin = line
             .map_or(part.begin, |newline| newline + 1)
@@ -89,7 +88,7 @@ pub fn say(text: &str, part: Part, said: &str) -> (Part, String) {
         return (Part { begin, ..part }, message.into());
     }
     if said.contains("tabs are not allowed") {
-        return here("this is a tab: use spaces");
+        return here("tabs are not allowed: indent with spaces");
     }
     if is_in_f_string(text, part.begin) {
         let rest = text.get(part.begin..).unwrap_or_default();
@@ -102,27 +101,26 @@ pub fn say(text: &str, part: Part, said: &str) -> (Part, String) {
         }
     }
     if said.contains("cannot have leading 0") {
-        return here("a number cannot begin with 0: leave the 0 out");
+        return here("a number cannot begin with 0: remove the leading zero");
     }
     if said.contains("f-string") {
         return here(
-            "in f\"...\", each { needs an expression and a }: write f\"{name}\", or {{ for a brace",
+            "in an f-string, each { needs an expression and a }: write f\"{name}\", or {{ for a \
+             literal brace",
         );
     }
     if said.contains("not associative") {
-        return here("only one comparison at a time: write a < b and b < c");
+        return here("comparisons cannot be chained: write a < b and b < c");
     }
     if let Some(rest) = said.strip_prefix("unexpected ") {
         let (found, expected) = rest.split_once(", expected ").unwrap_or((rest, ""));
         return unexpected(text, part, found, expected);
     }
     if said.contains("`return` cannot") {
-        return here(
-            "return stands inside of a function only: put it under a def, with spaces in front",
-        );
+        return here("return is only allowed inside a function: indent it under a def");
     }
     if said.contains("`break` cannot") || said.contains("`continue` cannot") {
-        return (part, format!("{first} stands inside of a for loop only"));
+        return (part, format!("{first} is only allowed inside a for loop"));
     }
     if said.contains("`load`") {
         return here("there is nothing to load");
@@ -131,15 +129,16 @@ pub fn say(text: &str, part: Part, said: &str) -> (Part, String) {
         return here("two parameters have this name: rename one");
     }
     if said.contains("positional parameter after non positional") || said.contains("default") {
-        return here("a parameter without = stands before those with =");
+        return here("parameters without a default value must come before those with one");
     }
     if said.contains("not allowed") || said.contains("assign") {
         return here(
-            "nothing can be assigned to this: left of = stands a name, as in x = 1, or an element, as in x[0] = 1",
+            "cannot assign to this: the left of = must be a variable, as in x = 1, or an \
+             element, as in x[0] = 1",
         );
     }
     if said.contains("trailing comma") || said.contains("tuple") {
-        return here("this line ends with a comma: take it away");
+        return here("this line ends with a comma: remove it");
     }
     (part, shown(said, 120))
 }
@@ -163,32 +162,34 @@ fn invalid(text: &str, part: Part, input: &str) -> String {
         input => input,
     };
     match input.chars().next() {
-        Some('!') => "there is no !: write not x, or != for unequal".into(),
-        Some('@') => "there is no @ here: take the line away".into(),
-        Some('$' | '?') => format!("{input} means nothing here"),
+        Some('!') => "! is not an operator: write not x, or != for not equal".into(),
+        Some('@') => "decorators (@) are not supported: remove this line".into(),
+        Some('$' | '?') => format!("{input} is not valid here"),
         Some('“' | '”' | '„' | '‘' | '’' | '´' | '«' | '»') => {
-            "this quote is of another kind: write \" or '".into()
+            "this is a typographic quote: write \" or '".into()
         }
-        Some('–' | '—' | '−') => "this dash is of another kind: write -".into(),
-        Some('\t') => "this is a tab: use spaces".into(),
+        Some('–' | '—' | '−') => "this is a typographic dash: write -".into(),
+        Some('\t') => "tabs are not allowed: indent with spaces".into(),
         // What comes along with a program copied from a web page or a document.
         Some('\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{3000}') => {
-            "this is no ordinary space, though it looks like one: put a space in its place".into()
+            "this looks like a space but is a different character: replace it with an ordinary \
+             space"
+                .into()
         }
         Some('\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}') => {
-            "an invisible character stands here: delete it".into()
+            "there is an invisible character here: delete it".into()
         }
         // Full-width forms, which keyboards for Chinese and Japanese write.
         Some(wide @ '\u{ff01}'..='\u{ff5e}') => {
             let plain = char::from_u32(wide as u32 - 0xfee0).unwrap_or(wide);
-            format!("{wide} is a wide character: write {plain}")
+            format!("{wide} is a full-width character: write {plain}")
         }
         Some(wide @ ('。' | '、')) => {
             let plain = if wide == '。' { '.' } else { ',' };
-            format!("{wide} is a wide character: write {plain}")
+            format!("{wide} is a full-width character: write {plain}")
         }
-        Some(digit) if digit.is_ascii_digit() => "this is no number".into(),
-        _ => format!("{} means nothing here", shown(input, SHOWN_CHARS)),
+        Some(digit) if digit.is_ascii_digit() => "this is not a valid number".into(),
+        _ => format!("{} is not valid here", shown(input, SHOWN_CHARS)),
     }
 }
 
@@ -227,39 +228,41 @@ fn unexpected(text: &str, part: Part, found: &str, expected: &str) -> (Part, Str
                 .get(part.begin..)
                 .is_some_and(|rest| rest.starts_with(":=")) =>
         {
-            "there is no :=; give the name its value in a line of its own".into()
+            ":= is not supported: assign the variable on a separate line".into()
         }
         ("if", ":") if first_word == "else" => "write elif instead of else if".into(),
-        ("=", ":") if head => "= gives a name its value: to compare, write ==".into(),
-        ("=", _) if head => "= gives a name its value: to compare, write ==".into(),
-        ("=", ")" | "," | "]" | "}") => "= gives a name its value: to compare, write ==".into(),
-        ("=", _) => "only one = in a line: write y = 1, and x = y below it".into(),
-        ("**", _) => "there is no **: write pow(x, y)".into(),
-        ("&", _) if last == Some('&') => "there is no &&: write and".into(),
-        ("|", _) if last == Some('|') => "there is no ||: write or".into(),
+        ("=", ":") if head => "= assigns a value: to compare, write ==".into(),
+        ("=", _) if head => "= assigns a value: to compare, write ==".into(),
+        ("=", ")" | "," | "]" | "}") => "= assigns a value: to compare, write ==".into(),
+        ("=", _) => {
+            "assignments cannot be chained: write y = 1, then x = y on the next line".into()
+        }
+        ("**", _) => "** is not supported: write pow(x, y)".into(),
+        ("&", _) if last == Some('&') => "&& is not supported: write and".into(),
+        ("|", _) if last == Some('|') => "|| is not supported: write or".into(),
         (_, "new indentation block") => {
-            "the lines of this block need more spaces in front than the line above; write pass \
-             for a block that does nothing"
+            "expected an indented block: indent these lines, or write pass for an empty block"
                 .into()
         }
         ("new indentation block", _) => {
-            "this line has more spaces in front than the line above, and no block begins here"
-                .into()
+            "unexpected indentation: this line is indented, but no block begins here".into()
         }
         ("for", ")" | ",") => {
-            "a list is missing around this: write sum([f(x) for x in list]), with [ ]".into()
+            "generator expressions are not supported: add [ ], as in sum([f(x) for x in list])"
+                .into()
         }
         ("else" | "elif", _) => format!(
-            "this {token} belongs to no if: put it right below an if's block, with as many spaces in front"
+            "this {token} has no matching if: put it directly after the if block, at the same \
+             indentation as the if"
         ),
         (_, ":") if head => format!(
             "a : is missing at the end of this line: {} ...:",
             first_word.trim_end_matches(':')
         ),
-        (_, "else") => "an if in one line needs an else: write a if condition else b".into(),
-        (_, "in") => "a for needs an in: write for x in list:".into(),
+        (_, "else") => "a conditional expression needs an else: write a if condition else b".into(),
+        (_, "in") => "this for loop is missing its in: write for x in list:".into(),
         (_, "(") if first_word == "def" => {
-            "a function has brackets after its name: write def name(key):".into()
+            "a function needs parentheses after its name: write def name(key):".into()
         }
         (_, "identifier") if first_word == "def" => {
             "a function needs a name: write def name(key):".into()
@@ -268,36 +271,36 @@ fn unexpected(text: &str, part: Part, found: &str, expected: &str) -> (Part, Str
         (_, "expression")
             if at_end && matches!(last, Some('+')) && line_before.trim_end().ends_with("++") =>
         {
-            "there is no ++: write x += 1".into()
+            "++ is not supported: write x += 1".into()
         }
         (_, "expression") if at_end && line_before.trim_end().ends_with("--") => {
-            "there is no --: write x -= 1".into()
+            "-- is not supported: write x -= 1".into()
         }
         (_, "expression") if at_end => {
-            "this line is not finished: something is missing at its end".into()
+            "this line is incomplete: something is missing at the end".into()
         }
-        (_, "expression") => format!("there is no place for {} here", named(found)),
+        (_, "expression") => format!("did not expect {} here", named(found)),
         _ if found.starts_with("string literal") && first_word == "print" => {
-            "print needs brackets: write print(x)".into()
+            "print needs parentheses: write print(x)".into()
         }
         _ if found.starts_with("identifier") && first_word == "print" => {
-            "print needs brackets: write print(x)".into()
+            "print needs parentheses: write print(x)".into()
         }
         _ if found.starts_with("string literal") || found.starts_with("f-string start") => {
-            "a + or a comma is missing between this text and what is before it".into()
+            "a + or a comma is missing before this string".into()
         }
         (":", "new line") => {
-            "this : is one too many, or the word in front of it is misspelt: if, for, def and else \
-             end with a :"
+            "unexpected colon: remove it, or check the spelling of the keyword (if, for, def or \
+             else)"
                 .into()
         }
         (_, "new line") => format!(
-            "{} does not fit here: is an operator, a comma or the end of a line missing before it",
+            "did not expect {} here: is an operator, a comma or a line break missing before it",
             named(found)
         ),
         (_, ")" | "]" | "}") => format!("a comma or a {wanted} is missing before {}", named(found)),
-        _ if at_end => "this line is not finished: something is missing at its end".into(),
-        _ => format!("there is no place for {} here", named(found)),
+        _ if at_end => "this line is incomplete: something is missing at the end".into(),
+        _ => format!("did not expect {} here", named(found)),
     };
     (place, message)
 }

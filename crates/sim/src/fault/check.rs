@@ -23,7 +23,7 @@ pub enum FaultError {
         node: NodeId,
     },
     /// The node is paused already.
-    #[error("node {node} is paused already")]
+    #[error("node {node} is already paused")]
     AlreadyPaused {
         /// The node.
         node: NodeId,
@@ -35,7 +35,7 @@ pub enum FaultError {
         node: NodeId,
     },
     /// A number is out of its range.
-    #[error("{what} is {given}: allowed is {low} to {high}")]
+    #[error("{what} is {given}: it must be from {low} to {high}")]
     OutOfRange {
         /// Which number.
         what: &'static str,
@@ -47,7 +47,7 @@ pub enum FaultError {
         high: f64,
     },
     /// The least latency is above the greatest.
-    #[error("the least latency, {min}, is above the greatest, {max}")]
+    #[error("the minimum latency, {min}, is above the maximum, {max}")]
     LatencyOrder {
         /// The least as given.
         min: Span,
@@ -67,7 +67,7 @@ pub enum FaultError {
         id: MessageId,
     },
     /// No more rules fit.
-    #[error("there are {limit} rules already, the most allowed")]
+    #[error("the limit of {limit} network rules has been reached")]
     TooManyRules {
         /// The most allowed.
         limit: usize,
@@ -115,7 +115,7 @@ impl Fault {
             }
             Fault::Loss { percent: given }
             | Fault::Duplicate { percent: given }
-            | Fault::Reorder { percent: given, .. } => percent("the share", *given),
+            | Fault::Reorder { percent: given, .. } => percent("the percentage", *given),
             Fault::Latency { min, max } => ordered(*min, *max),
             Fault::Link { from, to, change } => {
                 node(*from)?;
@@ -123,14 +123,17 @@ impl Fault {
                 if let Some((min, max)) = change.latency {
                     ordered(min, max)?;
                 }
-                percent("the loss", change.loss_percent.unwrap_or(0.0))?;
-                percent("the duplication", change.duplicate_percent.unwrap_or(0.0))
+                percent("the loss rate", change.loss_percent.unwrap_or(0.0))?;
+                percent(
+                    "the duplication rate",
+                    change.duplicate_percent.unwrap_or(0.0),
+                )
             }
             Fault::AddRule { rule } => {
                 for id in [rule.from, rule.to].into_iter().flatten() {
                     node(id)?;
                 }
-                percent("the rule's share", rule.percent)
+                percent("the rule's percentage", rule.percent)
             }
         }
     }

@@ -66,15 +66,15 @@ impl FaultKind {
     /// What happens, in plain words.
     pub const fn text(self) -> &'static str {
         match self {
-            Self::Empty => "disks are emptied",
-            Self::Crash => "machines crash",
-            Self::Pause => "machines freeze",
-            Self::Partition => "cables are cut",
-            Self::Loss => "messages get lost",
-            Self::Latency => "messages are late",
-            Self::Duplicate => "messages come twice",
-            Self::Slow => "machines are slow",
-            Self::Clock => "clocks run wrong",
+            Self::Empty => "disk loss",
+            Self::Crash => "node crashes",
+            Self::Pause => "node pauses",
+            Self::Partition => "network partitions",
+            Self::Loss => "message loss",
+            Self::Latency => "message delays",
+            Self::Duplicate => "duplicate messages",
+            Self::Slow => "slow nodes",
+            Self::Clock => "clock drift",
         }
     }
 }
@@ -92,10 +92,7 @@ impl FromStr for FaultKind {
         let mut all = Self::ALL.iter().copied();
         all.find(|kind| kind.name() == word).ok_or_else(|| {
             let words: Vec<_> = Self::ALL.iter().map(|kind| kind.name()).collect();
-            format!(
-                "no kind of fault is called {word:?}; use {}",
-                words.join(", ")
-            )
+            format!("{word:?} is not a fault type; use {}", words.join(", "))
         })
     }
 }

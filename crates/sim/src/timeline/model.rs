@@ -68,7 +68,7 @@ pub enum Refusal {
     #[error(transparent)]
     Fault(#[from] FaultError),
     /// The node is down.
-    #[error("node {node} is down and did not hear it")]
+    #[error("node {node} is down and did not receive the command")]
     Unheard {
         /// The node.
         node: NodeId,

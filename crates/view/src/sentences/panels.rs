@@ -74,7 +74,7 @@ fn topology_summary(topology: &Topology, out: &mut Vec<String>) {
         say_names(nodes, state, |node| node.status == status, out);
     }
     for node in nodes.iter().filter(|node| node.lead) {
-        out.push(sentence().node(&node.name).say(" leads").end());
+        out.push(sentence().node(&node.name).say(" is the leader").end());
     }
     if let Some(split) = split(topology) {
         // It says which links are cut, too.
@@ -106,7 +106,7 @@ pub fn split(topology: &Topology) -> Option<String> {
         }
     };
     let sides: Vec<String> = sides.iter().map(members).collect();
-    let begin = sentence().say("The network is split: ");
+    let begin = sentence().say("The network is partitioned: ");
     Some(begin.say(&sides.join(" / ")).end())
 }
 
@@ -184,9 +184,9 @@ fn bars_summary(bars: &Bars, out: &mut Vec<String>) {
         out.push(begin.say("nothing yet").end());
         return;
     };
-    let begin = begin.say("most ").node(&most.label).say(" with ");
+    let begin = begin.say("highest ").node(&most.label).say(" with ");
     let begin = with_unit(begin.say(&most.text), &bars.unit);
-    let begin = begin.say(", least ").node(&least.label).say(" with ");
+    let begin = begin.say(", lowest ").node(&least.label).say(" with ");
     let begin = begin.say(&least.text);
     let expected = bars.bars[0].expected;
     let same = bars.bars.iter().all(|bar| bar.expected == expected);

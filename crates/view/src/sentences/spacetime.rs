@@ -28,7 +28,7 @@ pub fn space_time(data: &SpaceTime) -> Vec<String> {
     out.push(moment(begin.say(", cursor at "), data.cursor_ns).end());
     if data.hidden > 0 {
         let begin = sentence().count(data.hidden as usize, "message");
-        out.push(begin.say(" of these are not drawn").end());
+        out.push(begin.say(" not drawn").end());
     }
     if let Some(message) = data.selected_message() {
         out.push(whole(|out| push_space_time_message(out, data, message)));
@@ -37,8 +37,9 @@ pub fn space_time(data: &SpaceTime) -> Vec<String> {
         out.push(whole(|out| push_space_time_mark(out, mark)));
     }
     if let Some(answer) = &data.unexplained {
-        let begin = sentence().say("No order of all requests explains what ");
-        let begin = begin.say(data.lane_name(answer.lane)).say(" was answered");
+        let begin = sentence()
+            .say("Not linearizable: no valid order of operations explains the response to ");
+        let begin = begin.say(data.lane_name(answer.lane));
         out.push(extent(begin, answer.from_ns, Some(answer.to_ns)));
     }
     stops(data, &mut out);
@@ -78,7 +79,7 @@ fn extent(begin: Sentence, from: u64, to: Option<u64>) -> String {
     let begin = moment(begin.say(" from "), from);
     match to {
         Some(to) => moment(begin.say(" to "), to).end(),
-        None => begin.say(" on").end(),
+        None => begin.say(" onwards").end(),
     }
 }
 
@@ -101,7 +102,7 @@ pub fn push_space_time_message(out: &mut String, data: &SpaceTime, message: &Spa
         &message.label
     });
     if message.copy {
-        out.push_str(", a copy,");
+        out.push_str(", a duplicate,");
     }
     out.push_str(" from ");
     push_lane(out, data, message.from);
@@ -115,7 +116,7 @@ pub fn push_space_time_message(out: &mut String, data: &SpaceTime, message: &Spa
         MessageFate::InFlight => {
             if let Some(arrives) = message.arrives_ns {
                 out.push_str(if arrives < data.known_ns {
-                    ", waits since "
+                    ", waiting since "
                 } else {
                     ", arrives at "
                 });
@@ -140,7 +141,7 @@ pub fn push_space_time_message(out: &mut String, data: &SpaceTime, message: &Spa
         }
     }
     if let Some(planned) = message.planned_ns {
-        out.push_str(", held back from ");
+        out.push_str(", delayed from ");
         push_moment(out, planned, decimals);
     }
 }

@@ -400,11 +400,11 @@ fn a_message_in_words() {
     };
     assert_eq!(
         say(&brief),
-        format!("{begin}, lost at 1.002 s: lost on the link, held back from 1.02 s")
+        format!("{begin}, lost at 1.002 s: lost on the link, delayed from 1.02 s")
     );
     let waiting = SpaceTimeMessage {
         arrives_ns: Some(1_005_000_000),
         ..message.clone()
     };
-    assert_eq!(say(&waiting), format!("{begin}, waits since 1.005 s"));
+    assert_eq!(say(&waiting), format!("{begin}, waiting since 1.005 s"));
 }

@@ -42,11 +42,11 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
     }
     for step in steps.iter().filter(|step| step.by_code) {
         for name in [STARTER, SOLUTION].into_iter().filter(|name| !has(name)) {
-            let message = format!("a step that is done by code needs a {name} beside this file");
+            let message = format!("a coding step needs a {name} beside this file");
             diagnostics.add(&folder.toml, step.id.span(), message);
         }
         if step.checks.is_empty() {
-            let message = "a step that is done by code is done when its checks hold; it has none";
+            let message = "a coding step needs at least one check to tell when it is complete";
             diagnostics.add(&folder.toml, step.id.span(), message);
         }
     }
@@ -55,11 +55,11 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
         let is_tried = *name == SOLUTION || name.starts_with(WRONG_START);
         let wanted = *name == STARTER || used.contains(name) || written && is_tried;
         if !wanted {
-            diagnostics.add_file(source.path, "no step and no example uses this program");
+            diagnostics.add_file(source.path, "no step or example uses this program");
         }
         let bytes = source.text.len();
         if bytes > MAX_CODE_BYTES {
-            let message = format!("has {bytes} bytes; a program has at most {MAX_CODE_BYTES}");
+            let message = format!("has {bytes} bytes; the limit for a program is {MAX_CODE_BYTES}");
             diagnostics.add_file(source.path, message);
         }
     }
@@ -73,7 +73,7 @@ pub(in super::super) fn check_code(
 ) {
     let system = faultline_systems::find(manifest.system.get_ref());
     if system.is_some_and(|info| info.code.is_none()) && !folder.programs.is_empty() {
-        let message = "this system takes no program, but the lesson has some";
+        let message = "this system does not accept a program, but the lesson includes one";
         diagnostics.add(&folder.toml, manifest.system.span(), message);
     }
 }

@@ -14,7 +14,10 @@ impl Rules<'_, '_> {
     fn time(&mut self, name: &str, text: &Text, duration: Span) -> Option<Time> {
         let at: Time = text.get_ref().parse().ok()?;
         if at > Time::ZERO + duration {
-            self.at(text, format!("{name} is at most the duration, {duration}"));
+            self.at(
+                text,
+                format!("{name} must not exceed the duration, {duration}"),
+            );
             return None;
         }
         Some(at)
@@ -64,7 +67,7 @@ impl Rules<'_, '_> {
                 continue;
             };
             if at < before {
-                let message = "commands stand in the order of their times";
+                let message = "commands must be in time order";
                 self.at(&command.at, message.to_owned());
             }
             before = at;
@@ -88,7 +91,10 @@ impl Rules<'_, '_> {
             Ok(span) if span > Span::ZERO && span.as_nanos() <= MAX_TIME_NS => return Some(span),
             Ok(_) => {
                 let most = Span::from_nanos(MAX_TIME_NS);
-                self.at(text, format!("duration is more than 0s and at most {most}"));
+                self.at(
+                    text,
+                    format!("duration must be more than 0s and at most {most}"),
+                );
             }
             Err(error) => self.at(text, error.to_string()),
         }
@@ -133,7 +139,7 @@ impl Rules<'_, '_> {
         if is_order && !value.parse().is_ok_and(f64::is_finite) {
             self.at(
                 &check.value,
-                format!("{value:?} is not a number; texts can only be equal"),
+                format!("{value:?} is not a number; strings can only be compared for equality"),
             );
         }
         let metric = check.metric.get_ref().as_str();
@@ -146,7 +152,8 @@ impl Rules<'_, '_> {
                 );
             }
             if is_order || !["open", "held", "violated"].contains(&value) {
-                let message = "a property is equal, or not, to \"open\", \"held\" or \"violated\"";
+                let message = "a property can only be compared for equality with \"open\", \"held\" or \
+                     \"violated\"";
                 self.at(&check.value, message);
             }
         } else if let Some(name) = metric.strip_prefix("param.") {

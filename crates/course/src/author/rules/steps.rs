@@ -22,7 +22,7 @@ impl Rules<'_, '_> {
         if let Some(failure) = failures.get(MAX_FAILURES) {
             self.at(
                 &failure.button,
-                format!("a lesson has at most {MAX_FAILURES} failures"),
+                format!("a lesson may have at most {MAX_FAILURES} failures"),
             );
         }
         for failure in failures {
@@ -34,13 +34,16 @@ impl Rules<'_, '_> {
     pub fn run(&mut self, run: &RunEntry) {
         let panes = &run.panes;
         if let Some(pane) = panes.get(MAX_PANES) {
-            self.at(&pane.id, format!("a run has at most {MAX_PANES} panes"));
+            self.at(
+                &pane.id,
+                format!("a run may have at most {MAX_PANES} panes"),
+            );
         }
         for (index, pane) in panes.iter().enumerate() {
             self.id("a pane's id", &pane.id);
             let id = pane.id.get_ref();
             if panes[..index].iter().any(|other| other.id == pane.id) {
-                self.at(&pane.id, format!("there are two panes {id:?}"));
+                self.at(&pane.id, format!("duplicate pane {id:?}"));
             }
             for text in [&pane.title, &pane.term].into_iter().flatten() {
                 self.text("a pane's title", text, MAX_TITLE_BYTES / 2);
@@ -71,7 +74,7 @@ impl Rules<'_, '_> {
             self.id("a step's id", &step.id);
             if steps[..index].iter().any(|other| other.id == step.id) {
                 let id = step.id.get_ref();
-                self.at(&step.id, format!("there are two steps {id:?}"));
+                self.at(&step.id, format!("duplicate step {id:?}"));
             }
             self.step(step, index + 1 == count);
         }
@@ -81,14 +84,14 @@ impl Rules<'_, '_> {
         let asks = !step.options.is_empty();
         if is_last {
             if asks || step.button.is_some() || !step.checks.is_empty() {
-                let message = "the last step has neither a button nor options nor checks: it is \
-                               where the lesson ends";
+                let message =
+                    "the last step ends the lesson, so it cannot have a button, options or checks";
                 self.at(&step.id, message);
             }
             return;
         }
         if asks == step.button.is_some() {
-            let message = "a step has either a button or options that take its place";
+            let message = "a step must have either a button or options";
             self.at(&step.id, message);
         }
         if let Some(button) = &step.button {
@@ -98,12 +101,13 @@ impl Rules<'_, '_> {
             self.action(&step.id, &step.action);
         }
         if !step.checks.is_empty() && step.checks.iter().all(|check| check.already) {
-            let message = "all checks hold already: one must tell when the step is done";
+            let message = "every check is marked as passing already: one must detect when the step is \
+                 complete";
             self.at(&step.id, message);
         }
         for check in &step.checks {
             if let Some(says) = &check.says {
-                self.text("what a check says", says, 160);
+                self.text("a check's description", says, 160);
             }
         }
         if asks {
@@ -128,20 +132,20 @@ impl Rules<'_, '_> {
     fn options(&mut self, step: &StepEntry) {
         let options = &step.options;
         if !(2..=MAX_OPTIONS).contains(&options.len()) {
-            self.at(&step.id, "a question has 2 to 4 options");
+            self.at(&step.id, "a question must have 2 to 4 options");
         }
         for (index, option) in options.iter().enumerate() {
             self.text("an option", option, MAX_OPTION);
             if options[..index].contains(option) {
                 let text = option.get_ref();
-                self.at(option, format!("the option {text:?} is there twice"));
+                self.at(option, format!("duplicate option {text:?}"));
             }
         }
         let allowed = || listed(options.iter().map(|option| option.get_ref().as_str()));
         match &step.answer {
-            None => self.at(&step.id, "a question has an answer"),
+            None => self.at(&step.id, "a question must have an answer"),
             Some(answer) if !options.contains(answer) => {
-                let message = format!("the answer is one of the options: {}", allowed());
+                let message = format!("the answer must be one of the options: {}", allowed());
                 self.at(answer, message);
             }
             Some(_) => {}
@@ -173,7 +177,7 @@ pub(in crate::author) fn check_steps_match(
             let message = format!("no step {:?} in lesson.toml, which has: {allowed}", step.id);
             diagnostics.add(md, step.span.clone(), message);
         } else if said[..index].contains(&step.id.as_str()) {
-            let message = format!("the step {:?} is written twice", step.id);
+            let message = format!("the step {:?} appears twice", step.id);
             diagnostics.add(md, step.span.clone(), message);
         }
     }
@@ -186,7 +190,7 @@ pub(in crate::author) fn check_steps_match(
     let (acted, said) = (in_both(&acted, &said), in_both(&said, &acted));
     if let Some(index) = acted.iter().zip(&said).position(|(a, b)| a != b) {
         let message = format!(
-            "the steps are in another order than in lesson.toml, where {:?} comes here",
+            "the steps are not in the same order as in lesson.toml, which has {:?} here",
             acted[index]
         );
         let step = prose.steps.iter().find(|step| step.id == said[index]);

@@ -37,7 +37,7 @@ pub fn message_command(
             _ => "lost",
         };
         return Err(CommandError(format!(
-            "message {id} never flew ({why}); change what lost it"
+            "message {id} was never in flight ({why}); change the fault that dropped it"
         )));
     };
     // The last moment at which it is on its way.
@@ -47,7 +47,7 @@ pub fn message_command(
         MessageEdit::Duplicate => (sent, format!("duplicate {id}")),
         MessageEdit::ArriveAt(at) if at <= arrives => {
             return Err(CommandError(format!(
-                "message {id} cannot arrive before {arrives}, when the network brings it"
+                "message {id} cannot arrive before {arrives}, when the network delivers it"
             )));
         }
         MessageEdit::ArriveAt(at) => {

@@ -6,7 +6,7 @@ use crate::paint::context::{PaintContext, Style, baseline, cross};
 use crate::panel::Tone;
 use crate::spacetime::SpaceTime;
 
-const WORDS: &str = "this answer does not fit";
+const WORDS: &str = "not linearizable";
 
 /// The frame on the client's lane, with a cross where the answer came, and its words where they
 /// have room.

@@ -1,4 +1,4 @@
-# Writes to all three machines, and needs every one of them.
+# Writes to all three replicas, and fails unless every one acknowledges.
 last = {"version": 0}
 
 def write_quorum(key, value, w=2):

@@ -1,4 +1,4 @@
-# Two of three are enough, for writes and for reads. It never repairs a copy.
+# Uses quorums of two for writes and reads, but never repairs a replica.
 last = {"version": 0}
 
 def write_quorum(key, value, w=2):

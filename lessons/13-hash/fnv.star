@@ -1,4 +1,4 @@
-# FNV-1a with 32 bits: take a letter in, multiply, keep 32 bits.
+# 32-bit FNV-1a: mix in each character, multiply, and keep 32 bits.
 def hash(key):
     h = 2166136261
     for letter in key:

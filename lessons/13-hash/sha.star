@@ -1,3 +1,3 @@
-# SHA-256, as the cluster on the right has it: a number of 256 bits.
+# SHA-256, which the other cluster uses, gives a 256-bit number.
 def hash(key):
     return sha256(key)

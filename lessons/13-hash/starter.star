@@ -1,3 +1,3 @@
-# Where a key lives depends on this number. It is far from good.
+# This number decides which node stores the key. It is a poor hash.
 def hash(key):
     return len(key)

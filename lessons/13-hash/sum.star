@@ -1,4 +1,4 @@
-# The sum of the letters' numbers: a is 97, b is 98, and so on.
+# Adds up the character codes: a is 97, b is 98, and so on.
 def hash(key):
     total = 0
     for letter in key:

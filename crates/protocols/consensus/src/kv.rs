@@ -29,8 +29,8 @@ use judge::Judge;
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "kv",
-    title: "A store on several machines",
-    summary: "Clients write and read keys that several machines keep, and a judge looks at the answers.",
+    title: "A replicated key-value store",
+    summary: "Clients write and read keys on a Raft cluster, and a checker tests the history for linearizability.",
     params: Settings::PARAMS,
     charts: &["answered", "read_ms", "given_up"],
     store: Some(Model::Kv),
@@ -77,31 +77,31 @@ const CUT: (Time, Time) = (Time::from_secs(8), Time::from_secs(18));
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 struct Settings {
-    /// Who says what a key holds: the leader, once it knows that it still leads; the log, in which a
-    /// read is an entry like a write; or whoever is nearest, who may not have heard the latest.
-    #[param("Who answers a read", default = Reads::Leader)]
+    /// How reads are served: by the leader, after it confirms that it still leads; through the log,
+    /// like writes; or by the nearest replica, which may be stale.
+    #[param("Reads are served by", default = Reads::Leader)]
     reads: Reads,
-    /// Whether the cable to some machines is cut from 8 s to 18 s: to fewer than half, among them the
-    /// first leader. The first client is on their side.
-    #[param("Cut the cable", default = false)]
+    /// Whether a network partition cuts off a minority of the replicas from 8 s to 18 s. The first
+    /// leader and the first client are on the minority side.
+    #[param("Network partition", default = false)]
     partition: bool,
-    /// How many machines hold the store. More than half of them must agree.
-    #[param("Machines", default = 3, range = 1..=9)]
+    /// How many replicas hold the store. A write needs a majority of them.
+    #[param("Replicas", default = 3, range = 1..=9)]
     nodes: u32,
-    /// How many clients write and read, in turn.
+    /// How many clients there are. Each alternates between writes and reads.
     #[param("Clients", default = 3, range = 1..=5)]
     clients: u32,
     /// How many keys there are.
     #[param("Keys", default = 1, range = 1..=5)]
     keys: u32,
-    /// From one question of a client to its next; it waits for the answer first.
-    #[param("Ask every", default = "1s", range = "300ms"..="60s")]
+    /// The interval between a client's requests. It always waits for the last one to end.
+    #[param("Request every", default = "1s", range = "300ms"..="60s")]
     every: Span,
-    /// How long a machine that hears of no leader waits before it wants to lead; a client that gets
-    /// no answer asks another machine after as long.
-    #[param("Election time-out", default = "1500ms", range = "100ms"..="60s")]
+    /// How long a follower waits without hearing from a leader before it starts an election. A
+    /// client waits as long for a response before it tries another replica.
+    #[param("Election timeout", default = "1500ms", range = "100ms"..="60s")]
     election_timeout: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean delay of a message. Each takes between 50% and 150% of this.
     #[param("Message latency", default = "50ms", range = "1ms"..="10s")]
     latency: Span,
 }
@@ -136,28 +136,28 @@ impl System for Kv {
     type Command = Infallible;
 
     metrics! { |run|
-        /// 1 while one order of all operations explains every answer, else 0.
+        /// 1 while the history of operations is linearizable, else 0.
         "linearizable" = run.system.judge.is_linearizable() == Some(true);
 
         /// 1 if the linearizability checker ran out of budget: the history may be right or wrong.
         "undecided" = run.system.judge.is_linearizable().is_none();
 
-        /// Answers that one order explains.
+        /// Completed operations in the part of the history that is linearizable.
         "explained" = run.system.judge.explained;
 
-        /// Questions that were answered.
+        /// Requests that got a response.
         "answered" = run.counter("answered");
 
-        /// Questions that a client gave up: they may have been done, or not.
+        /// Requests that timed out. They may or may not have taken effect.
         "given_up" = run.counter("given_up");
 
-        /// Mean time until a client knew what a key holds.
+        /// Mean latency of reads.
         "read_ms" ["ms"] = run.mean("read_ms");
 
-        /// The machine that leads; 0 if none does.
+        /// The current leader, or 0 if there is none.
         "leader" = leader(run).map_or(0, |(id, _)| id.0);
 
-        /// Messages that machines and clients sent.
+        /// Messages sent by replicas and clients.
         "messages_sent" = run.counts().sent;
     }
 
@@ -184,9 +184,9 @@ impl System for Kv {
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let [title, term] = match world.config().users.reads {
-            Reads::Leader => ["The leader answers", "read index"],
-            Reads::Log => ["Reads go through the log", "replicated reads"],
-            Reads::Follower => ["The nearest machine answers", "follower reads"],
+            Reads::Leader => ["Reads from the leader", "read index"],
+            Reads::Log => ["Reads through the log", "replicated reads"],
+            Reads::Follower => ["Reads from the nearest replica", "follower reads"],
         };
         [title.into(), term.into()]
     }
@@ -235,7 +235,7 @@ impl System for Kv {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "linearizable",
-            "One order of all operations explains every answer",
+            "The history of reads and writes is linearizable",
             FaultKind::ALL,
             |run| run.system.judge.wrong.is_none(),
         );
@@ -253,7 +253,7 @@ impl System for Kv {
         match run.node(id) {
             Node::Client(client) => {
                 let open = client.open.as_ref().map(|open| open.ask.to_string());
-                into.state("waits for", &open.unwrap_or("nothing".into()));
+                into.state("waiting for", &open.unwrap_or("nothing".into()));
             }
             Node::Server(server) => {
                 into.state("applied entries", &server.last_applied);

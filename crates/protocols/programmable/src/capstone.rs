@@ -27,19 +27,19 @@ use process::{Ask, CLIENT, MACHINES, Message, Node, Return, Settings, Versioned,
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "capstone",
-    title: "Survive chaos",
-    summary: "Your program keeps values on three machines, and a monkey crashes one after the other.",
+    title: "A quorum store under chaos",
+    summary: "Your program stores values on three replicas while a chaos monkey crashes them in turn.",
     params: Settings::PARAMS,
     commands: &[
         CommandSpec {
             usage: "monkey on",
-            label: "Let the monkey in",
-            help: "The chaos monkey crashes machines again.",
+            label: "Start the monkey",
+            help: "The chaos monkey resumes crashing replicas.",
         },
         CommandSpec {
             usage: "monkey off",
             label: "Stop the monkey",
-            help: "The chaos monkey crashes no more machines.",
+            help: "The chaos monkey stops crashing replicas.",
         },
     ],
     charts: &["writes_ok", "writes_failed", "reads_wrong", "kills"],
@@ -142,39 +142,39 @@ impl System for Capstone {
     type Command = Infallible;
 
     metrics! { |run|
-        /// 1 if the store has survived: 20 writes and 5 deaths without a wrong answer, else 0.
+        /// 1 if the store has survived: 20 writes and 5 crashes without an incorrect result, else 0.
         "passed" = run.system.judge.passes(run.system.monkey.kills());
 
-        /// Why it has survived, or not.
+        /// The verdict, with the first mistake if there was one.
         "reason" = run.system.judge.reason(run.system.monkey.kills());
 
-        /// Writes that the program took for stored.
+        /// Writes that the program reported as successful.
         "writes_ok" = run.system.judge.writes_ok();
 
-        /// Writes that it gave up.
+        /// Writes that the program reported as failed.
         "writes_failed" = run.system.judge.writes.len() - run.system.judge.writes_ok();
 
         /// Reads that returned the right value.
         "reads_ok" = run.system.judge.reads_ok;
 
-        /// Reads that found nothing while fewer than two machines were up.
+        /// Reads that found nothing while fewer than two replicas were up.
         "reads_failed" = run.system.judge.reads_failed;
 
-        /// Reads that returned an old value, or none although there was one.
+        /// Reads that returned a stale value, or nothing for a key that had been written.
         "reads_wrong" = run.system.judge.wrong_reads.len();
 
-        /// Machines that the monkey has crashed.
+        /// Crashes that the chaos monkey has caused.
         "kills" = run.system.monkey.kills();
 
-        /// Machines that run.
+        /// Replicas that are up.
         "alive" = MACHINES.iter().filter(|id| run.is_up(**id)).count();
 
         for (name, id) in (MACHINES.map(|id| (run.name(id), id))) {
-            /// Keys on the machine's disk.
+            /// Keys on the replica's disk.
             "node.<name>.keys" = run.disk(id).len();
         }
 
-        /// Messages that all machines sent.
+        /// Messages sent by the client and all replicas.
         "messages_sent" = run.counts().sent;
     }
 
@@ -244,7 +244,7 @@ impl System for Capstone {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "no_wrong_read",
-            "Every read returns the last value that was stored",
+            "Every read returns the latest value written",
             // No more than the monkey's crashes: with two machines down no read finds a quorum.
             &[],
             |run| run.system.judge.wrong_reads.is_empty(),
@@ -262,7 +262,7 @@ impl System for Capstone {
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         if let Node::Client(client) = run.node(id) {
             let alive = MACHINES.len() - client.down.len();
-            into.state("machines that answer", &alive);
+            into.state("reachable replicas", &alive);
         } else {
             into.state("keys", &run.disk(id).len());
         }
@@ -356,7 +356,7 @@ fn begin(
 /// A function of the program's is over: the judge looks at what it did.
 fn end(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
     let begun = run.system.call.as_mut().filter(|call| !call.is_over);
-    let begun = begun.ok_or_else(|| CommandError("nothing has begun".into()))?;
+    let begun = begun.ok_or_else(|| CommandError("no read or write is in progress".into()))?;
     begun.is_over = true;
     let call = begun.clone();
     let key = &call.key;

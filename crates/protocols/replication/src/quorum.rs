@@ -33,7 +33,7 @@ use process::{Ask, CLIENT, KEY, Message, Node, Scenario, Settings, Versioned};
 pub static INFO: SystemInfo = SystemInfo {
     name: "quorum",
     title: "Quorums and availability",
-    summary: "Every node holds a copy; reads wait for R of them and writes for W.",
+    summary: "N replicas store one key. A write waits for W of them, and a read waits for R.",
     params: Settings::PARAMS,
     commands: &[
         CommandSpec {
@@ -44,7 +44,7 @@ pub static INFO: SystemInfo = SystemInfo {
         CommandSpec {
             usage: "write <value>",
             label: "Write",
-            help: "The client writes the key as the next version; any text of up to 40 characters.",
+            help: "The client writes a value of up to 40 characters, with the next version number.",
         },
     ],
     charts: &[
@@ -205,23 +205,23 @@ impl System for Quorum {
     }
 
     metrics! { |run|
-        /// Reads that R nodes replied to in time.
+        /// Reads that got R replies before the timeout.
         "reads_ok" = run.counter("reads_ok");
 
-        /// Reads that fewer nodes replied to in time.
+        /// Reads that timed out with fewer than R replies.
         "reads_failed" = run.counter("reads_failed");
 
-        /// Writes that W nodes stored in time.
+        /// Writes that W replicas acknowledged before the timeout.
         "writes_ok" = run.counter("writes_ok");
 
-        /// Writes that fewer nodes stored in time; some may hold them all the same.
+        /// Writes that got fewer than W acknowledgements. Some replicas may still have stored them.
         "writes_failed" = run.counter("writes_failed");
 
         /// Reads that returned an older version than the last one acknowledged before they began.
         "stale_reads" = run.system.stale_reads.max() as u64;
 
-        /// Reads that returned an older version than a read before them, though no newer one was
-        /// acknowledged.
+        /// Reads that returned an older version than an earlier read did, although no newer write
+        /// had been acknowledged.
         "reads_back" = run.system.reads_back;
 
         /// The last version that was acknowledged; all nodes start at 1.
@@ -235,22 +235,22 @@ impl System for Quorum {
         /// Nodes, up or down, that hold an older version than the last one acknowledged.
         "nodes_behind" = copies(run).filter(|held| held.version < run.system.version()).count();
 
-        /// Mean time of the reads that succeeded.
+        /// Mean latency of successful reads.
         "read_ms" ["ms"] = run.mean("read_ms");
 
-        /// Mean time of the writes that succeeded.
+        /// Mean latency of successful writes.
         "write_ms" ["ms"] = run.mean("write_ms");
 
-        /// Old copies that read repair wrote to.
+        /// Updates that read repair sent to stale replicas.
         "repairs" = run.counter("repairs");
 
         /// Nodes for which the client keeps a hint.
         "hints" = run.disk(CLIENT).hints.len();
 
-        /// Hints handed over.
+        /// Hints that were delivered to their replica.
         "hints_delivered" = run.counter("hints_delivered");
 
-        /// Messages that all machines sent.
+        /// Messages sent by the client and all replicas.
         "messages_sent" = run.counts().sent;
     }
 
@@ -284,10 +284,9 @@ impl System for Quorum {
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let Settings { n, r, w, .. } = world.config();
-        let title = match r.max(w) {
-            1 => "Wait for one",
-            2 => "Wait for two",
-            _ => "Wait for most",
+        let title = match r + w > *n {
+            true => "Strict quorums",
+            false => "Partial quorums",
         };
         [title.into(), format!("W = {w}, R = {r} of {n}")]
     }
@@ -369,13 +368,13 @@ impl System for Quorum {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "no_stale_read",
-            "No read returns older than the last acknowledged write",
+            "No read returns a value older than the last acknowledged write",
             FaultKind::BUT_EMPTY,
             |run| run.system.stale_reads.max() == 0.0,
         );
         monitor.always(
             "acknowledged_kept",
-            "The last acknowledged write is on some disk",
+            "The last acknowledged write is on at least one disk",
             FaultKind::BUT_EMPTY,
             |run| copies(run).any(|held| held.version >= run.system.version()),
         );
@@ -402,18 +401,21 @@ impl System for Quorum {
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         let disk = run.disk(id);
         let Node::Client(client) = run.node(id) else {
-            into.state("in memory", &"nothing: all is on the disk");
+            into.state("in memory", &"nothing: all state is on disk");
             return into.disk(KEY, &disk.held);
         };
         for one in &client.open {
             let (kind, replies, needed) = (&one.kind, one.replies.len(), one.needed);
-            into.state("waits", &format!("{kind}, {replies} of {needed} replies"));
+            into.state(
+                "waiting for",
+                &format!("{kind}, {replies} of {needed} replies"),
+            );
         }
         let last = client.decided.as_ref().map(|last| match &last.answer {
             Some(answer) => format!("{}: {answer}", last.kind),
             None => format!("{}: failed", last.kind),
         });
-        into.state("last", &last.unwrap_or("no operation yet".into()));
+        into.state("last operation", &last.unwrap_or("no operation yet".into()));
         into.disk("highest version", &disk.issued);
         for (node, missed) in &disk.hints {
             into.disk("hint", &format!("node {node} missed {missed}"));

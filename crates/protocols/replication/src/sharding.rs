@@ -54,7 +54,7 @@ pub static INFO: SystemInfo = SystemInfo {
         CommandSpec {
             usage: "add [node]",
             label: "Add a node",
-            help: "A node joins: the one named, or the first letter that is free.",
+            help: "Adds the named node, or the first unused letter, to the cluster.",
         },
         CommandSpec {
             usage: "remove <node>",
@@ -64,8 +64,7 @@ pub static INFO: SystemInfo = SystemInfo {
         CommandSpec {
             usage: "lookup <key>",
             label: "Look up a key",
-            help: "The client asks the node where the key must live; any text of up to 64 \
-                   characters.",
+            help: "The client requests a key of up to 64 characters from the node that owns it.",
         },
         CommandSpec {
             usage: "weight <node> <weight>",
@@ -85,13 +84,13 @@ pub static INFO: SystemInfo = SystemInfo {
         functions: &[
             FunctionSpec {
                 usage: "hash(key)",
-                help: "Gets a text and returns a whole number from 0 to 2**256 - 1. Keys and the \
-                       nodes' points on the ring are placed by it.",
+                help: "Takes a string and returns an integer from 0 to 2**256 - 1. It places both \
+                       the keys and the nodes' points on the ring.",
             },
             FunctionSpec {
                 usage: "get_node(key)",
-                help: "Gets a key and returns the name of one of the nodes, which are in the list \
-                       nodes. It takes the place of the strategy.",
+                help: "Takes a key and returns the name of its owner, from the list nodes. It \
+                       replaces the built-in strategy.",
             },
         ],
         builtins: strategies::BUILTINS,
@@ -205,61 +204,61 @@ impl System for Sharding {
         /// Keys in the run.
         "keys_total" = run.config().count();
 
-        /// Keys whose holder differs from the one before the last change.
+        /// Keys that have moved to another node since the last change.
         "keys_moved" = run.system.moved;
 
         /// Share of the keys that moved.
         "moved_percent" ["%"] = moved(run).percent();
 
-        /// Share that an even hash moves in theory.
+        /// Share of the keys that would move with a perfectly uniform hash.
         "moved_expected_percent" ["%"] = expected(run).map_or(0.0, Share::percent);
 
-        /// Time from the last change until every key was with its owner, so far.
+        /// How long the last rebalancing took, or has taken so far.
         "move_ms" ["ms"] = run.system.moving.span(run.now()).unwrap_or_default();
 
-        /// Keys that are not with their owner, and their owner alone.
+        /// Keys that their owner lacks, or that another node still holds.
         "keys_misplaced" = run.system.misplaced;
 
         /// Keys that no disk holds any more.
         "keys_lost" = run.system.lost;
 
         for (node, keys) in (loads(run)) {
-            /// Keys that the node is the holder of.
+            /// Keys that the node holds.
             "node.<name>.keys" = keys;
         }
 
-        /// Keys on the fullest node over the mean of all nodes.
+        /// Keys on the fullest node, divided by the mean of all nodes.
         "load_max_over_mean" = max_over_mean(run);
 
         /// How far the load is from equal shares: the sum of (observed - expected)^2 / expected
         /// over the nodes.
         "chi_square" = unevenness(run);
 
-        /// What chi_square stays below in 19 of 20 runs if the hash is even.
+        /// With a uniform hash, chi_square stays below this in 19 of 20 runs.
         "chi_square_limit" = chi_square_limit(run.system.nodes().members.len());
 
-        /// Which share of a hash turns over when one bit of the key does; 0.5 is best.
+        /// Share of the hash's bits that flip when one bit of the key flips; 0.5 is ideal.
         "avalanche" = run.config().mean_avalanche();
 
-        /// Steps that your function takes for a key: calls and rounds of loops.
+        /// Steps that your function takes per key, counting calls and loop iterations.
         "hash_steps" = run.config().steps_per_key;
 
-        /// Look-ups that found their key.
+        /// Lookups that found their key.
         "lookups_ok" = run.counter("lookups_ok");
 
-        /// Look-ups answered with 'not here', because the key was still on its way.
+        /// Lookups that missed because the key was still being moved.
         "lookups_missed" = run.counter("lookups_missed");
 
-        /// Look-ups without an answer within half a second.
+        /// Lookups that got no response within half a second.
         "lookups_unanswered" = run.counter("lookups_unanswered");
 
         /// The key that was last looked up by a command.
         "lookup_key" = asked(run).map_or("".into(), |(asked, _)| Label::from(asked.key.to_string()));
 
-        /// The node where that key must live.
+        /// The node that owns that key.
         "lookup_node" = asked(run).map_or("".into(), |(_, owner)| Label::from(owner.to_string()));
 
-        /// Messages that all machines sent.
+        /// Messages sent by the client and all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -271,17 +270,17 @@ impl System for Sharding {
         let keys = world.config();
         let [title, term] = match keys.strategy {
             None => ["Your router", "get_node(key)"],
-            Some(Strategy::Modulo) => ["Remainder rule", "hash mod n"],
-            Some(Strategy::Ring) => ["Ring rule", "consistent hashing"],
-            Some(Strategy::Rendezvous) => ["Highest hash wins", "rendezvous hashing"],
-            Some(Strategy::Jump) => ["Numbered buckets", "jump hashing"],
+            Some(Strategy::Modulo) => ["Modulo hashing", "hash mod N"],
+            Some(Strategy::Ring) => ["Consistent hashing", "hash ring"],
+            Some(Strategy::Rendezvous) => ["Rendezvous hashing", "highest score wins"],
+            Some(Strategy::Jump) => ["Jump hashing", "numbered buckets"],
         };
         let mut term = term.to_owned();
         if keys.strategy == Some(Strategy::Rendezvous) && keys.count() == RENDEZVOUS_MAX {
             term += &format!(" · at most {} keys", grouped(RENDEZVOUS_MAX.into()));
         }
         if keys.keys_per_dot() > 1 {
-            term += &format!(" · a dot for {} keys", keys.keys_per_dot());
+            term += &format!(" · one dot per {} keys", keys.keys_per_dot());
         }
         match keys.hasher {
             Hasher::Sha256 | Hasher::Router(_) => [title.into(), term],
@@ -355,7 +354,7 @@ impl System for Sharding {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "no_key_lost",
-            "Every key is on some disk",
+            "Every key is on at least one disk",
             FaultKind::BUT_EMPTY,
             |run| run.system.lost == 0,
         );
@@ -385,25 +384,25 @@ impl System for Sharding {
         let disk = run.disk(id);
         match run.node(id) {
             Node::Client(client) => {
-                into.state("look-ups waiting", &client.calls.open());
+                into.state("pending lookups", &client.calls.open());
                 let asked = client.asked.as_ref().map(|asked| {
                     let found = match asked.found {
                         Some(true) => "found",
-                        Some(false) => "not there",
-                        None => "no answer yet",
+                        Some(false) => "not found",
+                        None => "no response yet",
                     };
                     format!("{}: {found}", asked.key)
                 });
-                into.state("last look-up", &asked.as_deref().unwrap_or("none yet"));
+                into.state("last lookup", &asked.as_deref().unwrap_or("none yet"));
             }
             Node::Store(store) => {
                 into.state("keys to hand over", &store.pending.count_ones(..));
             }
         }
         match &disk.cluster {
-            None => into.disk("list of nodes", &"none"),
+            None => into.disk("members", &"none"),
             Some(cluster) => {
-                into.disk("list of nodes", &listed(&cluster.nodes.members, "and"));
+                into.disk("members", &listed(&cluster.nodes.members, "and"));
                 into.disk("epoch", &cluster.epoch);
             }
         }
@@ -514,7 +513,7 @@ fn add_any(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
     let free = StoreId::all().find(|node| !nodes.has(*node));
     let full = || {
         CommandError(format!(
-            "there are {STORES_MAX} nodes already, the most allowed"
+            "the cluster already has the maximum of {STORES_MAX} nodes"
         ))
     };
     change(run, free.ok_or_else(full)?, Edit::Join)

@@ -29,7 +29,7 @@ pub(super) fn view(run: &Scene<Kv>) -> View {
     let (cluster, mechanism) = super::mechanism::view(run);
     View {
         headline: headline(run),
-        legend: text("Full box: a write. Outline: a read."),
+        legend: text("Filled: a write. Outlined: a read."),
         stage: stage(run),
         cluster,
         mechanism,
@@ -44,16 +44,20 @@ fn headline(run: &Scene<Kv>) -> Block {
     let figure = figure(grouped(judge.explained));
     match &judge.wrong {
         None if judge.is_linearizable().is_none() => {
-            figure.and("answers are linearizable.\nThe rest are undecided")
+            figure.and("operations are linearizable.\nThe rest are undecided")
         }
-        None => figure.and("answers so far,\nall linearizable"),
+        None => figure.and("operations so far,\nall linearizable"),
         Some(Wrong { answer }) => {
             let client = run.name(NodeId(answer.client as u32));
             let held = value(answer).filter(|held| !held.is_empty());
             let held = held.unwrap_or("nothing");
+            let verb = match answer.action {
+                Action::Read { .. } => "read",
+                _ => "wrote",
+            };
             figure
-                .and("answers are right. Then\n")
-                .and(format!("{client} was told {} = {held}", answer.key))
+                .and("operations were linearizable,\nuntil ")
+                .and(format!("{client} {verb} {} = {held}", answer.key))
                 .strong()
         }
     }

@@ -88,17 +88,17 @@ impl Judge {
             known.perhaps.retain(|one| one != value);
             known.value = Some(value.clone());
             if copies < QUORUM {
-                let few = ["no machine has it", "only one machine has it"][copies];
+                let few = ["no replica has it", "only one replica has it"][copies];
                 self.blame(format!(
-                    "write_quorum() said that {key} is stored, but {few}: count the machines whose \
-                     put() returned True, and wait for {QUORUM}."
+                    "write_quorum() reported {key} as stored, but {few}. Count the replicas whose \
+                     put() returned True, and require {QUORUM}."
                 ));
             }
         } else if over.up.len() >= QUORUM {
             let up = listed(over.up.iter().map(|node| name(*node)), "and");
             self.blame(format!(
-                "write_quorum() gave up on {key}, though {up} were up: ask every machine, and go on \
-                 if one does not answer."
+                "write_quorum() gave up on {key}, though {up} were up. Try every replica, and carry \
+                 on if one does not respond."
             ));
         }
     }
@@ -121,17 +121,17 @@ impl Judge {
         }
         self.wrong_reads.push(over.at);
         let what = match found {
-            Some(_) => "returned an old value of",
+            Some(_) => "returned a stale value for",
             None => "found nothing for",
         };
         let advice = match loses {
             true => {
-                "a disk was lost, and with it a copy. When you read, put the value on the machines \
-                 that miss it"
+                "a replica lost its disk. When you read, write the value back to the replicas that \
+                 lack it"
             }
             false => {
-                "ask two machines at least, and return the value with the highest version. Each \
-                 write needs a higher one"
+                "read at least two replicas and return the value with the highest version. Each \
+                 write needs a higher version"
             }
         };
         self.blame(format!("read_quorum() {what} {}: {advice}.", call.key));
@@ -149,11 +149,12 @@ impl Judge {
             Some(why) => why.clone(),
             None if self.passes(kills) => "It survived.".into(),
             None if self.writes.is_empty() => {
-                "Nobody writes: end your program with survive(write_quorum, read_quorum).".into()
+                "Nothing was written: end your program with survive(write_quorum, read_quorum)."
+                    .into()
             }
             None => format!(
-                "{} writes succeeded and {kills} machines died. The goal is {WRITES_MIN} writes and \
-                 {KILLS_MIN} deaths.",
+                "{} writes succeeded, with {kills} crashes. The goal is {WRITES_MIN} writes and \
+                 {KILLS_MIN} crashes.",
                 self.writes_ok()
             )
             .into(),

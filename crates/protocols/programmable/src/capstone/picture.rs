@@ -31,7 +31,7 @@ pub(super) fn view(run: &Scene<Capstone>) -> View {
         stage: stage(run),
         cluster,
         mechanism,
-        panels: vec![table("What the client prints", columns, log), values(run)],
+        panels: vec![table("Client output", columns, log), values(run)],
         ..View::default()
     }
 }
@@ -68,7 +68,7 @@ fn stage(run: &Scene<Capstone>) -> Picture {
         let spans = states.map(|(is_up, since, until)| {
             let shown = match is_up {
                 true => text("").underlined(Tone::Hair, Line::Thin),
-                false => either([text("dead").strong().centred(), text("")]).hatched(Tone::Bad),
+                false => either([text("down").strong().centred(), text("")]).hatched(Tone::Bad),
             };
             (since.as_secs_f64().max(from), until.as_secs_f64(), shown)
         });
@@ -156,5 +156,5 @@ fn values(run: &Scene<Capstone>) -> Panel {
         [key.clone(), a, b, c]
     };
     let columns = [("key", false), ("A", false), ("B", false), ("C", false)];
-    table("What the disks hold", columns, keys.into_iter().map(row))
+    table("Data on each replica", columns, keys.into_iter().map(row))
 }

@@ -20,27 +20,27 @@ pub const MACHINES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// The chaos monkey crashes one machine so often, any that runs.
-    #[param("A machine dies every", default = "10s", range = "1s"..="300s")]
+    /// How often the chaos monkey crashes one of the running replicas.
+    #[param("Crash a replica every", default = "10s", range = "1s"..="300s")]
     pub period: Span,
-    /// What becomes of a machine that the monkey has crashed.
-    #[param("It comes back", default = Return::Disk)]
+    /// Whether a crashed replica restarts, and whether it keeps its data.
+    #[param("Replicas restart", default = Return::Disk)]
     pub returns: Return,
-    /// How long that takes.
-    #[param("It comes back after", default = "5s", range = "1s"..="300s")]
+    /// How long a crashed replica stays down.
+    #[param("Restart after", default = "5s", range = "1s"..="300s")]
     pub after: Span,
-    /// How many of its ten keys the client reads after each write: the one that it has written, and
-    /// those that it wrote longest ago.
+    /// How many of its ten keys the client reads after each write: the one just written, and then
+    /// those written longest ago.
     #[param("Reads after a write", default = 3, range = 1..=10)]
     pub reads: u32,
-    /// How long the client waits for a machine's answer.
-    #[param("Time-out", default = "1s", range = "10ms"..="10s")]
+    /// How long the client waits for a replica's response.
+    #[param("Timeout", default = "1s", range = "10ms"..="10s")]
     pub timeout: Span,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Return {
-    #[choice("With what its disk held")]
+    #[choice("With their data")]
     Disk,
     #[choice("With an empty disk")]
     Empty,

@@ -22,18 +22,18 @@ const PAUSE: [Span; 2] = [Span::from_secs(2), Span::from_secs(1)];
 pub const BUILTINS: &[Builtin] = &[
     Builtin {
         usage: "nodes",
-        help: "The names of the three machines.",
+        help: "The names of the three replicas.",
         call: |_, _| Ok(Datum::from(MACHINES.map(name))),
     },
     Builtin {
         usage: "no_answer",
-        help: "What get() returns if the machine did not answer in time.",
+        help: "What get() returns if the replica did not respond in time.",
         call: |_, _| Ok(Datum::Text(NO_ANSWER.into())),
     },
     Builtin {
         usage: "alive()",
-        help: "The names of the machines that answered when they were last asked, a second ago at \
-               most.",
+        help: "The names of the replicas that responded when last contacted, at most a second \
+               ago.",
         call: |program, _| {
             look(program, |lab| {
                 let down = client(lab).map_or(&MACHINES[..], |client| &client.down);
@@ -44,8 +44,8 @@ pub const BUILTINS: &[Builtin] = &[
     },
     Builtin {
         usage: "put(node, key, value, version)",
-        help: "Has a machine store a value, and returns whether it did so in time. It refuses a \
-               version that is lower than the one it has.",
+        help: "Stores a value on one replica, and returns whether it was acknowledged in time. A \
+               replica rejects a version lower than the one it has.",
         call: |program, arguments| {
             let [node, key, value] = [0, 1, 2].map(|place| &arguments[place]);
             let (node, key) = (node_name(node)?, key_text(key)?);
@@ -54,7 +54,9 @@ pub const BUILTINS: &[Builtin] = &[
                 Datum::Int(version) if *version >= 0 => version,
                 other => {
                     let what = other.describe();
-                    return Err(format!("a version is a whole number from 0, not {what}").into());
+                    return Err(
+                        format!("a version must be a whole number from 0, not {what}").into(),
+                    );
                 }
             };
             let stored = ask(program, &format!("put {node} {version} {key} {value}"))?;
@@ -63,7 +65,7 @@ pub const BUILTINS: &[Builtin] = &[
     },
     Builtin {
         usage: "get(node, key)",
-        help: "Asks a machine for a key: returns a record with its value and version, None if it \
+        help: "Reads a key from one replica. Returns a record with its value and version, None if it \
                does not have the key, or no_answer.",
         call: |program, arguments| {
             let (node, key) = (node_name(&arguments[0])?, key_text(&arguments[1])?);
@@ -73,7 +75,7 @@ pub const BUILTINS: &[Builtin] = &[
     },
     Builtin {
         usage: "survive(write_quorum, read_quorum)",
-        help: "Has the client write and read with your two functions until the run is over.",
+        help: "Makes the client write and read with your two functions until the run ends.",
         call: |program, arguments| {
             let [Datum::Function(write), Datum::Function(read)] = arguments else {
                 return Err("survive() takes the names of your two functions".into());
@@ -111,7 +113,7 @@ fn have_written(
             Ok(stored)
         }
         other => Err(format!(
-            "the function that writes returned {}; it has to return True if the value is stored, \
+            "the write function returned {}; it must return True if the value is stored, \
              else False",
             other.describe()
         )
@@ -126,7 +128,7 @@ fn have_read(program: &mut dyn Caller, read: &Function, key: &str) -> Result<(),
         Datum::None => program.command("found"),
         value @ Datum::Text(_) => program.command(&format!("found {}", text(&value, "a value")?)),
         other => Err(format!(
-            "the function that reads returned {}; it has to return the value, or None",
+            "the read function returned {}; it must return the value, or None",
             other.describe()
         )
         .into()),
@@ -166,7 +168,7 @@ fn node_name(given: &Datum) -> Result<&str, Refusal> {
         Datum::Text(node) if names.contains(&node.as_str()) => Ok(node),
         other => {
             let (names, what) = (listed(names, "or"), other.describe());
-            Err(format!("a machine is {names}, not {what}").into())
+            Err(format!("the node must be {names}, not {what}").into())
         }
     }
 }
@@ -174,7 +176,7 @@ fn node_name(given: &Datum) -> Result<&str, Refusal> {
 fn key_text(given: &Datum) -> Result<&str, Refusal> {
     let key = text(given, "a key")?;
     match key.contains(char::is_whitespace) {
-        true => Err("a key has no blanks".into()),
+        true => Err("a key must not contain spaces".into()),
         false => Ok(key),
     }
 }
@@ -188,9 +190,9 @@ fn text<'a>(given: &'a Datum, whose: &str) -> Result<&'a str, Refusal> {
             Ok(text)
         }
         Datum::Text(_) => Err(format!(
-            "{whose} has 1 to {CHARS_MAX} characters, and no blanks at its ends"
+            "{whose} must have 1 to {CHARS_MAX} characters, with no space at either end"
         )
         .into()),
-        other => Err(format!("{whose} is a text, not {}", other.describe()).into()),
+        other => Err(format!("{whose} must be a string, not {}", other.describe()).into()),
     }
 }

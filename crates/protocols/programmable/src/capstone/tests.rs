@@ -72,7 +72,7 @@ fn a_write_that_failed_may_be_read_or_not_but_not_both_ways() {
 #[test]
 fn a_write_is_judged_by_its_copies_and_by_who_was_up() {
     let (_, one) = reason("1s write 1 k v; 1s put A 1 k v; 2s written");
-    assert!(one.contains("only one machine has it"), "{one}");
+    assert!(one.contains("only one replica has it"), "{one}");
     let (lab, gave_up) = reason("500ms crash A; 1s write 1 k v; 3s unwritten");
     assert!(gave_up.contains("though B and C were up"), "{gave_up}");
     expect_said(&lab, &["A is down", "0 of 1"]);

@@ -12,14 +12,14 @@ use super::process::{CLIENT, Node};
 pub const BUILTINS: &[Builtin] = &[
     Builtin {
         usage: "write(key, value)",
-        help: "Writes a text or a whole number, and returns whether W nodes stored it in time. \
-               The nodes hold one key: what they held before is gone.",
+        help: "Writes a string or an integer, and returns whether W replicas acknowledged it in \
+               time. The store holds only one key, so this replaces any other.",
         call: write,
     },
     Builtin {
         usage: "read(key)",
-        help: "Returns what was written to the key last, as far as R nodes know; None if fewer \
-               replied in time, or if another key was written since.",
+        help: "Returns the newest value among the first R replies. Returns None if fewer replicas \
+               replied in time, or if another key has been written since.",
         call: read,
     },
 ];
@@ -31,7 +31,7 @@ fn write(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         Datum::Int(number) => number.to_string(),
         other => {
             let what = other.describe();
-            return Err(format!("write() takes a text or a whole number, not {what}").into());
+            return Err(format!("write() takes a string or an integer, not {what}").into());
         }
     };
     let stored = operate(program, &format!("write {key}={value}"))?;
@@ -54,7 +54,7 @@ fn read(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
 fn key(given: &Datum) -> Result<&str, Refusal> {
     match given {
         Datum::Text(key) if !key.is_empty() && !key.contains('=') => Ok(key),
-        other => Err(format!("a key is a text without =, not {}", other.describe()).into()),
+        other => Err(format!("a key must be a string without =, not {}", other.describe()).into()),
     }
 }
 

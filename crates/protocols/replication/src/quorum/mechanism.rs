@@ -32,6 +32,8 @@ struct Operations {
     members: Vec<NodeId>,
     /// Whether they were enough.
     is_quorum: bool,
+    /// The members that have not crashed since; the outline encloses only these.
+    survivors: Vec<NodeId>,
     /// How the last one ended, and whether that is a failure or a stale read.
     outcome: Option<(String, bool)>,
     /// How many replicas must be reachable for the next one.
@@ -78,14 +80,19 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
     let Settings { n, r, w, .. } = *settings;
     // A read that stores its value before it answers needs a write quorum too.
     let to_read = if settings.write_back { r.max(w) } else { r };
-    let of = |name, tone, (size, needed), last: Option<&Request>| Operations {
-        name,
-        tone,
-        size,
-        members: last.map_or_else(Vec::new, |last| members(run, last)),
-        is_quorum: last.is_some_and(|last| last.answer.is_some()),
-        outcome: last.map(|last| outcome(run, last)),
-        needed,
+    let of = |name, tone, (size, needed), last: Option<&Request>| {
+        let members = last.map_or_else(Vec::new, |last| members(run, last));
+        let survivors = members.iter().copied().filter(|id| !run.is_down(*id));
+        Operations {
+            name,
+            tone,
+            size,
+            survivors: survivors.collect(),
+            members,
+            is_quorum: last.is_some_and(|last| last.answer.is_some()),
+            outcome: last.map(|last| outcome(run, last)),
+            needed,
+        }
     };
     let reachable = settings.nodes().filter(|id| is_reachable(run, *id));
     let replied = awaited(run).map(|one| (one.replied(), tone(&one.kind)));
@@ -117,7 +124,7 @@ fn outcome(run: &Scene<Quorum>, request: &Request) -> (String, bool) {
     let (count, needed) = (request.replies.len() as u32, request.needed);
     let failure = match (&request.kind, &request.answer) {
         (Kind::Write(new), Some(_)) => return (format!("stored v{}", new.version), false),
-        (Kind::Write(_), None) if count >= needed => "was too old to store".to_owned(),
+        (Kind::Write(_), None) if count >= needed => "had an outdated version".to_owned(),
         (Kind::Write(_), None) => format!("failed: {count} of {needed} acks"),
         (Kind::Read, None) if count >= needed => "failed to write back".to_owned(),
         (Kind::Read, None) => format!("failed: {count} of {needed} replies"),

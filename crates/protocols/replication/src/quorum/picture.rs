@@ -32,9 +32,9 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
         headline: headline(run),
         legend: row([
             text("  ").filled(Tone::Series(0)),
-            text("has the new value"),
+            text("has the latest value"),
             text("  ").outlined(Tone::Series(1)).line(Line::Thick),
-            text("answers the read"),
+            text("in the last read quorum"),
         ]),
         stage: stage(run),
         cluster: mechanism::cluster(run),
@@ -55,9 +55,10 @@ fn headline(run: &Scene<Quorum>) -> Block {
     if ok + failed == 0 {
         return Block::default();
     }
-    let stale = run.system.stale_reads.max() as u64 + run.system.reads_back;
+    let (stale, back) = (run.system.stale_reads.max() as u64, run.system.reads_back);
     let (part, words) = match failed {
-        0 => (stale, "reads gave\nthe old value"),
+        0 if stale == 0 && back > 0 => (back, "reads went\nback in time"),
+        0 => (stale + back, "reads\nwere stale"),
         _ => (failed, "reads\nfailed"),
     };
     figure(format!("{} of {}", grouped(part), grouped(ok + failed))).and(words)
@@ -83,10 +84,10 @@ fn stage(run: &Scene<Quorum>) -> Picture {
         true => {
             let new = run.config().nodes().filter(|id| is_new(run, *id)).count() as u32;
             let all = [
-                group(new, Tone::Series(0)).label("have the new value"),
+                group(new, Tone::Series(0)).label("up to date"),
                 group(run.config().n - new, Tone::Ink)
                     .hollow()
-                    .label("have not"),
+                    .label("stale"),
             ];
             dots(all)
         }
@@ -135,7 +136,11 @@ fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Blo
         (false, true) => "in both",
         (false, false) => "",
     };
-    let value = if is_new { "new" } else { "old" };
+    let value = match run.disk(id).held.version {
+        0 => "empty",
+        _ if is_new => "new",
+        _ => "old",
+    };
     let words = |name: String, size| {
         let words = text(name + "\n").and(value).strong().size(size);
         match (note, size) {
@@ -146,8 +151,8 @@ fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Blo
         .centred()
     };
     let inner = either([
-        words(format!("machine {id}"), TextSize::Huge),
-        words(format!("machine {id}"), TextSize::Body),
+        words(format!("node {id}"), TextSize::Huge),
+        words(format!("node {id}"), TextSize::Body),
         words(id.to_string(), TextSize::Body),
     ]);
     let inner = column([inner.wide(1.0).high(1.0)]).wide(1.0).high(1.0);
@@ -173,10 +178,10 @@ fn operations(run: &Scene<Quorum>) -> Panel {
             (Kind::Read, None, _) => ("read", "failed".into()),
             (Kind::Read, Some(answer), None) => ("read", format!("version {}", answer.version)),
             (Kind::Read, Some(answer), Some(newer)) => {
-                ("read", format!("stale: {}, not {newer}", answer.version))
+                ("read", format!("stale: v{}, not v{newer}", answer.version))
             }
-            (Kind::Write(new), Some(_), _) => ("write", format!("stored {}", new.version)),
-            (Kind::Write(new), None, _) => ("write", format!("failed {}", new.version)),
+            (Kind::Write(new), Some(_), _) => ("write", format!("stored v{}", new.version)),
+            (Kind::Write(new), None, _) => ("write", format!("failed to store v{}", new.version)),
         };
         // The nodes that replied, in few words.
         let replied = one.replied();
@@ -196,7 +201,7 @@ fn operations(run: &Scene<Quorum>) -> Panel {
         ("replies from", false),
     ];
     table(
-        "Operations, the latest first",
+        "Operations, newest first",
         columns,
         over.into_iter().map(row_of),
     )
@@ -230,7 +235,7 @@ fn quorums(run: &Scene<Quorum>) -> Table {
         numeric: false,
     };
     Table {
-        title: "Who made up the last quorums".into(),
+        title: "Members of the last quorums".into(),
         columns: run.ids().map(column).collect(),
         rows: vec![
             row_of("write", &|id| in_time(write, id)),
@@ -258,5 +263,5 @@ fn copies(run: &Scene<Quorum>) -> Panel {
         ("version", true),
         ("value", false),
     ];
-    table("Copies", columns, run.config().nodes().map(row_of))
+    table("Replicas", columns, run.config().nodes().map(row_of))
 }

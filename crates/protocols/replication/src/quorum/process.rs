@@ -22,43 +22,44 @@ pub const KEY: &str = "my_key";
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// How many nodes hold a copy of the key.
-    #[param("N, copies", unit = "nodes", default = 3, range = 1..=9)]
+    /// How many replicas store the key.
+    #[param("N, replicas", unit = "nodes", default = 3, range = 1..=9)]
     pub n: u32,
-    /// How many nodes must reply to a read; with R + W > N every read meets the last write.
+    /// How many replicas must reply to a read. If R + W > N, every read quorum overlaps every write
+    /// quorum.
     #[param("R, read quorum", unit = "nodes", default = 2, range = 1..=9)]
     pub r: u32,
-    /// How many nodes must have stored a write before it is acknowledged.
+    /// How many replicas must acknowledge a write before it succeeds.
     #[param("W, write quorum", unit = "nodes", default = 2, range = 1..=9)]
     pub w: u32,
-    /// What happens by itself: the workshop's three reads around two kills, writes with a read
-    /// after each on a calm network, the same on a network that is slow and unlucky, or nothing.
+    /// What happens automatically: the workshop's three reads and two crashes, alternating writes
+    /// and reads on a reliable network, the same on a slow and lossy network, or nothing.
     #[param("Scenario", default = Scenario::Guide)]
     pub scenario: Scenario,
     /// Whether a read writes the newest value back to nodes that replied with an older one.
     #[param("Read repair", default = false)]
     pub read_repair: bool,
-    /// Whether a read stores its value on W nodes before it answers, so that no later read returns
-    /// an older one.
-    #[param("Store before answering", default = false)]
+    /// Whether a read writes its value back to W replicas before it returns, so that no later read
+    /// returns an older one.
+    #[param("Write back before returning", default = false)]
     pub write_back: bool,
-    /// Whether the client keeps what a node has missed, and hands it over when the node is back.
-    #[param("Hinted hand-off", default = false)]
+    /// Whether the client keeps the writes that a replica missed, and delivers them when it returns.
+    #[param("Hinted handoff", default = false)]
     pub hinted_handoff: bool,
-    /// How long the client waits for replies before it takes a node for dead.
-    #[param("Time-out", default = "1s", range = "10ms"..="10s")]
+    /// How long the client waits for replies before the operation fails.
+    #[param("Timeout", default = "1s", range = "10ms"..="10s")]
     pub timeout: Span,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Scenario {
-    #[choice("The workshop's")]
+    #[choice("Workshop demo")]
     Guide,
     #[choice("Writes and reads")]
     Workload,
-    #[choice("Writes and reads, unlucky network")]
+    #[choice("Writes and reads, lossy network")]
     Stale,
-    #[choice("Nothing")]
+    #[choice("Manual")]
     None,
 }
 

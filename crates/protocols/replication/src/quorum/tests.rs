@@ -241,15 +241,9 @@ fn reads_that_store_their_value_are_linearizable() {
 #[test]
 fn the_picture_shows_versions_replies_and_whether_quorums_overlap() {
     let lab = check(&[("r", "1"), ("w", "1")], &[], 42, &[]);
-    expect_said(
-        &lab,
-        &["W = 1, R = 1 of 3", "0 of 3 reads gave the old value"],
-    );
+    expect_said(&lab, &["W = 1, R = 1 of 3", "0 of 3 reads were stale"]);
     let lab = missed(&[], &[("6s", "read")], &[]);
-    expect_said(
-        &lab,
-        &["machine 1 new.\nmachine 2 new in both.\nmachine 3 old."],
-    );
+    expect_said(&lab, &["node 1 new.\nnode 2 new in both.\nnode 3 old."]);
 }
 
 #[test]

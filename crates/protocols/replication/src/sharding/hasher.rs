@@ -36,7 +36,7 @@ impl Hasher {
                     Datum::None => "; end the function with return",
                     Datum::Int(_) => "; % (2**32) of a negative number is not negative",
                     Datum::Other(_) | Datum::Large(_) => "; & 0xFFFFFFFF keeps a number small",
-                    Datum::Float(_) => "; // divides without a rest",
+                    Datum::Float(_) => "; use // for integer division",
                     _ => "",
                 };
                 format!(
@@ -52,7 +52,7 @@ impl Hasher {
         let changed = again.iter().zip(hashes.iter().zip(&second));
         if let Some((text, _)) = changed.into_iter().find(|(_, (one, other))| one != other) {
             let what = format!(
-                "hash({text:?}) is another number each time: a key that is looked up later would \
+                "hash({text:?}) returns a different number each time, so a stored key would \
                  not be found"
             );
             program.refuse(HASH, &what);

@@ -76,12 +76,15 @@ fn note(run: &Scene<Sharding>) -> String {
     let system = &run.system;
     let edit = system.change.as_ref().map(|change| change.edit);
     let rule = match (run.config().strategy, edit) {
+        (Some(Strategy::Ring), None) if run.config().settings.virtual_nodes == 1 => {
+            "A key belongs to the next node clockwise."
+        }
         (Some(Strategy::Ring), None) => "A key belongs to the next virtual node clockwise.",
         (Some(Strategy::Ring), Some(Edit::Join)) => "It takes over the raised arcs.",
         (Some(Strategy::Ring), Some(_)) => "The raised arcs change owner.",
         (Some(Strategy::Modulo), None) => "A key belongs to node number hash(key) mod N.",
         (Some(Strategy::Modulo), Some(_)) => "That changes N in hash(key) mod N.",
-        (Some(Strategy::Rendezvous), _) => "The highest score wins a key.",
+        (Some(Strategy::Rendezvous), _) => "The node with the highest score owns a key.",
         (Some(Strategy::Jump), _) => "A key jumps to its last bucket.",
         (None, _) => "Your get_node(key) picks the node.",
     };
@@ -95,7 +98,7 @@ fn note(run: &Scene<Sharding>) -> String {
         (0, 0, None) => rule.to_owned(),
         (0, 0, Some(_)) => format!("{rule} {} moved.", count(system.moved)),
         (0, left, _) => format!("{rule} {} still to move.", count(left)),
-        (lost, ..) => format!("{rule} Keys on no disk: {}.", grouped(lost as u64)),
+        (lost, ..) => format!("{rule} Keys lost: {}.", grouped(lost as u64)),
     }
 }
 

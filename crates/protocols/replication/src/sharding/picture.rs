@@ -148,10 +148,10 @@ impl Moment<'_> {
             false => group(1, Tone::Ink).hollow(),
         };
         let part = turns.iter().filter(|turned| **turned).count();
-        let words = format!("{part} of {count} bits turned");
+        let words = format!("{part} of {count} bits differ");
         let words = text(words)
             .strong()
-            .and(format!(" from {} to {}", NEIGHBOURS[0], NEIGHBOURS[1]));
+            .and(format!(" between {} and {}", NEIGHBOURS[0], NEIGHBOURS[1]));
         let bits = queue(count, turns.iter().rev().map(bit))
             .says("")
             .optional();
@@ -217,24 +217,24 @@ impl Moment<'_> {
                 &format!("below {limit:.1}"),
             ],
             [
-                "Fullest node, × the mean",
+                "Fullest node, relative to the mean",
                 &format!("{:.2}", max_over_mean(self.run)),
                 "near 1.00",
             ],
             [
-                "Bits that turn over with one bit of the key",
-                &format!("{turned:.0} %"),
-                "50 %",
+                "Bits that flip when one bit of the key flips",
+                &format!("{turned:.0}%"),
+                "50%",
             ],
             [
-                "Steps for a key",
+                "Steps per key",
                 &format!("{:.0}", self.keys.steps_per_key),
                 "few",
             ],
         ];
         let columns = [("measure", false), ("yours", true), ("good", true)];
         let rows = rows.map(|row| row.map(Label::from));
-        table("Is your hash good?", columns, rows)
+        table("Hash quality", columns, rows)
     }
 
     /// How often each bit of the hash turns over when one bit of the key does.
@@ -242,9 +242,9 @@ impl Moment<'_> {
         let bits = (0..).map(f64::from).zip(self.keys.avalanche());
         let bits: Vec<_> = bits.map(|(bit, share)| (bit, share * 100.0)).collect();
         let end = bits.len().saturating_sub(1) as f64;
-        let half = theory("good", vec![(0.0, 50.0), (end, 50.0)]);
+        let half = theory("ideal", vec![(0.0, 50.0), (end, 50.0)]);
         let lines = vec![steps("yours", Tone::Accent, bits), half];
-        let title = "Avalanche: what one bit of the key turns over";
+        let title = "Avalanche: how often each bit of the hash flips";
         Series {
             x_label: "bit of the hash, lowest first".into(),
             ..series(title, "% of the time", lines)
@@ -271,7 +271,7 @@ impl Moment<'_> {
             cells.map(Label::from).collect()
         };
         Some(Table {
-            title: "Moves from (row) to (column)".into(),
+            title: "Keys moved from (row) to (column)".into(),
             columns,
             rows: change.before.members.iter().map(row).collect(),
         })

@@ -352,10 +352,10 @@ impl Placement {
         let (mut members, mut weights) = (self.members.clone(), self.weights);
         match (edit, self.has(node)) {
             (Edit::Join, false) => members.push(node),
-            (Edit::Join, true) => return Err(format!("node {node} is a member already")),
+            (Edit::Join, true) => return Err(format!("node {node} is already a member")),
             (_, false) => {
                 let members = listed(&members, "or");
-                return Err(format!("node {node} is no member; use {members}"));
+                return Err(format!("node {node} is not a member; use {members}"));
             }
             (Edit::Leave, true) if members.len() == 1 => {
                 return Err(format!("node {node} is the last one and cannot leave"));

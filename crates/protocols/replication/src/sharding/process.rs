@@ -40,11 +40,11 @@ pub struct Settings {
     /// How a key's node is chosen.
     #[param("Strategy", default = Strategy::Ring)]
     pub strategy: Strategy,
-    /// Where hashes come from: a program of yours, if there is one, or SHA-256.
+    /// Which hash function places the keys: your program, if there is one, or SHA-256.
     #[param("Hash", default = HashBy::Program)]
     pub hash: HashBy,
     /// How many nodes hold the keys before the change.
-    #[param("Nodes before", default = 3, range = 1..=25)]
+    #[param("Initial nodes", default = 3, range = 1..=25)]
     pub nodes: u32,
     /// What happens to the cluster after one second: the next node joins, the last one leaves, or
     /// nothing.
@@ -53,21 +53,21 @@ pub struct Settings {
     /// Points that each node has on the ring; other strategies have no ring.
     #[param("Virtual nodes", default = 100, range = 1..=1_000, log)]
     pub virtual_nodes: u32,
-    /// How many keys there are: key_0, key_1 and so on. Rendezvous, which hashes each of them with
-    /// every node, takes at most 10,000.
+    /// How many keys there are: key_0, key_1 and so on. Rendezvous hashing scores every key on
+    /// every node, so it is limited to 10,000.
     #[param("Keys", default = 1_000, range = 1..=100_000, log)]
     pub keys: u32,
     /// How many keys a second the client looks up, chosen at random.
-    #[param("Look-ups", unit = "per second", default = 20, range = 0..=200)]
+    #[param("Lookups", unit = "per second", default = 20, range = 0..=200)]
     pub lookups_per_s: u32,
     /// How long a node waits before it hands over its next key.
     #[param("Pause between transfers", default = "2ms", range = "100us"..="100ms")]
     pub transfer_gap: Span,
     /// Whether a node keeps its copy of a key until the new owner has acknowledged it, or deletes
-    /// it on sending and hopes.
-    #[param("Handing over", default = Handover::Acknowledged)]
+    /// it as soon as it is sent.
+    #[param("Key transfer", default = Handover::Acknowledged)]
     pub transfer: Handover,
-    /// On how many nodes each key is stored; on a ring, these are the next different nodes
+    /// How many nodes store each key. On a ring, these are the next distinct nodes
     /// clockwise.
     #[param("Replicas", unit = "per key", default = 1, range = 1..=4)]
     pub replicas: u32,
@@ -95,7 +95,7 @@ pub enum Planned {
 pub enum Handover {
     #[choice("Acknowledged")]
     Acknowledged,
-    #[choice("Send and forget")]
+    #[choice("Fire and forget")]
     Unacknowledged,
 }
 

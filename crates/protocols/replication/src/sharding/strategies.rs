@@ -17,7 +17,7 @@ const NODES_MAX: usize = 1_000;
 pub const BUILTINS: &[Builtin] = &[
     Builtin {
         usage: "nodes",
-        help: "The names of the nodes that there are.",
+        help: "The names of the nodes in the cluster.",
         call: |_, _| Ok(Datum::from(["Node A", "Node B", "Node C"])),
     },
     Builtin {
@@ -32,7 +32,7 @@ pub const BUILTINS: &[Builtin] = &[
             Datum::Int(points @ 1..=POINTS_MAX) => {
                 strategy(program, &arguments[0], points, &arguments[2])
             }
-            _ => Err(format!("virtual_nodes is from 1 to {POINTS_MAX}").into()),
+            _ => Err(format!("virtual_nodes must be from 1 to {POINTS_MAX}").into()),
         },
     },
 ];
@@ -52,17 +52,13 @@ fn strategy(program: &mut dyn Caller, nodes: &Datum, points: i64, hash: &Datum) 
     let nodes = names(nodes)?;
     let most = POINTS_MAX / nodes.len() as i64;
     if points > most {
-        return Err(format!("virtual_nodes is from 1 to {most}").into());
+        return Err(format!("virtual_nodes must be from 1 to {most}").into());
     }
     let hash = match hash {
         Datum::None => None,
         Datum::Function(hash) => Some(hash.clone()),
         other => {
-            return Err(format!(
-                "hash has to be a function, and this is {}",
-                other.describe()
-            )
-            .into());
+            return Err(format!("hash must be a function, not {}", other.describe()).into());
         }
     };
     let mut ring = Vec::new();
@@ -92,7 +88,7 @@ impl Object for ReadyStrategy {
         let Datum::Text(key) = &arguments[0] else {
             let what = arguments[0].describe();
             return Err(format!(
-                "get_node() takes a key, which is a text, and this is {what}: write \
+                "get_node() takes a string, not {what}: write \
                  get_node(str(x))"
             )
             .into());
@@ -116,10 +112,8 @@ fn hashed(program: &mut dyn Caller, hash: Option<&Function>, text: &str) -> Resu
     let answer = program.call(hash, &[Datum::Text(text.into())])?;
     Hash::of_number(&answer).ok_or_else(|| {
         let what = answer.describe();
-        format!(
-            "the hash has to return a whole number from 0 to 2**256 - 1, and it returned {what}"
-        )
-        .into()
+        format!("the hash must return a whole number from 0 to 2**256 - 1, but it returned {what}")
+            .into()
     })
 }
 

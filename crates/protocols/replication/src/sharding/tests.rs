@@ -224,8 +224,13 @@ fn commands_that_make_no_sense_then_say_why() {
     let one: Pairs = &[("nodes", "1"), ("change", "none")];
     let full: Pairs = &[("nodes", "25"), ("strategy", "rendezvous")];
     for (set, before, command, part) in [
-        (&[] as Pairs, "heal", "add D", "D is a member already"),
-        (&[], "remove B", "remove B", "B is no member; use A, C or D"),
+        (&[] as Pairs, "heal", "add D", "D is already a member"),
+        (
+            &[],
+            "remove B",
+            "remove B",
+            "B is not a member; use A, C or D",
+        ),
         (one, "heal", "remove A", "A is the last one"),
         (&[], "crash client", "add", "the client is down"),
         (full, "heal", "add", "there are 26 nodes already"),

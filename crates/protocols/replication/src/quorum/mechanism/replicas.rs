@@ -53,7 +53,7 @@ impl Seats {
     }
 
     fn quorum(&self, operations: &Operations, reach: f32, pen: &mut Pen) {
-        let members = &operations.members;
+        let members = &operations.survivors;
         // In a column, an outline cannot skip a replica, so each run of neighbours has its own.
         let is_joined = |one: &NodeId, next: &NodeId| self.is_triangle() || one.0 + 1 == next.0;
         for run in members.chunk_by(is_joined) {
@@ -72,7 +72,7 @@ impl Seats {
     /// Names a quorum of two of three replicas between them, to one side of the link that runs
     /// through the middle.
     fn tag(&self, operations: &Operations, side: f32, pen: &mut Pen) {
-        let (&[one, other], true) = (&operations.members[..], self.is_triangle()) else {
+        let (&[one, other], true) = (&operations.survivors[..], self.is_triangle()) else {
             return;
         };
         let (one, other) = (self.places[one.index()], self.places[other.index()]);
@@ -171,7 +171,7 @@ pub fn paint(quorums: &Quorums, cluster: &Topology, area: Rect, pen: &mut Pen) {
         let note = match is_up(node) && is_up(&cluster.nodes[0]) && !quorums.reachable.contains(&id)
         {
             true => Some(("cut off", Tone::Bad)),
-            false => quorums.is_in_both(id).then_some(("in both", Tone::Ink)),
+            false => (is_up(node) && quorums.is_in_both(id)).then_some(("in both", Tone::Ink)),
         };
         seats.label(id, node, note, pen);
     }
@@ -183,7 +183,7 @@ pub fn paint(quorums: &Quorums, cluster: &Topology, area: Rect, pen: &mut Pen) {
 }
 
 /// Draws a rounded outline at a distance around the corners of a convex polygon, given clockwise.
-/// It is dashed if they were too few for a quorum.
+/// It is dashed if they were too few for a quorum, or too few of them are left.
 fn enclose(corners: &[Point], reach: f32, operations: &Operations, pen: &mut Pen) {
     let count = corners.len();
     // The direction, in turns, that faces outwards from the edge that leaves a corner.
@@ -192,7 +192,7 @@ fn enclose(corners: &[Point], reach: f32, operations: &Operations, pen: &mut Pen
         libm::atan2f(heading.y, heading.x) / core::f32::consts::TAU
     };
     let mut edge = pen.outline(operations.tone);
-    if !operations.is_quorum {
+    if !operations.is_quorum || (operations.survivors.len() as u32) < operations.size {
         edge = edge.dashed(Dash::Dashed);
     }
     let mut outline = Vec::new();

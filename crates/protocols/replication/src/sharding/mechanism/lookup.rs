@@ -17,7 +17,7 @@ const STOPS_WANTED: usize = 4;
 /// A virtual node that the key passes on the ring.
 struct Stop {
     node: StoreId,
-    /// E.g. "D-25".
+    /// E.g. "D-25", or "D" if the node has only one point.
     name: String,
     /// Whether the key is stored there, or was before the last change.
     is_replica: bool,
@@ -116,7 +116,8 @@ impl Lookup {
                 (None, _) => ("The client has no reply yet", Tone::Muted),
                 (Some(true), _) => ("The client found the key", Tone::Muted),
                 (Some(false), Key::Own(_)) => ("The key was not there", Tone::Bad),
-                (Some(false), Key::Text(_)) => ("No value is stored under this key", Tone::Muted),
+                // A made-up key is never stored, and only its placement is of interest.
+                (Some(false), Key::Text(_)) => ("", Tone::Muted),
             }),
         }
     }
@@ -159,7 +160,8 @@ impl Lookup {
             let replicas = listed(&self.replicas, "and");
             sentences.push(format!("Its replicas are on nodes {replicas}."));
         }
-        sentences.extend(self.outcome.map(|(outcome, _)| format!("{outcome}.")));
+        let outcome = self.outcome.filter(|(words, _)| !words.is_empty());
+        sentences.extend(outcome.map(|(words, _)| format!("{words}.")));
         sentences
     }
 
@@ -432,7 +434,10 @@ fn walk(run: &Scene<Sharding>, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
             };
             stops.push(Stop {
                 node,
-                name: format!("{node}-{}", point.replica),
+                name: match keys.settings.virtual_nodes * u32::from(both.weight(node)) {
+                    1 => node.to_string(),
+                    _ => format!("{node}-{}", point.replica),
+                },
                 is_replica,
                 was_owner: was_owner && !replicas.contains(&node),
                 is_removed: !is_in(nodes),

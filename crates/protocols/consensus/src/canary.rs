@@ -26,8 +26,8 @@ use process::{COORDINATOR, Message, NODES, Node, Settings, host_name};
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "canary",
-    title: "Canary roll-out (two-phase commit)",
-    summary: "Three machines give a new model more and more of the predictions, if all agree.",
+    title: "Canary release (two-phase commit)",
+    summary: "Three nodes shift traffic to a new model in stages, and agree on each by two-phase commit.",
     params: Settings::PARAMS,
     commands: commands::SPECS,
     charts: &[
@@ -190,54 +190,54 @@ impl System for Canary {
     }
 
     metrics! { |run|
-        /// The newest version that was committed; the first is 1.
+        /// The latest committed version of the traffic split, starting at 1.
         "version" = newest(run).version;
 
-        /// The new model's part of the predictions by that version: 0 to 1.
+        /// The share of traffic that this version assigns to the new model, from 0 to 1.
         "weight_canary" = f64::from(newest(run).percent) / 100.0;
 
-        /// The part that it got since then.
+        /// The share of requests that the new model has actually served since that commit.
         "weight_sampled" = sampled(run);
 
-        /// Machines that have said yes and know no decision yet.
+        /// Participants in doubt: they have voted Yes and not yet heard the decision.
         "promised" = promised(run).count();
 
-        /// Those of them that cannot learn it.
+        /// Participants that are in doubt and cannot learn the decision.
         "blocked" = blocked(run).count();
 
-        /// Time during which a machine was blocked.
+        /// Time during which at least one participant was blocked.
         "blocked_ms" ["ms"] = run.system.blocked.total(run.now());
 
-        /// Roll-outs that all have agreed to.
+        /// Committed rollouts.
         "commits" = run.counter("commits");
 
-        /// Proposals that came to nothing.
+        /// Aborted proposals.
         "aborts" = run.counter("aborts");
 
-        /// How often the cluster went back because a machine did badly.
+        /// Rollbacks committed because a node was unhealthy.
         "rollbacks" = run.counter("rollbacks");
 
-        /// Predictions of the old model.
+        /// Requests served by the old model, v1.
         "predictions_v1" = run.counter("predictions_v1");
 
-        /// Predictions of the new model.
+        /// Requests served by the new model, v2.
         "predictions_v2" = run.counter("predictions_v2");
 
         for (name, id) in (run.ids().map(|id| (run.name(id), id))) {
-            /// The last version that the machine has committed.
+            /// The last version that the node has committed.
             "node.<name>.version" = run.disk(id).last_committed().version;
 
-            /// How long 95 of 100 of its predictions take at most.
+            /// The node's p95 latency: 1 request in 20 is slower than this.
             "node.<name>.p95_ms" ["ms"] = run.node(id).health.p95;
 
-            /// How many of 100 of its predictions fail.
+            /// The share of the node's requests that fail.
             "node.<name>.error_rate_percent" ["%"] = run.node(id).health.error_rate;
         }
 
-        /// Machines that run.
+        /// Nodes that are up.
         "nodes_up" = run.running().count();
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -249,8 +249,8 @@ impl System for Canary {
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
-        let errors = format!("{} % errors at the start", settings.error_rate_percent);
-        ["All must agree".into(), errors]
+        let errors = format!("initial error rate {}%", settings.error_rate_percent);
+        ["Two-phase commit".into(), errors]
     }
 
     fn node_name(&self, node: NodeId) -> Label {
@@ -272,19 +272,19 @@ impl System for Canary {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "one_state_per_version",
-            "No two machines ever commit different states for one version",
+            "No two nodes commit different traffic splits for the same version",
             FaultKind::BUT_EMPTY,
             |run| !run.system.agreement.is_version_broken,
         );
         monitor.always(
             "one_decision",
-            "No proposal is committed by one machine and aborted by another",
+            "No proposal is committed by one node and aborted by another",
             FaultKind::BUT_EMPTY,
             |run| !run.system.agreement.is_decision_broken,
         );
         monitor.eventually_within(
             "everyone_agrees",
-            "All running machines go by the same state",
+            "All live nodes use the same traffic split",
             &[FaultKind::Crash, FaultKind::Pause, FaultKind::Duplicate],
             // Any heartbeat brings a node up to date.
             |run| (run.config().heartbeat_every + run.config().latency) * 5,
@@ -309,15 +309,15 @@ impl System for Canary {
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         let (node, disk) = (run.node(id), run.disk(id));
-        into.state("goes by", &node.routing);
+        into.state("traffic split", &node.routing);
         into.state("health", &node.health);
         let [old, new] = node.served;
         into.state(
-            "predictions since then",
+            "requests since last commit",
             &format!("{old} by v1, {new} by v2"),
         );
         let open = disk.in_doubt().map(|state| state.to_string());
-        into.disk("no decision on", &open.unwrap_or("nothing".into()));
+        into.disk("undecided proposal", &open.unwrap_or("none".into()));
         into.disk("last committed", &disk.last_committed());
         into.disk("log entries", &disk.log.len());
     }

@@ -33,8 +33,8 @@ use server::{Role, Server};
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "raft",
-    title: "Agreement on a log (Raft)",
-    summary: "Nodes elect a leader, and what it has written on most of them is never lost.",
+    title: "Raft consensus",
+    summary: "Nodes elect a leader, which replicates a log and commits its entries on a majority.",
     params: Settings::PARAMS,
     commands: commands::SPECS,
     charts: &["committed", "leader", "term", "elections", "messages_sent"],
@@ -101,45 +101,45 @@ impl System for Raft {
     }
 
     metrics! { |run|
-        /// The node that leads in the newest term; 0 if none does.
+        /// The leader of the highest term, or 0 if there is none.
         "leader" = leader(run).map_or(0, |(id, _)| id.0);
 
-        /// Nodes that take themselves for the leader; one in an older term may not know yet.
+        /// Nodes that believe they are the leader, including stale leaders of earlier terms.
         "leaders" = leaders(run).count();
 
-        /// The newest term that a node has seen.
+        /// The highest term that any node has seen.
         "term" = nodes(run).map(|id| run.disk(id).term).max().unwrap_or(0);
 
-        /// How often a node wanted to lead.
+        /// Elections started.
         "elections" = run.counter("elections");
 
-        /// Entries of the log that are safe.
+        /// Committed log entries.
         "committed" = run.system.committed.max() as u64;
 
-        /// Nodes that run.
+        /// Nodes that are up.
         "nodes_up" = servers(run).count();
 
-        /// Requests of the client that were answered.
+        /// Client requests that got a response.
         "answered" = run.counter("answered");
 
-        /// Mean time until a request was answered.
+        /// Mean latency of a client request.
         "answer_ms" ["ms"] = run.mean("answer_ms");
 
-        /// Tests of the chat that went well.
+        /// Chat tests that passed.
         "tests_passed" = run.counter("tests_passed");
 
-        /// Tests of the chat that failed, or took longer than 10 s.
+        /// Chat tests that failed or took longer than 10 s.
         "tests_failed" = run.counter("tests_failed");
 
         /// Time without a leader.
         "leaderless_ms" ["ms"] = run.system.leaderless.total(run.now());
 
         for (name, id) in (nodes(run).map(|id| (run.name(id), id))) {
-            /// The last entry of the node's log.
+            /// The index of the last entry in the node's log.
             "node.<name>.last" = run.disk(id).log.last().index;
         }
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -155,11 +155,11 @@ impl System for Raft {
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
         let title = match (settings.pre_vote, settings.check_quorum) {
-            (true, true) => "Most must agree",
-            (false, _) => "Who wants to lead asks at once",
-            (true, false) => "A leader leads until it hears better",
+            (true, true) => "Raft",
+            (false, _) => "Raft without pre-vote",
+            (true, false) => "Raft without check quorum",
         };
-        [title.into(), format!("{} machines", settings.nodes)]
+        [title.into(), format!("{} nodes", settings.nodes)]
     }
 
     fn node_name(&self, node: NodeId) -> Label {
@@ -191,19 +191,19 @@ impl System for Raft {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "election_safety",
-            "No two nodes lead in one term",
+            "There is at most one leader per term",
             FaultKind::ALL,
             |run| !run.system.safety.broken.election_safety,
         );
         monitor.always(
             "leader_append_only",
-            "A leader never changes or deletes entries of its log",
+            "A leader never overwrites or deletes entries in its own log",
             FaultKind::ALL,
             |run| !run.system.safety.broken.leader_append_only,
         );
         monitor.always(
             "log_matching",
-            "Logs that agree in one entry agree in all before it",
+            "Logs that agree on an entry agree on all entries before it",
             FaultKind::ALL,
             |run| !run.system.safety.broken.log_matching,
         );
@@ -215,19 +215,19 @@ impl System for Raft {
         );
         monitor.always(
             "state_machine_safety",
-            "No two nodes apply different entries at the same place",
+            "No two nodes apply different entries at the same index",
             FaultKind::ALL,
             |run| !run.system.safety.broken.state_machine_safety,
         );
         monitor.always(
             "liveness",
-            "While most can talk, somebody leads before long",
+            "While a majority can communicate, a leader is soon elected",
             &[FaultKind::Crash, FaultKind::Pause, FaultKind::Partition],
             |run| !run.system.liveness.is_broken,
         );
         monitor.eventually_within(
             "a_leader",
-            "A node leads",
+            "A leader is elected",
             &[FaultKind::Duplicate],
             |run| run.config().election_timeout.scaled(safety::LEADERLESS_MAX),
             |run| Goal::met_if(leader(run).is_some()),
@@ -254,12 +254,20 @@ impl System for Raft {
             Node::Server(server) => server,
             Node::Client(client) => {
                 let open = client.open.as_ref().map(|open| open.ask.to_string());
-                return into.state("waits for", &open.unwrap_or("nothing".into()));
+                return into.state("pending request", &open.unwrap_or("none".into()));
             }
         };
-        into.state("is", &picture::role(run, id));
-        into.state("safe entries", &server.commit_index);
-        into.state("applied entries", &server.last_applied);
+        let role = match run.is_down(id) {
+            true => "Crashed".into(),
+            false => mechanism::role_node(run, id, server).role,
+        };
+        into.state("role", &role);
+        let leader = server
+            .leader
+            .map_or("unknown".into(), |node| run.name(node));
+        into.state("leader", &leader);
+        into.state("commit index", &server.commit_index);
+        into.state("last applied", &server.last_applied);
         let disk = run.disk(id);
         into.disk("term", &disk.term);
         let vote = disk

@@ -30,8 +30,8 @@ use shard::Shard;
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "transactions",
-    title: "Transactions (two-phase commit)",
-    summary: "Money moves between accounts on several machines: all of a transfer happens, or nothing.",
+    title: "Distributed transactions",
+    summary: "Transfers between accounts on different shards, using two-phase commit and locks.",
     params: Settings::PARAMS,
     commands: commands::SPECS,
     charts: &["total", "commits", "aborts", "prepared", "messages_sent"],
@@ -39,23 +39,26 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Transactions>()
 };
 
+// Parameters that the scenarios share.
+const UNREPLICATED: (&str, &str) = ("copies", "1");
+const SLOW_NETWORK: (&str, &str) = ("latency", "400ms");
+const STEADY_LOAD: (&str, &str) = ("every", "3s");
+/// Long enough for a round trip on the slow network.
+const TIMEOUT: (&str, &str) = ("timeout", "3s");
+const TWO_SHARDS: (&str, &str) = ("shards", "2");
+
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            params: &[
-                ("copies", "1"),
-                ("latency", "400ms"),
-                ("every", "3s"),
-                ("timeout", "3s"),
-            ],
+            params: &[UNREPLICATED, SLOW_NETWORK, STEADY_LOAD, TIMEOUT],
             ..Scenario::titled("Concurrent transfers")
         },
         Scenario {
             params: &[
-                ("copies", "1"),
-                ("latency", "400ms"),
-                ("every", "3s"),
-                ("timeout", "3s"),
+                UNREPLICATED,
+                SLOW_NETWORK,
+                STEADY_LOAD,
+                TIMEOUT,
                 ("crash", "coordinator-after-prepare"),
                 ("back_after", "8s"),
             ],
@@ -63,10 +66,10 @@ const PLAYGROUND: Playground = Playground {
         },
         Scenario {
             params: &[
-                ("shards", "2"),
+                TWO_SHARDS,
                 ("accounts", "2"),
-                ("copies", "1"),
-                ("latency", "400ms"),
+                UNREPLICATED,
+                SLOW_NETWORK,
                 ("every", "60s"),
                 ("timeout", "10s"),
                 ("without", "wait-die"),
@@ -79,11 +82,11 @@ const PLAYGROUND: Playground = Playground {
         },
         Scenario {
             params: &[
-                ("shards", "2"),
+                TWO_SHARDS,
                 ("accounts", "4"),
                 ("latency", "200ms"),
                 ("every", "4s"),
-                ("timeout", "3s"),
+                TIMEOUT,
             ],
             commands: &[(6_000, "crash B1"), (20_000, "restart B1")],
             ..Scenario::titled("A replicated shard fails over")
@@ -207,43 +210,43 @@ impl System for Transactions {
     }
 
     metrics! { |run|
-        /// Whether no money has appeared or vanished: 1 or 0.
+        /// 1 if no money has been created or lost, otherwise 0.
         "conserved" = totals(run)[0] == totals(run)[1];
 
-        /// Whether some order of the transactions, one after another, explains what clients have
-        /// read: 1 or 0.
+        /// 1 if some serial order of the transactions explains everything that clients have read,
+        /// otherwise 0.
         "serializable" = is_serializable(run) == Some(true);
 
         /// 1 if the serializability checker ran out of budget, so that a 0 above proves nothing.
         "undecided" = is_serializable(run).is_none();
 
-        /// What all accounts hold together.
+        /// The sum of all balances.
         "total" = totals(run)[0] as f64;
 
-        /// Transactions that were done.
+        /// Committed transactions.
         "commits" = run.counter("commits");
 
-        /// Attempts that came to nothing.
+        /// Aborted attempts.
         "aborts" = run.counter("aborts");
 
-        /// Transactions that shards have promised to end as it is decided.
+        /// Prepared transactions that await a decision, counted once per shard.
         "prepared" = shards(run).flat_map(Shard::prepared).count();
 
-        /// Those of them whose coordinator is down.
+        /// Prepared transactions whose coordinator is down, counted once per shard.
         "blocked" = blocked(run).count();
 
-        /// How long shards have waited for such a coordinator, the last time.
+        /// How long shards were blocked, the last time that a coordinator was down.
         "blocked_ms" ["ms"] = run.system.blocked.span(run.now()).unwrap_or(Span::ZERO);
 
-        /// How often another machine took over a shard.
+        /// Failovers: how often another replica became the leader of a shard.
         "takeovers" = run.counter("takeovers");
 
         for (name, coins) in (run.config().accounts().map(|one| (one.name(), coins(run, one)))) {
-            /// What an account holds.
+            /// The account's balance.
             "account.<name>.coins" = coins as f64;
         }
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -262,10 +265,10 @@ impl System for Transactions {
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let title = match world.config().without {
-            Without::Nothing => "All or nothing",
-            Without::Locks => "Nobody locks an account",
-            Without::Waiting => "Who hears nothing gives up",
-            Without::WaitDie => "Everybody waits for a lock",
+            Without::Nothing => "Atomic transactions",
+            Without::Locks => "Without locks",
+            Without::Waiting => "Prepared shards abort on a timeout",
+            Without::WaitDie => "Without deadlock prevention",
         };
         [title.into(), "two-phase commit".into()]
     }
@@ -323,7 +326,7 @@ impl System for Transactions {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "money_is_conserved",
-            "No money appears or vanishes",
+            "No money is created or lost",
             FaultKind::BUT_EMPTY,
             |run| {
                 let [held, expected] = totals(run);
@@ -332,7 +335,7 @@ impl System for Transactions {
         );
         monitor.eventually_within(
             "a_transfer",
-            "A transaction is done",
+            "Transactions keep committing",
             &[FaultKind::Duplicate],
             |run| {
                 let settings = run.config();

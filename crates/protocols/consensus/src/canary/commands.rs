@@ -10,23 +10,24 @@ pub const SPECS: &[CommandSpec] = &[
     CommandSpec {
         usage: "rollout <percent>",
         label: "Roll out to",
-        help: "A proposes that the new model gets so many of a hundred predictions, 0 to 100.",
+        help: "The coordinator proposes sending this percentage of traffic, 0 to 100, to the \
+               new model.",
     },
     CommandSpec {
         usage: "degrade <node>",
-        label: "Make it do badly",
-        help: "The machine's predictions take too long, and too many fail.",
+        label: "Make it unhealthy",
+        help: "The node's latency and error rate rise above their limits.",
     },
     CommandSpec {
         usage: "recover <node>",
-        label: "Make it do well",
-        help: "The machine does as well again as at the start.",
+        label: "Make it healthy",
+        help: "The node's latency and error rate return to their initial values.",
     },
     CommandSpec {
         usage: "go-alone <node>",
-        label: "Let it go on alone",
-        help: "The machine commits what it has said yes to, without knowing the decision. Two-phase \
-               commit forbids that.",
+        label: "Commit unilaterally",
+        help: "A prepared participant commits without knowing the decision, which two-phase \
+               commit forbids.",
     },
 ];
 
@@ -48,14 +49,14 @@ fn roll_out(words: &Words) -> Result<Own, CommandError> {
     let percent: u32 = percent.filter(|percent| *percent <= 100).ok_or_else(|| {
         let given = excerpt(given);
         CommandError(format!(
-            "'{given}' is no percentage; use a whole number from 0 to 100"
+            "'{given}' is not a valid percentage; use a whole number from 0 to 100"
         ))
     })?;
     let text = format!("rollout {percent}");
     Ok(Own::new(text, move |run: &mut Scene<Canary>| {
         if run.is_up(COORDINATOR) && run.disk(COORDINATOR).in_doubt().is_some() {
             return Err(CommandError(
-                "A still waits for votes; try again in a moment".into(),
+                "the coordinator is still collecting votes; try again in a moment".into(),
             ));
         }
         run.ask(COORDINATOR, Order::RollOut { percent })

@@ -105,7 +105,10 @@ fn alarm(run: &Scene<Canary>, members: &[Member]) -> Option<[String; 2]> {
 fn progress(last: Option<(Routing, Status)>, members: &[Member]) -> [String; 2] {
     let Some((Routing { percent, why, .. }, status)) = last else {
         let short = "No rollout yet".to_owned();
-        return [format!("{short}: A coordinates, B and C take part"), short];
+        return [
+            format!("{short}: A is the coordinator, B and C are participants"),
+            short,
+        ];
     };
     let veto = members.iter().find(|member| member.vote == Some(false));
     let change = match why {

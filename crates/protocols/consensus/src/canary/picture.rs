@@ -17,7 +17,7 @@ const STRETCHES: usize = 4;
 /// What changes within so short a time is one change: the question, the votes, and the decision.
 const AT_ONCE: Span = Span::from_secs(1);
 /// How wide a stretch is, by its seconds: short ones have room for words, long ones do not take all.
-const WIDTH: (f64, f64) = (2.0, 6.0);
+const WIDTH: (f64, f64) = (3.5, 6.0);
 /// What is now is at least so wide, as a part of all before it.
 const WIDTH_NOW: f64 = 0.7;
 
@@ -42,7 +42,7 @@ fn blocked_since(run: &Scene<Canary>) -> Option<Time> {
 fn headline(run: &Scene<Canary>) -> Block {
     if let Some(since) = blocked_since(run) {
         let names = listed(blocked(run).map(|id| run.name(id)), "and");
-        let can = format!("{names} can neither\ngo on nor go back");
+        let can = format!("blocked: {names} can\nneither commit nor abort");
         return figure(seconds(run.now().since(since))).and(can);
     }
     let shares = run.running().map(|id| run.node(id).routing.percent);
@@ -50,9 +50,12 @@ fn headline(run: &Scene<Canary>) -> Block {
     shares.sort_unstable();
     shares.dedup();
     match (&*shares, run.system.agreement.is_decision_broken) {
-        ([least, .., most], true) => figure(format!("{least} or {most} %"))
-            .and("get the new model:\nthe machines do not agree"),
-        _ => figure(format!("{} %", newest(run).percent)).and("of the visitors\nget the new model"),
+        ([least, .., most], true) => {
+            figure(format!("{least}% or {most}%")).and("of traffic goes to v2:\nthe nodes disagree")
+        }
+        _ => {
+            figure(format!("{}%", newest(run).percent)).and("of traffic goes to\nthe new model, v2")
+        }
     }
 }
 
@@ -117,7 +120,7 @@ fn stage(run: &Scene<Canary>) -> Picture {
     let head = [
         text(""),
         scale.track(since.into_iter()).optional(),
-        small("visitors\u{a0}who got\u{a0}it"),
+        small("requests sent\u{a0}to\u{a0}v2"),
     ];
     let rows = run.ids().map(|id| {
         let phases = run.system.phases.of(id, run.now());
@@ -131,7 +134,10 @@ fn stage(run: &Scene<Canary>) -> Picture {
         let name = either(sizes.map(name));
         let does_well = run.node(id).health.is_good(run.world.config());
         let name = match run.is_up(id) && !does_well {
-            true => column([name, text("does badly").strong().tone(Tone::Bad)]).gap(0.1),
+            true => {
+                let health = text("unhealthy").strong().size(TextSize::Small);
+                column([name, health.tone(Tone::Bad)]).gap(0.1)
+            }
             false => name,
         };
         [
@@ -143,7 +149,8 @@ fn stage(run: &Scene<Canary>) -> Picture {
     Picture::new(grid([head].into_iter().chain(rows)).gap(0.6))
 }
 
-/// What a machine did for a while, long enough to call it waiting or not: full to where the new model's share reaches.
+/// What a machine did for a while, long enough to call it waiting or not: full to where the new
+/// model's share reaches.
 fn shown(run: &Scene<Canary>, id: NodeId, phase: Phase, waits: bool) -> Block {
     let large = |words: String| text(words).strong().size(TextSize::Large);
     // Above the level of most shares, the first words that fit.
@@ -156,7 +163,7 @@ fn shown(run: &Scene<Canary>, id: NodeId, phase: Phase, waits: bool) -> Block {
     let is_first = id == COORDINATOR;
     match phase {
         Phase::Down => {
-            let silent = text(format!("{} is silent", run.name(id))).strong();
+            let silent = text(format!("{} is down", run.name(id))).strong();
             let words = [silent.tone(Tone::Bad), sign(Sign::Cross, Tone::Bad)];
             let silent = either(words.map(Block::centred)).centred();
             silent.underlined(Tone::Bad, Line::Dotted)
@@ -167,19 +174,19 @@ fn shown(run: &Scene<Canary>, id: NodeId, phase: Phase, waits: bool) -> Block {
             share([large(percent_of(percent)), large(number), small], percent).soft()
         }
         Phase::Asks(percent, asked) => {
-            let asks = large(format!("“{}?”", percent_of(asked)));
+            let asks = large(format!("Prepare {}", percent_of(asked)));
             let words = [
-                asks.clone().and("\nwaits for the votes"),
+                asks.clone().and("\ncollects votes"),
                 asks,
                 large("?".into()),
             ];
             share(words, percent).soft().outlined(Tone::Ink)
         }
         Phase::Promised(percent, promised) => {
-            let yes = large("“Yes”".into());
-            let (to_share, first) = (percent_of(promised), run.name(COORDINATOR));
+            let yes = large("Yes".into());
+            let to_share = percent_of(promised);
             let to = match waits {
-                true => format!(" to\u{a0}{to_share}\nwaits for {first}"),
+                true => format!(" to\u{a0}{to_share}\nin\u{a0}doubt"),
                 false => format!(" to\u{a0}{to_share}"),
             };
             let words = [yes.clone().and(to), yes, large("?".into())];
@@ -189,8 +196,8 @@ fn shown(run: &Scene<Canary>, id: NodeId, phase: Phase, waits: bool) -> Block {
         Phase::Refused(percent, refused) => {
             let (stays, refused) = (large(percent_of(percent)), percent_of(refused));
             let no = match is_first {
-                true => stays.clone().and(format!("\nnot\u{a0}{refused}")),
-                false => large("“No”".into()).and(format!(" to\u{a0}{refused}")),
+                true => stays.clone().and(format!("\n{refused} aborted")),
+                false => large("No".into()).and(format!(" to\u{a0}{refused}")),
             };
             let small = text(percent.to_string()).strong().size(TextSize::Small);
             share([no, stays, small], percent).soft()
@@ -199,7 +206,7 @@ fn shown(run: &Scene<Canary>, id: NodeId, phase: Phase, waits: bool) -> Block {
 }
 
 fn percent_of(share: u32) -> String {
-    format!("{share}\u{a0}%")
+    format!("{share}%")
 }
 
 /// How many visitors chance has really sent to the new model, drawn as the weight is.

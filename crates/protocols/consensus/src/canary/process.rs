@@ -24,50 +24,51 @@ const TAIL_PERCENT: u32 = 5;
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// How long 95 of 100 predictions take at most, at the start.
-    #[param("P95 at the start", unit = "ms", default = 120.0, range = 1.0..=5_000.0, log)]
+    /// Each node's initial p95 latency: 1 request in 20 is slower than this.
+    #[param("Initial p95 latency", unit = "ms", default = 120.0, range = 1.0..=5_000.0, log)]
     pub p95_ms: f64,
-    /// How many of 100 predictions fail at the start. With 10 every machine votes no; with 1 all
-    /// agree.
-    #[param("Errors at the start", unit = "%", default = 10.0, range = 0.0..=100.0)]
+    /// The share of requests that fail at first. With the default limit, every node votes No at 10%
+    /// and Yes at 1%.
+    #[param("Initial error rate", unit = "%", default = 10.0, range = 0.0..=100.0)]
     pub error_rate_percent: f64,
-    /// A machine with a longer P95 votes no.
-    #[param("P95 allowed", unit = "ms", default = 200.0, range = 1.0..=5_000.0, log)]
+    /// A node with a higher p95 latency is unhealthy and votes No.
+    #[param("p95 latency limit", unit = "ms", default = 200.0, range = 1.0..=5_000.0, log)]
     pub p95_max_ms: f64,
-    /// A machine with more errors votes no.
-    #[param("Errors allowed", unit = "%", default = 5.0, range = 0.0..=100.0)]
+    /// A node with a higher error rate is unhealthy and votes No.
+    #[param("Error rate limit", unit = "%", default = 5.0, range = 0.0..=100.0)]
     pub error_rate_max_percent: f64,
-    /// Whether A proposes 5, 20 and 50 % by itself. It extends the rollout only after the new
-    /// model has served a request at the current share.
-    #[param("Roll out by itself", default = true)]
+    /// Whether the coordinator proposes 5%, 20% and 50% automatically. It extends the rollout only
+    /// after the new model has served a request at the current share.
+    #[param("Automatic rollout", default = true)]
     pub steps: bool,
-    /// Whether it goes on to 100 %.
-    #[param("Up to 100 %", default = false)]
+    /// Whether the automatic rollout continues to 100%.
+    #[param("Continue to 100%", default = false)]
     pub to_all: bool,
-    /// Whether A goes back to the state before when a machine does not do well any more.
-    #[param("Roll back by itself", default = true)]
+    /// Whether the coordinator proposes the previous share when a node becomes unhealthy.
+    #[param("Automatic rollback", default = true)]
     pub roll_back: bool,
-    /// From one step to the next.
-    #[param("Pause", default = "2s", range = "100ms"..="60s")]
+    /// The time between stages of the automatic rollout.
+    #[param("Time between stages", default = "2s", range = "100ms"..="60s")]
     pub pause: Span,
-    /// How long A waits for the votes. Who has said yes waits as long for the decision before it
-    /// asks the others.
-    #[param("Vote time-out", default = "2s", range = "100ms"..="60s")]
+    /// How long the coordinator waits for votes before it aborts. A prepared participant waits
+    /// equally long for the decision before it asks the other nodes.
+    #[param("Vote timeout", default = "2s", range = "100ms"..="60s")]
     pub vote_timeout: Span,
-    /// How often a machine tells the others its state and its health.
-    #[param("Heartbeat every", default = "2s", range = "100ms"..="60s")]
+    /// How often a node sends the others its traffic split and its health.
+    #[param("Heartbeat interval", default = "2s", range = "100ms"..="60s")]
     pub heartbeat_every: Span,
-    /// From one prediction of a machine to its next, on average.
-    #[param("Predict every", default = "100ms", range = "2ms"..="10s", log)]
+    /// The mean time between requests at each node.
+    #[param("Request interval", default = "100ms", range = "2ms"..="10s", log)]
     pub predict_every: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean delay of a message. Each takes between 50% and 150% of this.
     #[param("Message latency", default = "50ms", range = "1ms"..="10s")]
     pub latency: Span,
-    /// How many more of 100 predictions fail on the new model. A node's error rate rises with the
-    /// share of traffic that it sends there.
+    /// How much higher the new model's error rate is, in percentage points. A node's error rate
+    /// rises with the share of traffic that it sends there.
     #[param("New model's extra errors", unit = "%", default = 0.0, range = 0.0..=100.0)]
     pub canary_extra_errors_percent: f64,
-    /// How much slower the new model is. It shows in the P95 once the model gets more than 5% of
+    /// How much slower the new model is. It shows in the p95 latency once the model gets more than
+    /// 5% of
     /// the traffic.
     #[param("New model's extra latency", unit = "ms", default = 0.0, range = 0.0..=5_000.0)]
     pub canary_extra_latency_ms: f64,

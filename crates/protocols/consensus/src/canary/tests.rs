@@ -82,9 +82,9 @@ fn one_no_is_enough() {
         assert_eq!(number(&lab, "aborts"), 1.0, "{}", replay(&lab));
         let run = lab.scene::<Canary>();
         assert!(run.ids().all(|id| run.node(id).routing.percent == 20));
-        expect_said(&lab, &["does badly", "not\u{a0}50\u{a0}%"]);
+        expect_said(&lab, &["unhealthy", "50% aborted"]);
         if node != "A" {
-            expect_said(&lab, &["“No”"]);
+            expect_said(&lab, &["No to\u{a0}50%"]);
         }
         let back = format!("{commands}; 5s recover {node}; 6s rollout 50");
         expect(&play::<Canary>(&set, &back, "10s", 1), [50; 3], 0.0);
@@ -105,7 +105,7 @@ fn who_has_said_yes_waits() {
         let lab = play::<Canary>(set, commands, "600s", seed);
         expect(&lab, [0; 3], 2.0);
         assert!(number(&lab, "blocked_ms") > 597_000.0, "{}", replay(&lab));
-        expect_said(&lab, &["598 s", "B and C can neither", "A is silent"]);
+        expect_said(&lab, &["598 s", "blocked: B and C", "A is down"]);
         let back = format!("{commands}; 600s restart A");
         let lab = play::<Canary>(set, &back, "601s", seed);
         expect(&lab, [0; 3], 0.0);
@@ -421,7 +421,7 @@ fn going_alone_splits_the_cluster() {
     let lab = play::<Canary>(CALM, commands, "20s", 1);
     assert_eq!(percents(&lab), [0, 20, 0], "{}", replay(&lab));
     assert!(is_violated(&lab, "one_decision"), "{}", replay(&lab));
-    expect_said(&lab, &["0 or 20 %", "the machines do not agree"]);
+    expect_said(&lab, &["0% or 20%", "the nodes disagree"]);
     let again = play::<Canary>(CALM, &format!("{commands}; 10s rollout 50"), "20s", 1);
     assert_eq!(percents(&again), [50; 3], "{}", replay(&again));
 }

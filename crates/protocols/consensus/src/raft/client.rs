@@ -24,6 +24,11 @@ const TEST_TIME: Span = Span::from_secs(10);
 /// A client that writes this seldom is idle as far as the stage is concerned.
 const IDLE: Span = Span::from_secs(60);
 
+/// The number of a text such as "text 3", which the client writes without being asked.
+pub fn automatic_number(text: &str) -> Option<u32> {
+    text.strip_prefix("text ")?.parse().ok()
+}
+
 /// The client.
 #[derive(Clone, Debug)]
 pub struct Client {

@@ -27,69 +27,70 @@ pub const CHAT: &[&str] = &[
 pub const SPECS: &[CommandSpec] = &[
     CommandSpec {
         usage: "write <text>",
-        label: "Say to everybody",
-        help: "The client adds a text of up to 40 characters.",
+        label: "Send a write",
+        help: "The client posts a public message of up to 40 characters.",
     },
     CommandSpec {
         usage: "read <node>",
-        label: "Read there",
-        help: "Somebody at this machine, or the client, reads all that was said to everybody.",
+        label: "Read at a node",
+        help: "Reads all public messages, at this node or through the client.",
     },
     CommandSpec {
         usage: "say <node> <text>",
-        label: "Write there",
-        help: "Somebody at this machine adds a text; only a leader takes it.",
+        label: "Write at a node",
+        help: "Posts a public message directly at this node. Only a leader accepts it.",
     },
     CommandSpec {
         usage: "timeout <node>",
-        label: "Let its time run out",
-        help: "The node waits for the leader no longer, and wants to lead itself.",
+        label: "Force a timeout",
+        help: "The node's election timeout expires now, so it starts an election.",
     },
     CommandSpec {
         usage: "transfer <node>",
-        label: "Hand over to",
-        help: "The leader lets this node lead, once that has all entries.",
+        label: "Transfer leadership",
+        help: "The leader brings this node's log up to date, then hands leadership to it.",
     },
     CommandSpec {
         usage: "snapshot [node]",
-        label: "Shorten its log",
-        help: "The node, or the leader, replaces the entries that it has applied by a snapshot.",
+        label: "Take a snapshot",
+        help: "The node (by default the leader) replaces its applied entries with a snapshot.",
     },
     CommandSpec {
         usage: "add-member [node]",
-        label: "Let it join",
-        help: "The leader adds this node, or a new one, to the cluster: it votes once it has the log.",
+        label: "Add a member",
+        help: "The leader adds this node, or a new one, as a learner. It becomes a voter once \
+               it has caught up.",
     },
     CommandSpec {
         usage: "remove-member <node>",
-        label: "Let it leave",
+        label: "Remove a member",
         help: "The leader removes this node from the cluster.",
     },
     CommandSpec {
         usage: "test",
         label: "Test the chat",
-        help: "The client makes the accounts alice and bob, logs in, and sends a message.",
+        help: "The client creates the accounts alice and bob, logs in, and sends a message.",
     },
     CommandSpec {
         usage: "status",
         label: "Status",
-        help: "The client shows which nodes run.",
+        help: "Shows which nodes are up.",
     },
     CommandSpec {
         usage: "fail <node>",
-        label: "Let it fail",
-        help: "Stops a node as the chat's demonstration does: the first leader only if that is \
-               allowed. crash stops any node.",
+        label: "Fail a node",
+        help: "Crashes a node, but refuses to crash the first leader unless fail_leader is on. \
+               The crash command has no such guard.",
     },
     CommandSpec {
         usage: "account <name> <password>",
         label: "New account",
-        help: "Makes an account in the chat.",
+        help: "Creates a chat account.",
     },
     CommandSpec {
         usage: "login <name> <password>",
         label: "Log in",
-        help: "Logs in, and tells how many messages are not read yet.",
+        help: "Logs in and reports the number of unread messages.",
     },
     CommandSpec {
         usage: "list [pattern]",
@@ -104,12 +105,12 @@ pub const SPECS: &[CommandSpec] = &[
     CommandSpec {
         usage: "messages <name>",
         label: "Read messages",
-        help: "Reads the messages to somebody, with their numbers.",
+        help: "Lists the messages that an account has received, with their numbers.",
     },
     CommandSpec {
         usage: "delete <name> [number]",
         label: "Delete",
-        help: "Deletes a message to somebody, or without a number the account.",
+        help: "Deletes one of an account's messages or, without a number, the account itself.",
     },
 ];
 
@@ -122,7 +123,7 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
         let node = names.node(name)?;
         match node {
             CLIENT => Err(CommandError(format!(
-                "the client has no log; use {verb} with a number"
+                "the client has no log; use {verb} with a node's number"
             ))),
             _ => Ok((node, format!("{verb} {}", names.of(node)))),
         }
@@ -185,13 +186,15 @@ fn ask(at: NodeId, ask: Ask, text: String) -> Own {
 }
 
 fn tell_leader(run: &mut Scene<Raft>, order: Order) -> Result<(), CommandError> {
-    let (leader, _) = leader(run).ok_or_else(|| CommandError("nobody leads".into()))?;
+    let (leader, _) =
+        leader(run).ok_or_else(|| CommandError("there is no leader right now".into()))?;
     run.ask(leader, order)
 }
 
 /// A transfer blocks writes, so one that is pointless or cannot succeed is refused.
 fn transfer(run: &mut Scene<Raft>, to: NodeId) -> Result<(), CommandError> {
-    let (id, server) = leader(run).ok_or_else(|| CommandError("nobody leads".into()))?;
+    let (id, server) =
+        leader(run).ok_or_else(|| CommandError("there is no leader right now".into()))?;
     let members = run.disk(id).log.members();
     let votes = |disk| members.has_voter(to, disk);
     let obstacle = match server.transfer_target() {
@@ -242,11 +245,12 @@ fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
 
 /// The members may change one at a time.
 fn check_may_change(run: &Scene<Raft>) -> Result<(), CommandError> {
-    let (id, server) = leader(run).ok_or_else(|| CommandError("nobody leads".into()))?;
+    let (id, server) =
+        leader(run).ok_or_else(|| CommandError("there is no leader right now".into()))?;
     match server.may_change_members(run.disk(id)) || run.config().left_out == Rule::SingleChanges {
         true => Ok(()),
         false => Err(CommandError(
-            "the members change one at a time, and the last change is not safe yet".into(),
+            "membership changes happen one at a time, and the last is not committed yet".into(),
         )),
     }
 }
@@ -263,7 +267,7 @@ fn join(run: &mut Scene<Raft>, node: Option<NodeId>) -> Result<(), CommandError>
         ))
     })?;
     if members.contains(&node) {
-        return Err(CommandError(format!("{node} is a member already")));
+        return Err(CommandError(format!("node {node} is already a member")));
     }
     while run.node_count() <= node.0 {
         run.world.spawn();
@@ -277,10 +281,10 @@ fn leave(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
         |(id, _)| matches!(&*run.disk(id).log.members().voters, [only] if only.node == node),
     );
     match &*members(run) {
-        [last] if *last == node => Err(CommandError(format!("{node} is the last member"))),
+        [last] if *last == node => Err(CommandError(format!("node {node} is the last member"))),
         _ if is_last_voter => Err(CommandError(format!("node {node} is the last voter"))),
         members if members.contains(&node) => tell_leader(run, Order::Leave { node }),
-        _ => Err(CommandError(format!("{node} is no member"))),
+        _ => Err(CommandError(format!("node {node} is not a member"))),
     }
 }
 
@@ -339,8 +343,11 @@ fn delete(words: &Words) -> Result<Request, CommandError> {
         return Ok(Request::DeleteAccount { name: name.into() });
     };
     let number = number.trim().parse();
-    let number =
-        number.map_err(|_| CommandError(format!("a message has a number; use {usage}")))?;
+    let number = number.map_err(|_| {
+        CommandError(format!(
+            "the message number must be a whole number; use {usage}"
+        ))
+    })?;
     Ok(Request::DeleteMessage {
         of: name.into(),
         number,
@@ -350,7 +357,7 @@ fn delete(words: &Words) -> Result<Request, CommandError> {
 /// What a command tells to say.
 fn text(usage: &str, text: &str) -> Result<Label, CommandError> {
     match text.chars().count() {
-        0 => Err(format!("there is no text; use {usage}")),
+        0 => Err(format!("the text is missing; use {usage}")),
         1..=TEXT_CHARS_MAX => Ok(text.into()),
         _ => Err(format!(
             "text '{}' is too long; use at most {TEXT_CHARS_MAX} characters",

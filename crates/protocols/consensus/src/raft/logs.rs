@@ -7,6 +7,7 @@ use faultline_sim::{NodeId, Status, World};
 use faultline_view::{Label, Tone};
 
 use super::chat::Request;
+use super::client::automatic_number;
 use super::log::{Entry, Update};
 use super::nodes;
 use super::process::Node;
@@ -145,15 +146,18 @@ fn wordings(entry: &Entry) -> Vec<Label> {
     let (full, short): (String, Option<String>) = match &entry.update {
         Update::NoOp => ("no-op".into(), None),
         Update::Members(members) => match &*members.learners {
-            [] => (format!("{} vote", members.voters.len()), None),
-            [.., node] => (format!("{node} learns"), Some("learns".into())),
+            [] => match members.voters.len() {
+                1 => ("1 voter".into(), None),
+                voters => (format!("{voters} voters"), None),
+            },
+            [.., node] => (format!("learner {node}"), Some("learner".into())),
         },
         Update::Request { request, .. } => match request {
             Request::CreateAccount { name, .. } => (request.to_string(), Some(format!("+{name}"))),
-            Request::Login { .. } => (request.to_string(), Some("login".into())),
-            // The client's own texts differ only in their number.
+            Request::Login { .. } => ("login".into(), None),
+            // The automatic client's texts differ only in their number.
             Request::Say { text } => {
-                let number = text.strip_prefix("text ");
+                let number = automatic_number(text);
                 (text.to_string(), number.map(|number| format!("#{number}")))
             }
             _ => (request.to_string(), None),

@@ -139,7 +139,7 @@ fn headline(run: &Scene<Raft>) -> Block {
             let names = several.iter().map(|id| run.name(*id));
             return figure(votes.collect::<Vec<_>>().join(" : "))
                 .and(format!("votes for nodes {},\n", listed(names, "and")))
-                .and(format!("and it takes {}", members.majority()));
+                .and(format!("but a majority is {}", members.majority()));
         }
         (_, Some(leader)) => leader,
     };

@@ -20,44 +20,44 @@ pub const CLIENT: NodeId = NodeId(0);
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// A rule that Raft is not safe without, left out to see what breaks.
-    #[param("Left out", default = Rule::None, presets = LEFT_OUT)]
+    /// Switches off one of Raft's safety rules, so that you can see what breaks.
+    #[param("Rule left out", default = Rule::None, presets = LEFT_OUT)]
     pub left_out: Rule,
-    /// How many nodes hold the log at first. More than half of them must agree.
+    /// The initial size of the cluster. Elections and commits need a majority of it.
     #[param("Nodes", default = 5, range = 1..=9)]
     pub nodes: u32,
-    /// How long a node that hears of no leader waits before it wants to lead: so long to twice as
-    /// long, by chance, so that seldom two want to at once.
-    #[param("Election time-out", default = "1500ms", range = "100ms"..="60s")]
+    /// How long a follower waits for a leader before it starts an election. Each wait is random,
+    /// between this and twice this, which makes split votes rare.
+    #[param("Election timeout", default = "1500ms", range = "100ms"..="60s")]
     pub election_timeout: Span,
-    /// From one sign of life of the leader to the next.
-    #[param("Heartbeat every", default = "400ms", range = "20ms"..="10s")]
+    /// The time between the leader's heartbeats.
+    #[param("Heartbeat interval", default = "400ms", range = "20ms"..="10s")]
     pub heartbeat_every: Span,
-    /// Whether a node first asks if it could win, before it begins a new term and disturbs a leader
-    /// who is well.
+    /// Whether a node checks that it could win before it starts a new term, so that it does not
+    /// disrupt a healthy leader.
     #[param("Pre-vote", default = true)]
     pub pre_vote: bool,
-    /// Whether a leader that most nodes do not answer gives up, and nodes that hear a leader listen
-    /// to nobody who wants to replace it.
+    /// Whether a leader steps down when it cannot reach a majority, and followers ignore vote
+    /// requests while they hear from a leader.
     #[param("Check quorum", default = true)]
     pub check_quorum: bool,
-    /// Whether a leader answers reads at once while nobody else can lead yet by its clock, instead of
-    /// asking most nodes each time. It needs clocks that run equally fast, and check quorum.
-    #[param("Read by lease", default = false)]
+    /// Whether a leader answers reads at once while its lease lasts, instead of checking with a
+    /// majority each time. This needs check quorum, and clocks that run at the same rate.
+    #[param("Lease reads", default = false)]
     pub lease_reads: bool,
-    /// Whether `fail 2` may stop the first leader.
+    /// Whether `fail 2` may crash the first leader.
     #[param("The first leader may fail", default = false)]
     pub fail_leader: bool,
-    /// After how many entries a node puts a snapshot in their place.
+    /// How many entries a node applies before it replaces them with a snapshot.
     #[param("Snapshot after", unit = "entries", default = 1000, range = 4..=10_000, log)]
     pub snapshot_after: u32,
     /// The most entries that one message carries.
     #[param("Entries per message", unit = "entries", default = 64, range = 1..=1000, log)]
     pub entries_per_message: u32,
-    /// From one text that the client adds to the next.
-    #[param("Write every", default = "1s", range = "100ms"..="60s")]
+    /// The time between the automatic client's requests, which alternate between writes and reads.
+    #[param("Request interval", default = "1s", range = "100ms"..="60s")]
     pub write_every: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean delay of a message. Each takes between 50% and 150% of this.
     #[param("Message latency", default = "50ms", range = "1ms"..="10s")]
     pub latency: Span,
     /// Whether the first two of five nodes run on one computer and the others on a second.
@@ -91,14 +91,14 @@ impl Default for Users {
 /// Who says what a key holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Reads {
-    /// The leader, once it knows that it still leads (the dissertation's section 6.4).
+    /// The leader answers, after confirming that it is still the leader (read index).
     #[choice("The leader")]
     Leader,
-    /// A read is an entry of the log, like a write.
+    /// Each read is committed as a log entry, like a write.
     #[choice("The log")]
     Log,
-    /// Whoever is near says what it has, which may be old.
-    #[choice("The nearest machine")]
+    /// The nearest node answers from its own copy, which may be stale.
+    #[choice("The nearest node")]
     Follower,
 }
 
@@ -107,18 +107,18 @@ pub enum Reads {
 pub enum Rule {
     #[choice("None: all rules hold")]
     None,
-    /// A vote is on the disk before it is given.
-    #[choice("Votes are on the disk first")]
+    /// A node saves its vote to disk before it replies.
+    #[choice("Votes are saved to disk")]
     SavedVotes,
-    /// A leader counts copies of entries of its own term alone (section 5.4.2).
-    #[choice("A leader counts copies of its own entries alone")]
+    /// A leader counts replicas only for entries of its current term (section 5.4.2).
+    #[choice("Count replicas only in the current term")]
     OwnTerm,
-    /// A node whose disk was emptied does not vote, and its copies do not count.
-    #[choice("Who has lost its disk does not vote")]
+    /// A node that has lost its disk neither votes nor counts towards a majority.
+    #[choice("A node that lost its disk does not vote")]
     EmptyDisks,
-    /// A leader changes the members only when the last change, and an entry of its own term, are
-    /// committed.
-    #[choice("One change of members at a time")]
+    /// A leader starts a membership change only after it has committed the previous one and an
+    /// entry of its current term.
+    #[choice("One membership change at a time")]
     SingleChanges,
     /// A leader never overwrites its log. Without this, a new write replaces an uncommitted one.
     #[choice("A leader only appends to its log")]

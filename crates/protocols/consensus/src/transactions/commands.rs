@@ -11,22 +11,23 @@ pub static SPECS: &[CommandSpec] = &[
     CommandSpec {
         usage: "get <one> <other>",
         label: "Read accounts",
-        help: "A client wants to know what some accounts hold, at one moment; without a name, all of them.",
+        help: "Reads the named accounts, or all accounts, in one transaction.",
     },
     CommandSpec {
         usage: "put <one>=<number> <other>=<number>",
         label: "Set accounts",
-        help: "A client has some accounts hold this: all of them or none.",
+        help: "Sets the balances of the named accounts in one transaction.",
     },
     CommandSpec {
         usage: "swap <one> <other>",
         label: "Swap two accounts",
-        help: "A client exchanges what two accounts hold.",
+        help: "Swaps the balances of two accounts in one transaction.",
     },
     CommandSpec {
         usage: "transfer <one> <other> <number>",
-        label: "Move money",
-        help: "A client moves so many coins from the first account to the second, if it has them.",
+        label: "Transfer money",
+        help: "Transfers coins from the first account to the second. It aborts if the balance \
+               is too low.",
     },
 ];
 
@@ -49,7 +50,7 @@ pub fn read(words: &Words, settings: &Settings) -> ReadCommand<Transactions> {
             let is_free =
                 |id: &_| matches!(run.node(*id), Node::Coordinator(one) if one.open.is_none());
             let free = running().find(is_free).or_else(|| running().next());
-            let free = free.ok_or_else(|| CommandError("no coordinator runs".into()))?;
+            let free = free.ok_or_else(|| CommandError("no coordinator is up".into()))?;
             run.ask(
                 free,
                 Order {
@@ -112,7 +113,9 @@ impl Names {
             let account = *self.0.iter().find(is_it).ok_or_else(|| {
                 let allowed = Accounts(self.0.clone()).to_string().replace(' ', ", ");
                 let name = excerpt(name);
-                CommandError(format!("there is no account '{name}'; there are {allowed}"))
+                CommandError(format!(
+                    "there is no account '{name}'; the accounts are {allowed}"
+                ))
             })?;
             if named.contains(&account) {
                 return Err(CommandError(format!("{account} is named twice")));
@@ -131,7 +134,7 @@ fn coins(number: &str) -> Result<i64, CommandError> {
     coins.ok_or_else(|| {
         let number = excerpt(number);
         CommandError(format!(
-            "'{number}' is no number of coins from 0 to {COINS_MAX}"
+            "'{number}' is not a number of coins from 0 to {COINS_MAX}"
         ))
     })
 }

@@ -139,7 +139,7 @@ fn coordinator_view(run: &Scene<Transactions>, id: NodeId) -> CoordinatorView {
         }
         (_, Some(_), _) => fixed(["Phase 1: collects votes", "collects votes", "Phase 1"]),
         (Some(memory), ..) if !memory.waiting.is_empty() => {
-            fixed(["aborted, and will retry", "will retry", "will retry"])
+            fixed(["aborted and will retry", "will retry", "will retry"])
         }
         _ if !decisions.is_empty() => {
             fixed(["Phase 2: Commit, awaits Acks", "Phase 2: Commit", "Phase 2"])

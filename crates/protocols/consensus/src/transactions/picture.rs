@@ -27,9 +27,9 @@ fn headline(run: &Scene<Transactions>) -> Block {
     let [held, expected] = totals(run);
     if held != expected {
         let words = if held < expected {
-            "are gone"
+            "have been lost"
         } else {
-            "too many"
+            "have been created"
         };
         return figure(format!("{} coins", held.abs_diff(expected)))
             .and(words)
@@ -46,9 +46,10 @@ fn headline(run: &Scene<Transactions>) -> Block {
         .filter(|_| !silent.is_empty())
     {
         let silent = listed(silent, "and");
-        return figure(seconds(waited)).and(format!("they wait for {silent},\nand can do nothing"));
+        return figure(seconds(waited))
+            .and(format!("blocked, waiting for\na decision from {silent}"));
     }
-    figure(format!("{held} coins")).and("in all accounts:\nnone is lost")
+    figure(format!("{held} coins")).and("in total:\nmoney is conserved")
 }
 
 /// Every account's coins, under the totals that coordinators have read.
@@ -88,7 +89,7 @@ fn heap(run: &Scene<Transactions>, account: Account) -> Block {
             let tone = mechanism::colour(open.id.by);
             (heap.outlined(tone), text("locked").strong().tone(tone))
         }
-        None => (heap, text(format!("on {}", shard_name(number))).quiet()),
+        None => (heap, text(format!("shard {}", shard_name(number))).quiet()),
     };
     let name = text(account.name()).strong().and(format!(" {held}"));
     let state = state.size(TextSize::Small).centred();
@@ -104,16 +105,16 @@ pub(super) fn inspect(run: &Scene<Transactions>, id: NodeId, into: &mut NodeStat
     match run.node(id) {
         Node::Coordinator(node) => {
             let open = node.open.as_ref().map(|open| open.wish.request.to_string());
-            into.state("is busy with", &open.unwrap_or("nothing".into()));
-            into.state("requests that wait", &node.waiting.len());
-            into.disk("decisions that not all have heard", &disk.decisions.len());
+            into.state("current transaction", &open.unwrap_or("none".into()));
+            into.state("queued requests", &node.waiting.len());
+            into.disk("unacknowledged commits", &disk.decisions.len());
         }
         Node::Replica(replica) => {
             let role = match &replica.role {
-                Role::Leads(_) => "leads".to_owned(),
-                Role::Asks(..) => "wants to lead".to_owned(),
-                Role::Follows(Some(leader)) => format!("follows {}", run.name(*leader)),
-                Role::Follows(None) => "hears no leader".to_owned(),
+                Role::Leads(_) => "leader".to_owned(),
+                Role::Asks(..) => "candidate".to_owned(),
+                Role::Follows(Some(leader)) => format!("follower of {}", run.name(*leader)),
+                Role::Follows(None) => "follower with no leader".to_owned(),
             };
             into.state("role", &role);
             into.disk("version", &disk.copy.version);
@@ -127,10 +128,10 @@ pub(super) fn inspect(run: &Scene<Transactions>, id: NodeId, into: &mut NodeStat
                 .map(|open| open.id.to_string())
                 .collect();
             let prepared = match prepared.len() {
-                0 => "nothing".into(),
+                0 => "none".into(),
                 _ => prepared.join(", "),
             };
-            into.disk("has said yes to", &prepared);
+            into.disk("prepared transactions", &prepared);
         }
     }
 }

@@ -22,32 +22,31 @@ pub struct Settings {
     /// How many accounts there are.
     #[param("Accounts", default = 6, range = 2..=6)]
     pub accounts: u32,
-    /// How many machines hold a copy of each shard. It goes on while more than half of them run.
-    #[param("Copies of a shard", default = 3, range = 1..=5)]
+    /// How many replicas each shard has. A shard is available while a majority of them are up.
+    #[param("Replicas per shard", default = 3, range = 1..=5)]
     pub copies: u32,
-    /// How many machines begin transactions, and see to it that all shards come to the same end.
+    /// How many nodes coordinate transactions. Each runs one transaction at a time.
     #[param("Coordinators", default = 2, range = 1..=4)]
     pub coordinators: u32,
-    /// Which machine crashes in the middle of a transfer, and at which step of the protocol. It comes
-    /// back later.
+    /// Which node crashes during a transfer, and at which point of two-phase commit. It restarts later.
     #[param("Crash", default = Crash::None)]
     pub crash: Crash,
-    /// After how long it comes back.
-    #[param("Back after", default = "5s", range = "100ms"..="60s")]
+    /// How long the crashed node stays down.
+    #[param("Restart after", default = "5s", range = "100ms"..="60s")]
     pub back_after: Span,
-    /// A rule that is left out, to see what it is good for.
-    #[param("Without", default = Without::Nothing)]
+    /// Switches off one rule of the protocol, so that you can see what breaks.
+    #[param("Rule left out", default = Without::Nothing)]
     pub without: Without,
-    /// From one transaction of a coordinator to its next, on average.
-    #[param("Transaction every", default = "1s", range = "50ms"..="60s")]
+    /// The mean time between transactions at each coordinator.
+    #[param("Transaction interval", default = "1s", range = "50ms"..="60s")]
     pub every: Span,
-    /// How long a machine waits for an answer before it asks again.
-    #[param("Time-out", default = "1s", range = "50ms"..="60s")]
+    /// How long a node waits for a reply before it retries.
+    #[param("Timeout", default = "1s", range = "50ms"..="60s")]
     pub timeout: Span,
-    /// How long a coordinator takes to write a decision to its disk, before it tells anybody.
-    #[param("Writing takes", default = "20ms", range = "0ms"..="10s")]
+    /// How long a coordinator takes to log a decision on disk before it announces it.
+    #[param("Log write time", default = "20ms", range = "0ms"..="10s")]
     pub write_time: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean delay of a message. Each takes between 50% and 150% of this.
     #[param("Message latency", default = "20ms", range = "1ms"..="10s")]
     pub latency: Span,
 }
@@ -55,35 +54,35 @@ pub struct Settings {
 /// Who crashes, and when. A shard is prepared when it has said yes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Crash {
-    #[choice("Nobody")]
+    #[choice("No crash")]
     None,
-    #[choice("The coordinator, before it asks")]
+    #[choice("The coordinator, before Prepare")]
     CoordinatorBeforePrepare,
-    #[choice("The coordinator, once all are prepared")]
+    #[choice("The coordinator, after all have prepared")]
     CoordinatorAfterPrepare,
-    #[choice("The coordinator, once it has decided")]
+    #[choice("The coordinator, after deciding")]
     CoordinatorAfterDecision,
-    #[choice("A shard, before it is prepared")]
+    #[choice("A shard, before preparing")]
     ParticipantBeforePrepare,
-    #[choice("A shard, once it is prepared")]
+    #[choice("A shard, after preparing")]
     ParticipantAfterPrepare,
-    #[choice("A shard, once it is decided")]
+    #[choice("A shard, after the decision")]
     ParticipantAfterDecision,
 }
 
 /// A rule of the protocol that can be left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Without {
-    #[choice("Nothing: all rules hold")]
+    #[choice("None: all rules hold")]
     Nothing,
     /// Accounts that a transaction touches are locked until it ends.
     #[choice("Locks")]
     Locks,
-    /// Who has said yes waits for the decision.
+    /// A shard that has voted Yes waits for the decision.
     #[choice("Waiting for the decision")]
     Waiting,
-    /// Of two transactions that want the same account, only the older one waits.
-    #[choice("Wait-die: all may wait")]
+    /// A transaction may wait only for a younger one's lock, and otherwise aborts.
+    #[choice("Wait-die (deadlock prevention)")]
     WaitDie,
 }
 

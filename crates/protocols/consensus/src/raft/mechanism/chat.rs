@@ -6,7 +6,7 @@ use faultline_view::mechanism::{Badge, Pen, TextStyle};
 use faultline_view::{Label, Tone, measure};
 
 use crate::raft::chat::Request;
-use crate::raft::client::Client;
+use crate::raft::client::{Client, automatic_number};
 use crate::raft::most_applied;
 use crate::raft::process::{Ask, CLIENT, Node};
 
@@ -25,16 +25,22 @@ struct Bubble {
     heading: String,
     text: Label,
     is_committed: bool,
+    /// Written by the automatic client, not by a user.
+    is_automatic: bool,
 }
 
 impl Bubble {
     fn new(between: Option<(&Label, &Label)>, text: &Label, is_committed: bool) -> Self {
+        let is_automatic = between.is_none() && automatic_number(text).is_some();
         Self {
-            heading: between.map_or("to everybody".into(), |(from, to)| {
-                format!("{from} to {to}")
-            }),
+            heading: match between {
+                Some((from, to)) => format!("{from} to {to}"),
+                None if is_automatic => "automatic client".into(),
+                None => "to everybody".into(),
+            },
             text: text.clone(),
             is_committed,
+            is_automatic,
         }
     }
 
@@ -120,7 +126,11 @@ impl ChatWindow {
             bubble.frame(Rect::new(room.x, y, room.width, height), pen);
             let mut at = Point::new(room.x + unit * 0.6, y + unit * 0.25 + line / 2.0);
             let width = room.width - unit * 1.2;
-            pen.text_within(&[&bubble.heading, "private"], at, small, width);
+            let (short, style) = match bubble.is_automatic {
+                true => ("automatic", pen.body(Tone::Muted)),
+                false => ("private", style),
+            };
+            pen.text_within(&[&bubble.heading, short], at, small, width);
             for words in lines {
                 at.y += line;
                 pen.text(words, at, style);
@@ -141,11 +151,12 @@ impl ChatWindow {
         let (mut fitting, mut used) = (Vec::new(), 0.0);
         for bubble in &self.0 {
             let limit = room - padding - gap - 1.0;
-            let text =
-                match measure::fit(&bubble.text, limit, style.size, style.weight, Family::Sans) {
-                    (start, true) => format!("{start}…"),
-                    (whole, false) => whole.to_owned(),
-                };
+            let prefix = if bubble.is_automatic { "auto: " } else { "" };
+            let text = format!("{prefix}{}", bubble.text);
+            let text = match measure::fit(&text, limit, style.size, style.weight, Family::Sans) {
+                (start, true) => format!("{start}…"),
+                (whole, false) => whole.to_owned(),
+            };
             let width = style.width(&text) + padding;
             used += width + gap;
             if used > room {

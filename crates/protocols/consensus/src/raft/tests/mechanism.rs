@@ -96,6 +96,13 @@ fn the_chat_shows_a_message_as_committed_only_once_it_is() {
 }
 
 #[test]
+fn the_chat_tells_the_automatic_client_from_a_user() {
+    let lab = play::<Raft>("", "4s write text me", "8s", 1);
+    let expected = ["“text 1” (automatic client)", "“text me” (to everybody)"];
+    expect_described(&lab, &expected);
+}
+
+#[test]
 fn a_fault_strikes_whoever_leads_when_it_applies() {
     let commands = "3s crash leader; 3100ms pause leader; 10s pause leader";
     let mut lab = play::<Raft>("", commands, "9900ms", 1);

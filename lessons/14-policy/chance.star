@@ -1,3 +1,3 @@
-# By lot: each with the same chance.
+# Random: every server is equally likely.
 def pick(request, workers):
     return choice(workers)

@@ -1,4 +1,4 @@
-# Each request goes to the worker that this returns.
-# A worker has id, active (requests under way), average_ms and weight.
+# Return the server that should handle this request.
+# Each has id, active (unfinished requests), average_ms and weight.
 def pick(request, workers):
     return workers[0]

@@ -1,4 +1,4 @@
-# In turn: remember who is next.
+# Round robin: remember which server is next.
 state = {"next": 0}
 
 def pick(request, workers):

@@ -1,4 +1,4 @@
-# Every request passes that this returns True for.
-# client is a name, now is the time in seconds.
+# Return True to let a request pass, or False to reject it.
+# client is the user's name, and now is the time in seconds.
 def allow(client, now):
     return True

@@ -1,4 +1,4 @@
-# A fixed window: five requests in each second of the clock.
+# A fixed window: each user gets five requests in each whole second.
 counts = {}
 
 def allow(client, now):

@@ -35,7 +35,7 @@ use server::{ALLOW, Server};
 pub static INFO: SystemInfo = SystemInfo {
     name: "rate-limit",
     title: "Rate limiting",
-    summary: "A server lets each client make so many requests a second, and answers 429 to more.",
+    summary: "A server limits each client's request rate, and rejects the excess with HTTP 429.",
     params: Settings::PARAMS,
     commands: &[CommandSpec {
         usage: "burst <node>",
@@ -52,8 +52,9 @@ pub static INFO: SystemInfo = SystemInfo {
     code: Some(CodeSpec {
         functions: &[FunctionSpec {
             usage: "allow(client, now)",
-            help: "Gets the client's name and the time in seconds, and returns True, False, or the \
-                   seconds after which to try again. It is asked if the algorithm is your own.",
+            help: "Receives the client's name and the time in seconds. Returns True to allow the \
+                   request, and False or the seconds until a retry to reject it. Called when the \
+                   algorithm is your program.",
         }],
         builtins: &[],
         needs: |values| (values.choice("algorithm") == "custom").then_some(ALLOW),
@@ -174,40 +175,41 @@ impl System for RateLimit {
 
     metrics! { |run|
         for (name, _) in (clients(run)) {
-            /// Requests that a client made.
+            /// Requests that the client sent.
             "client.<name>.sent" = count(run, &name, "sent");
 
-            /// Requests of a client that were answered 200.
+            /// The client's requests that passed, with 200 OK.
             "client.<name>.allowed" = count(run, &name, "allowed");
 
-            /// Requests of a client that were answered 429.
+            /// The client's requests that were rejected with a 429.
             "client.<name>.rejected" = count(run, &name, "rejected");
         }
 
-        /// How many requests a client can have had passed until now: the capacity and the refill
-        /// since the start.
+        /// The most requests that one client could have had allowed so far: the capacity plus all
+        /// refills.
         "allowance" ["requests"] = allowance(run);
 
-        /// The most requests of one client that passed within a window's length.
+        /// The most requests from one client that passed in any period of one window's length.
         "passed_per_window_max" =
             run.system.histories.iter().map(|one| one.per_window.max()).max().unwrap_or(0);
 
-        /// The most requests of one client that passed within a tenth of a window's length.
+        /// The largest burst that passed: the most requests from one client within a tenth of a
+        /// window.
         "passed_at_once_max" = run.system.at_once_max();
 
-        /// Requests that clients did not make because they had been told to wait.
+        /// Requests that clients did not send because of Retry-After.
         "held" = run.counter("held");
 
-        /// Requests without an answer for 5 s.
+        /// Requests that got no response within 5 s.
         "timed_out" = run.counter("timed_out");
 
-        /// Half of the requests that passed were answered within this time.
+        /// Median latency of the requests that passed.
         "latency_ms_p50" ["ms"] = run.system.percentiles().p50;
 
-        /// 95 % of the requests that passed were answered within this time.
+        /// p95 latency of the requests that passed: 1 in 20 was slower than this.
         "latency_ms_p95" ["ms"] = run.system.percentiles().p95;
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -215,15 +217,15 @@ impl System for RateLimit {
         start(Settings::read(values), seed)
     }
 
-    /// E.g. "Token bucket" and "capacity 5, 5/s, one for each user".
+    /// E.g. "Token bucket" and "capacity 5, 5/s, per user".
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
         let whose = match settings.key {
-            Key::User => "for each user",
-            Key::Address => "for all",
+            Key::User => "per user",
+            Key::Address => "shared by all",
         };
         let (capacity, refill) = (settings.capacity, settings.refill);
-        let quota = format!("capacity {capacity}, {refill}/s, one {whose}");
+        let quota = format!("capacity {capacity}, {refill}/s, {whose}");
         [settings.algorithm.label().into(), quota]
     }
 
@@ -239,7 +241,7 @@ impl System for RateLimit {
             let [node] = words.arguments("burst <node>")?;
             match names.node(node)? {
                 SERVER => Err(CommandError(format!(
-                    "the server makes no requests; use burst {}",
+                    "the server sends no requests; use burst {}",
                     listed(&names.0[1..], "or")
                 ))),
                 client => {
@@ -283,13 +285,13 @@ impl System for RateLimit {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "good_user_served",
-            "The good user never hears 429",
+            "The good user is never rejected",
             &[],
             |run| run.counter("client.good.rejected") == 0,
         );
         monitor.always(
             "no_double_burst",
-            "No client gets more through at once than the capacity",
+            "No burst that passes is larger than the capacity",
             // The server counts in its memory, and by its own clock.
             &[
                 FaultKind::Pause,
@@ -319,16 +321,16 @@ impl System for RateLimit {
         match run.node(id) {
             Node::Server(server) => {
                 for (name, client) in clients(run) {
-                    into.state("gate", &format!("{name}: {}", level(run, client)));
+                    into.state("limiter", &format!("{name}: {}", level(run, client)));
                 }
                 into.state("waiting requests", &server.waiting);
-                into.disk("disk", &"none: a restart forgets all counts");
+                into.disk("disk", &"nothing: a restart resets every limiter");
             }
             Node::Client(client) => {
                 into.state("open requests", &client.calls.open());
-                into.state("heard", &client.last_answer());
+                into.state("last response", &client.last_answer());
                 if let Some(until) = client.held_until.filter(|until| *until > run.clock_of(id)) {
-                    into.state("holds back until", &until);
+                    into.state("waiting until", &until);
                 }
             }
         }

@@ -49,7 +49,7 @@ use settings::{Pace, Phase, Settings};
 pub static INFO: SystemInfo = SystemInfo {
     name: "service",
     title: "Nodes, RPC and load balancing",
-    summary: "A client asks key-value stores over RPC, and a balancer decides which of them.",
+    summary: "A client calls key-value servers over RPC, and a load balancer picks the server.",
     params: Settings::PARAMS,
     commands: COMMANDS,
     charts: &[
@@ -63,9 +63,9 @@ pub static INFO: SystemInfo = SystemInfo {
     code: Some(CodeSpec {
         functions: &[FunctionSpec {
             usage: "pick(request, workers)",
-            help: "Gets a request (number, kind, key) and the workers that take requests (each \
-                   with id, active, average_ms, weight), and returns one of them, or None to turn \
-                   the request away. It is asked if the policy is your own.",
+            help: "Receives a request (number, kind, key) and the available servers (each with \
+                   id, active, average_ms, weight). Returns one of them, or None to reject the \
+                   request. Called when the policy is your program.",
         }],
         builtins: &[],
         needs: |values| (values.choice("policy") == "custom").then_some(PICK),
@@ -279,24 +279,24 @@ impl System for Service {
     }
 
     metrics! { |run|
-        /// Half of all requests took no longer; what is given up counts as its time-out, refusals
-        /// are left out; 0 before any.
+        /// Median latency. A request that timed out counts as its timeout, and rejected requests
+        /// are left out; 0 before the first response.
         "latency_ms_p50" ["ms"] = run.system.percentiles().p50;
 
-        /// 95 % of all requests took no longer.
+        /// p95 latency: 1 request in 20 was slower than this.
         "latency_ms_p95" ["ms"] = run.system.percentiles().p95;
 
-        /// 99 % of all requests took no longer.
+        /// p99 latency: 1 request in 100 was slower than this.
         "latency_ms_p99" ["ms"] = run.system.percentiles().p99;
 
-        /// The mean latency of all requests, counted so.
+        /// Mean latency, over the same requests as the median.
         "latency_ms_mean" ["ms"] = run.system.latencies.mean().unwrap_or_default();
 
-        /// The mean latency that queueing theory expects; 0 where it has no formula.
+        /// The mean latency that queueing theory predicts; 0 if no formula applies.
         "latency_expected_ms" ["ms"] =
             theory::latency(run.config()).map_or(Span::ZERO, |(_, latency)| latency);
 
-        /// The most requests that were in progress at one node at once.
+        /// The peak number of requests in progress at any one server.
         "active_max" = {
             let peak = members(run).iter().map(|one| one.server.peak).max();
             peak.unwrap_or(0).max(run.system.active_max)
@@ -305,52 +305,53 @@ impl System for Service {
         /// Requests that the client sent.
         "requests_sent" = run.counter("requests_sent");
 
-        /// Requests that were answered by a 200.
+        /// Requests answered with 200 OK.
         "requests_ok" = run.counter("requests_ok");
 
-        /// Requests that were answered by a 404.
+        /// Requests answered with 404 Not Found.
         "misses" = run.counter("misses");
 
-        /// Requests that were answered by a 503.
+        /// Requests rejected with 503 Unavailable.
         "refused" = run.counter("refused");
 
-        /// Requests that the client gave up.
+        /// Requests that timed out.
         "timeouts" = run.counter("timeouts");
 
-        /// Answers that came after that.
+        /// Responses that arrived after their timeout.
         "late" = run.counter("late");
 
-        /// Answers a second in the moving window, refusals left out.
+        /// Throughput: responses per second in the moving window, not counting rejections.
         "throughput_per_s" ["1/s"] = run.system.throughput(run.now());
 
-        /// Nodes that the balancer gives requests to.
+        /// Servers that the load balancer has in service.
         "nodes_in" = balancer(run).map_or(1, |balancer| balancer.workers.len());
 
         for (name, one) in (members(run).iter().map(|one| (&one.name, one))) {
-            /// The node's part of the requests in the moving window.
+            /// The server's share of the requests in the moving window.
             "node.<id>.share_percent" ["%"] = one.share * 100.0;
 
-            /// Half of the node's answers took no longer; 0 before any.
+            /// The server's median latency; 0 before its first response.
             "node.<id>.latency_ms_p50" =
                 run.system.of_server(one.id).and_then(|all| all.quantile(0.5)).unwrap_or(0.0);
 
-            /// Requests in progress at the node now, served or waiting.
+            /// Requests at the server now, whether being served or queued.
             "node.<id>.active" = one.active();
         }
 
-        /// How the last request by hand ended: 200, 404, 503, or timed out; empty before any.
+        /// The outcome of the last manual request: 200, 404, 503 or timed out; empty before the
+        /// first.
         "answer" = run.system.by_hand.as_ref().map(Ended::status).unwrap_or_default().as_str();
 
-        /// Which node answered it; empty if none did.
+        /// The server that answered the last manual request; empty if none did.
         "answer_node" = run.system.last_reply().map(|reply| run.name(reply.node)).unwrap_or_default();
 
-        /// The value that it returned, if any.
+        /// The value that the last manual request returned, if any.
         "answer_value" = match run.system.last_reply().map(|reply| &reply.body) {
             Some(Body::Data { value, .. }) => value.clone(),
             _ => Label::default(),
         };
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -358,12 +359,12 @@ impl System for Service {
         Self::start(Settings::read(values), seed)
     }
 
-    /// E.g. "Round-robin" and "3 nodes, 1 worker each, 60 requests/s".
+    /// E.g. "Round robin" and "each in turn".
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
         let nodes = match settings.nodes {
-            1 => "one machine".to_owned(),
-            many => format!("{} machines", grouped(many.into())),
+            1 => "One server".to_owned(),
+            many => format!("{} servers", grouped(many.into())),
         };
         let workers = match settings.workers {
             1 => "1 worker".into(),
@@ -374,12 +375,12 @@ impl System for Service {
         // What tells runs side by side apart stands first.
         let [title, term] = match settings.policy {
             Policy::None => return [nodes, rest],
-            Policy::RoundRobin => ["Everyone in turn", "round-robin"],
-            Policy::Random => ["By chance", "random"],
-            Policy::LeastConnections => ["Shortest line first", "least connections"],
-            Policy::PowerOfTwo => ["The shorter of two lines", "power of two choices"],
-            Policy::Weighted => ["The quick get more", "weighted"],
-            Policy::Adaptive => ["By how quick they were", "adaptive"],
+            Policy::RoundRobin => ["Round robin", "each in turn"],
+            Policy::Random => ["Random", "equal odds"],
+            Policy::LeastConnections => ["Least connections", "the least busy"],
+            Policy::PowerOfTwo => ["Power of two choices", "the less busy of two"],
+            Policy::Weighted => ["Weighted", "faster servers get more"],
+            Policy::Adaptive => ["Adaptive", "by latency and load"],
             Policy::Custom => ["Your program", "pick(request, workers)"],
         };
         [title.into(), term.into()]
@@ -474,16 +475,16 @@ impl System for Service {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "answered_in_time",
-            "Every request is answered before its time-out",
+            "Every request is answered before its timeout",
             &[],
             |run| run.counter("timeouts") == 0,
         );
-        monitor.always("none_refused", "No request is refused", &[], |run| {
+        monitor.always("none_refused", "No request is rejected", &[], |run| {
             run.counter("refused") == 0
         });
         monitor.always(
             "puts_are_found",
-            "Who asks for a key that was stored gets its value",
+            "A read finds every key that has been stored",
             &[],
             |run| run.system.lost_gets == 0,
         );
@@ -510,23 +511,23 @@ impl System for Service {
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         match run.node(id) {
             Node::Client(client) => {
-                into.state("makes", &run.config().traffic());
-                into.state("waits for", &client.calls.open());
+                into.state("sends", &run.config().traffic());
+                into.state("awaiting a response", &client.calls.open());
                 into.state("sent", &client.calls.sent());
                 into.state("answered in time", &client.calls.answered());
-                into.state("given up", &client.calls.timed_out());
+                into.state("timed out", &client.calls.timed_out());
             }
             Node::Balancer(balancer) => {
                 let servers = run.node_count() - run.config().first_server().0;
                 let taking = format!("{} of {servers}", balancer.workers.len());
-                into.state("policy", &policy_name(run.config().policy));
-                into.state("nodes in", &taking);
+                into.state("policy", &run.config().policy.label());
+                into.state("servers in service", &taking);
                 for worker in balancer.workers.iter().take(LISTED_MAX) {
                     let (name, active) = (run.name(worker.node), worker.active);
                     let average = format!("{:.1} ms on average", worker.average_ms);
                     into.state(
-                        "knows",
-                        &format!("node {name}: {active} under way, {average}"),
+                        "tracks",
+                        &format!("server {name}: {active} active, {average}"),
                     );
                 }
             }
@@ -535,22 +536,22 @@ impl System for Service {
                 into.state("load factor", &server.load_factor(id, run.config()));
                 into.state("workers busy", &format!("{} of {workers}", station.busy()));
                 into.state("in progress", &station.active());
-                into.state("in line", &station.waiting());
-                into.state("most at once", &server.peak);
+                into.state("queued", &station.waiting());
+                into.state("peak in progress", &server.peak);
                 into.state("served", &server.served);
-                into.state("refused", &server.refused);
+                into.state("rejected", &server.refused);
                 for (worker, store) in (1..).zip(&server.stores) {
                     let whose = match server.stores.len() {
                         1 => String::new(),
                         _ => format!("worker {worker}: "),
                     };
                     for (key, value) in store.iter().take(LISTED_MAX) {
-                        into.state("holds", &format!("{whose}{key} = {value}"));
+                        into.state("stores", &format!("{whose}{key} = {value}"));
                     }
                 }
             }
         }
-        into.disk("keeps", &"nothing of use: all is in memory");
+        into.disk("disk", &"nothing: all data is in memory");
     }
 
     /// What the guide's programs print: the client's lines, and the bars of the load balancing

@@ -40,7 +40,7 @@ pub enum Algorithm {
     #[choice("Sliding counter")]
     SlidingCounter,
     /// A learner's program decides; what passed is written down in a log, for the picture.
-    #[choice("Your own")]
+    #[choice("Your program")]
     Custom,
 }
 

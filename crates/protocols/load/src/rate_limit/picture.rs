@@ -43,7 +43,7 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
         ("sent", true),
         ("200", true),
         ("429", true),
-        ("last answer", false),
+        ("last response", false),
     ];
     let (cluster, limiter) = mechanism::build(run);
     View {
@@ -53,7 +53,7 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
         cluster,
         mechanism: Mechanism::new(limiter),
         panels: vec![
-            bars("Answers", "requests", answers),
+            bars("Responses", "requests", answers),
             table("Clients", columns, clients(run).map(row_of)),
         ],
         ..View::default()

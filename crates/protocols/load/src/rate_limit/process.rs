@@ -23,41 +23,39 @@ pub const CLIENTS: [(&str, &str); 3] = [
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// How requests are held to the quota.
+    /// The algorithm that enforces the limit.
     #[param("Algorithm", default = Algorithm::TokenBucket)]
     pub algorithm: Algorithm,
-    /// How many requests may pass at once: a full bucket, or the limit of a window, which is as
-    /// long as a bucket takes to fill.
+    /// The size of a bucket, or the limit per window. A window lasts as long as an empty bucket
+    /// takes to refill.
     #[param("Capacity", unit = "requests", default = 5, range = 1..=1_000, log)]
     pub capacity: u32,
-    /// How many requests may pass a second in the long run.
+    /// The sustained rate: how many requests may pass per second in the long run.
     #[param("Refill", unit = "requests/s", default = 5, range = 1..=1_000, log)]
     pub refill: u32,
-    /// Whether each user has a bucket of its own, or all share one, as users behind one address
-    /// do.
-    #[param("Counted by", default = Key::User)]
+    /// Whether each user has a separate limit, or all share one, as users behind one IP address do.
+    #[param("Limit per", default = Key::User)]
     pub key: Key,
-    /// Whether a client that hears 429 makes no request for as long as it is told.
-    #[param("Honour retry_after", default = false)]
+    /// Whether a client that gets a 429 stops sending for as long as Retry-After says.
+    #[param("Honour Retry-After", default = false)]
     pub honour_retry_after: bool,
-    /// From one request of the good user to its next.
-    #[param("Good user: one every", default = "1s", range = "10ms"..="60s")]
+    /// The time between the good user's requests.
+    #[param("Good user's interval", default = "1s", range = "10ms"..="60s")]
     pub good_every: Span,
-    /// From one request of the bad actor to its next.
-    #[param("Bad actor: one every", default = "100ms", range = "1ms"..="60s")]
+    /// The time between the greedy user's requests.
+    #[param("Greedy user's interval", default = "100ms", range = "1ms"..="60s")]
     pub bad_every: Span,
-    /// Whether requests come like clockwork, or at random with that mean gap.
+    /// Whether requests arrive at even intervals, or at random with the same mean interval.
     #[param("Arrivals", default = Pace::Even)]
     pub arrivals: Pace,
-    /// How many requests a third client makes at once, after a window or two; 0 means there is
-    /// none.
+    /// The size of a burst that a third user sends after a window or two; 0 means no third user.
     #[param("Burst", unit = "requests", default = 0, range = 0..=1_000)]
     pub burst: u32,
-    /// Whether the burst comes all at once, in the middle of a window, or half just before the end
-    /// of one and half just after, once or around ten moments in turn.
+    /// Whether the burst arrives in the middle of a window, is split across a window boundary, or
+    /// is repeated at ten different offsets from the boundary.
     #[param("Burst timing", default = BurstTiming::AtOnce)]
     pub burst_timing: BurstTiming,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes to arrive. Each takes between 50% and 150% of this.
     #[param("Message latency", default = "10ms", range = "1ms"..="10s")]
     pub latency: Span,
     #[param(from = Quota { capacity, per_s: refill })]
@@ -71,13 +69,13 @@ pub struct Settings {
 pub enum Key {
     #[choice("User")]
     User,
-    #[choice("Address: all share one")]
+    #[choice("IP address (shared)")]
     Address,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Pace {
-    #[choice("Like clockwork")]
+    #[choice("Evenly")]
     Even,
     #[choice("At random")]
     Poisson,
@@ -87,9 +85,9 @@ pub enum Pace {
 pub enum BurstTiming {
     #[choice("All at once")]
     AtOnce,
-    #[choice("Around the end of a window")]
+    #[choice("Across a window boundary")]
     Boundary,
-    #[choice("Around ten moments in turn")]
+    #[choice("At ten different offsets")]
     Sweep,
 }
 

@@ -85,7 +85,7 @@ fn a_command_makes_a_client_burst() {
     let of_good = numbers(&lab, ["client.good.sent", "client.good.rejected"]);
     assert_eq!(of_good, [22.0, 7.0]);
     let error = lab.insert(Time::ZERO, "burst server").unwrap_err();
-    let expected = "the server makes no requests; use burst good or bad";
+    let expected = "the server sends no requests; use burst good or bad";
     assert_eq!(error.to_string(), expected);
 }
 

@@ -21,42 +21,39 @@ pub const COMMANDS: &[CommandSpec] = &[
     CommandSpec {
         usage: "health <node>",
         label: "Health",
-        help: "The client asks a node how it is; curl http://localhost:5001/health does the \
-               same.",
+        help: "Sends a health check to a server, like curl http://localhost:5001/health.",
     },
     CommandSpec {
         usage: "stats <node>",
         label: "Stats",
-        help: "The client asks a node for its figures; curl http://localhost:5001/stats does \
-               the same.",
+        help: "Asks a server for its statistics, like curl http://localhost:5001/stats.",
     },
     CommandSpec {
         usage: "put <key> <value>",
         label: "Put",
-        help: "The client stores a value under a key; curl -X POST http://localhost:5001/data \
-               -d '{\"key\": \"user_123\", \"value\": \"Alice\"}' stores it on a node.",
+        help: "Stores a value under a key. To choose the server, use curl -X POST \
+               http://localhost:5001/data -d '{\"key\": \"user_123\", \"value\": \"Alice\"}'.",
     },
     CommandSpec {
         usage: "get <key>",
         label: "Get",
-        help: "The client asks for a key's value; curl http://localhost:5001/data/user_123 \
-               asks a node for it.",
+        help: "Reads a key's value. To choose the server, use curl \
+               http://localhost:5001/data/user_123.",
     },
     CommandSpec {
         usage: "requests <number> [node]",
-        label: "Make requests",
-        help: "The client makes so many requests at a time, of this node or of all; 0 ends that.",
+        label: "Send requests",
+        help: "Keeps sending this many requests at a time, to one server or to all; 0 stops.",
     },
     CommandSpec {
         usage: "launch <node> <load-factor> <workers>",
         label: "Start with options",
-        help: "Starts a node anew: how heavy its requests are, 0 to 40, and how many workers it has, \
-               1 to 64.",
+        help: "Restarts a server with a load factor (0 to 40) and a number of workers (1 to 64).",
     },
     CommandSpec {
         usage: "add",
-        label: "Add a node",
-        help: "One more node starts, and the balancer learns of it.",
+        label: "Add a server",
+        help: "Starts another server and registers it with the load balancer.",
     },
 ];
 
@@ -108,7 +105,7 @@ fn server(settings: &Settings, names: Names, name: &str) -> Result<NodeId, Comma
     match names.node(name)? {
         node if node >= settings.first_server() => Ok(node),
         _ => Err(CommandError(format!(
-            "'{name}' is no server; use the number of one"
+            "'{name}' is not a server; use a server's number"
         ))),
     }
 }
@@ -204,7 +201,7 @@ pub fn short(text: &str) -> Result<Label, CommandError> {
 fn add(run: &mut Scene<Service>) -> Result<(), CommandError> {
     if run.node_count() >= run.config().first_server().0 + SERVERS_MAX {
         return Err(CommandError(format!(
-            "there are {SERVERS_MAX} servers already, the most allowed"
+            "the limit of {SERVERS_MAX} servers has been reached"
         )));
     }
     let node = run.world.spawn();

@@ -151,7 +151,7 @@ fn requests(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
                     url(settings.number(settings.first_server())),
                 );
                 CommandError(format!(
-                    "nobody listens at '{target}'; use --target {first}"
+                    "no server is listening at '{target}'; use --target {first}"
                 ))
             })?;
             format!(" {}", run.name(server.node))

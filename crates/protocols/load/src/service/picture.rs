@@ -136,8 +136,8 @@ fn asked(run: &Scene<Service>, members: &[Member]) -> View {
         .map(|(index, (one, asked))| rows.row(index, one, asked))
         .collect();
     let key = either([
-        text("Time runs to the right. A request goes down, and its reply comes up.").quiet(),
-        text("Down: request. Up: reply.").quiet(),
+        text("Time runs to the right. Requests go down, and responses come up.").quiet(),
+        text("Down: request. Up: response.").quiet(),
     ]);
     rows.picture.root = column([grid(lines).gap(1.0).high(1.0), key]).gap(0.5);
     View {
@@ -202,7 +202,7 @@ impl Rows<'_> {
                 self.picture.bands.push(silence.span(way, ends));
             }
             value = match is_open {
-                true => (seconds(lasted), "no reply yet"),
+                true => (seconds(lasted), "no response yet"),
                 false => (seconds(lasted), "timed out"),
             };
             if let Some((took, _)) = late_answer(self.run, question) {
@@ -375,9 +375,9 @@ fn turns(run: &Scene<Service>, members: &[Member]) -> View {
             ]
         });
     let throughput = libm::round(run.system.throughput(now));
-    let words = format!("Together they answer about {throughput} requests a second.");
+    let words = format!("Throughput: about {throughput} requests/s");
     View {
-        legend: text("The next requests come when all are answered."),
+        legend: text("A bar shows when a server is busy."),
         stage: Picture::new(column([grid(rows).gap(1.2).high(1.0), text(words)]).gap(0.5)),
         ..View::default()
     }
@@ -447,7 +447,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
             let peak = members.iter().map(|one| one.server.peak).max();
             let peak = figure(grouped(peak.unwrap_or(0).into()));
             return peak
-                .and("longest queue yet")
+                .and("peak queue length")
                 .strong()
                 .and(format!("\np95 latency {p95}"));
         }
@@ -500,9 +500,9 @@ fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
     let title = if members.len() > ROWS_MAX {
         members.sort_by_key(|one| (Reverse(one.server.station.active()), one.id));
         members.truncate(ROWS_MAX);
-        "The busiest nodes"
+        "The busiest servers"
     } else {
-        "Nodes"
+        "Servers"
     };
     let row_of = |one: Member<'_>| {
         let latencies = run.system.of_server(one.id);
@@ -512,11 +512,11 @@ fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
         };
         let state = match (one.down, one.out) {
             (true, _) => "down".into(),
-            (_, true) => "out".into(),
+            (_, true) => "removed".into(),
             _ => one.active().to_string(),
         };
         [
-            format!("Node {}", one.name),
+            format!("Server {}", one.name),
             state,
             format!("{:.1}", one.share * 100.0),
             one.expected
@@ -527,7 +527,7 @@ fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
         .map(Label::from)
     };
     let columns = [
-        ("node", false),
+        ("server", false),
         ("active", true),
         ("share %", true),
         ("expected %", true),
@@ -548,11 +548,11 @@ fn answers(run: &Scene<Service>) -> Panel {
     };
     let columns = [
         ("request", false),
-        ("node", true),
-        ("answer", false),
+        ("server", true),
+        ("response", false),
         ("ms", true),
-        ("Active", true),
+        ("active", true),
     ];
     let last = run.log().rev().take(ANSWERS_MAX);
-    table("Last answers", columns, last.map(row_of))
+    table("Latest responses", columns, last.map(row_of))
 }

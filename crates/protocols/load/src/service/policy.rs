@@ -13,7 +13,7 @@ pub enum Policy {
     #[choice("Random")]
     Random,
     /// One after the other.
-    #[choice("Round-robin")]
+    #[choice("Round robin")]
     RoundRobin,
     /// One with the fewest requests under way.
     #[choice("Least connections")]
@@ -29,10 +29,10 @@ pub enum Policy {
     #[choice("Adaptive")]
     Adaptive,
     /// The one that a learner's program picks.
-    #[choice("Your own")]
+    #[choice("Your program")]
     Custom,
     /// There is no balancer.
-    #[choice("None: one node")]
+    #[choice("No load balancer")]
     None,
 }
 
@@ -213,7 +213,7 @@ pub fn ask(
         let more = (workers.len() > IDS_MAX).then(|| "...".into());
         let ids: Vec<String> = ids.chain(more).collect();
         let what = format!(
-            "pick must return one of the workers, its id ({}), or None to turn the request away, \
+            "pick must return one of the workers, its id ({}), or None to reject the request, \
              but it returned {}",
             ids.join(", "),
             answer.describe()

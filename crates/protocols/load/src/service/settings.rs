@@ -23,74 +23,76 @@ const GOLDEN_RATIO: f64 = 1.618_033_988_749_895;
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// A phase of the scaling journey: it sets nodes, workers, load factor, requests at once and
-    /// policy, where you do not set them yourself.
+    /// A stage of the scaling experiment. It presets the servers, workers, load factor, concurrency
+    /// and policy, unless you set them yourself.
     #[param("Phase", default = Phase::Off, presets = PHASES)]
     pub phase: Phase,
-    /// How many servers there are at the start; they are called 1, 2 and so on.
-    #[param("Nodes", default = 3, range = 1..=1_000, log)]
+    /// The number of servers at the start. They are named 1, 2 and so on.
+    #[param("Servers", default = 3, range = 1..=1_000, log)]
     pub nodes: u32,
-    /// Who gets the next request; with none there is no balancer, and all requests go to the first
-    /// node.
+    /// How the load balancer picks a server. Without a load balancer, all requests go to the first
+    /// server.
     #[param("Policy", default = Policy::Random)]
     pub policy: Policy,
-    /// Whether requests come at random moments, evenly, in a closed loop (so many at once, and the
-    /// next when all are over), or only when you ask for one.
+    /// When the client sends requests: at random, at even intervals, in a closed loop (a new batch
+    /// once the last has finished), or only when you send one.
     #[param("Arrivals", default = Pace::Poisson)]
     pub arrivals: Pace,
-    /// How many requests the client makes, unless it runs a closed loop.
+    /// How many requests the client sends per second. A closed loop ignores this.
     #[param("Rate", unit = "requests/s", default = 60.0, range = 0.1..=10_000.0, log)]
     pub rate: f64,
-    /// How many requests are in a batch of the closed loop.
+    /// The number of requests in each batch of a closed loop.
     #[param("Requests at once", unit = "requests", default = 5, range = 1..=1_000, log)]
     pub concurrency: u32,
-    /// From the end of a batch of the closed loop to the next.
+    /// How long a closed loop waits between batches.
     #[param("Pause", default = "100ms", range = "1ms"..="10s")]
     pub pause: Span,
-    /// How heavy a request is: the n of a recursive fib(n), so each step takes 1.6 times as long;
-    /// 35 takes 886 ms, 28 takes 31 ms, 0 takes 1 ms.
+    /// How much work a request is, as the n of a recursive fib(n). Each step up takes 1.6 times as
+    /// long: 0 takes 1 ms, 28 takes 31 ms and 35 takes 886 ms.
     #[param("Load factor", default = 28, range = 0..=40)]
     pub load_factor: u32,
-    /// Whether every request is the same work, or exponentially distributed with the same mean.
+    /// Whether all requests need the same work, or an exponentially distributed amount with the
+    /// same mean.
     #[param("Work", default = Work::Constant)]
     pub demand: Work,
-    /// How many workers each node has.
+    /// The number of workers on each server.
     #[param("Workers", default = 1, range = 1..=64, log)]
     pub workers: u32,
-    /// How many processors each node has for its workers.
+    /// The number of processor cores that the workers of a server share.
     #[param("Cores", default = 8, range = 1..=64, log)]
     pub cores: u32,
-    /// Whether a worker shares its processor among its requests, as a Python process does, or
-    /// serves one after the other from a line.
+    /// Whether a worker shares its time among all its requests, as a Python process does, or serves
+    /// them one at a time from a queue.
     #[param("Discipline", default = Discipline::Sharing)]
     pub discipline: Discipline,
-    /// How many requests a node takes, served or waiting; it refuses more with a 503.
-    #[param("Limit per node", unit = "requests", default = 2_048, range = 1..=10_000, log)]
+    /// The most requests that a server holds, being served or queued. It rejects any more with a
+    /// 503.
+    #[param("Limit per server", unit = "requests", default = 2_048, range = 1..=10_000, log)]
     pub queue_limit: u32,
-    /// The number of a node with a load factor of its own; 0 means none.
-    #[param("Slow node", default = 0, range = 0..=1_000)]
+    /// The server that has its own load factor; 0 means none.
+    #[param("Slow server", default = 0, range = 0..=1_000)]
     pub slow_node: u32,
-    /// The load factor of the slow node.
-    #[param("Its load factor", default = 32, range = 0..=40)]
+    /// The load factor of the slow server.
+    #[param("Slow load factor", default = 32, range = 0..=40)]
     pub slow_load_factor: u32,
-    /// Whether the client stores values, or stores one and then asks for it again and again.
+    /// Whether the client keeps writing values, or writes one and then keeps reading it.
     #[param("Requests", default = Requests::Puts)]
     pub requests: Requests,
-    /// Whether the workers of a node share its store, or each has a store of its own, which loses
-    /// values.
+    /// Whether a server's workers share one store, or each has its own and cannot see the others'
+    /// keys.
     #[param("Memory", default = Memory::Shared)]
     pub memory: Memory,
-    /// How long the client waits for an answer before it gives up.
-    #[param("Time-out", default = "5s", range = "10ms"..="60s")]
+    /// How long the client waits for a response before it gives up.
+    #[param("Timeout", default = "5s", range = "10ms"..="60s")]
     pub timeout: Span,
-    /// How often the balancer asks every node how it is; two questions without an answer take a
-    /// node out. 0s means never.
+    /// How often the load balancer checks each server. Two missed checks take a server out of
+    /// service; 0s turns checks off.
     #[param("Health check", default = "1s", range = "0s"..="60s")]
     pub health_check: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes to arrive. Each takes between 50% and 150% of this.
     #[param("Message latency", default = "2ms", range = "100us"..="1s")]
     pub latency: Span,
-    /// How far back shares and the chart's percentiles look.
+    /// The period over which traffic shares and the chart's percentiles are measured.
     #[param("Window", default = "10s", range = "1s"..="60s")]
     pub window: Span,
     /// What serving a request takes, alone and at full speed; the mean, if they differ.
@@ -150,7 +152,7 @@ pub enum Phase {
     Two,
     #[choice("3: twenty at once", "3")]
     Three,
-    #[choice("4: three nodes", "4")]
+    #[choice("4: three servers", "4")]
     Four,
 }
 
@@ -162,13 +164,13 @@ pub enum Pace {
     Even,
     #[choice("Closed loop")]
     Closed,
-    #[choice("Only by hand")]
+    #[choice("Manual only")]
     None,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Work {
-    #[choice("All the same")]
+    #[choice("Constant")]
     Constant,
     #[choice("Exponential")]
     Exponential,
@@ -203,10 +205,10 @@ impl Settings {
         }
     }
 
-    /// That in words: "5 at a time", "60 requests/s", or "asks by hand".
+    /// That in words: "5 at a time", "60 requests/s", or "manual requests".
     pub fn traffic(&self) -> String {
         match self.arrivals {
-            Pace::None => "asks by hand".into(),
+            Pace::None => "manual requests".into(),
             Pace::Closed => format!("{} at a time", self.concurrency),
             _ if self.rate >= 10.0 => {
                 format!("{} requests/s", grouped(libm::round(self.rate) as u64))

@@ -54,7 +54,7 @@ fn commands_that_ask_for_what_there_is_not_are_refused() {
         ("curl http://localhost:5009/health", "localhost:5001/health"),
         ("curl http://localhost:5001/nope", "/stats"),
         ("curl -X POST http://localhost:5001/data", "Alice"),
-        ("health balancer", "no server"),
+        ("health balancer", "not a server"),
         ("put onlykey", "put <key> <value>"),
         ("get a/b", "without quotes"),
         ("add 3", "add"),
@@ -265,5 +265,5 @@ fn a_thousand_nodes_bear_ten_thousand_requests_a_second() {
     assert_eq!(numbers(&lab, ["refused", "timeouts"]), [0.0; 2]);
     let (count, bytes) = lab.checkpoint_size();
     assert!(bytes / count.max(1) < 3_000_000, "{bytes}");
-    expect_said(&lab, &["longest queue"]);
+    expect_said(&lab, &["peak queue length"]);
 }

@@ -97,7 +97,7 @@ impl Routing {
                 "connections",
             ],
             Policy::Adaptive => ["Adaptive", "the lowest cost in latency and load", "cost"],
-            Policy::Custom => ["Your program", "any server it likes", "connections"],
+            Policy::Custom => ["Your program", "a server for each request", "connections"],
         }
     }
 

@@ -49,7 +49,7 @@ impl Exchange {
             many if questions.iter().all(|one| one.rpc == first.rpc) => {
                 format!("{many} × {}", request(&first.rpc))
             }
-            many => format!("{many} calls at once"),
+            many => format!("{many} requests"),
         };
         let has_failed = |one: &Question| matches!(one.over, Some((_, None | Some(Body::Refused))));
         Self {
@@ -62,7 +62,7 @@ impl Exchange {
     pub fn describe(&self) -> Option<String> {
         let (request, outcome) = (&self.request, self.outcome.join(" "));
         let outcome = outcome.replace(" →", ", then a");
-        (!request.is_empty()).then(|| format!("The latest call, {request}: {}.", outcome.trim()))
+        (!request.is_empty()).then(|| format!("The latest request, {request}: {}.", outcome.trim()))
     }
 
     /// Writes the call and its outcome on one or two lines, at a multiple of the ordinary size.

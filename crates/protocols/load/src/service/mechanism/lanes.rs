@@ -213,7 +213,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let workers = match columns.inside.1 {
         _ if flow.by_hand => "",
         width if width < 19.0 * unit => "Workers and requests",
-        _ => "Workers: a request fills up as it is served",
+        _ => "Each disc is a request being served",
     };
     for (words, (x, width)) in [
         (queue, columns.tray),

@@ -101,7 +101,7 @@ impl Workers {
     pub fn paint(&self, within: Rect, tone: Tone, memory: bool, pen: &mut Pen) {
         let unit = pen.unit;
         if self.is_down {
-            let (style, words) = (pen.small(Tone::Bad).centered(), ["memory lost", ""]);
+            let (style, words) = (pen.small(Tone::Bad).centered(), ["not running", ""]);
             return pen.text_within(&words, within.center(), style, within.width);
         }
         let count = self.each.len();

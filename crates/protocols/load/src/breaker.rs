@@ -30,18 +30,17 @@ use server::Server;
 pub static INFO: SystemInfo = SystemInfo {
     name: "breaker",
     title: "Circuit breaker",
-    summary: "After a few failures in a row calls fail at once, and the server gets time to \
-              recover.",
+    summary: "After a few failures in a row, requests fail fast and the server can recover.",
     params: Settings::PARAMS,
     commands: &[
         CommandSpec {
             usage: "fail",
-            label: "Let the server fail",
+            label: "Fail the server",
             help: "The server fails from now on. Also: curl -X POST http://localhost:9001/fail.",
         },
         CommandSpec {
             usage: "recover",
-            label: "Let it recover",
+            label: "Recover",
             help: "The server works again. Also: curl -X POST http://localhost:9001/recover.",
         },
     ],
@@ -182,58 +181,58 @@ impl System for Breaker {
         /// The first client's breaker: closed, open, half-open, or none.
         "state" = breaker(run, SHOWN).map_or("none", |breaker| breaker.state().name());
 
-        /// Failures in a row that the first client's breaker counts.
+        /// Failures in a row, as counted by the first client's breaker.
         "failures" = breaker(run, SHOWN).map_or(0, CircuitBreaker::failures);
 
-        /// Clients whose circuit is open.
+        /// Clients whose breaker is open.
         "clients_open" = clients_in(run, State::Open);
 
-        /// How often a circuit opened.
+        /// Times that a breaker opened.
         "opened" = run.counter("opened");
 
-        /// How often a circuit closed again.
+        /// Times that a breaker closed again.
         "closed" = run.counter("closed");
 
-        /// Calls that clients began.
+        /// Requests that clients made, not counting retries.
         "calls" = run.counter("calls");
 
-        /// Calls that succeeded.
+        /// Requests that succeeded.
         "ok" = run.counter("ok");
 
-        /// Calls that failed, at once or after a while.
+        /// Requests that failed, including those that failed fast.
         "failed" = run.counter("failed");
 
-        /// Share of the calls that are over which succeeded.
+        /// The share of finished requests that succeeded.
         "ok_percent" ["%"] = ok_percent(run);
 
-        /// Calls and retries that failed fast, so that the server was not asked.
+        /// Requests and retries that failed fast, without reaching the server.
         "spared" = run.counter("spared");
 
-        /// Calls and retries that were sent to the server.
+        /// Requests and retries that were sent to the server.
         "attempts" = run.counter("attempts");
 
-        /// Times that a call was tried again.
+        /// Times that a request was retried.
         "retries" = run.counter("retries");
 
-        /// Times that a client heard nothing in time.
+        /// Attempts that timed out.
         "timeouts" = run.counter("timeouts");
 
-        /// Replies that came when nobody waited for them any more.
+        /// Responses that arrived after their request had timed out.
         "late" = run.counter("late");
 
-        /// Calls that wait at the server.
+        /// Requests in the server's queue.
         "queue" = server(run).station.waiting();
 
-        /// The most calls that waited there at once.
+        /// The greatest length of the server's queue.
         "queue_max" = run.system.queue_max;
 
-        /// How long callers waited for calls that failed, all together.
+        /// The total time that clients spent waiting for requests that failed.
         "waited_ms" ["ms"] = Span(run.counter("waited_ns"));
 
-        /// How long after the server's last recovery calls still failed, so far.
+        /// How long requests kept failing after the server's last recovery, so far.
         "failed_after_recovery_ms" ["ms"] = run.system.failed_after_recovery().unwrap_or_default();
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -309,14 +308,14 @@ impl System for Breaker {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "nothing_in_vain",
-            "The server works on no call whose caller has given up",
+            "The server never works on a request that has timed out",
             &[],
             |run| run.counter("late") == 0,
         );
-        monitor.sometimes("circuit_opens", "A circuit opens", |run| {
+        monitor.sometimes("circuit_opens", "A breaker opens", |run| {
             run.counter("opened") > 0
         });
-        monitor.sometimes("circuit_closes_again", "A circuit closes again", |run| {
+        monitor.sometimes("circuit_closes_again", "A breaker closes again", |run| {
             run.counter("closed") > 0
         });
     }
@@ -336,7 +335,7 @@ impl System for Breaker {
                 into.state("mode", &server.mode());
                 into.state("in service", &(station.active() - station.waiting() as u32));
                 into.state("queue", &station.waiting());
-                into.state("of them in vain", &server.waiting_in_vain(run));
+                into.state("queued but timed out", &server.waiting_in_vain(run));
             }
             Node::Client(client) => {
                 if let Some(breaker) = client.breaker {
@@ -344,13 +343,13 @@ impl System for Breaker {
                     into.state("failures in a row", &breaker.failures());
                     into.state("since", &breaker.since());
                     if let Some(left) = breaker.remaining(run.clock_of(id)) {
-                        into.state("no call passes for", &left);
+                        into.state("next probe in", &left);
                     }
                 }
-                into.state("calls begun", &client.begun);
-                into.state("waits for replies", &client.calls.open());
+                into.state("requests made", &client.begun);
+                into.state("requests in flight", &client.calls.open());
                 if let Some((_, since, _)) = client.calls.iter().next() {
-                    into.state("the oldest since", &since);
+                    into.state("oldest sent at", &since);
                 }
             }
         }

@@ -31,7 +31,7 @@ use process::{HttpStatus, Line, Message, Node, REGISTRY, Settings, name};
 pub static INFO: SystemInfo = SystemInfo {
     name: "registry",
     title: "Service discovery",
-    summary: "Nodes register and send heartbeats; the registry strikes out who falls silent.",
+    summary: "Nodes register and send heartbeats, and the registry removes any that fall silent.",
     params: Settings::PARAMS,
     charts: &[
         "registered",
@@ -199,43 +199,44 @@ impl System for Registry {
         /// Nodes that the registry lists.
         "registered" = run.system.count(|one| one.listed);
 
-        /// Nodes that run; one that is paused does not.
+        /// Nodes that are running, not crashed or paused.
         "running" = run.system.count(|one| one.runs);
 
-        /// Nodes that are listed and do not run.
+        /// Nodes that are listed but not running.
         "dead_entries" = run.system.count(State::is_dead);
 
-        /// Nodes that run and are not listed.
+        /// Nodes that are running but not listed.
         "missing" = run.system.count(State::is_missing);
 
-        /// Entries that the registry took out because no heartbeat came.
+        /// Entries that expired because no heartbeat arrived within the TTL.
         "expired" = run.counter("expired");
 
-        /// Those of them whose node ran: false positives.
+        /// False positives: entries that expired while their node was running.
         "expired_running" = run.system.expired_running;
 
-        /// How many false positives theory expects from the share of messages that were lost.
+        /// The number of false positives that theory predicts at this rate of message loss.
         "expired_running_expected" = run.system.expected.total(run.now());
 
-        /// Registrations that arrived.
+        /// Registrations that reached the registry.
         "registrations" = run.counter("registrations");
 
-        /// How long the last entry that expired stayed after its node had stopped; 0 before any.
+        /// Detection time: from a node's failure until its entry expired, for the latest one; 0
+        /// before any.
         "detected_ms" ["ms"] = run.system.detected;
 
-        /// Calls that the client began with a look-up.
+        /// Requests that the client began, each with a lookup.
         "calls" = run.counter("calls");
 
-        /// Calls that a node answered.
+        /// Requests that a node answered.
         "calls_ok" = run.counter("calls_ok");
 
-        /// Calls that failed: no answer, or nobody listed.
+        /// Requests that timed out, or found no node listed.
         "calls_failed" = run.counter("calls_failed");
 
-        /// Calls to nodes that did not run when they were called.
+        /// Requests sent to a node that was not running.
         "calls_to_dead" = run.system.calls_to_dead;
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -267,7 +268,7 @@ impl System for Registry {
         let (ttl, every) = (settings.ttl, settings.heartbeat_every);
         [
             // Two registries side by side differ in this.
-            format!("{} to unknown nodes", settings.unknown_heartbeat.name()),
+            format!("Unknown nodes get {}", settings.unknown_heartbeat.name()),
             format!("TTL {ttl}, a heartbeat every {every}"),
         ]
     }
@@ -327,13 +328,13 @@ impl System for Registry {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "no_false_expiry",
-            "No node expires while it runs",
+            "No running node's entry expires",
             &[],
             |run| run.system.expired_running == 0,
         );
         monitor.always(
             "nobody_forgotten",
-            "A node that runs is listed again within three heartbeats",
+            "A running node is listed again within three heartbeats",
             // Not even crashes: there is one registry.
             &[],
             |run| {
@@ -345,7 +346,7 @@ impl System for Registry {
         );
         monitor.eventually_within(
             "everyone_listed",
-            "All nodes that run are listed",
+            "All running nodes are listed",
             &[],
             |run| (run.config().heartbeat_every + run.config().latency) * 5 + run.config().timeout,
             |run| {
@@ -379,18 +380,18 @@ impl System for Registry {
             }
             Node::Service(service) => {
                 let words = match (service.retry, service.listed) {
-                    (Some(_), _) => "waits for the registry",
-                    (None, true) => "it is listed",
-                    (None, false) => "it is not listed",
+                    (Some(_), _) => "waiting for the registry",
+                    (None, true) => "registered",
+                    (None, false) => "not registered",
                 };
-                into.state("believes that", &words);
+                into.state("own view", &words);
             }
             Node::Client(client) => {
-                into.state("calls under way", &client.open.len());
-                into.state("last call", &client.last_call);
+                into.state("requests in flight", &client.open.len());
+                into.state("last request", &client.last_call);
             }
         }
-        into.disk("disk", &"none: all is in memory");
+        into.disk("disk", &"none: all state is in memory");
     }
 
     /// What the workshop's registry has printed, and then the visualiser's rows.

@@ -21,7 +21,7 @@ use process::{Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};
 pub static INFO: SystemInfo = SystemInfo {
     name: "rpc",
     title: "Remote calls on a lossy network",
-    summary: "Clients order, answers get lost, and a server may do an order twice, or never.",
+    summary: "Requests and replies get lost, so a request may be executed twice, or never.",
     params: Settings::PARAMS,
     charts: &["duplicates_applied", "lost", "wrong", "cache_size"],
     duration: faultline_sim::Span::from_secs(120),
@@ -29,60 +29,41 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Rpc>()
 };
 
+/// Parameters for requests that are slow enough to follow by eye, and any others given.
+macro_rules! slow {
+    ($($param:expr),*) => {
+        &[("timeout", "2s"), ("latency", "400ms"), ("every", "1s"), $($param),*]
+    };
+}
+
+const ONE_CLIENT: (&str, &str) = ("clients", "1");
+const LOSSY: (&str, &str) = ("loss_percent", "25");
+
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            params: &[
-                ("timeout", "2s"),
-                ("latency", "400ms"),
-                ("every", "1s"),
-                ("clients", "1"),
-                ("loss_percent", "25"),
-            ],
+            params: slow![ONE_CLIENT, LOSSY],
             ..Scenario::titled("Retries with deduplication")
         },
         Scenario {
-            params: &[
-                ("timeout", "2s"),
-                ("latency", "400ms"),
-                ("every", "1s"),
-                ("clients", "1"),
-                ("loss_percent", "25"),
-                ("semantics", "at-least-once"),
-            ],
+            params: slow![ONE_CLIENT, LOSSY, ("semantics", "at-least-once")],
             ..Scenario::titled("Retries without deduplication")
         },
         Scenario {
-            params: &[
-                ("timeout", "2s"),
-                ("latency", "400ms"),
-                ("every", "1s"),
-                ("clients", "1"),
-                ("loss_percent", "25"),
-                ("semantics", "at-most-once"),
-            ],
+            params: slow![ONE_CLIENT, LOSSY, ("semantics", "at-most-once")],
             ..Scenario::titled("No retries")
         },
         Scenario {
-            params: &[
-                ("timeout", "2s"),
-                ("latency", "400ms"),
-                ("every", "1s"),
-                ("clients", "1"),
-                ("loss_percent", "25"),
+            params: slow![
+                ONE_CLIENT,
+                LOSSY,
                 ("keep", "for-a-time"),
-                ("keep_for", "1s"),
+                ("keep_for", "1s")
             ],
             ..Scenario::titled("The table forgets too early")
         },
         Scenario {
-            params: &[
-                ("timeout", "2s"),
-                ("latency", "400ms"),
-                ("every", "1s"),
-                ("loss_percent", "0"),
-                ("dedup", "sequence-only"),
-            ],
+            params: slow![("loss_percent", "0"), ("dedup", "sequence-only")],
             ..Scenario::titled("Two clients with the same numbers")
         },
     ],
@@ -134,34 +115,34 @@ impl System for Rpc {
     type Command = Infallible;
 
     metrics! { |run|
-        /// Orders that clients have made.
+        /// Requests that clients have made, not counting retries.
         "orders" = run.system.orders.len();
 
-        /// Orders that were answered.
+        /// Requests whose client received a reply.
         "answered" = run.system.count(|fate| fate.answered.is_some());
 
-        /// Times that the server did an order that it had done before.
+        /// Times that the server executed a request that it had already executed.
         "duplicates_applied" = run.system.orders.values().map(|fate| fate.times.saturating_sub(1)).sum::<u32>();
 
-        /// Orders whose client waits no more, and that were never done.
+        /// Requests that were never executed, and that their client no longer waits for.
         "lost" = run.system.count(|fate| fate.is_over && fate.times == 0);
 
-        /// Orders that were done, though their client has given up and does not know.
+        /// Requests that were executed, but whose client gave up without a reply.
         "unknown" = run.system.count(|fate| fate.is_over && fate.times > 0 && fate.answered.is_none());
 
-        /// Answers that were about another client's order.
+        /// Replies that belonged to another client's request.
         "wrong" = run.system.count(|fate| fate.answered == Some(false));
 
-        /// Answers that the server keeps, in case an order comes again.
+        /// Cached replies in the server's deduplication table.
         "cache_size" = run.disk(SERVER).store.kept();
 
-        /// Questions that were lost: the server has done nothing.
+        /// Request messages that the network lost.
         "questions_lost" = run.system.lost[0];
 
-        /// Answers that were lost: the server has done it, and the client does not know.
+        /// Reply messages that the network lost.
         "answers_lost" = run.system.lost[1];
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -185,10 +166,10 @@ impl System for Rpc {
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
         let [title, term] = match (settings.semantics, settings.dedup) {
-            (Semantics::AtLeastOnce, _) => ["Ask again", "at least once"],
-            (Semantics::AtMostOnce, _) => ["Never ask again", "at most once"],
-            (_, Dedup::ClientAndSequence) => ["Ask again, and remember", "exactly once"],
-            (_, Dedup::SequenceOnly) => ["Remember numbers alone", "not even once"],
+            (Semantics::AtLeastOnce, _) => ["Retries", "at-least-once"],
+            (Semantics::AtMostOnce, _) => ["No retries", "at-most-once"],
+            (_, Dedup::ClientAndSequence) => ["Retries with deduplication", "exactly-once"],
+            (_, Dedup::SequenceOnly) => ["Deduplication by number only", "no guarantee"],
         };
         [title.into(), term.into()]
     }
@@ -240,13 +221,13 @@ impl System for Rpc {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "never_twice",
-            "No order is done twice",
+            "No request is executed twice",
             FaultKind::BUT_EMPTY,
             |run| run.system.count(|fate| fate.times > 1) == 0,
         );
         monitor.always(
             "answers_are_true",
-            "Who is told that an order is done has had it done",
+            "Every confirmed request has been executed",
             FaultKind::BUT_EMPTY,
             |run| run.system.count(|fate| fate.answered == Some(false)) == 0,
         );
@@ -263,14 +244,14 @@ impl System for Rpc {
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         let disk = run.disk(id);
         if id != SERVER {
-            into.disk("last order", &disk.last);
-            return into.state("waits for its answer", &disk.waits);
+            into.disk("last sequence number", &disk.last);
+            return into.state("waiting for a reply", &disk.waits);
         }
-        into.state("orders done", &disk.store.list.len());
+        into.state("executions", &disk.store.list.len());
         for (client, kept) in disk.store.kept.iter() {
             let whose = match *client {
-                SERVER => "answers kept".into(),
-                client => format!("answers kept for {}", run.name(client)),
+                SERVER => "cached replies".into(),
+                client => format!("cached replies for {}", run.name(client)),
             };
             into.disk(&whose, &kept.len());
         }

@@ -36,25 +36,24 @@ use process::{APP, Asks, CLIENTS, Command, Key, Message, Node, Protection, Setti
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "stampede",
-    title: "Thundering herd",
-    summary: "A popular key expires, and everybody who asks for it goes to the database.",
+    title: "Cache stampede",
+    summary: "A hot key expires, and every request for it queries the database.",
     params: Settings::PARAMS,
     commands: &[
         CommandSpec {
             usage: "ask",
-            label: "All ask at once",
-            help: "Every client asks for user_42 now.",
+            label: "Send a burst",
+            help: "Every client requests user_42 now.",
         },
         CommandSpec {
             usage: "expire",
-            label: "Let all expire",
+            label: "Expire the cache",
             help: "Every cached value expires now.",
         },
         CommandSpec {
             usage: "flush",
             label: "Empty the cache",
-            help: "Every cached value is forgotten, so that there is no old one to give away \
-                   either.",
+            help: "Deletes every cached value, so that not even a stale one can be served.",
         },
     ],
     charts: &["db_queries", "db_queue", "latency_ms_p99", "stale_served"],
@@ -64,25 +63,23 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Stampede>()
 };
 
+/// Steady requests for one key. Leaving out the first pair removes the protection.
+const HOT_KEY: &[(&str, &str)] = &[
+    ("protection", "single-flight"),
+    ("asks", "again"),
+    ("clients", "30"),
+    ("ttl", "5s"),
+    ("latency", "100ms"),
+];
+
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            params: &[
-                ("asks", "again"),
-                ("clients", "30"),
-                ("ttl", "5s"),
-                ("latency", "100ms"),
-            ],
+            params: HOT_KEY.split_at(1).1,
             ..Scenario::titled("A hot key keeps expiring")
         },
         Scenario {
-            params: &[
-                ("asks", "again"),
-                ("clients", "30"),
-                ("ttl", "5s"),
-                ("latency", "100ms"),
-                ("protection", "single-flight"),
-            ],
+            params: HOT_KEY,
             ..Scenario::titled("Single flight")
         },
         Scenario {
@@ -161,59 +158,58 @@ impl System for Stampede {
     }
 
     metrics! { |run|
-        /// Queries that the application made.
+        /// Queries that the application sent to the database.
         "db_queries" = run.counter("db_queries");
 
-        /// How long the slowest request took, or has taken so far: the whole herd's time where all
-        /// ask at once.
+        /// The latency of the slowest request, including any that is still waiting.
         "total_ms" ["ms"] = nodes(run).0.longest_wait(run.now());
 
-        /// Queries for a key that was being queried already.
+        /// Queries for a key that was already being queried.
         "duplicate_queries" = run.counter("duplicates");
 
         /// Queries made before the value expired.
         "early_queries" = run.counter("early");
 
-        /// Requests of all clients.
+        /// Requests sent by all clients.
         "requests" = run.counter("requests");
 
-        /// Requests that were answered.
+        /// Requests that got a response.
         "answered" = run.counter("answered");
 
-        /// Requests that found a fresh value in the cache.
+        /// Cache hits: requests that found a fresh value.
         "hits" = run.counter("hits");
 
-        /// Requests that waited for another one's query.
+        /// Requests that waited for another request's query.
         "waited" = run.counter("waited");
 
-        /// Requests that got an old value.
+        /// Requests that got a stale value.
         "stale_served" = run.counter("stale");
 
         /// Keys whose cached value is fresh.
         "keys_fresh" = nodes(run).1.fresh(run.clock_of(APP));
 
-        /// Queries that the database works on.
+        /// Queries that the database is running.
         "db_active" = at_database(run).0;
 
-        /// Queries in line at the database.
+        /// Queries in the database's queue.
         "db_queue" = at_database(run).1;
 
-        /// The most queries that were in line at once.
+        /// The greatest length of the database's queue.
         "db_queue_max" = run.system.waiting.max() as u64;
 
-        /// The most queries that were at the database at once, in line or worked on.
+        /// The most queries at the database at once, queued or running.
         "db_active_max" = run.system.active_max;
 
-        /// Half of all answers took no longer.
+        /// Median latency: half of the responses were slower.
         "latency_ms_p50" ["ms"] = latency_ms(run, 0.50);
 
-        /// 95 % of all answers took no longer.
+        /// p95 latency: 1 response in 20 was slower.
         "latency_ms_p95" ["ms"] = latency_ms(run, 0.95);
 
-        /// 99 % of all answers took no longer.
+        /// p99 latency: 1 response in 100 was slower.
         "latency_ms_p99" ["ms"] = latency_ms(run, 0.99);
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -233,7 +229,7 @@ impl System for Stampede {
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
         let title = match settings.protection {
-            Protection::None => "Everyone asks",
+            Protection::None => "No protection",
             other => Protection::OPTIONS[other as usize].1,
         };
         let clients = match settings.clients {
@@ -287,18 +283,16 @@ impl System for Stampede {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "nothing_stale",
-            "Nobody gets a value that has expired",
+            "No client receives a stale value",
             FaultKind::BUT_EMPTY,
             |run| run.counter("stale") == 0,
         );
-        monitor.sometimes(
-            "herd",
-            "A key is queried while it is being queried already",
-            |run| run.counter("duplicates") > 0,
-        );
+        monitor.sometimes("herd", "Two queries for the same key run at once", |run| {
+            run.counter("duplicates") > 0
+        });
         monitor.eventually_within(
             "all_answered",
-            "All who have asked have their answer",
+            "Every request gets a response",
             &[],
             |run| {
                 // The oldest request may queue behind a query for every client and every key.
@@ -334,7 +328,7 @@ impl System for Stampede {
         match run.node(id) {
             Node::Clients(clients) => {
                 into.state("clients", &settings.clients);
-                into.state("wait for answers", &clients.calls.open());
+                into.state("requests waiting", &clients.calls.open());
                 into.state("longest wait", &clients.longest_wait(now));
             }
             Node::App(app) => {
@@ -348,21 +342,29 @@ impl System for Stampede {
                 }
                 let waiters = app.queries().map(|query| query.waiters.len());
                 let queries = app.queries().filter(|query| !query.lost);
-                into.state("queries under way", &queries.count());
-                into.state("requests that wait for them", &waiters.sum::<usize>());
+                into.state("queries in flight", &queries.count());
+                into.state("requests waiting for them", &waiters.sum::<usize>());
             }
             Node::Database(_) => {
                 let (running, waiting) = at_database(run);
                 let busy = format!("{running} of {}", settings.connections);
                 into.state("connections busy", &busy);
-                into.state("in line", &waiting);
+                into.state("queued", &waiting);
             }
         }
     }
 
     /// The application's log, and the workshop's totals.
     fn text(run: &Scene<Self>) -> String {
-        let [title, subtitle] = run.system.titles(run);
+        let [_, subtitle] = run.system.titles(run);
+        // Scripts may read this text, so it does not follow the labels on the stage.
+        let title = match run.config().protection {
+            Protection::None => "Everyone asks",
+            Protection::SingleFlight => "Single flight",
+            Protection::StaleLock => "Lock, old value meanwhile",
+            Protection::Jitter => "Jittered expiry",
+            Protection::Early => "Early expiry, by chance",
+        };
         let mut out = format!("{title}: {subtitle}\n\n");
         for (at, _, line) in run.log() {
             let _ = writeln!(out, "{:8.3} s   {line}", at.as_secs_f64());

@@ -23,7 +23,7 @@ use process::{Election, Message, Node, PollsAsk, Settings, Trouble, id};
 pub static INFO: SystemInfo = SystemInfo {
     name: "bully",
     title: "Leader election (bully)",
-    summary: "The highest node that runs leads; when it falls silent, the others elect anew.",
+    summary: "The live node with the highest ID leads. If it stops replying, the others hold an election.",
     params: Settings::PARAMS,
     charts: &["leader", "leaders", "elections", "messages_sent"],
     guide: console::GUIDE,
@@ -127,20 +127,19 @@ impl System for Bully {
     }
 
     metrics! { |run|
-        /// The running node that takes itself for the leader, the highest if there are more; 0 if
-        /// none does.
+        /// The highest running node that considers itself the leader; 0 if there is none.
         "leader" = leaders(run).last().map_or(0, id);
 
-        /// Running nodes that take themselves for the leader.
+        /// Running nodes that consider themselves the leader.
         "leaders" = leaders(run).count();
 
         /// The most leaders there were at once.
         "leaders_max" = run.system.leaders.max() as u64;
 
-        /// Running nodes that take that node for the leader, itself included.
+        /// Running nodes that follow the highest leader, including that leader.
         "followers" = leaders(run).last().map_or(0, |leader| followers(run, leader));
 
-        /// Nodes that run.
+        /// Nodes that are running.
         "nodes_up" = run.running().count();
 
         /// Elections that nodes started.
@@ -152,7 +151,7 @@ impl System for Bully {
         /// Time with more than one leader.
         "two_leaders_ms" ["ms"] = run.system.several.total(run.now());
 
-        /// Messages that all nodes sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -165,16 +164,16 @@ impl System for Bully {
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         // Two clusters side by side differ in this.
         let title = match world.config().polls_ask {
-            PollsAsk::Leadership => "They ask who leads",
-            PollsAsk::Life => "They ask who lives",
+            PollsAsk::Leadership => "Pings check leadership",
+            PollsAsk::Life => "Pings check only for life",
         };
         let trouble = match world.config().trouble {
             Trouble::None => "",
-            Trouble::SlowLink => ", the highest is slow to reach",
-            Trouble::LostAnswers => ", node 1 hears no answers",
+            Trouble::SlowLink => ", slow links to the highest",
+            Trouble::LostAnswers => ", replies to node 1 are lost",
         };
         let nodes = world.node_count();
-        [title.into(), format!("{nodes} machines{trouble}")]
+        [title.into(), format!("{nodes} nodes{trouble}")]
     }
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Label) {
@@ -193,7 +192,7 @@ impl System for Bully {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "one_leader",
-            "Two nodes never lead at once for longer than the time-out",
+            "Two nodes never lead at once for longer than the timeout",
             &[FaultKind::Crash],
             |run| run.system.several.longest(run.now()) <= run.config().timeout,
         );
@@ -232,17 +231,17 @@ impl System for Bully {
         let leader = match state.leader {
             Some(leader) if leader == node => "itself".into(),
             Some(leader) => run.name(leader),
-            None => "not known".into(),
+            None => "unknown".into(),
         };
         into.state("leader", &leader);
         let election = match state.election {
             Election::None => "none",
-            Election::Asking(_) => "has asked the higher nodes",
-            Election::Waiting(_) => "waits for a higher node to lead",
+            Election::Asking(_) => "waiting for an OK",
+            Election::Waiting(_) => "waiting for a Coordinator message",
         };
         into.state("election", &election);
-        into.state("polls sent", &state.polls);
-        into.state("runs since", &state.started_at);
+        into.state("pings sent", &state.polls);
+        into.state("running since", &state.started_at);
     }
 
     /// The nodes' logs, and the rows of the workshop's visualiser at the end.

@@ -31,13 +31,13 @@ use versions::Version;
 pub static INFO: SystemInfo = SystemInfo {
     name: "gossip",
     title: "Gossip",
-    summary: "Every node tells a random other what it knows, and news reaches them all.",
+    summary: "Each node regularly gossips with a random peer, until an update reaches them all.",
     params: Settings::PARAMS,
     commands: &[
         CommandSpec {
             usage: "update <node>",
             label: "Update",
-            help: "Counts up a node's own version, which is news for all others; \
+            help: "Increments a node's own version, which then spreads to the others; \
                curl -X POST http://localhost:7001/update does the same.",
         },
         CommandSpec {
@@ -187,34 +187,34 @@ impl System for Gossip {
     }
 
     metrics! { |run|
-        /// Time from the last update until every live node knew it, so far; 0 before any update.
+        /// Time from the last update until every live node had it, so far; 0 before any update.
         "spread_ms" ["ms"] = run.system.spread.span(run.now()).unwrap_or_default();
 
-        /// Time that the logistic curve takes until less than half a node is left out.
+        /// The time to reach every node that the logistic model predicts.
         "spread_expected_ms" ["ms"] = run.system.epidemic.spread_s() * 1_000.0;
 
-        /// Live nodes that know the last update; 0 before any update.
+        /// Live nodes that have the last update; 0 before any update.
         "informed" = run.system.census(run).informed;
 
         /// Nodes that have not crashed.
         "nodes_up" = run.system.census(run).live;
 
-        /// Updates by users.
+        /// Updates made by users.
         "updates" = run.counter("updates");
 
-        /// 1 if all live nodes know exactly the same, else 0.
+        /// 1 if all live nodes have the same version vector, otherwise 0.
         "agreed" = run.system.census(run).agreed;
 
-        /// Time from the last restart until all live nodes knew the same, so far; 0 before any.
+        /// Time from the last restart until all live nodes converged, so far; 0 before any.
         "catch_up_ms" ["ms"] = run.system.catch_up.span(run.now()).unwrap_or_default();
 
-        /// Versions that a running node replaced by older ones.
+        /// Times that a running node replaced a version with an older one.
         "forgotten" = run.counter("forgotten");
 
-        /// Exchanges that had no answer in time.
+        /// Exchanges that timed out.
         "timeouts" = run.counter("timeouts");
 
-        /// Messages that all nodes sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -240,14 +240,14 @@ impl System for Gossip {
         let way = match world.config().mode {
             Mode::Push => "push to",
             Mode::Pull => "pull from",
-            Mode::PushPull => "push and pull with",
+            Mode::PushPull => "push-pull with",
         };
         let others = match world.config().fanout {
-            1 => "one random other".into(),
-            many => format!("{many} random others"),
+            1 => "one random peer".into(),
+            many => format!("{many} random peers"),
         };
         [
-            format!("{} machines", grouped(nodes.into())),
+            format!("{} nodes", grouped(nodes.into())),
             format!("{way} {others} every {period}"),
         ]
     }
@@ -304,7 +304,7 @@ impl System for Gossip {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "nothing_forgotten",
-            "No running node replaces a version by an older one",
+            "No running node replaces a version with an older one",
             FaultKind::BUT_EMPTY,
             |run| run.counter("forgotten") == 0,
         );
@@ -338,13 +338,13 @@ impl System for Gossip {
         let node = run.node(id);
         into.state("own version", &node.versions.of(id.0));
         into.state("versions", &node.versions);
-        into.state("exchanges begun", &node.exchanges);
-        into.state("waits for answers", &node.waiting.len());
+        into.state("exchanges started", &node.exchanges);
+        into.state("replies awaited", &node.waiting.len());
         if let Some(at) = node.updated_at {
             into.state("updated at", &at);
         }
         if run.config().hot_rounds > 0 {
-            into.state("rounds until silent", &node.hot);
+            into.state("rounds left to spread", &node.hot);
         }
         match run.disk(id) {
             Some(versions) => into.disk("versions", versions),

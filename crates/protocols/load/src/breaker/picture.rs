@@ -22,16 +22,16 @@ const CALL_WIDTH: f64 = 0.1;
 /// Rows of the table of calls, the latest.
 const CALL_ROWS: usize = 6;
 
-/// E.g. "Stops after three failures" and "circuit breaker".
+/// E.g. "With a circuit breaker" and "fails fast, one retry at once".
 pub(super) fn titles(settings: &Settings) -> [String; 2] {
     let [title, term] = match settings.breaker {
-        true => ["Stops when calls fail", "circuit breaker"],
-        false => ["Goes on calling", "no breaker"],
+        true => ["With a circuit breaker", "fails fast"],
+        false => ["Without a breaker", "always sends"],
     };
     let when = match settings.backoff {
         Backoff::None => "at once",
-        Backoff::Exponential => "with back-off",
-        Backoff::Jitter => "with back-off and jitter",
+        Backoff::Exponential => "with backoff",
+        Backoff::Jitter => "with backoff and jitter",
     };
     let retries = match settings.retries {
         0 => String::new(),
@@ -44,15 +44,15 @@ pub(super) fn titles(settings: &Settings) -> [String; 2] {
 pub(super) fn view(run: &Scene<Breaker>) -> View {
     let panels = vec![calls(run), last_calls(run)];
     let calls = match run.system.alone {
-        true => "Each line is a call:",
-        false => "Each dot is a call:",
+        true => "Each line is a request:",
+        false => "Each dot is a request:",
     };
     View {
         headline: headline(run),
         legend: row([
             text(calls).optional(),
             sign(Sign::Check, Tone::Series(0)),
-            text("answered"),
+            text("succeeded"),
             sign(Sign::Cross, Tone::Bad),
             text("failed"),
         ]),
@@ -74,10 +74,10 @@ fn headline(run: &Scene<Breaker>) -> Block {
     if !run.system.alone {
         let failed = figure(format!("{:.1}%", 100.0 - ok_percent(run)));
         if !run.config().breaker {
-            return failed.and("of calls failed");
+            return failed.and("of requests failed");
         }
         return failed
-            .and("of calls failed,\n")
+            .and("of requests failed,\n")
             .and(spared)
             .strong()
             .and(" by failing fast");
@@ -89,8 +89,8 @@ fn headline(run: &Scene<Breaker>) -> Block {
     let in_vain = run
         .counter("attempts")
         .saturating_sub(run.counter("ok") + open.sum::<u64>());
-    let words = figure(grouped(in_vain)).and("calls were in vain,\n");
-    let words = words.and(spared).strong().and(" were spared");
+    let words = figure(grouped(in_vain)).and("sent and failed,\n");
+    let words = words.and(spared).strong().and(" failed fast");
     let is_needless =
         |(began, end): &(Time, CallEnd)| *end == CallEnd::FastFail && works_at(run, *began);
     match ended(run).filter(is_needless).count() {
@@ -256,15 +256,15 @@ fn heaps(run: &Scene<Breaker>) -> Picture {
 fn calls(run: &Scene<Breaker>) -> Panel {
     let line = |label, tone, counter| steps(label, tone, run.system.calls.line(counter));
     let lines = vec![
-        line("succeed", Tone::Ok, 0),
+        line("succeeded", Tone::Ok, 0),
         line("sent to the server", Tone::Ink, 1),
         // What a breaker is for, or what becomes of the server's work where there is none.
         match run.config().breaker {
-            true => line("spared", Tone::Accent, 2),
+            true => line("failed fast", Tone::Accent, 2),
             false => line("answered too late", Tone::Bad, 3),
         },
     ];
-    Panel::Series(series("Calls", "per second", lines))
+    Panel::Series(series("Requests", "per second", lines))
 }
 
 fn last_calls(run: &Scene<Breaker>) -> Panel {
@@ -286,8 +286,8 @@ fn last_calls(run: &Scene<Breaker>) -> Panel {
     ];
     if run.system.alone {
         let rows = rows.into_iter().map(|[at, _, end, took]| [at, end, took]);
-        table("The last calls", [end, result, took], rows)
+        table("Latest requests", [end, result, took], rows)
     } else {
-        table("The last calls", [end, client, result, took], rows)
+        table("Latest requests", [end, client, result, took], rows)
     }
 }

@@ -18,60 +18,57 @@ pub const SHOWN: NodeId = NodeId(1);
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// Whether clients call through a circuit breaker, or without any.
+    /// Whether each client has a circuit breaker.
     #[param("Circuit breaker", default = true)]
     pub breaker: bool,
-    /// So many failures in a row open the circuit.
+    /// How many failures in a row open the breaker.
     #[param("Failure threshold", unit = "failures", default = 3, range = 1..=20)]
     pub threshold: u32,
-    /// How long an open circuit lets no call through; the first call after more than that is a
-    /// probe.
-    #[param("Recovery time-out", default = "5s", range = "100ms"..="60s")]
+    /// How long an open breaker rejects requests. The first request after that is a probe.
+    #[param("Reset timeout", default = "5s", range = "100ms"..="60s")]
     pub recovery: Span,
-    /// So many calls may try the server while the circuit is half-open, and all of them must
-    /// succeed to close it.
+    /// How many requests a half-open breaker lets through. All must succeed to close it.
     #[param("Probes", default = 1, range = 1..=10)]
     pub probes: u32,
-    /// Whether the server, while it fails, answers every call with an error, or takes calls into
-    /// its queue and works on none.
+    /// Whether a failing server returns errors, or hangs: it queues requests and serves none.
     #[param("A failing server", default = Failing::Error)]
     pub failing: Failing,
-    /// Whether the server fails only when you say so, or also by itself: as in the workshop, or
-    /// for a short while.
-    #[param("It fails", default = Outage::None)]
+    /// When the server fails: only on command, or also at fixed times.
+    #[param("Outage", default = Outage::None)]
     pub outage: Outage,
-    /// How many clients call the server, each with a breaker of its own.
+    /// The number of clients, each with its own breaker.
     #[param("Clients", default = 1, range = 1..=200, log)]
     pub clients: u32,
-    /// Whether a client waits for the end of a call before it pauses and makes the next, or
-    /// makes calls at random moments, whatever becomes of them, as many users do.
-    #[param("Calls come", default = Calling::InTurn)]
+    /// Whether a client finishes each request before it makes the next, or makes requests at random
+    /// times, as independent users do.
+    #[param("Requests arrive", default = Calling::InTurn)]
     pub arrivals: Calling,
-    /// The pause of a client between its calls; if they come at random, their mean gap.
-    #[param("Between calls", default = "1s", range = "10ms"..="60s")]
+    /// The pause between a client's requests, or their mean gap if they arrive at random.
+    #[param("Between requests", default = "1s", range = "10ms"..="60s")]
     pub pause: Span,
-    /// How long a client waits for a reply.
-    #[param("Time-out", default = "1s", range = "10ms"..="60s")]
+    /// How long a client waits for a response.
+    #[param("Timeout", default = "1s", range = "10ms"..="60s")]
     pub timeout: Span,
-    /// How often a client tries a call again that failed; what failed fast is not tried again.
+    /// How many times a client retries a failed request. One that failed fast is not retried.
     #[param("Retries", default = 0, range = 0..=10)]
     pub retries: u32,
-    /// Nothing, twice as long after each try, or a random part of that.
-    #[param("Wait before a retry", default = Backoff::None)]
+    /// The wait before a retry: none, doubling with each attempt, or a random part of that
+    /// (jitter).
+    #[param("Backoff", default = Backoff::None)]
     pub backoff: Backoff,
-    /// The wait before the first retry, where there is one.
-    #[param("First wait", default = "200ms", range = "1ms"..="10s")]
+    /// With backoff: the wait before the first retry.
+    #[param("Initial backoff", default = "200ms", range = "1ms"..="10s")]
     pub retry_pause: Span,
-    /// How long the server works on a call.
-    #[param("Work", default = "10ms", range = "100us"..="1s")]
+    /// How long the server takes to serve one request.
+    #[param("Service time", default = "10ms", range = "100us"..="1s")]
     pub work: Span,
-    /// How many calls the server works on at once.
+    /// How many requests the server can serve at once.
     #[param("Workers", default = 1, range = 1..=64, log)]
     pub workers: u32,
-    /// How many calls may wait at the server; it refuses those beyond.
-    #[param("Queue", unit = "calls", default = 200, range = 1..=10_000, log)]
+    /// How many requests can wait at the server. It rejects any more.
+    #[param("Queue", unit = "requests", default = 200, range = 1..=10_000, log)]
     pub queue: u32,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "5ms", range = "1ms"..="1s")]
     pub latency: Span,
     #[param(from = Rules { threshold, recovery, probes })]
@@ -80,7 +77,7 @@ pub struct Settings {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Failing {
-    #[choice("Answers with errors")]
+    #[choice("Returns errors")]
     Error,
     #[choice("Hangs")]
     Hang,
@@ -88,7 +85,7 @@ pub enum Failing {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Outage {
-    #[choice("When you say so")]
+    #[choice("On command")]
     None,
     #[choice("From 2 to 13 s")]
     Guide,
@@ -108,10 +105,10 @@ pub enum Calling {
 pub enum Backoff {
     #[choice("None")]
     None,
-    #[choice("Doubles each time")]
+    #[choice("Exponential")]
     Exponential,
     /// "Full jitter" (Brooker, "Exponential Backoff and Jitter", 2015).
-    #[choice("Doubles, with jitter")]
+    #[choice("Exponential with jitter")]
     Jitter,
 }
 

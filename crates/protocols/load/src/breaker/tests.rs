@@ -91,9 +91,9 @@ fn who_fails_fast_does_not_wait_and_sends_nothing() {
 fn a_call_is_not_in_vain_until_it_has_failed() {
     // The server hangs from 2 s, and the call sent then times out a second later.
     let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE[..1], "2500ms", 1);
-    expect_said(&lab, &["0 calls were in vain"]);
+    expect_said(&lab, &["0 sent and failed"]);
     seek(&mut lab, "8s");
-    expect_said(&lab, &["3 calls were in vain"]);
+    expect_said(&lab, &["3 sent and failed"]);
 }
 
 /// Twenty clients keep a server busy for 67 % of its time; it hangs for three seconds.

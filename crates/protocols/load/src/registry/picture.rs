@@ -53,8 +53,8 @@ fn headline(run: &Scene<Registry>) -> Block {
     let system = &run.system;
     if system.expected.total(run.now()) > 0.0 {
         let count = grouped(system.expired_running.into());
-        let words = "times a living machine\nwas struck off the list";
-        let brief = text(count.clone()).strong().and(" wrongly expired");
+        let words = "false positives: entries of\nrunning nodes that expired";
+        let brief = text(count.clone()).strong().and(" false positives");
         return either([figure(count).and(words), brief]);
     }
     let dead = system
@@ -65,27 +65,27 @@ fn headline(run: &Scene<Registry>) -> Block {
     let Some(since) = dead.map(|(_, since)| *since).min() else {
         let listed = system.count(|one| one.runs && one.listed);
         let running = system.count(|one| one.runs);
-        let words = "running machines\nare on the list";
+        let words = "running nodes\nare listed";
         return figure(format!("{listed} of {running}")).and(words);
     };
     let calls = system.calls.iter().filter(|(at, _)| *at >= since);
     let (all, in_vain) = calls.fold((0, 0), |(all, in_vain), (_, (_, answered))| {
         (all + 1, in_vain + u32::from(!answered))
     });
-    figure(format!("{in_vain} of {all}")).and("people since then\nwere sent to a dead machine")
+    figure(format!("{in_vain} of {all}")).and("requests since the failure\nwent to a failed node")
 }
 
 /// A row for each node: whether it is listed, and how long ago it was heard of.
 fn stage(run: &Scene<Registry>) -> Picture {
     let ttl = run.config().ttl.as_secs_f64();
     let end = ttl * BEYOND;
-    let heard = text("Last heard of").strong().and("  heartbeat").quiet();
+    let heard = text("Last heartbeat").strong();
     let limit = text(format!("TTL\u{a0}{ttl}\u{a0}s\u{a0}"))
         .strong()
         .across(Align::End);
     let head = [
         text("").optional(),
-        text("The list says").strong().optional(),
+        text("Status").strong().optional(),
         track(0.0, end, [(0.0, ttl * 0.5, heard), (ttl * 0.5, ttl, limit)])
             .named("limit")
             .optional(),
@@ -105,7 +105,7 @@ fn stage(run: &Scene<Registry>) -> Picture {
     let along: Vec<_> = ends.chain(["limit".to_owned()]).collect();
     let rows = shown.iter().map(|node| row_of(run, *node, ttl));
     let rows: Vec<_> = std::iter::once(head).chain(rows).collect();
-    let more = format!("and {} more machines", grouped((all - shown.len()) as u64));
+    let more = format!("and {} more nodes", grouped((all - shown.len()) as u64));
     let more = (all > shown.len()).then(|| text(more).quiet());
     let root = column([grid(rows).gap(0.4)].into_iter().chain(more)).gap(0.5);
     let limit = band(along, space().line(Line::Thick)).span(ttl, ttl);
@@ -158,11 +158,7 @@ fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64) -> [Block; 3] {
     };
     let row = format!("row {}", node.0);
     let Some(heard) = entries(run).get(&node).copied() else {
-        let words = if state.runs {
-            "it runs, but nobody knows"
-        } else {
-            ""
-        };
+        let words = if state.runs { "but running" } else { "" };
         let row = track(0.0, end, [(0.0, ttl, text(words).quiet())]).named(row);
         return [number, says, row];
     };
@@ -210,13 +206,13 @@ fn table_of_entries(run: &Scene<Registry>) -> Panel {
         _ if all > ROWS_MAX as usize => {
             entries.sort_by_key(|(node, last_seen)| (*last_seen, *node));
             entries.truncate(ROWS_MAX as usize);
-            format!("The {ROWS_MAX} of {all} entries longest unheard of")
+            format!("The {ROWS_MAX} of {all} entries closest to expiry")
         }
-        _ => "What the registry knows".into(),
+        _ => "Registry entries".into(),
     };
     let row = |(node, last_seen): (NodeId, Time)| {
         let expires = match (last_seen + ttl).since(now) {
-            Span::ZERO => "at the next look".into(),
+            Span::ZERO => "at the next prune".into(),
             left => format!("in {:.1}s", left.as_secs_f64()),
         };
         let seen = age(now, last_seen);

@@ -28,36 +28,35 @@ pub fn name(node: NodeId) -> String {
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// How many nodes register; they are called node1, node2 and so on.
+    /// The number of nodes that register, named node1, node2 and so on.
     #[param("Nodes", default = 2, range = 1..=200, log)]
     pub nodes: u32,
-    /// From one heartbeat of a node to its next; each node begins at a random moment.
+    /// The interval between a node's heartbeats. Each node starts at a random time.
     #[param("Heartbeat every", default = "2s", range = "100ms"..="60s")]
     pub heartbeat_every: Span,
-    /// How long an entry lives from the last heartbeat that arrived.
+    /// How long an entry stays valid after the last heartbeat arrived.
     #[param("Time to live", default = "5s", range = "100ms"..="300s")]
     pub ttl: Span,
-    /// From one look for entries past their time to the next. A lookup also removes them.
+    /// How often the registry removes expired entries. Every lookup also removes them.
     #[param("Prune every", default = "1s", range = "100ms"..="60s")]
     pub prune_every: Span,
-    /// What a node hears that is not listed: 404, so that it registers again; or 200, as if all
-    /// were well, so that it never comes back.
+    /// The reply to a heartbeat from an unlisted node. After 404 the node registers again; after
+    /// 200 it stays unlisted.
     #[param("Unknown heartbeat", default = HttpStatus::NotFound)]
     pub unknown_heartbeat: HttpStatus,
     /// The share of all messages that the network loses.
-    #[param("Messages lost", unit = "%", default = 0.0, range = 0.0..=90.0)]
+    #[param("Message loss", unit = "%", default = 0.0, range = 0.0..=90.0)]
     pub loss: f64,
-    /// From one call of the client to its next: it looks nodes up and calls one of them; 0s means
-    /// never.
-    #[param("Call every", default = "1s", range = "0s"..="60s")]
+    /// How often the client looks up the nodes and sends a request to one of them; 0s means never.
+    #[param("Request every", default = "1s", range = "0s"..="60s")]
     pub call_every: Span,
-    /// How long nodes and the client wait for an answer.
-    #[param("Time-out", default = "1s", range = "10ms"..="10s")]
+    /// How long nodes and the client wait for a reply.
+    #[param("Timeout", default = "1s", range = "10ms"..="10s")]
     pub timeout: Span,
-    /// What happens by itself: the last node freezes for ten seconds at 22 s, or nothing.
+    /// A scripted fault: the last node pauses for ten seconds at 22 s, or none.
     #[param("Scenario", default = Scenario::Freeze)]
     pub scenario: Scenario,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "10ms", range = "1ms"..="10s")]
     pub latency: Span,
 }
@@ -79,7 +78,7 @@ impl Settings {
 pub enum HttpStatus {
     #[choice("404: register again", "404")]
     NotFound = 404,
-    #[choice("200: all is well", "200")]
+    #[choice("200: OK", "200")]
     Ok = 200,
 }
 
@@ -94,9 +93,9 @@ impl Display for HttpStatus {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Scenario {
-    #[choice("A node freezes")]
+    #[choice("A node pauses")]
     Freeze,
-    #[choice("Nothing")]
+    #[choice("None")]
     None,
 }
 

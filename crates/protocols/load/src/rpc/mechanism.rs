@@ -137,6 +137,7 @@ impl Caller {
             (_, 0, _) => format!("The server has not executed {order}."),
             (_, 1, Some(true)) => format!("{order} came again, so the server resent its reply."),
             (_, 1, _) => format!("The server executed {order} once."),
+            (_, 2, _) => format!("The server executed {order} twice."),
             (_, times, _) => format!("The server executed {order} {times} times."),
         };
         let kind = if tries(run, client) > 1 {

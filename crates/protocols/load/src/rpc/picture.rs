@@ -24,7 +24,7 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
         let at = format!("{:.2}", at.as_secs_f64());
         [at.into(), run.name(*node), Label::from(line.to_string())]
     };
-    let columns = [("time (s)", true), ("who", false), ("line", false)];
+    let columns = [("time (s)", true), ("node", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);
     View {
         headline: headline(run),
@@ -44,7 +44,7 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
 fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
     if let (1, Some((order, fate))) = (system.orders.len(), system.orders.iter().next()) {
-        return figure(format!("{}×", fate.times)).and(format!("the server did order {order}"));
+        return figure(format!("{}×", fate.times)).and(format!("{order} was executed"));
     }
     let once = system.count(|fate| fate.times == 1);
     let twice = system.count(|fate| fate.times > 1);
@@ -52,16 +52,16 @@ fn headline(run: &Scene<Rpc>) -> Block {
     // What nobody can judge yet counts for neither side.
     let all = (once + twice + never) as u64;
     let others = match (twice, never) {
-        (0, 0) => "all of them".to_owned(),
-        (twice, 0) => format!("{twice} more often"),
-        (0, never) => format!("{never} never"),
-        (twice, never) => format!("{twice} more often, {never} never"),
+        (0, 0) => "no duplicates".to_owned(),
+        (twice, 0) => format!("{twice} duplicated"),
+        (0, never) => format!("{never} lost"),
+        (twice, never) => format!("{twice} duplicated, {never} lost"),
     };
     let share = format!("{once} of {}", grouped(all));
-    let brief = text(share.clone()).strong().and(" done once");
+    let brief = text(share.clone()).strong().and(" ran once");
     let longer = brief.clone().and(format!(",\n{others}"));
     let full = figure(share)
-        .and("orders were done once,\n")
+        .and("requests ran once,\n")
         .and(others)
         .strong();
     either([full, longer, brief])
@@ -232,14 +232,14 @@ fn lists(run: &Scene<Rpc>) -> [[Block; 2]; 3] {
     let mut kept: Vec<_> = store.kept.values().flatten().collect();
     kept.sort_by_key(|receipt| receipt.place);
     let count = match kept.len() {
-        1 => "1 answer".to_owned(),
-        count => format!("{count} answers"),
+        1 => "1 reply".to_owned(),
+        count => format!("{count}\u{a0}replies"),
     };
     let kept = kept.iter().skip(kept.len().saturating_sub(LIST_SHOWN[0]));
     let kept = kept.map(|one| text(one.order.to_string()).line(Line::Dashed));
-    let (keeps, count) = (text("it\u{a0}keeps").quiet(), text(count).strong());
+    let (keeps, count) = (text("cached").quiet(), text(count).strong());
     [
-        [text("its\u{a0}list").quiet(), latest(list.collect())],
+        [text("executed").quiet(), latest(list.collect())],
         [keeps.clone(), row([count.clone(), latest(kept.collect())])],
         [keeps, count],
     ]

@@ -23,38 +23,36 @@ pub fn name(node: NodeId) -> &'static str {
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// Whether clients ask again when no answer comes, and whether the server knows what it has done
-    /// before: the first alone is at least once, the second alone at most once, both are exactly
-    /// once.
-    #[param("An order is done", default = Semantics::ExactlyOnce)]
+    /// At-least-once: clients retry. At-most-once: clients never retry, and the server discards
+    /// duplicates. Exactly-once: clients retry, and the server discards duplicates.
+    #[param("Semantics", default = Semantics::ExactlyOnce)]
     pub semantics: Semantics,
-    /// What tells the server that it has had an order before: who sends it and its number; or the
-    /// number alone, though each client counts from 1.
-    #[param("Known again by", default = Dedup::ClientAndSequence)]
+    /// How the server recognises a duplicate: by client and sequence number, or by the number
+    /// alone, which fails because every client counts from 1.
+    #[param("Deduplicate by", default = Dedup::ClientAndSequence)]
     pub dedup: Dedup,
-    /// When the server deletes an answer that it keeps for an order that comes again.
-    #[param("Answers are kept", default = Keep::UntilSeen)]
+    /// How long a cached reply stays in the deduplication table.
+    #[param("Keep replies", default = Keep::UntilSeen)]
     pub keep: Keep,
-    /// How long answers are kept, if time decides.
-    #[param("Kept for", default = "3s", range = "100ms"..="600s")]
+    /// How long replies stay cached, if they are kept for a fixed time.
+    #[param("Retention time", default = "3s", range = "100ms"..="600s")]
     pub keep_for: Span,
-    /// How many clients there are.
+    /// The number of clients.
     #[param("Clients", default = 2, range = 1..=10)]
     pub clients: u32,
-    /// How many of the messages are lost, either way.
-    #[param("Messages lost", unit = "%", default = 10.0, range = 0.0..=100.0)]
+    /// The share of requests and replies that the network loses.
+    #[param("Message loss", unit = "%", default = 10.0, range = 0.0..=100.0)]
     pub loss_percent: f64,
-    /// How long a client waits for an answer.
-    #[param("Time-out", default = "5s", range = "10ms"..="60s")]
+    /// How long a client waits for a reply.
+    #[param("Timeout", default = "5s", range = "10ms"..="60s")]
     pub timeout: Span,
-    /// How long a client waits before it asks for the second time; before the third time twice as
-    /// long, and so on.
-    #[param("Wait before asking again", default = "100ms", range = "1ms"..="10s")]
+    /// How long a client waits before its first retry. The wait doubles with each further retry.
+    #[param("Initial backoff", default = "100ms", range = "1ms"..="10s")]
     pub retry_wait: Span,
-    /// From the end of an order to the client's next one.
-    #[param("Between orders", default = "2s", range = "100ms"..="60s")]
+    /// The pause between the end of a client's request and its next one.
+    #[param("Between requests", default = "2s", range = "100ms"..="60s")]
     pub every: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "50ms", range = "1ms"..="10s")]
     pub latency: Span,
 }
@@ -63,11 +61,11 @@ pub struct Settings {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 #[expect(clippy::enum_variant_names, reason = "so the literature calls them")]
 pub enum Semantics {
-    #[choice("At least once")]
+    #[choice("At-least-once")]
     AtLeastOnce,
-    #[choice("At most once")]
+    #[choice("At-most-once")]
     AtMostOnce,
-    #[choice("Exactly once")]
+    #[choice("Exactly-once")]
     ExactlyOnce,
 }
 
@@ -76,17 +74,17 @@ pub enum Semantics {
 pub enum Dedup {
     #[choice("Client and number")]
     ClientAndSequence,
-    #[choice("Number alone")]
+    #[choice("Number only")]
     SequenceOnly,
 }
 
 /// How long the server keeps answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Keep {
-    /// Each order says which answers its client waits for no more.
-    #[choice("Until the client has them")]
+    /// Each request acknowledges the replies that its client no longer needs.
+    #[choice("Until acknowledged")]
     UntilSeen,
-    #[choice("For some time")]
+    #[choice("For a fixed time")]
     ForATime,
     #[choice("For ever")]
     ForEver,

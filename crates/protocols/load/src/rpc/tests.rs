@@ -61,16 +61,8 @@ fn each_other_rule_has_its_own_damage() {
 fn a_lost_question_and_a_lost_answer_are_two_stories() {
     let alone = "clients=1 loss_percent=0 every=60s";
     for (lost, counts, words) in [
-        (
-            "0s drop Ann.1",
-            [1.0, 0.0, 0.0],
-            "0× the server did order A1",
-        ),
-        (
-            "70ms drop server.1",
-            [0.0, 1.0, 1.0],
-            "1× the server did order A1",
-        ),
+        ("0s drop Ann.1", [1.0, 0.0, 0.0], "0× A1 was executed"),
+        ("70ms drop server.1", [0.0, 1.0, 1.0], "1× A1 was executed"),
     ] {
         // The way takes 25 to 75 ms: at 70 ms the answer has been sent, and is still on its way.
         let seed = (1..100).find(|seed| {
@@ -120,7 +112,7 @@ fn the_mechanism_shows_whether_a_retry_is_executed_or_deduplicated() {
     for (semantics, expected) in [
         (
             "at-least-once",
-            ["executed A1 2 times", "no deduplication table"],
+            ["executed A1 twice", "no deduplication table"],
         ),
         ("exactly-once", ["resent its reply", "holds 1 entry"]),
     ] {

@@ -20,8 +20,8 @@ const LAST: &str = "last";
 pub(super) fn view(run: &Scene<Stampede>) -> View {
     let (now, system) = (run.now(), &run.system);
     let queries = vec![
-        steps("run", Tone::Accent, system.running.line(now)),
-        steps("in line", Tone::Bad, system.waiting.line(now)),
+        steps("running", Tone::Accent, system.running.line(now)),
+        steps("queued", Tone::Bad, system.waiting.line(now)),
     ];
     let percentile = |label, tone, of: fn(Percentiles) -> Span| {
         let seconds = |latest: &Option<Percentiles>| Some(of((*latest)?).as_secs_f64());
@@ -32,16 +32,16 @@ pub(super) fn view(run: &Scene<Stampede>) -> View {
         percentile("p95", 1, |all| all.p95),
         percentile("p99", 2, |all| all.p99),
     ];
-    let columns = [("time (s)", true), ("who", false), ("what", false)];
+    let columns = [("time (s)", true), ("source", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);
     let rows = run.log().skip(earlier).map(log_row);
     View {
         headline: headline(run),
         legend: row([
             sign(Sign::Person, Tone::Series(0)),
-            text("asks the database"),
+            text("queries the database"),
             queue(1, [group(1, Tone::Ink).sign(Sign::Person).hollow()]),
-            text("waits for that answer"),
+            text("shares a query"),
         ]),
         stage: stage(run),
         cluster: mechanism::cluster(run),
@@ -77,23 +77,17 @@ fn lost(run: &Scene<Stampede>) -> usize {
 fn headline(run: &Scene<Stampede>) -> Block {
     if run.config().asks == Asks::Again {
         let usual = Span::from_nanos((latency_ms(run, 0.95) * 1e6) as u64);
-        return figure(seconds(usual)).and("or less until\n95 of 100 have their answer");
+        return figure(seconds(usual)).and("p95 latency\n(1 in 20 is slower)");
     }
     let (queries, sharing) = (run.counter("db_queries"), sharing(run));
     let figure = figure(grouped(queries));
-    let asked = if queries == 1 {
-        "question"
-    } else {
-        "questions"
-    };
+    let asked = if queries == 1 { "query" } else { "queries" };
     match (sharing, run.counter("duplicates")) {
         (1.., _) => {
             let sharing = grouped(sharing as u64);
-            figure.and(format!("{asked}, and {sharing}\nwait for its answer"))
+            figure.and(format!("{asked}, shared\nby {sharing} more"))
         }
-        (0, 1..) if run.config().key_count == 1 => {
-            figure.and(format!("{asked},\nall the same one"))
-        }
+        (0, 1..) if run.config().key_count == 1 => figure.and(format!("{asked},\nall for one key")),
         _ => figure.and(format!("{asked}\nto the database")),
     }
 }
@@ -104,12 +98,12 @@ fn stage(run: &Scene<Stampede>) -> Picture {
     let settings = run.config();
     let person = |count, tone| group(count, tone).sign(Sign::Person);
     let room = match settings.connections {
-        1 => "room for one".to_owned(),
-        many => format!("room for {} at a time", grouped(many.into())),
+        1 => "1 connection".to_owned(),
+        many => format!("{} connections", grouped(many.into())),
     };
-    let room = format!("{room}, {} each", settings.query_time).replace(' ', "\u{a0}");
+    let room = format!("{room}, {} per query", settings.query_time).replace(' ', "\u{a0}");
     let name = match run.is_up(DATABASE) {
-        true => text("The\u{a0}database").strong(),
+        true => text("Database").strong(),
         false => text("The database is down").strong().tone(Tone::Bad),
     };
     let name = name.size(TextSize::Large);
@@ -127,24 +121,21 @@ fn stage(run: &Scene<Stampede>) -> Picture {
     let crowd = dots([person(lost, Tone::Bad).hollow(), shares, waits.named(LAST)]);
     let words = match (waiting, sharing, running) {
         (0, 0, 0) if lost > 0 => {
-            let words = format!(
-                "{} wait for an answer that will never come",
-                grouped(lost.into())
-            );
+            let words = format!("{} waiting for a lost query", grouped(lost.into()));
             text(words).strong().tone(Tone::Bad)
         }
-        (1.., ..) => text("the last one").strong().points_to(LAST),
-        (0, 1.., _) => text("They wait for the one who asks."),
+        (1.., ..) => text("last in the queue").strong().points_to(LAST),
+        (0, 1.., _) => text("These requests wait for that query."),
         (0, 0, _) if run.config().asks == Asks::Again => text(grouped(run.counter("db_queries")))
             .strong()
             .size(TextSize::Huge)
-            .and(" questions to the database")
+            .and(" database queries")
             .size(TextSize::Large),
-        (0, 0, 1..) => text("Nobody else waits."),
+        (0, 0, 1..) => text("No request is queued."),
         (0, 0, 0) => {
             let longest = nodes(run).0.longest_wait(run.now());
             let answered = grouped(run.counter("answered"));
-            text(format!("{answered} answered, the last after "))
+            text(format!("{answered} answered, the slowest in "))
                 .size(TextSize::Large)
                 .and(seconds(longest).replace(' ', "\u{a0}"))
                 .strong()
@@ -165,12 +156,12 @@ fn log_row((at, _, line): &(Time, NodeId, LogLine)) -> [Label; 3] {
     let client = |request: &Request| format!("client {}", request.client);
     let (who, what) = match line {
         LogLine::Queries { request, query, .. } => {
-            (client(request), format!("makes query {query}"))
+            (client(request), format!("sends query {query}"))
         }
-        LogLine::Waits(request) => (client(request), "waits for that".into()),
-        LogLine::Stale(request) => (client(request), "gets the old value".into()),
+        LogLine::Waits(request) => (client(request), "waits for the shared query".into()),
+        LogLine::Stale(request) => (client(request), "gets the stale value".into()),
         LogLine::Cached { query, answers, .. } => {
-            let what = format!("query {query} is back: {answers} answered");
+            let what = format!("query {query} returns: {answers} answered");
             ("db".into(), what)
         }
     };

@@ -17,42 +17,43 @@ pub const DATABASE: NodeId = NodeId(2);
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// What the application does when many ask for a key that has expired.
+    /// How the application protects the database when a key expires.
     #[param("Protection", default = Protection::None)]
     pub protection: Protection,
-    /// How many clients ask.
+    /// The number of clients.
     #[param("Clients", default = 5, range = 1..=1_000, log)]
     pub clients: u32,
-    /// All once, at the same moment, for a key that has just expired; or each again and again at
-    /// random moments, for keys that were all cached at the start.
-    #[param("They ask", default = Asks::Once)]
+    /// One burst of requests for a key that has just expired, or steady requests at random times
+    /// for keys that were all cached at the start.
+    #[param("Traffic", default = Asks::Once)]
     pub asks: Asks,
-    /// The mean gap between requests of one client that asks again and again.
+    /// With steady traffic: the mean gap between one client's requests.
     #[param("Between requests", default = "1s", range = "10ms"..="60s")]
     pub gap: Span,
-    /// How many keys they ask for again and again, each as often as any other.
+    /// With steady traffic: the number of keys, all equally popular.
     #[param("Keys", default = 1, range = 1..=1_000, log)]
     pub keys: u32,
-    /// How long a cached value is fresh; with jitter, up to as long again.
+    /// How long a cached value stays fresh. Jitter adds a random time, up to the same again.
     #[param("Time to live", default = "10s", range = "100ms"..="600s")]
     pub ttl: Span,
-    /// How long the database works on a query.
-    #[param("A query takes", default = "2s", range = "1ms"..="60s")]
+    /// How long the database takes to run one query.
+    #[param("Query time", default = "2s", range = "1ms"..="60s")]
     pub query_time: Span,
-    /// How many queries the database works on at once; the others wait in line.
+    /// How many queries the database can run at once. The others wait in a queue.
     #[param("Connections", default = 10, range = 1..=1_000, log)]
     pub connections: u32,
-    /// With the lock: how long after its expiry an old value may still be given away.
-    #[param("Old values serve for", default = "60s", range = "0s"..="3600s")]
+    /// With stale-while-revalidate: how long after its expiry a value may still be served.
+    #[param("Serve stale for", default = "60s", range = "0s"..="3600s")]
     pub stale_for: Span,
-    /// With early expiry: how eagerly values are renewed; 1 is the paper's, more is earlier.
+    /// With early expiry: how early values are refreshed. 1 is the usual choice, and higher is
+    /// earlier.
     #[param("Beta", default = 1.0, range = 0.1..=10.0, log)]
     pub beta: f64,
-    /// With single flight and the lock: a query that takes longer is taken for lost, and the next
-    /// request makes another.
-    #[param("Lock lasts", default = "30s", range = "100ms"..="600s")]
+    /// With single flight or stale-while-revalidate: a query that takes longer counts as lost, and
+    /// the next request sends another.
+    #[param("Lock timeout", default = "30s", range = "100ms"..="600s")]
     pub lease: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "500us", range = "10us"..="1s")]
     pub latency: Span,
     /// Who asks once asks for one key.
@@ -63,31 +64,29 @@ pub struct Settings {
 /// How the database is protected from a herd.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Protection {
-    /// Whoever finds nothing fresh asks the database.
+    /// Every cache miss queries the database.
     #[choice("None")]
     None,
-    /// Who finds nothing fresh while a query is under way waits for its answer, as with Go's
-    /// package `singleflight`.
+    /// A cache miss waits for a query that is already in flight, as with Go's `singleflight`.
     #[choice("Single flight")]
     SingleFlight,
-    /// One asks while all get the old value: "stale-while-revalidate" (RFC 5861, 2010) with a
-    /// lock.
-    #[choice("Lock, old value meanwhile")]
+    /// One query refreshes the value while every request gets the stale one (RFC 5861, 2010).
+    #[choice("Stale-while-revalidate")]
     StaleLock,
-    /// A value lives for a random time longer, so that many do not expire together.
-    #[choice("Jittered expiry")]
+    /// Each TTL is extended at random, so that keys do not expire together.
+    #[choice("TTL jitter")]
     Jitter,
-    /// Who finds a value that will expire soon may renew it before that, by chance (Vattani,
-    /// Chierichetti, Lowenstein, "Optimal Probabilistic Cache Stampede Prevention", VLDB 2015).
-    #[choice("Early expiry, by chance")]
+    /// A request may refresh a value at random shortly before it expires (Vattani, Chierichetti,
+    /// Lowenstein, "Optimal Probabilistic Cache Stampede Prevention", VLDB 2015).
+    #[choice("Early expiry")]
     Early,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Asks {
-    #[choice("Once, all together")]
+    #[choice("One burst")]
     Once,
-    #[choice("Again and again")]
+    #[choice("Steady")]
     Again,
 }
 

@@ -54,9 +54,9 @@ fn the_picture_shows_what_is_at_the_database() {
     expect_said(
         &lab,
         &[
-            "room\u{a0}for\u{a0}4\u{a0}at\u{a0}a\u{a0}time",
-            "the last one",
-            "in line: from 0 to 1",
+            "4\u{a0}connections",
+            "last in the queue",
+            "queued: from 0 to 1",
         ],
     );
 }

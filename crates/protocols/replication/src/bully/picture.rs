@@ -28,7 +28,7 @@ pub(super) fn view(run: &Scene<Bully>) -> View {
         let at = format!("{:.2}", at.as_secs_f64());
         [at.into(), run.name(*node), line.clone()]
     };
-    let columns = [("time (s)", true), ("node", false), ("line", false)];
+    let columns = [("time (s)", true), ("node", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);
     let log = run.log().skip(earlier).map(row);
     View {
@@ -39,7 +39,7 @@ pub(super) fn view(run: &Scene<Bully>) -> View {
         panels: vec![
             who_leads(run),
             Panel::Series(series("Leaders", "leaders", lines)),
-            table("What the nodes say", columns, log),
+            table("Node logs", columns, log),
         ],
         ..View::default()
     }

@@ -26,27 +26,27 @@ pub mod log {
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// How many nodes there are; they are called 1, 2 and so on, and the highest wins.
+    /// The number of nodes. Their IDs are 1, 2 and so on, and the highest wins.
     #[param("Nodes", default = 3, range = 2..=9)]
     pub nodes: u32,
-    /// From one look at the leader to the next.
-    #[param("Poll the leader every", default = "3s", range = "100ms"..="60s")]
+    /// How often a follower checks that its leader is alive.
+    #[param("Ping the leader every", default = "3s", range = "100ms"..="60s")]
     pub poll_every: Span,
-    /// How long a node waits for a reply before it takes the other for dead.
-    #[param("Time-out", default = "1s", range = "10ms"..="10s")]
+    /// How long a node waits for a reply before it assumes that the other has crashed.
+    #[param("Timeout", default = "1s", range = "10ms"..="10s")]
     pub timeout: Span,
-    /// How long a node that was answered waits for the new leader to come forward.
+    /// How long a node that received an OK waits for a Coordinator message.
     #[param("Wait for the winner", default = "5s", range = "100ms"..="60s")]
     pub coordinator_wait: Span,
-    /// Whether polls ask who leads, and leaders ask for higher nodes, so that a split mends; or
-    /// only for a sign of life from the leader, as in the workshop.
-    #[param("Polls ask for", default = PollsAsk::Leadership)]
+    /// With leadership, pings ask who leads and leaders ping higher nodes, which ends a split
+    /// brain. Otherwise they check only that the leader is alive, as in the workshop.
+    #[param("Pings check", default = PollsAsk::Leadership)]
     pub polls_ask: PollsAsk,
-    /// What is wrong with the network: nothing, messages from and to the highest node that take
-    /// so long that it seems dead, or a lower link that loses every answer.
-    #[param("Trouble", default = Trouble::None)]
+    /// A permanent fault: links to the highest node so slow that it seems to have crashed, or a
+    /// link that loses every reply to node 1.
+    #[param("Network fault", default = Trouble::None)]
     pub trouble: Trouble,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "10ms", range = "1ms"..="10s")]
     pub latency: Span,
 }
@@ -55,7 +55,7 @@ pub struct Settings {
 pub enum PollsAsk {
     #[choice("Leadership")]
     Leadership,
-    #[choice("A sign of life")]
+    #[choice("Only that it is alive")]
     Life,
 }
 
@@ -65,7 +65,7 @@ pub enum Trouble {
     None,
     #[choice("Slow links to the highest node")]
     SlowLink,
-    #[choice("Node 1 hears no answers")]
+    #[choice("Replies to node 1 are lost")]
     LostAnswers,
 }
 

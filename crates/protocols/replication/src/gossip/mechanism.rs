@@ -100,7 +100,7 @@ pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
         now: run.now(),
         period: settings.period,
         curves: Curves::of(run),
-        rule: format!("{mode}, fan-out {}", settings.fanout),
+        rule: format!("{mode}, fanout {}", settings.fanout),
         is_rumour: settings.is_rumour(),
         can_overwrite: settings.can_forget(),
     })

@@ -28,12 +28,12 @@ pub(super) fn view(run: &Scene<Gossip>) -> View {
     if is_small {
         let columns = [("node", false), ("port", true), ("state", false)];
         let rows = run.ids().map(|id| node_row(run, id));
-        panels.push(table("What each node knows", columns, rows));
+        panels.push(table("Version vectors", columns, rows));
     }
     let dot = queue(1, [group(1, Tone::Series(0))]);
     View {
         headline: headline(run),
-        legend: row([dot, text("a node first hears the update")]),
+        legend: row([dot, text("a node first receives the update")]),
         stage: rounds(run),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
@@ -54,7 +54,7 @@ fn headline(run: &Scene<Gossip>) -> Block {
     let rounds = spread
         .as_nanos()
         .div_ceil(run.config().period.as_nanos().max(1));
-    figure(rounds.to_string()).and(format!("rounds until\nall {live} know"))
+    figure(rounds.to_string()).and(format!("rounds to reach\nall {live} nodes"))
 }
 
 /// Each node as a dot in the round in which it first heard the last update.

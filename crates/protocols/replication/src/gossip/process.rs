@@ -17,36 +17,36 @@ use super::versions::Versions;
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// How many nodes gossip; they are called 1, 2 and so on.
+    /// The number of nodes, named 1, 2 and so on.
     #[param("Nodes", default = 4, range = 2..=1_000, log)]
     pub nodes: u32,
-    /// Whether a node tells the other what it knows, asks for what the other knows, or both.
+    /// Whether a node sends its state to a peer (push), asks for the peer's (pull), or both.
     #[param("Mode", default = Mode::Push)]
     pub mode: Mode,
-    /// How many different others a node speaks to in a round.
-    #[param("Fan-out", unit = "nodes", default = 1, range = 1..=10)]
+    /// How many peers a node contacts in each round.
+    #[param("Fanout", unit = "nodes", default = 1, range = 1..=10)]
     pub fanout: u32,
-    /// From one round of a node to its next; each node starts at a random moment of it.
+    /// The length of a round. Each node starts at a random point in it.
     #[param("Period", default = "2s", range = "50ms"..="60s")]
     pub period: Span,
-    /// How long a node waits for an answer before it takes the other for dead.
-    #[param("Time-out", default = "1s", range = "10ms"..="10s")]
+    /// How long a node waits for a reply before it gives up on an exchange.
+    #[param("Timeout", default = "1s", range = "10ms"..="10s")]
     pub timeout: Span,
-    /// Whether a node keeps the larger of two versions, or whatever it heard last, which loses
-    /// news.
+    /// Whether a node keeps the higher of two versions, or the one it received last, which can lose
+    /// updates.
     #[param("Merge", default = Merge::Larger)]
     pub merge: Merge,
-    /// How many rounds a node goes on after its last news, unless it only pulls; 0 means for
-    /// ever.
+    /// For how many rounds a node keeps spreading a new update; 0 means for ever. It has no effect
+    /// in pull mode.
     #[param("Rounds per rumour", unit = "rounds", default = 0, range = 0..=20)]
     pub hot_rounds: u32,
-    /// How often a node compares all it knows with one other besides its rounds; 0s means never.
+    /// How often a node also exchanges its whole state with a random peer; 0s means never.
     #[param("Anti-entropy period", default = "0s", range = "0s"..="60s")]
     pub anti_entropy: Span,
-    /// When node 1 is updated by itself, unless a node was updated before; 0s means never.
+    /// When node 1 is updated automatically, unless a node was updated earlier; 0s means never.
     #[param("First update", default = "1s", range = "0s"..="60s")]
     pub first_update: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "10ms", range = "1ms"..="10s")]
     pub latency: Span,
     /// Knowing nothing; all nodes share it.
@@ -73,15 +73,15 @@ pub enum Mode {
     Push,
     #[choice("Pull")]
     Pull,
-    #[choice("Push and pull")]
+    #[choice("Push-pull")]
     PushPull,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Merge {
-    #[choice("Keep the larger")]
+    #[choice("Highest version")]
     Larger,
-    #[choice("Take the latest")]
+    #[choice("Last received")]
     Latest,
 }
 

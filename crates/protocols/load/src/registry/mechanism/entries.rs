@@ -59,7 +59,7 @@ impl Entries {
             return "The registry has crashed, and its table is lost.".into();
         }
         let cases = [
-            (false, true, "is silent, but listed until its TTL runs out."),
+            (false, true, "is silent, but listed as alive."),
             (
                 true,
                 false,

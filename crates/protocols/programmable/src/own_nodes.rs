@@ -4,6 +4,7 @@
 //! challenges that were written for it are workloads here, and the same program runs there.
 
 mod client;
+mod finding;
 mod judge;
 mod knowledge;
 mod lanes;
@@ -30,6 +31,7 @@ use faultline_sim::{Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Ti
 use faultline_view::{Label, View};
 
 use client::STARTS;
+use finding::Finding;
 use judge::Judge;
 use knowledge::Knowledge;
 use message::Body;
@@ -40,13 +42,13 @@ use story::Story;
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "lab",
-    title: "Machines that you program",
-    summary: "Your program is what every machine runs, and clients judge what it does.",
+    title: "Programmable nodes",
+    summary: "Every node runs your program, clients send it requests, and a checker verifies the responses.",
     params: Settings::PARAMS,
     commands: &[CommandSpec {
         usage: "tell <node> <type> [<field>=<value>]",
-        label: "Tell a machine",
-        help: "Gives a machine a message of this type, such as tell n1 start.",
+        label: "Send a message",
+        help: "Sends a node a message of the given type, for example tell n1 start.",
     }],
     charts: &["commands_processed", "messages_sent", "latency_ms_p50"],
     compares: &["passed", "messages_per_op", "latency_ms_p50"],
@@ -143,49 +145,50 @@ impl System for OwnNodes {
     type Command = std::convert::Infallible;
 
     metrics! { |run|
-        /// 1 if the machines did what the clients want, else 0.
+        /// 1 if the checker accepted the run, otherwise 0.
         "passed" = run.system.judge.verdict(run.config()).0;
 
         /// 1 if the linearizability checker ran out of budget: the run neither passed nor failed.
         "undecided" = run.system.judge.is_undecided(run.config());
 
-        /// Why they did, or did not.
-        "reason" = Label::from(run.system.judge.verdict(run.config()).1);
+        /// Why the run passed or failed.
+        "reason" = Label::from(run.system.judge.verdict(run.config()).1.reason);
 
-        /// Questions of clients that were answered.
+        /// Client requests that were answered.
         "commands_processed" = run.system.judge.answered;
 
-        /// Questions that were refused, or not answered in time.
+        /// Client requests that were rejected or timed out.
         "errors" = run.system.judge.refused + run.system.judge.unanswered;
 
-        /// Values that a machine has taken, and that not all machines know.
+        /// Acknowledged broadcast values that have not reached every node.
         "unheard" = {
             let known = Knowledge::of(run);
             let told = run.system.judge.confirmed();
             told.filter(|told| !known.is_everywhere(told)).count()
         };
 
-        /// Messages from machine to machine for each question of a client.
+        /// Messages between nodes per client request.
         "messages_per_op" = messages_per_op(run);
 
-        /// Half of all questions were done within this time; a broadcast is done when no machine
-        /// that is asked lacks the value.
+        /// Median request latency. For a broadcast, the time until the last read that missed the
+        /// value.
         "latency_ms_p50" ["ms"] = run.system.judge.latency(0.5);
 
-        /// 95 % of all questions were done within this time.
+        /// p95 latency: 1 request in 20 is slower than this.
         "latency_ms_p95" ["ms"] = run.system.judge.latency(0.95);
 
-        /// Messages that machines and clients sent.
+        /// Messages sent by nodes and clients.
         "messages_sent" = run.counts().sent;
 
-        /// Messages that arrived.
+        /// Messages delivered.
         "messages_received" = run.counts().delivered;
 
-        /// Messages that were lost on their way.
+        /// Messages dropped.
         "messages_lost" = run.counts().dropped;
 
         for (name, value) in (own_numbers(run)) {
-            /// What the program keeps under a name in node.state: a number, or how long a list is.
+            /// An entry of node.state: its value if it is a number, or the length of a list or
+            /// dictionary.
             "state.<name>" = value;
         }
     }
@@ -199,7 +202,7 @@ impl System for OwnNodes {
     }
 
     fn titles(&self, _: &World<Node>) -> [String; 2] {
-        ["Your machines".into(), String::new()]
+        ["Your nodes".into(), String::new()]
     }
 
     fn node_name(&self, node: NodeId) -> Label {
@@ -261,7 +264,7 @@ impl System for OwnNodes {
                 .map(|one| (**one).clone())
                 .collect();
             let verdict = judge(Model::Register, &operations);
-            self.judge.decide(&operations, &verdict);
+            self.judge.decide(&operations, &verdict, world.config());
         }
     }
 
@@ -273,13 +276,13 @@ impl System for OwnNodes {
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         monitor.always(
             "right",
-            "No machine says anything wrong",
+            "No node returns an incorrect response",
             &[FaultKind::Crash, FaultKind::Partition],
             |run| run.system.judge.wrong(run.config()).is_none(),
         );
         monitor.eventually_within(
             "passed",
-            "The machines do what the clients want",
+            "The workload completes and passes the checker",
             &[],
             // The end of the workload is the deadline.
             |_| Span::MAX,
@@ -302,7 +305,7 @@ impl System for OwnNodes {
                     into.state(&plain(name), value);
                 }
             }
-            Node::Client(client) => into.state("questions", &client.asked),
+            Node::Client(client) => into.state("requests", &client.asked),
         }
         for (name, value) in run.disk(id).0.iter() {
             into.disk(&plain(name), value);
@@ -314,7 +317,7 @@ impl System for OwnNodes {
         let said = run.system.lines.iter().map(|(at, (node, text))| {
             format!("{:8.3} s [{}] {text}\n", at.as_secs_f64(), run.name(*node))
         });
-        let (passed, reason) = run.system.judge.verdict(run.config());
+        let (passed, Finding { reason, .. }) = run.system.judge.verdict(run.config());
         let verdict = match passed {
             true => "passed",
             false if run.system.judge.is_undecided(run.config()) => "undecided",

@@ -2,20 +2,18 @@
 
 use std::rc::Rc;
 
-use faultline_linearizability::{Action, Operation, Verdict};
-use faultline_runtime::text::{grouped, listed};
+use faultline_linearizability::{Operation, Verdict};
 use faultline_runtime::traffic::Latencies;
 use faultline_sim::property::Goal;
 use faultline_sim::{NodeId, Span, Time, World};
 use faultline_view::Label;
+use faultline_view::sorting::SmallSort;
 use litemap::LiteMap;
 
 use super::client::STARTS;
+use super::finding::Finding;
 use super::process::{Line, Node, Settings};
-use super::workload::{Answer, Ask, Workload, echoed, key_name};
-
-const UNDECIDED: &str = "no error was found, but the linearizability checker ran out of budget: \
-                         try a lower rate or a shorter run";
+use super::workload::{Answer, Ask, Workload, echoed};
 
 /// A value that was broadcast.
 #[derive(Clone, Copy, Debug)]
@@ -40,7 +38,7 @@ pub struct Judge {
     pub refused: u64,
     pub unanswered: u64,
     /// What was wrong first.
-    wrong: Option<String>,
+    wrong: Option<Finding>,
     /// A machine that did not answer its last question.
     silent: Option<NodeId>,
     /// When a machine was off or cut off last.
@@ -90,7 +88,7 @@ impl Judge {
         }
     }
 
-    fn blame(&mut self, why: impl FnOnce() -> String) {
+    fn blame(&mut self, why: impl FnOnce() -> Finding) {
         self.wrong.get_or_insert_with(why);
     }
 
@@ -112,12 +110,7 @@ impl Judge {
             }
             Line::Flood => {
                 let name = settings.name(node);
-                self.blame(|| {
-                    format!(
-                        "{name} sends more than 500 messages a second: does it pass on what it \
-                         knows already?"
-                    )
-                });
+                self.blame(|| Finding::flood(&name));
             }
             Line::Answered {
                 machine,
@@ -145,7 +138,7 @@ impl Judge {
             }
             Line::Nonsense { machine, why } => {
                 let name = settings.name(*machine);
-                self.blame(|| format!("{name} was not understood: {why}"));
+                self.blame(|| Finding::malformed(&name, why));
             }
             Line::Done if !self.done.contains(&node) => self.done.push(node),
             // From now on it may count, also if its client never lives to hear of it.
@@ -167,7 +160,7 @@ impl Judge {
         let name = settings.name(machine);
         match (ask, answer) {
             (Ask::Echo(number), Answer::Same(said)) if *said != echoed(number) => {
-                self.blame(|| format!("{name} was told {:?} and said {said:?}", echoed(number)));
+                self.blame(|| Finding::wrong_echo(&name, &echoed(number), said));
             }
             (Ask::Generate, Answer::Id(id)) => {
                 let before = Rc::make_mut(&mut self.ids).insert(id.clone(), machine);
@@ -175,10 +168,7 @@ impl Judge {
                     let before = settings.name(before);
                     let id = id.trim_matches('"');
                     self.twice.push(id.into());
-                    self.blame(|| match before == name {
-                        true => format!("{name} gave the id {id} twice"),
-                        false => format!("{before} and {name} both gave the id {id}"),
-                    });
+                    self.blame(|| Finding::duplicate_id(&before, &name, id));
                 }
             }
             (Ask::Broadcast(value), Answer::Done) => {
@@ -211,21 +201,14 @@ impl Judge {
     }
 
     /// Keeps the verdict on a store's answers, which is there once the clients are done.
-    pub fn decide(&mut self, operations: &[Operation], verdict: &Verdict) {
+    pub fn decide(&mut self, operations: &[Operation], verdict: &Verdict, settings: &Settings) {
         self.verdict = Some(verdict.clone());
         if let Verdict::NotLinearizable { operation, .. } = verdict {
             let operation = &operations[*operation];
             let end = Time::from_nanos(operation.end.unwrap_or(operation.start));
             self.unexplained = Some((NodeId(operation.client as u32), end));
-            let key = key_name(operation.key.parse().unwrap_or(0));
-            let at = end.as_secs_f64();
-            self.blame(|| match &operation.action {
-                Action::Read { result } => {
-                    let held = result.as_deref().unwrap_or("nothing");
-                    format!("at {at:.1} s a client read {held} from {key}, which cannot be")
-                }
-                _ => format!("what a client was told of {key} at {at:.1} s cannot be"),
-            });
+            let client = settings.name(NodeId(operation.client as u32));
+            self.blame(|| Finding::not_linearizable(&client, operation, end, operations));
         }
     }
 
@@ -238,7 +221,7 @@ impl Judge {
         if self.workload == Workload::Broadcast {
             let spread = |told: &Told| told.missed.map_or(Span::ZERO, |at| at.since(told.taken));
             let mut spread: Vec<_> = self.confirmed().map(spread).collect();
-            spread.sort();
+            spread.small_sort();
             let place = (spread.len() as f64 * share) as usize;
             return spread
                 .get(place.min(spread.len().saturating_sub(1)))
@@ -254,14 +237,11 @@ impl Judge {
     }
 
     /// Whether the machines did what the clients want, and why they did or not.
-    pub fn verdict(&self, settings: &Settings) -> (bool, String) {
+    pub fn verdict(&self, settings: &Settings) -> (bool, Finding) {
         match self.fault(settings) {
             Some(why) => (false, why),
-            None if self.is_undecided(settings) => (false, UNDECIDED.into()),
-            None => (
-                true,
-                format!("{} questions, and all is right", grouped(self.asked())),
-            ),
+            None if self.is_undecided(settings) => (false, Finding::undecided()),
+            None => (true, Finding::passed(self.workload, self.asked())),
         }
     }
 
@@ -340,27 +320,26 @@ impl Judge {
         self.answered + self.refused + self.unanswered
     }
 
-    fn fault(&self, settings: &Settings) -> Option<String> {
+    fn fault(&self, settings: &Settings) -> Option<Finding> {
         if self.workload == Workload::None {
-            return Some("there are no clients who want anything".into());
+            return Some(Finding::no_clients());
         }
         if let Some(why) = self.wrong(settings) {
             return Some(why);
         }
         if let Some(machine) = self.silent {
             let name = settings.name(machine);
-            return Some(format!("{name} does not say what it knows at the end"));
+            return Some(Finding::no_final_read(&name));
         }
         let (asked, answered) = (self.asked(), self.answered);
         if answered == 0 {
-            let yet = if self.is_over(settings) { "" } else { " yet" };
-            return Some(format!("no question was answered{yet}"));
+            return Some(Finding::no_response(self.is_over(settings)));
         }
         if !self.is_over(settings) {
-            return Some("the clients still ask".into());
+            return Some(Finding::still_running());
         }
         if self.workload.has_last_reads() && !self.had_time(settings) {
-            return Some("after the last fault there was no time to catch up".into());
+            return Some(Finding::no_time_to_converge());
         }
         // A store that agrees may have to say no while machines fail.
         let share = if self.workload == Workload::LinKv {
@@ -368,14 +347,11 @@ impl Judge {
         } else {
             10
         };
-        ((asked - answered) * share > asked).then(|| {
-            let left = grouped(asked - answered);
-            format!("{left} of {} questions had no answer", grouped(asked))
-        })
+        ((asked - answered) * share > asked).then(|| Finding::unavailable(asked - answered, asked))
     }
 
     /// What the machines said that is wrong, if they did; that they say nothing is another matter.
-    pub fn wrong(&self, settings: &Settings) -> Option<String> {
+    pub fn wrong(&self, settings: &Settings) -> Option<Finding> {
         let at_the_end = || match self.workload {
             _ if !self.is_over(settings) || !self.had_time(settings) => None,
             _ if self.silent.is_some() => None,
@@ -387,7 +363,7 @@ impl Judge {
     }
 
     /// A value that was confirmed and is not everywhere.
-    fn missing(&self, settings: &Settings) -> Option<String> {
+    fn missing(&self, settings: &Settings) -> Option<Finding> {
         let lost = self.confirmed().find_map(|told| {
             let lacks = |node: &NodeId| {
                 let known = self.known.get(&node.0);
@@ -398,30 +374,19 @@ impl Judge {
         });
         lost.map(|(told, lack)| {
             let names: Vec<_> = lack.iter().map(|node| settings.name(*node)).collect();
-            let who = settings.name(told.machine);
-            let others = match names.len() {
-                1 => format!("{} does not", names[0]),
-                2..=4 => format!("{} do not", listed(&names, "and")),
-                count => format!("{count} machines do not"),
-            };
-            format!(
-                "{who} took the value {}, but {others} know it at the end",
-                told.value
-            )
+            Finding::missing(&settings.name(told.machine), told.value, &names)
         })
     }
 
     /// A machine that counts too little or too much.
-    fn miscounted(&self, settings: &Settings) -> Option<String> {
+    fn miscounted(&self, settings: &Settings) -> Option<Finding> {
         let certain = self.added();
         let wrong = self.known.iter().find_map(|(node, known)| {
             let count = known.first().copied().unwrap_or(0);
             let name = settings.name(NodeId(*node));
             self.is_miscounted(count, settings).then_some((name, count))
         });
-        wrong.map(|(name, count)| {
-            format!("{name} says {count} at the end, but {certain} were added")
-        })
+        wrong.map(|(name, count)| Finding::miscounted(&name, count, certain))
     }
 }
 

@@ -220,7 +220,7 @@ impl<'a> Lanes<'a> {
         let cut = self.spans(&self.run.system.story.cut, node, true);
         let cut = cut
             .into_iter()
-            .flat_map(|(_, from, to)| outage(from, to, ["cable\u{a0}cut", "cut"]));
+            .flat_map(|(_, from, to)| outage(from, to, ["link\u{a0}cut", "cut"]));
         let cut: Vec<_> = cut.collect();
         (!cut.is_empty()).then(|| [text(""), track(self.from, self.to, cut).high(0.7), text("")])
     }
@@ -278,7 +278,7 @@ impl<'a> Lanes<'a> {
             };
             return said.map_or(text(""), |said| {
                 let said = text(said.to_string()).strong().size(TextSize::Large);
-                row([text("says"), said.tone(tone)]).gap(0.3)
+                row([text("reads"), said.tone(tone)]).gap(0.3)
             });
         }
         let value = |(told, tone): &(Told, Tone)| {

@@ -30,35 +30,35 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> View {
 /// What the clients want, as a figure.
 fn headline(run: &Scene<OwnNodes>) -> Block {
     let (judge, settings) = (&run.system.judge, run.config());
-    let (passed, reason) = judge.verdict(settings);
+    let (passed, finding) = judge.verdict(settings);
     let of = |count: u64, all: u64| figure(format!("{} of {}", grouped(count), grouped(all)));
     let block = match settings.workload {
         Workload::None => match run.counts().delivered {
-            1 => figure("1").and("message has arrived"),
-            count => figure(grouped(count)).and("messages have arrived"),
+            1 => figure("1").and("message delivered"),
+            count => figure(grouped(count)).and("messages delivered"),
         },
         Workload::Broadcast if settings.nodes as usize > LANES_MAX => {
             let messages = super::messages_per_op(run);
             let decimals = usize::from(messages < 10.0);
-            let block = figure(format!("{messages:.decimals$}")).and("messages for each question");
+            let block = figure(format!("{messages:.decimals$}")).and("messages per request");
             match judge.latency(0.5).as_millis_f64() {
                 0.0 => block,
                 half => block
                     .and(format!("\n{half:.0} ms "))
                     .strong()
-                    .and("until half of the values are everywhere"),
+                    .and("median latency to reach every node"),
             }
         }
         Workload::Broadcast => {
             let known = Knowledge::of(run);
             let everywhere = judge.confirmed().filter(|told| known.is_everywhere(told));
             let all = judge.confirmed().count() as u64;
-            of(everywhere.count() as u64, all).and("values reached every machine")
+            of(everywhere.count() as u64, all).and("values reached every node")
         }
-        Workload::GCounter => figure(judge.added().to_string()).and("were added"),
-        Workload::UniqueIds => figure(grouped(judge.answered)).and("ids were given"),
+        Workload::GCounter => figure(judge.added().to_string()).and("added in total"),
+        Workload::UniqueIds => figure(grouped(judge.answered)).and("IDs generated"),
         Workload::Echo | Workload::LinKv => {
-            of(judge.answered, judge.asked()).and("questions were answered")
+            of(judge.answered, judge.asked()).and("requests answered")
         }
     };
     let tone = match passed {
@@ -67,7 +67,10 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
         false => Tone::Bad,
     };
     match judge.has_verdict(settings) {
-        true => block.and(format!("\n{reason}")).strong().tone(tone),
+        true => block
+            .and(format!("\n{}", finding.sentence))
+            .strong()
+            .tone(tone),
         false => block,
     }
 }

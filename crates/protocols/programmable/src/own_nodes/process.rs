@@ -34,32 +34,32 @@ const fn machines(option: &'static str, count: i64) -> Preset {
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// What clients ask of the machines, and how the answers are judged.
-    #[param("Clients want", default = Workload::Echo, presets = MACHINES)]
+    /// Which requests the clients send, and what the checker expects of the responses.
+    #[param("Workload", default = Workload::Echo, presets = MACHINES)]
     pub workload: Workload,
-    /// How many machines run the program.
-    #[param("Machines", default = 2, range = 1..=25)]
+    /// How many nodes run the program.
+    #[param("Nodes", default = 2, range = 1..=25)]
     pub nodes: u32,
-    /// How many questions all clients ask together.
-    #[param("Questions", unit = "1/s", default = 10, range = 1..=200, log)]
+    /// Requests per second, from all clients together.
+    #[param("Request rate", unit = "1/s", default = 10, range = 1..=200, log)]
     pub rate: u32,
-    /// For how long clients ask.
-    #[param("Ask for", default = "10s", range = "1s"..="300s")]
+    /// How long the clients keep sending requests.
+    #[param("Workload duration", default = "10s", range = "1s"..="300s")]
     pub lasts: Span,
-    /// From the last question to the last look at what all machines know.
-    #[param("Then wait", default = "3s", range = "0s"..="60s")]
+    /// How long the nodes have to converge between the last request and the final reads.
+    #[param("Settling time", default = "3s", range = "0s"..="60s")]
     pub settle: Span,
-    /// How long a client waits for an answer.
-    #[param("Clients wait", default = "1s", range = "1ms"..="60s")]
+    /// How long a client waits for a response.
+    #[param("Client timeout", default = "1s", range = "1ms"..="60s")]
     pub timeout: Span,
-    /// How long a message takes on average; each takes half as much to half as much again.
+    /// The average time that a message takes. Each one takes between 50% and 150% of this.
     #[param("Message latency", default = "10ms", range = "1ms"..="10s")]
     pub latency: Span,
-    /// Which machines have a cable to each other.
-    #[param("Cables", default = Cables::All)]
+    /// Which nodes have a direct link to each other.
+    #[param("Topology", default = Cables::All)]
     pub cables: Cables,
-    /// What happens to the machines while clients ask.
-    #[param("Trouble", default = Trouble::None)]
+    /// Which faults are injected while the workload runs.
+    #[param("Faults", default = Trouble::None)]
     pub trouble: Trouble,
     /// What every machine runs; without one, it says everything back, and counts.
     #[param(from = None)]
@@ -68,11 +68,11 @@ pub struct Settings {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Cables {
-    #[choice("From each to each")]
+    #[choice("Full mesh")]
     All,
-    #[choice("In a line")]
+    #[choice("Line")]
     Line,
-    #[choice("As a grid")]
+    #[choice("Grid")]
     Grid,
 }
 
@@ -80,9 +80,9 @@ pub enum Cables {
 pub enum Trouble {
     #[choice("None")]
     None,
-    #[choice("The network is cut in two for a while")]
+    #[choice("A temporary network partition")]
     Partition,
-    #[choice("Machines crash, one after the other")]
+    #[choice("Nodes crash and restart in turn")]
     Crashes,
 }
 
@@ -252,9 +252,8 @@ impl Machine {
                 Some(to) => self.send(to, body, out),
                 None => {
                     let nodes = out.config().nodes;
-                    let why = format!(
-                        "{function} sends to {name:?}, but the machines are n1 to n{nodes}"
-                    );
+                    let why =
+                        format!("{function} sends to {name:?}, but the nodes are n1 to n{nodes}");
                     program.refuse(function, &why);
                 }
             },

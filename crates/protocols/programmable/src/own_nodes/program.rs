@@ -16,16 +16,16 @@ use super::message::Body;
 pub const FUNCTIONS: &[FunctionSpec] = &[
     FunctionSpec {
         usage: "on_message(node, message)",
-        help: "A message has come. message.type says what it is, message.src who sent it; its other \
-               fields have names of their own, such as message.value.",
+        help: "Called when a message arrives. message.type is its type and message.src its sender. \
+               Read its other fields by name, such as message.value.",
     },
     FunctionSpec {
         usage: "on_start(node)",
-        help: "The machine begins to run, also after a crash.",
+        help: "Called when the node starts, and again when it restarts after a crash.",
     },
     FunctionSpec {
         usage: "on_timer(node, name)",
-        help: "A timer is due that node.set_timer has set.",
+        help: "Called when a timer that was set with node.set_timer fires.",
     },
 ];
 /// Called when a message has come.
@@ -46,11 +46,11 @@ const EFFECTS_MAX: usize = 1_000;
 pub const BUILTINS: &[Builtin] = &[
     Builtin {
         usage: "node.send(to, message)",
-        help: "Sends a message, such as {\"type\": \"hello\"}, to the machine or client of this name.",
+        help: "Sends a message, such as {\"type\": \"hello\"}, to the named node or client.",
         call: |program, arguments| {
             let Datum::Text(to) = &arguments[0] else {
                 return Err(format!(
-                    "node.send() takes a machine's name first, such as \"n1\", not {}",
+                    "node.send() takes a node's name first, such as \"n1\", not {}",
                     arguments[0].describe()
                 )
                 .into());
@@ -61,13 +61,13 @@ pub const BUILTINS: &[Builtin] = &[
     },
     Builtin {
         usage: "node.reply(request, message=None)",
-        help: "Answers a message. The type is the request's with _ok at its end, unless the answer \
-               has one.",
+        help: "Sends a response to a request. Unless you give it a type, it gets the request's type \
+               followed by _ok.",
         call: reply,
     },
     Builtin {
         usage: "node.broadcast(message)",
-        help: "Sends a message to all other machines.",
+        help: "Sends a message to all other nodes.",
         call: |program, arguments| {
             let body = body(&arguments[0], "node.broadcast()")?;
             tell(program, "broadcast", [body])
@@ -75,8 +75,8 @@ pub const BUILTINS: &[Builtin] = &[
     },
     Builtin {
         usage: "node.set_timer(name, after_ms)",
-        help: "Calls on_timer(node, name) after so many milliseconds. A timer that is already set \
-               under this name is set anew.",
+        help: "Calls on_timer(node, name) once, after that many milliseconds. Setting a timer \
+               with the same name again restarts it.",
         call: |program, arguments| {
             let after = match arguments[1] {
                 Datum::Int(ms) => ms as f64,
@@ -96,7 +96,7 @@ pub const BUILTINS: &[Builtin] = &[
                 )
                 .into()),
                 other => Err(format!(
-                    "node.set_timer() takes a text as the timer's name, not {}",
+                    "node.set_timer() takes a string as the timer's name, not {}",
                     other.describe()
                 )
                 .into()),
@@ -105,7 +105,7 @@ pub const BUILTINS: &[Builtin] = &[
     },
     Builtin {
         usage: "node.cancel_timer(name)",
-        help: "The timer of this name is not due any more.",
+        help: "Cancels the named timer, if it is running.",
         call: |program, arguments| tell(program, "cancel_timer", [arguments[0].clone()]),
     },
     Builtin {
@@ -142,7 +142,10 @@ fn body(message: &Datum, function: &str) -> Given {
         .into());
     };
     if let Some(why) = unfit(body) {
-        return Err(format!("{function} takes a message as JSON has them, without {why}").into());
+        return Err(format!(
+            "{function} takes a message that can be sent as JSON, so it cannot contain {why}"
+        )
+        .into());
     }
     let has_type = entries
         .iter()
@@ -161,10 +164,10 @@ fn unfit(value: &Datum) -> Option<String> {
         Datum::List(items) => items.iter().find_map(unfit),
         Datum::Dict(entries) => entries.iter().find_map(|(key, value)| match key {
             Datum::Text(_) => unfit(value),
-            _ => Some(format!("the key {}: keys are texts", key.describe())),
+            _ => Some(format!("the key {}: keys must be strings", key.describe())),
         }),
         Datum::Record(_) => {
-            Some("a whole message in it: send one of its fields, such as message.value".into())
+            Some("another whole message: send one of its fields, such as message.value".into())
         }
         Datum::None | Datum::Bool(_) | Datum::Int(_) | Datum::Float(_) | Datum::Text(_) => None,
         other => Some(other.describe()),
@@ -173,7 +176,7 @@ fn unfit(value: &Datum) -> Option<String> {
 
 fn reply(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
     let Datum::Record(request) = &arguments[0] else {
-        return Err("node.reply() takes the message that it answers first".into());
+        return Err("node.reply() takes the request as its first argument".into());
     };
     let field = |name: &str| {
         let found = request.iter().find(|(field, _)| field == name);
@@ -185,7 +188,7 @@ fn reply(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         other => {
             let what = other.describe();
             return Err(format!(
-                "node.reply() takes an answer such as {{\"value\": 3}}, not {what}"
+                "node.reply() takes a response such as {{\"value\": 3}}, not {what}"
             )
             .into());
         }
@@ -197,7 +200,7 @@ fn reply(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
     };
     if !has(&entries, "type") {
         let Datum::Text(kind) = field("type") else {
-            return Err("node.reply() takes the message that it answers first".into());
+            return Err("node.reply() takes the request as its first argument".into());
         };
         let kind = Datum::Text(format!("{kind}_ok"));
         entries.insert(0, (Datum::Text("type".into()), kind));
@@ -315,7 +318,7 @@ impl Handlers {
         if let Some(change) = unfit_for_disk(on_disk) {
             program.refuse(
                 function,
-                &format!("node.disk holds texts, numbers, lists and dicts, but not {change}"),
+                &format!("node.disk can hold strings, numbers, lists and dicts, but not {change}"),
             );
             return Vec::new();
         }

@@ -135,7 +135,7 @@ impl Story {
 /// What a machine did, in as few words as there are; none for what is seen without.
 fn in_words(ask: Ask, answer: &Answer) -> Option<Label> {
     Some(match (ask, answer) {
-        (_, Answer::Refused(_)) => "no".into(),
+        (_, Answer::Refused(_)) => "error".into(),
         (_, Answer::Id(id)) => id.trim_matches('"').into(),
         (Ask::Add(delta), _) => format!("+{delta}").into(),
         (Ask::Read(key), Answer::Value(Some(value))) => {

@@ -12,17 +12,17 @@ use super::message::Body;
 /// What the clients want. The names are Maelstrom's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Workload {
-    #[choice("Nothing: there are no clients")]
+    #[choice("None (no clients)")]
     None,
-    #[choice("Echo: the same back")]
+    #[choice("Echo")]
     Echo,
-    #[choice("Unique ids")]
+    #[choice("Unique IDs")]
     UniqueIds,
-    #[choice("Broadcast: all hear of it")]
+    #[choice("Broadcast")]
     Broadcast,
-    #[choice("Counter that grows")]
+    #[choice("Grow-only counter")]
     GCounter,
-    #[choice("Linearizable store")]
+    #[choice("Linearizable key-value store")]
     LinKv,
 }
 

@@ -1,6 +1,6 @@
 //! Each workload's checker, given what two clients report about two nodes.
 
-use faultline_linearizability::Model;
+use faultline_linearizability::{Action, Model};
 use faultline_runtime::Values;
 use faultline_runtime::lab::judge::judge;
 use faultline_runtime::testing::undecided_history;
@@ -56,7 +56,8 @@ impl Run {
     }
 
     fn history(mut self, history: &[Operation]) -> Self {
-        self.judge.decide(history, &judge(Model::Register, history));
+        let verdict = judge(Model::Register, history);
+        self.judge.decide(history, &verdict, &self.settings);
         self
     }
 
@@ -66,7 +67,8 @@ impl Run {
         let Self { judge, settings } = self
             .hear(CLIENTS[0], Line::Done)
             .hear(CLIENTS[1], Line::Done);
-        let (passed, reason) = judge.verdict(&settings);
+        let (passed, finding) = judge.verdict(&settings);
+        let reason = format!("{}\n{}", finding.reason, finding.sentence);
         assert!(reason.contains(words), "{reason}");
         assert_eq!(passed, goal == Goal::Met, "{reason}");
         assert_eq!(judge.goal(&settings), goal, "{reason}");
@@ -79,6 +81,8 @@ impl Run {
         self.expect((Goal::Met, false), "all is right");
     }
 }
+
+const UNDECIDED: &str = "checker ran out of budget";
 
 /// Outcomes: the liveness goal, and whether safety is violated.
 const WRONG: (Goal, bool) = (Goal::Missed, true);
@@ -153,6 +157,14 @@ fn a_store_is_right_wrong_or_undecided() {
     store()
         .history(&write_then_read("2"))
         .expect(WRONG, "read 2 from x");
+    store().history(&write_then_read("2")).expect(
+        WRONG,
+        "Not linearizable: c1 read x = 2 after the write of x = 1 had been acknowledged.",
+    );
+    store().history(&write_then_read("2")[1..]).expect(
+        WRONG,
+        "c1 read x = 2, which no order of the requests explains.",
+    );
     let undecided = || store().history(&undecided_history());
     undecided().expect(INCONCLUSIVE, UNDECIDED);
     undecided()

@@ -1,4 +1,4 @@
-# Both machines run this program.
+# Both nodes run this program.
 
 def on_start(node):
     if node.id == "n1":

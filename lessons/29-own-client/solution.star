@@ -1,4 +1,4 @@
-# The client, n1, has ten orders. This part is yours.
+# The client, n1, places ten orders. Edit these four functions.
 
 def begin(node):
     node.state["number"] = 1
@@ -20,7 +20,7 @@ def silence(node):
     node.state["door"] = "n3" if node.state["door"] == "n2" else "n2"
     order(node)
 
-# The rest is right as it is: n2 and n3 are doors, and n4 keeps the orders.
+# Leave the rest unchanged: n2 and n3 are gateways, and n4 stores the orders.
 
 def on_start(node):
     if node.id == "n1":

@@ -1,4 +1,4 @@
-# The client, n1, has ten orders. This part is yours.
+# The client, n1, places ten orders. Edit these four functions.
 
 def begin(node):
     node.state["number"] = 1
@@ -15,7 +15,7 @@ def answered(node, message):
 def silence(node):
     node.log("nobody answers")
 
-# The rest is right as it is: n2 and n3 are doors, and n4 keeps the orders.
+# Leave the rest unchanged: n2 and n3 are gateways, and n4 stores the orders.
 
 def on_start(node):
     if node.id == "n1":

@@ -1,3 +1,3 @@
-# What the client said stands in message.echo.
+# The request's text is in message.echo.
 def on_message(node, message):
     node.reply(message, {"echo": message.echo})

@@ -1,3 +1,3 @@
-# The machine calls this whenever a message comes.
+# The node calls this whenever a message arrives.
 def on_message(node, message):
     pass

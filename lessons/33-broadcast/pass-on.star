@@ -10,7 +10,7 @@ def on_message(node, message):
     elif message.type == "read":
         node.reply(message, {"messages": node.state["seen"]})
 
-# Who hears something new tells all others.
+# Stores a new value and forwards it to all other nodes.
 def learn(node, message):
     if message.message not in node.state["seen"]:
         node.state["seen"].append(message.message)

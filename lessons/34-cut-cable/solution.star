@@ -13,7 +13,7 @@ def on_message(node, message):
     elif message.type == "read":
         node.reply(message, {"messages": node.state["seen"]})
 
-# Who hears something new tells its neighbours.
+# Stores a new value and forwards it to the neighbours.
 def learn(node, message):
     if message.message not in node.state["seen"]:
         node.state["seen"].append(message.message)
@@ -21,7 +21,7 @@ def learn(node, message):
             if other != message.src:
                 tell(node, other, message.message)
 
-# Says it, and again after a while, until news_ok cancels that.
+# Sends a value, and retries until news_ok cancels the timer.
 def tell(node, other, value):
     node.send(other, {"type": "news", "message": value})
     node.set_timer(f"{other} {value}", 1500)

@@ -7,7 +7,7 @@ def on_message(node, message):
         node.reply(message)
         node.send("n1", {"type": "collect", "message": message.message})
     elif message.type == "collect":
-        # n1 waits a moment for more.
+        # The first value of a batch starts n1's timer.
         if not node.state["new"]:
             node.set_timer("tell", 200)
         node.state["new"].append(message.message)

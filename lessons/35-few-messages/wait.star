@@ -5,7 +5,7 @@ def on_start(node):
 def on_message(node, message):
     if message.type == "broadcast":
         node.reply(message)
-        # Wait a second for more.
+        # The first value of a batch starts the timer.
         if not node.state["new"]:
             node.set_timer("tell", 1000)
         node.state["new"].append(message.message)

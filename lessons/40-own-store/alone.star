@@ -1,4 +1,4 @@
-# n1 answers alone. The others send the client on.
+# Only n1 executes requests. The other nodes return an error.
 
 def on_message(node, message):
     if node.id != "n1":

@@ -1,4 +1,4 @@
-# Each machine keeps a store of its own.
+# Each node keeps its own store, with no replication.
 
 def on_message(node, message):
     key = message.key

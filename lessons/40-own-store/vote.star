@@ -1,16 +1,16 @@
-# A store on several machines that answers like one. Two rules are yours.
+# A key-value store replicated with Raft. You write the first two functions.
 
-# Somebody wants to lead, and asks for this machine's vote. message.term is the new term,
-# message.last_term and message.length say how long its log is. May it have the vote?
+# Should this node vote for the candidate message.src in the term message.term?
+# message.last_term and message.length describe the candidate's log.
 def may_vote(node, message):
     return True
 
-# A write is on so many of the machines. May the client hear that it is done?
+# May the leader commit a current-term entry that `copies` of the nodes have stored?
 def is_safe(copies, machines):
     return 2 * copies > machines
 
-# The rest is Raft, as its paper has it (Ongaro and Ousterhout, 2014). The log is a list of
-# [term, command]; it is on the disk, as are the term and the vote.
+# The rest follows the Raft paper (Ongaro and Ousterhout, 2014). The log is a list of
+# [term, command] entries. It is kept on disk, with the current term and the vote.
 
 def on_start(node):
     for name, first in {"term": 0, "vote": None, "log": []}.items():
@@ -53,7 +53,7 @@ def ask_for_votes(node):
 
 def on_vote(node, message):
     if message.term == node.disk["term"] and may_vote(node, message):
-        # Not Raft, but a test of the rule: would it say yes with the vote given away?
+        # This tests may_vote and is not part of Raft: would it grant a second vote?
         node.disk["vote"] = node.id
         if may_vote(node, message):
             node.state["double_votes"] += 1

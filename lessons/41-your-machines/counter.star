@@ -1,4 +1,4 @@
-# counts has a number for each machine. Only n1 adds to that of n1.
+# The table has one count per node, and each node adds only to its own.
 def on_start(node):
     node.disk.setdefault("counts", {})
     node.set_timer("tell", 1000)

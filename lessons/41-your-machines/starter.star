@@ -1,4 +1,4 @@
-# Every machine runs this program. What shall it do?
+# Every node runs this program. So far it only records and logs what it receives.
 
 def on_start(node):
     node.state["heard"] = []

@@ -8,6 +8,7 @@ mod failover;
 mod hand_outs;
 mod history;
 mod learner_code;
+mod manual;
 mod migrate;
 mod node;
 mod raft;

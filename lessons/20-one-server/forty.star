@@ -3,4 +3,4 @@ import simulator
 db = Database()
 w = Worker(db)
 sim = Simulation(w)
-sim.run(40)  # so many people a second
+sim.run(40)  # requests per second

@@ -19,6 +19,7 @@ use faultline_runtime::{
     SystemInfo, Values, metrics,
 };
 use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Purpose, Span, Status, Time, World};
+use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
@@ -30,7 +31,7 @@ use users::User;
 pub static INFO: SystemInfo = SystemInfo {
     name: "datacenter",
     title: "A data centre",
-    summary: "Your program buys machines and connects them, and users try to bring them down.",
+    summary: "Your program connects workers, databases and a load balancer, and measures their capacity.",
     params: Settings::PARAMS,
     charts: &["requests_ok", "throughput_per_s", "latency_ms_p95"],
     compares: &["score", "max_rate", "cost_usd", "requests_per_dollar"],
@@ -256,55 +257,55 @@ impl System for DataCenter {
     type Command = Infallible;
 
     metrics! { |run|
-        /// The highest traffic that the machines have survived.
+        /// Capacity: the highest request rate that the design has sustained without an overflow.
         "max_rate" ["requests/s"] = run.system.rate_survived();
 
-        /// What the machines cost.
+        /// The total price of all machines.
         "cost_usd" ["$"] = run.system.cost() * 1_000;
 
-        /// Requests that the machines can serve in a day, for each dollar that they cost.
+        /// Requests served in a day at full capacity, per dollar of cost.
         "requests_per_dollar" = requests_per_dollar(&run.system);
 
-        /// 1 if a machine had no place for a request in the last simulation, else 0.
+        /// 1 if a queue overflowed in the latest simulation, otherwise 0.
         "overflowed" = run.system.attempts.last().is_some_and(|one| one.overflow.is_some());
 
-        /// Requests of the last simulation.
+        /// Requests sent in the latest simulation.
         "requests_sent" = latest(run).1[0];
 
-        /// Those of them that were answered.
+        /// Requests answered in the latest simulation.
         "requests_ok" = latest(run).1[1];
 
-        /// Answers a second in the last simulation.
+        /// Throughput: requests answered per second in the latest simulation.
         "throughput_per_s" ["1/s"] = {
             let (lasted, [_, ok]) = latest(run);
             ok as f64 / lasted.as_secs_f64().max(0.001)
         };
 
-        /// Requests that wait in line now.
+        /// Requests now waiting in the workers' queues.
         "waiting" = waiting(run);
 
-        /// How long the last simulation took.
+        /// The duration of the latest simulation.
         "runtime_s" ["s"] = latest(run).0.as_secs_f64();
 
-        /// Half of all answers took no longer.
+        /// Median latency: half of the answered requests were slower than this.
         "latency_ms_p50" ["ms"] = latency(run, 0.5);
 
-        /// 95 % of all answers took no longer.
+        /// p95 latency: 1 answered request in 20 was slower than this.
         "latency_ms_p95" ["ms"] = latency(run, 0.95);
 
-        /// Users whose whole profile is in one database.
+        /// The share of users whose complete profile is in a single database.
         "complete_percent" ["%"] = complete_percent(run);
 
-        /// max_rate times the shares of answered requests and of whole profiles, less a tenth of the
-        /// cost in K$.
+        /// max_rate times the share of requests answered times the share of complete profiles,
+        /// minus one point per $10,000 of cost.
         "score" = score(run);
 
         for (name, id) in (run.ids().skip(1).map(|id| (run.name(id), id))) {
-            /// For how much of the last simulation the machine was busy.
+            /// Utilisation: the share of the latest simulation for which this machine was busy.
             "node.<name>.busy_percent" ["%"] = run.system.attempts.last().map_or(0.0, |one| one.busy_percent(id, run.now()));
         }
 
-        /// Messages that all machines sent.
+        /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
     }
 
@@ -412,12 +413,9 @@ impl System for DataCenter {
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
-        monitor.always(
-            "no_overflow",
-            "Every request finds a place in line",
-            &[],
-            |run| run.system.attempts.iter().all(|one| one.overflow.is_none()),
-        );
+        monitor.always("no_overflow", "No worker's queue overflows", &[], |run| {
+            run.system.attempts.iter().all(|one| one.overflow.is_none())
+        });
     }
 
     fn view(run: &Scene<Self>) -> View {
@@ -430,18 +428,18 @@ impl System for DataCenter {
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         match run.node(id) {
-            Node::Users(users) => into.state("wait for answers", &users.open.len()),
+            Node::Users(users) => into.state("requests in progress", &users.open.len()),
             Node::New => {}
             Node::Balancer(balancer) => {
-                into.state("machines behind it", &balancer.to.len());
-                into.state("users with a place of their own", &balancer.routes.len());
+                into.state("workers", &balancer.to.len());
+                into.state("users routed by hash", &balancer.routes.len());
             }
             Node::Worker(worker) => {
-                into.state("in line", &worker.waiting.len());
+                into.state("queue length", &worker.waiting.len());
                 let current = worker.current.map(|one| one.request.user.to_string());
-                into.state("works for", &current.unwrap_or("nobody".into()));
+                into.state("current user", &current.unwrap_or("none".into()));
             }
-            Node::Database(database) => into.state("in line", &database.station.waiting()),
+            Node::Database(database) => into.state("queue length", &database.station.waiting()),
         }
         into.disk("profiles", &run.disk(id).profiles.len());
     }
@@ -484,7 +482,7 @@ fn failures(settings: &Settings) -> Vec<(Time, OwnCommand<DataCenter>)> {
         let back = OwnCommand::new("it is back", move |run| bring_back(run, failure));
         script.push((at + lasts, back));
     }
-    script.sort_by_key(|(at, _)| *at);
+    script.small_sort_by_key(|(at, _)| *at);
     script
 }
 
@@ -563,7 +561,7 @@ fn balancer(run: &Scene<DataCenter>, name: &str) -> Result<NodeId, CommandError>
     let node = Names(&run.names).node(name)?;
     match run.node(node) {
         Node::Balancer(_) => Ok(node),
-        _ => Err(CommandError(format!("{name} is not a balancer"))),
+        _ => Err(CommandError(format!("{name} is not a load balancer"))),
     }
 }
 
@@ -582,7 +580,7 @@ fn attach(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError
 fn route(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError> {
     let [name, from, places] = words.arguments("route <balancer> <from> <places>")?;
     let balancer = balancer(run, name)?;
-    let bad = |_| CommandError("a place is a whole number".into());
+    let bad = |_| CommandError("a worker's number must be a whole number".into());
     let from: u16 = from.parse().map_err(bad)?;
     let places: Result<Vec<u32>, _> = places.split(',').map(str::parse).collect();
     let routes: Vec<_> = (from..=u16::MAX)
@@ -595,7 +593,9 @@ fn route(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError>
         .iter()
         .any(|(_, place)| !(1..=workers).contains(place))
     {
-        return Err(CommandError(format!("{name} has workers 1 to {workers}")));
+        return Err(CommandError(format!(
+            "{name} only has workers 1 to {workers}"
+        )));
     }
     machine.routes.extend(&routes);
     run.ask(balancer, Order::Route(routes))
@@ -613,7 +613,7 @@ fn simulate(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandErr
     let [name, rate] = words.arguments("simulate <machine> <rate>")?;
     let entry = Names(&run.names).node(name)?;
     let rate = faultline_runtime::number::read(rate).filter(|rate| *rate >= 1.0);
-    let rate = rate.ok_or_else(|| CommandError("a rate is a number from 1".into()))?;
+    let rate = rate.ok_or_else(|| CommandError("the rate must be a number, at least 1".into()))?;
     run.system.looked_up = None;
     for id in run.ids().skip(1) {
         run.world.command(id, Order::Reset);

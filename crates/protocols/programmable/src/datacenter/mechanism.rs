@@ -222,7 +222,7 @@ fn caption(run: &Scene<DataCenter>) -> Caption {
     };
     if let Some(Overflow { worker, user, .. }) = &attempt.overflow {
         let short = format!("{}'s queue overflowed", run.name(*worker));
-        let full = format!("{short} at a request from {user}, which ended the simulation.");
+        let full = format!("{short} when {user}'s request arrived, which ended the simulation.");
         return Caption::new(full, format!("{short}; the simulation ended."), Tone::Bad);
     }
     let (_, [sent, ok]) = latest(run);

@@ -56,7 +56,7 @@ impl Does {
 
     pub const fn word(self) -> &'static str {
         match self {
-            Self::Nothing => "free",
+            Self::Nothing => "idle",
             Self::Works => "working",
             Self::Saves => "saving",
             Self::Waits => "waiting",
@@ -173,10 +173,10 @@ impl<'a> Moment<'a> {
         let (_, [sent, ok]) = latest(self.run);
         let Some(attempt) = self.attempt else {
             let machines = match system.machines.len() {
-                1 => "for one machine,\nwhich nobody uses yet".to_owned(),
-                count => format!("for {count} machines,\nwhich nobody uses yet"),
+                1 => "for one machine.\nNo simulation has run yet.".to_owned(),
+                count => format!("for {count} machines.\nNo simulation has run yet."),
             };
-            return figure(format!("{} K$", system.cost())).and(machines);
+            return figure(dollars(system.cost())).and(machines);
         };
         if let Some(user) = system.looked_up {
             return self.told_by(user);
@@ -184,30 +184,33 @@ impl<'a> Moment<'a> {
         let rate = grouped(attempt.rate as u64);
         let overflow = attempt.overflow.as_ref();
         if system.attempts.len() == 1 {
-            let words = figure(rate).and("requests a second");
+            let words = figure(rate).and("requests/s");
             return match (overflow, attempt.ended) {
-                (Some(Overflow { worker, user, .. }), _) => words
+                (Some(Overflow { worker, .. }), _) => words
                     .and(":\n")
-                    .and(format!(
-                        "{} has no place for {user}",
-                        self.run.name(*worker)
-                    ))
+                    .and(format!("{}'s queue overflowed", self.run.name(*worker)))
                     .strong()
                     .tone(Tone::Bad),
-                (None, Some(_)) if ok == sent => words.and(format!(":\nall {ok} are answered")),
-                (None, Some(_)) => words.and(format!(":\n{ok} of {sent} are answered")),
+                (None, Some(_)) if ok == sent => words.and(format!(":\nall {ok} were answered")),
+                (None, Some(_)) => words.and(format!(":\n{ok} of {sent} were answered")),
                 (None, None) => words.and(format!(",\n{} answered so far", grouped(ok))),
             };
         }
         let copes = grouped(system.rate_survived() as u64);
-        let words = figure(copes).and("a second are answered.\n");
+        let words = figure(copes).and(match attempt.ended {
+            Some(_) => "requests/s sustained.\n",
+            None => "requests/s sustained so far.\n",
+        });
         let words = match overflow {
             Some(overflow) => words
                 .and(format!("At {rate}, "))
-                .and(format!("no place for {}", overflow.user))
+                .and(format!(
+                    "{}'s queue overflows",
+                    self.run.name(overflow.worker)
+                ))
                 .strong()
                 .tone(Tone::Bad),
-            None => words.and(format!("Now there are {rate}.")),
+            None => words.and(format!("Latest trial: {rate} requests/s.")),
         };
         row([words.wide(1.0), tries(&system.attempts).optional()])
     }
@@ -222,16 +225,16 @@ impl<'a> Moment<'a> {
         let is_whole = parts.iter().all(|updates| *updates == most);
         match (parts.len(), is_whole) {
             (1, _) => figure("1")
-                .and("database knows\n")
-                .and(format!("all of {user}"))
+                .and("database holds\n")
+                .and(format!("all of {user}'s profile"))
                 .strong(),
             (count, true) => figure(count.to_string())
-                .and("databases know\n")
-                .and(format!("all of {user}"))
+                .and("databases each hold\n")
+                .and(format!("all of {user}'s profile"))
                 .strong(),
             (count, false) => figure(count.to_string())
-                .and("databases know each\n")
-                .and(format!("a piece of {user}"))
+                .and("databases each hold\n")
+                .and(format!("part of {user}'s profile"))
                 .strong()
                 .tone(Tone::Bad),
         }
@@ -269,11 +272,11 @@ impl<'a> Moment<'a> {
         system.attempts.last()?.ended?;
         let (_, [sent, ok]) = latest(run);
         let formula = format!(
-            " = {:.0} a second × {:.0}\u{a0}% answered × {:.0}\u{a0}% whole profiles − {}\u{a0}K$ ÷ 10{}",
+            " = {:.0}/s × {:.0}% answered × {:.0}% complete profiles − {:.1} for cost{}",
             system.rate_survived(),
             ok as f64 * 100.0 / sent.max(1) as f64,
             complete_percent(run),
-            system.cost(),
+            system.cost() as f64 / 10.0,
             if score(run) > 0.0 { "" } else { ", at least 0" },
         );
         let score = text(format!("Score {:.0}", score(run))).strong();
@@ -292,9 +295,8 @@ impl<'a> Moment<'a> {
         (is_large, is_wide): (bool, bool),
     ) -> Block {
         let databases: Vec<NodeId> = self.of_kind(Kind::Database).collect();
-        let places = if is_wide { "places each" } else { "places" };
         let person = if is_wide { Sign::Person } else { Sign::Dot };
-        let line = head("Queue", format!("{QUEUE_MAX} {places}"));
+        let line = head("Queue", format!("up to {QUEUE_MAX}"));
         let heads = [line, bought(Kind::Worker, workers), space()];
         let rows = shown.iter().map(|id| {
             let worker = match is_large {
@@ -334,7 +336,7 @@ impl<'a> Moment<'a> {
         let rate = self.attempt.map_or(0.0, |attempt| attempt.rate);
         let rate = text(grouped(rate as u64))
             .strong()
-            .and("\na second")
+            .and("\nrequests/s")
             .quiet();
         let balancers: Vec<NodeId> = self.of_kind(Kind::Balancer).collect();
         let circle = |words: Label| text(words).strong().round().outlined(Tone::Ink);
@@ -421,7 +423,7 @@ impl<'a> Moment<'a> {
             parts.extend((busy > from).then(|| (from, busy, space().filled(does.tone()))));
         }
         // Equally wide, so that the bars are.
-        let percent = text(format!("{busy:\u{2007}>2.0}\u{a0}%"));
+        let percent = text(format!("{busy:\u{2007}>2.0}%"));
         let percent = match self.busiest == Some(id) {
             true => percent.strong().tone(Tone::Bad),
             false => percent,
@@ -488,16 +490,16 @@ impl<'a> Moment<'a> {
                 .size(size);
             let short = match self.run.disk(id).profiles.get(&user) {
                 Some(profile) => title.and(format!(" {user} ×{}", profile.updates)),
-                None => title.and(" nothing").quiet(),
+                None => title.and(" no data").quiet(),
             };
             let knows = [knows, short].map(|one| one.outlined(DATABASE).high(1.0).wide(1.0));
             return either(knows).high(1.0).wide(1.0).node(name);
         }
-        let taken = self.database(id).map_or(0, |one| one.station.busy());
-        let taken = match taken {
+        let busy = self.database(id).map_or(0, |one| one.station.busy());
+        let taken = match busy {
             0 => "both free",
-            1 => "one taken",
-            _ => "both taken",
+            1 => "one in use",
+            _ => "both in use",
         };
         let connections = text(format!("2 connections,\n{taken}"));
         let large = in_the_middle([
@@ -505,7 +507,8 @@ impl<'a> Moment<'a> {
             self.bar(id).wide(1.0),
             connections,
         ]);
-        let middle = column([title.clone().and(format!(" {taken}")), self.bar(id)]).gap(0.1);
+        let in_use = title.clone().and(format!(" {busy}/2 connections"));
+        let middle = column([in_use, self.bar(id)]).gap(0.1);
         let boxes = [large, middle].map(|one| one.outlined(DATABASE).high(1.0).wide(1.0));
         let small = row([title, self.bar(id).wide(1.0)])
             .gap(0.3)
@@ -520,7 +523,7 @@ impl<'a> Moment<'a> {
     /// What a database knows of somebody.
     fn profile(&self, id: NodeId, user: User, between: &str) -> String {
         let Some(profile) = self.run.disk(id).profiles.get(&user) else {
-            return format!("nothing of {user}");
+            return format!("no data for {user}");
         };
         let (fields, comments) = profile.shown();
         let fields = fields
@@ -582,16 +585,18 @@ fn head(words: &str, below: String) -> Block {
         .quiet()
 }
 
+/// A price in thousands of dollars, as "$17,000".
+fn dollars(thousands: u64) -> String {
+    format!("${}", grouped(thousands * 1_000))
+}
+
 /// How many machines of a kind there are, and what they cost together.
 fn bought(kind: Kind, machines: &[NodeId]) -> Block {
     let words = match machines.len() {
         1 => format!("1 {}", kind.name()),
         count => format!("{count} {}s", kind.name()),
     };
-    head(
-        &words,
-        format!("{} K$", machines.len() as u64 * price(kind)),
-    )
+    head(&words, dollars(machines.len() as u64 * price(kind)))
 }
 
 /// The simulations one after the other: with how much traffic, and whether the machines coped.
@@ -606,7 +611,7 @@ fn tries(attempts: &[Attempt]) -> Block {
         let rate = text(grouped(one.rate as u64)).strong().tone(tone);
         column([picture::sign(sign, tone).centred(), rate.centred()]).gap(0.1)
     });
-    let count = format!("{} tries to find the limit", attempts.len());
+    let count = format!("Capacity search: {} trials", attempts.len());
     column([text(count).quiet(), row(marks).gap(0.5)]).gap(0.3)
 }
 

@@ -34,24 +34,24 @@ pub const RATE_MAX: f64 = 10_000.0;
 /// What can be set.
 #[derive(Clone, Debug, Params)]
 pub struct Settings {
-    /// How many requests users make in a second. At `max`, sim.run() looks for the most that your
-    /// machines survive.
+    /// How many requests the users send per second. At `max`, sim.run() searches for the capacity
+    /// of your design.
     #[param("Traffic", unit = "requests/s", default = 20.0, range = 1.0..=10_000.0, log)]
     pub rate: f64,
-    /// How many requests a simulation has.
+    /// How many requests the users send in one simulation.
     #[param("Requests", unit = "requests", default = 810, range = 10..=10_000, log)]
     pub requests: u32,
-    /// How many of them come from one user, who is always there.
+    /// The share of all requests that comes from the busiest user, siddiqui: a hot key.
     #[param("From the busiest user", unit = "%", default = 25.0, range = 0.0..=100.0)]
     pub busiest: f64,
-    /// How often a worker or a database fails, picked by chance; 0s: never.
-    #[param("A machine fails every", default = "0s", range = "0s"..="60s")]
+    /// How often a worker or database, chosen at random, crashes. 0s means never.
+    #[param("Time between crashes", default = "0s", range = "0s"..="60s")]
     pub fails_every: Span,
-    /// How long it takes until a machine that has failed is back.
-    #[param("It is back after", default = "3s", range = "100ms"..="60s")]
+    /// How long a crashed machine stays down before it restarts.
+    #[param("Restart after", default = "3s", range = "100ms"..="60s")]
     pub back_after: Span,
-    /// How long users wait for an answer.
-    #[param("Users wait", default = "5s", range = "100ms"..="60s")]
+    /// How long a user waits for a response before giving up.
+    #[param("Request timeout", default = "5s", range = "100ms"..="60s")]
     pub patience: Span,
 }
 

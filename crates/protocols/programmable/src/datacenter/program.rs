@@ -13,13 +13,14 @@ use super::{Attempt, DataCenter};
 pub const BUILTINS: &[Builtin] = &[
     Builtin {
         usage: "Database()",
-        help: "Buys a database: 15 K$. It saves two updates at once, 30 ms each.",
+        help: "Adds a database for $15,000. It has two connections, and each save occupies one for \
+               30 ms.",
         call: |program, _| buy(program, Kind::Database, "database"),
     },
     Builtin {
         usage: "Worker(database, copy=None)",
-        help: "Buys a worker: 2 K$. It takes 10 ms for a request, then waits until the database has \
-               saved it, and the copy, if there is one.",
+        help: "Adds a worker for $2,000. It works on a request for 10 ms, then waits for the database \
+               to save it. Given a second database, it saves to both, which makes them replicas.",
         call: |program, arguments| {
             let [database, copy] = [0, 1].map(|place| &arguments[place]);
             let to = machine(database, &[Kind::Database], "Worker()")?;
@@ -28,15 +29,15 @@ pub const BUILTINS: &[Builtin] = &[
             }
             let copy = machine(copy, &[Kind::Database], "Worker()")?;
             if copy == to {
-                return Err("a copy has to be in another database".into());
+                return Err("a worker's two databases must be different".into());
             }
             buy(program, Kind::Worker, &format!("worker {to},{copy}"))
         },
     },
     Builtin {
         usage: "LoadBalancer(workers)",
-        help: "Buys a balancer: 5 K$. It hands each request to one of the workers in the list, by \
-               chance or by a rule of yours: balancer.set_hash(rule).",
+        help: "Adds a load balancer for $5,000. It passes each request to a random worker in the \
+               list. After balancer.set_hash(rule), your function chooses the worker instead.",
         call: |program, arguments| {
             let Datum::List(workers) = &arguments[0] else {
                 return machine(&arguments[0], &[Kind::Worker], "LoadBalancer()")
@@ -48,14 +49,14 @@ pub const BUILTINS: &[Builtin] = &[
                 .collect();
             let names = names?;
             if names.is_empty() {
-                return Err("a balancer needs at least one worker".into());
+                return Err("a load balancer needs at least one worker".into());
             }
             let twice = (1..)
                 .zip(&names)
                 .find(|(next, name)| names[*next..].contains(name));
             if let Some((_, name)) = twice {
                 return Err(format!(
-                    "{name} is in this list twice: each Worker(...) that you write buys one"
+                    "{name} is in this list twice; write Worker(...) again to add another worker"
                 )
                 .into());
             }
@@ -64,9 +65,9 @@ pub const BUILTINS: &[Builtin] = &[
     },
     Builtin {
         usage: "Simulation(machine)",
-        help: "Lets users reach a worker or a balancer: sim.run() tries it out, sim.run(50) with 50 \
-               requests a second, and sim.lookup(\"peter\", db) shows what a database knows of \
-               somebody.",
+        help: "Sends the users' requests to a worker or load balancer. sim.run(50) sends 50 per \
+               second, and sim.run() uses the Traffic setting. sim.lookup(\"peter\", db) shows a \
+               user's profile in a database.",
         call: |_, arguments| {
             let kinds = [Kind::Worker, Kind::Balancer];
             let entry = machine(&arguments[0], &kinds, "Simulation()")?;
@@ -148,8 +149,8 @@ impl Object for Machine {
                 Datum::Int(place) if (1..=workers as i64).contains(&place) => places.push(place),
                 other => {
                     return Err(format!(
-                        "the rule says {} for \"{user}\"; it has to say which worker gets them, a \
-                         whole number from 1 to {workers}",
+                        "your function returned {} for \"{user}\"; it must return a worker's number, \
+                         a whole number from 1 to {workers}",
                         other.describe()
                     )
                     .into());
@@ -188,7 +189,7 @@ impl Object for Simulation {
             Datum::Float(rate) if (1.0..10_000.0).contains(rate) => *rate,
             other => {
                 let what = other.describe();
-                return Err(format!("a rate is a number from 1 to 9999, not {what}").into());
+                return Err(format!("the rate must be a number from 1 to 9999, not {what}").into());
             }
         };
         if rate < RATE_MAX {
@@ -226,7 +227,7 @@ impl Simulation {
         };
         match program.wait(LONGEST, &mut |lab| over(lab))? {
             Some(survived) => Ok(survived == Datum::Bool(true)),
-            None => Err("the simulation does not end".into()),
+            None => Err("the simulation did not finish within a simulated hour".into()),
         }
     }
 }
@@ -247,7 +248,8 @@ fn buy(program: &mut dyn Caller, kind: Kind, command: &str) -> Given {
         commands.filter(|one| is_kind(&one.text)).count()
     })?;
     if bought == MACHINES_MAX {
-        return Err(format!("there are {MACHINES_MAX} of these already, the most allowed").into());
+        let kind = kind.name();
+        return Err(format!("a design can have at most {MACHINES_MAX} {kind}s").into());
     }
     program.command(command)?;
     let name = format!("{}{}", kind.sign(), bought + 1);

@@ -39,7 +39,7 @@ fn the_stage_shows_the_least_traffic_that_was_too_much() {
     assert!(is_shown(&lab, "At 30"), "{}", lab.text());
     // While the next simulation runs, the machines are shown as they are.
     let lab = play::<DataCenter>("", commands, "61s", 1);
-    assert!(is_shown(&lab, "Now there are 10"));
+    assert!(is_shown(&lab, "Latest trial: 10"));
     let lab = play::<DataCenter>("", commands, "150s", 1);
     assert!(is_shown(&lab, "At 30"));
 }
@@ -49,9 +49,9 @@ fn a_profile_in_pieces_is_shown_as_such() {
     let bought = "42s database; 42s worker DB2; 42s balancer W1,W2; 43s simulate LB1 30";
     let commands = format!("{bought}; 90s lookup siddiqui; 91s simulate W1 10");
     let lab = play::<DataCenter>("", &commands, "90s", 1);
-    assert!(says(&lab.view(), "a piece of siddiqui"));
+    assert!(says(&lab.view(), "part of siddiqui's profile"));
     let lab = play::<DataCenter>("", &commands, "92s", 1);
-    assert!(!says(&lab.view(), "a piece of siddiqui"));
+    assert!(!says(&lab.view(), "part of siddiqui's profile"));
 }
 
 #[test]

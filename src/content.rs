@@ -8,7 +8,6 @@ use std::sync::OnceLock;
 
 use faultline_course::{Address, Course, Lesson, RunError, SavedRun, Session};
 use faultline_systems::{SystemInfo, Values};
-use faultline_view::display::DisplayList;
 use futures_util::future::join3;
 use js_sys::Uint8Array;
 use serde::de::DeserializeOwned;
@@ -53,7 +52,10 @@ impl From<wasm_split_helpers::SplitLoaderError> for Unloaded {
 }
 
 /// Reads a file of the folder `course`.
-async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
+///
+/// # Errors
+/// It did not load.
+pub async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
     let bytes = async {
         let address = address(&format!("course/{file}"));
         let response = JsFuture::from(dom::window().fetch_with_str(&address)).await?;
@@ -92,10 +94,13 @@ impl From<Unloaded> for OpenError {
 const BITE_MS: f64 = 6.0;
 const BITE_EVENTS: u64 = 64;
 
-/// Loads the system of a name. Each is a part of the published program.
 macro_rules! load_system {
     ($($system:ident)*) => {
-        async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
+        /// Loads the system of a name. Each is a part of the published program.
+        ///
+        /// # Errors
+        /// It did not load.
+        pub async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
             $(
                 lazy! { $system:
                     fn $system() -> Result<&'static SystemInfo, Unloaded> {
@@ -207,11 +212,6 @@ async fn whole(entry: &'static Lesson) -> Result<LessonRef, Unloaded> {
     let lesson = LessonRef(Box::leak(Box::new(lesson)));
     WHOLE.with_borrow_mut(|whole| whole.push(lesson));
     Ok(lesson)
-}
-
-/// The lessons' stages, small, by slug. None if they did not load: they only adorn.
-pub async fn thumbnails() -> Vec<(String, DisplayList)> {
-    fetch("thumbnails.bin").await.unwrap_or_default()
 }
 
 /// The lessons without their prose, and the name and title of every system.

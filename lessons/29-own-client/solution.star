@@ -2,12 +2,12 @@
 
 def begin(node):
     node.state["number"] = 1
-    node.state["door"] = "n2"
+    node.state["gateway"] = "n2"
     order(node)
 
 def order(node):
     if node.state["number"] <= 10:
-        node.send(node.state["door"], {"type": "order", "number": node.state["number"]})
+        node.send(node.state["gateway"], {"type": "order", "number": node.state["number"]})
         node.set_timer("silence", 5000)
 
 def answered(node, message):
@@ -17,7 +17,7 @@ def answered(node, message):
         order(node)
 
 def silence(node):
-    node.state["door"] = "n3" if node.state["door"] == "n2" else "n2"
+    node.state["gateway"] = "n3" if node.state["gateway"] == "n2" else "n2"
     order(node)
 
 # Leave the rest unchanged: n2 and n3 are gateways, and n4 stores the orders.

@@ -14,7 +14,7 @@ pub fn header(site: &Site, buttons: Vec<Html>) -> Html {
         .set("aria-label", "Faultline, all lessons")
         .child(mark())
         .child(el("span").text("Faultline"));
-    let theme = button_of("plain", format!("Colours: {}", site.choice.name()))
+    let theme = button_of("plain", format!("Theme: {}", site.choice.name()))
         .id("theme")
         .on_click(site.on_theme.reform(|_| ()));
     el("header")

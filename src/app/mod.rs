@@ -376,7 +376,10 @@ fn drop_file(refuse: Callback<String>) -> [EventListener; 2] {
         spawn_local(async move {
             match tools::load().await {
                 Ok(tools) => (tools.open)(file, refuse),
-                Err(Unloaded) => refuse.emit("What opens files did not load.".to_owned()),
+                Err(Unloaded) => refuse.emit(
+                    "The file could not be opened, because part of the page did not load."
+                        .to_owned(),
+                ),
             }
         });
     };
@@ -446,9 +449,9 @@ impl App {
 
     fn page(&self, ctx: &Context<Self>, site: &Site) -> Html {
         let known = match &self.address {
-            Ok(Address::Course | Address::Glossary(_)) => {
-                self.course.map(|loaded| loaded.map(|page| page(site)))
-            }
+            Ok(address @ (Address::Course | Address::Glossary(_))) => self
+                .course
+                .map(|loaded| loaded.map(|page| page(site, address))),
             Ok(Address::Speaker) => {
                 let letters = site.letter_keys;
                 let content =
@@ -487,6 +490,9 @@ impl App {
         let lesson = self.address.as_ref().ok().and_then(LessonRef::at);
         dom::document().set_title(&match lesson {
             Some(lesson) => format!("{} \u{b7} Faultline", lesson.0.title),
+            None if matches!(self.address, Ok(Address::Glossary(_))) => {
+                "Glossary \u{b7} Faultline".to_owned()
+            }
             None => "Faultline: a distributed-systems lab".to_owned(),
         });
     }

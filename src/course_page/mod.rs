@@ -1,11 +1,15 @@
-//! The course page: what one will learn here, and the lessons as a map. It is a part of the program
-//! of its own, since who opens a lesson does not see it.
+//! The home page and the glossary. They are a part of the program of their own, which a lesson
+//! does not load.
 
-mod find;
+mod catalogue;
+mod glossary;
+mod live_cluster;
+mod loaded;
+mod results;
 mod thumbnail;
 mod tile;
 
-use faultline_course::{Address, Track};
+use faultline_course::Address;
 use yew::prelude::*;
 
 use crate::app::Site;
@@ -16,18 +20,12 @@ use crate::app::part::Part;
 use crate::content::{LessonRef, Unloaded, course, systems};
 use crate::lazy::lazy;
 use crate::lesson_page::tools::Tools;
-use find::find;
-use thumbnail::Thumbnail;
-use tile::tile;
+use catalogue::Catalogue;
+use glossary::Glossary;
+use live_cluster::{LiveCluster, SYSTEM};
 
-/// Makes the page.
-pub type Page = fn(&Site) -> Html;
-
-/// The lesson whose picture stands beside the first words: a crowd, and one door.
-const TASTE: &str = "11-stampede";
-
-/// The system whose playground the header leads to.
-const FIRST_PLAYGROUND: &str = "raft";
+/// Makes the page of an address.
+pub type Page = fn(&Site, &Address) -> Html;
 
 lazy! { course_page:
     /// Loads the part, unless that has been done.
@@ -39,88 +37,75 @@ lazy! { course_page:
     }
 }
 
-/// All lessons.
-fn page(site: &Site) -> Html {
-    let lessons = &course().lessons;
-    let steps = lessons
-        .iter()
-        .map(|lesson| (lesson.slug.as_str(), lesson.steps.len()));
+fn page(site: &Site, address: &Address) -> Html {
+    let link = |id: &'static str, words: &'static str, to: Address| {
+        let is_current = std::mem::discriminant(&to) == std::mem::discriminant(address);
+        el("a")
+            .class_if("plain", is_current, "wide-only")
+            .id(id)
+            .set("href", to.to_string())
+            .set_some("aria-current", is_current.then_some("page"))
+            .text(words)
+            .into()
+    };
+    let links = vec![
+        link("lessons", "Lessons", Address::Course),
+        link("playground", "Playground", Address::lesson(SYSTEM)),
+        link("glossary", "Glossary", Address::Glossary(String::new())),
+    ];
+    let main = el("main").id("main").class("course").set("tabindex", "-1");
+    let main = match address {
+        Address::Glossary(id) => main.child(html! { <Glossary id={id.clone()} /> }),
+        _ => {
+            let next = next_lesson(site);
+            main.child(hero(site, next))
+                .child(html! { <Catalogue site={site.clone()} {next} /> })
+                .child(playgrounds())
+        }
+    };
+    html! { <>{ header(site, links) }{ main }<Foot site={site.clone()} /></> }
+}
+
+/// The lesson that was begun, or else the first that was not.
+fn next_lesson(site: &Site) -> Option<LessonRef> {
+    let steps = course().syllabus();
+    let steps = steps.map(|lesson| (lesson.slug.as_str(), lesson.steps.len()));
     let next = site.progress.next(steps).and_then(LessonRef::find);
-    let next = next.or_else(|| lessons.first().map(LessonRef));
-    let tracks = course().tracks.iter().map(|one| track(site, one, next));
-    let playground = el("a")
-        .class("plain")
-        .id("playground")
-        .set("href", Address::lesson(FIRST_PLAYGROUND).to_string())
-        .text("Playground");
-    let main = el("main")
-        .id("main")
-        .class("course")
-        .set("tabindex", "-1")
-        .child(hero(site, next))
-        .child(find())
-        .child(el("div").class("map").children(tracks))
-        .child(playgrounds());
-    html! { <>{ header(site, vec![playground.into()]) }{ main }<Foot site={site.clone()} /></> }
+    next.or_else(|| course().syllabus().next().map(LessonRef))
 }
 
 fn hero(site: &Site, next: Option<LessonRef>) -> El {
+    let playground = el("a")
+        .set("href", Address::lesson(SYSTEM).to_string())
+        .text("Open the playground");
+    let begin = el("div")
+        .class("begin")
+        .child_some(next.map(|lesson| begin(site, lesson)))
+        .child(playground);
     let words = el("div")
-        .child(el("h1").text("Learn how many computers work as one, by breaking them."))
+        .child(el("h1").text("Learn distributed systems by breaking them."))
         .child(el("p").text(
-            "Every big web site runs on hundreds of computers. Here you run a few, in your browser: nothing to \
-             install, nothing to know beforehand.",
+            "Watch computers work together, crash one, split the network and see what survives. Then \
+             write the algorithm yourself. It all runs in your browser, and needs no prior knowledge.",
         ))
-        .child_some(next.map(|lesson| begin(site, lesson)));
-    let picture = LessonRef::find(TASTE).map(|lesson| {
-        html! { <Thumbnail {lesson} theme={site.theme} class="hero-picture" /> }
-    });
+        .child(begin);
     el("section")
         .class("hero")
-        .set("aria-label", "What this is")
+        .set("aria-label", "Introduction")
         .child(words)
-        .child_some(picture)
+        .child(html! { <LiveCluster theme={site.theme} /> })
 }
 
-/// The way into the lesson that is next.
-fn begin(site: &Site, lesson: LessonRef) -> El {
-    let done = site.progress.of(&lesson.0.slug).done.len();
-    let verb = match done {
-        0 => "Begin",
-        _ if done < lesson.0.steps.len() => "Go on",
-        _ => "Again",
+fn begin(site: &Site, LessonRef(lesson): LessonRef) -> El {
+    let words = match site.progress.lessons().next() {
+        None => "Start the first lesson".to_owned(),
+        Some(_) => format!("Continue: {}", lesson.title),
     };
-    let link = el("a")
+    el("a")
         .class("black")
         .id("begin")
-        .set("href", Address::lesson(&lesson.0.slug).to_string())
-        .text(verb);
-    let about = format!("{} {} min", lesson.0.title, lesson.0.minutes);
-    el("div")
-        .class("begin")
-        .child(link)
-        .child(el("span").text(about))
-}
-
-fn track(site: &Site, track: &'static Track, next: Option<LessonRef>) -> El {
-    let lessons = course().lessons.iter().map(LessonRef);
-    let lessons = lessons.filter(|lesson| lesson.0.track == track.id);
-    let tiles: Vec<Html> = lessons
-        .map(|lesson| tile(site, lesson, next == Some(lesson)))
-        .collect();
-    let coming = tiles.is_empty();
-    let about = match coming {
-        true => format!("in the making: {}", track.summary),
-        false => track.summary.clone(),
-    };
-    el("section")
-        .class_if("track", coming, "coming")
-        .child(
-            el("h2")
-                .text(track.title.as_str())
-                .child(el("small").text(about)),
-        )
-        .child_some((!coming).then(|| el("ul").children(tiles)))
+        .set("href", Address::lesson(&lesson.slug).to_string())
+        .text(words)
 }
 
 fn playgrounds() -> El {
@@ -130,11 +115,14 @@ fn playgrounds() -> El {
             .set("href", Address::lesson(name).to_string())
             .text(title.as_str())
     };
-    let about =
-        el("small").text("Every system without a script: change it, break it and share the run.");
+    let about = "Any system without a script: change it, break it and share the run.";
     el("section")
         .class("track playgrounds")
-        .child(el("h2").text("Playgrounds").child(about))
+        .child(
+            el("div")
+                .child(el("h2").text("Playgrounds"))
+                .child(el("p").text(about)),
+        )
         .child(el("div").class("row").children(systems().iter().map(link)))
 }
 

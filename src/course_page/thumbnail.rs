@@ -1,95 +1,55 @@
-//! A lesson's stage, small: from a real run of the lesson, which the build has made.
+//! A lesson's picture: its author's drawing, or else its mechanism as the build has painted it.
 
-use std::cell::RefCell;
-use std::rc::Rc;
+use std::sync::OnceLock;
 
+use faultline_course::thumbnail::Thumbnail;
 use faultline_view::display::DisplayList;
 use faultline_view::theme::Theme;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
-use crate::app::el::el;
-use crate::content::{LessonRef, thumbnails};
+use crate::app::el::{El, el};
 use crate::workspace::canvas::Canvas;
 use crate::workspace::watch::SizeWatch;
 
-/// By lesson.
-type Thumbnails = Rc<Vec<(String, DisplayList)>>;
+/// The contents of `thumbnails.bin`: each lesson's slug and picture.
+pub static ALL: OnceLock<Vec<(String, Thumbnail)>> = OnceLock::new();
 
-thread_local! {
-    /// All of them, once they have loaded, and who waits for that.
-    static LOADED: RefCell<Option<Thumbnails>> = const { RefCell::new(None) };
-    static WAITING: RefCell<Vec<Callback<()>>> = const { RefCell::new(Vec::new()) };
+/// It is empty until the pictures have loaded, and needs no text: the title stands beside it.
+pub fn thumbnail(slug: &str, theme: &'static Theme) -> El {
+    let mut all = ALL.get().into_iter().flatten();
+    let picture: Option<Html> = all.find(|(own, _)| own == slug).map(|(_, one)| match one {
+        // As an image, an SVG file can run no script and load nothing.
+        Thumbnail::Svg(svg) => {
+            let address = format!("data:image/svg+xml,{}", js_sys::encode_uri_component(svg));
+            el("img").set("src", address).set("alt", "").into()
+        }
+        Thumbnail::Shapes(list) => html! { <Shapes {list} {theme} /> },
+    });
+    el("div").class("thumbnail").child_some(picture)
 }
 
-/// Which lesson's picture, and how it is shown.
 #[derive(PartialEq, Properties)]
-pub struct Props {
-    /// The lesson.
-    pub lesson: LessonRef,
-    /// The colours.
-    pub theme: &'static Theme,
-    /// Classes of its box.
-    pub class: &'static str,
+struct Props {
+    list: &'static DisplayList,
+    theme: &'static Theme,
 }
 
-/// The picture, in a box of a class; empty until it has loaded. It adorns: the words beside it say
-/// what the lesson is about.
 #[component]
-pub fn Thumbnail(props: &Props) -> Html {
+fn Shapes(props: &Props) -> Html {
     let node = use_node_ref();
-    let update = use_force_update();
-    use_effect_with((), move |()| {
-        load(Callback::from(move |()| update.force_update()))
-    });
-    {
-        let node = node.clone();
-        let loaded = LOADED.with_borrow(Option::is_some);
-        use_effect_with(
-            (props.lesson, props.theme, loaded),
-            move |&(lesson, theme, _)| {
-                let element = node.cast::<HtmlCanvasElement>();
-                let watch = element.and_then(|element| {
-                    let mut canvas = Canvas::new(element.clone())?;
-                    let watch = SizeWatch::new(move || paint(&mut canvas, lesson, theme))?;
-                    watch.add(&element);
-                    Some(watch)
-                });
-                move || drop(watch)
-            },
-        );
-    }
-    el("div")
-        .class(props.class)
-        .child(el("canvas").set("aria-hidden", "true").node(&node))
-        .into()
-}
-
-fn paint(canvas: &mut Canvas, lesson: LessonRef, theme: &'static Theme) {
-    let loaded = LOADED.with_borrow(Clone::clone);
-    let all = loaded.iter().flat_map(|all| all.iter());
-    if let Some((_, picture)) = all.clone().find(|(slug, _)| *slug == lesson.0.slug) {
-        canvas.fit();
-        canvas.paint_fitted(picture, theme);
-    }
-}
-
-/// Loads them once, and tells when they are there.
-fn load(tell: Callback<()>) {
-    if LOADED.with_borrow(Option::is_some) {
-        return;
-    }
-    let is_first = WAITING.with_borrow_mut(|waiting| {
-        waiting.push(tell);
-        waiting.len() == 1
-    });
-    if is_first {
-        spawn_local(async {
-            let all = thumbnails().await;
-            LOADED.set(Some(Rc::new(all)));
-            let waiting = WAITING.take();
-            waiting.iter().for_each(|tell| tell.emit(()));
+    let canvas = el("canvas").set("aria-hidden", "true").node(&node);
+    use_effect_with((props.list, props.theme), move |&(list, theme)| {
+        let watch = node.cast::<HtmlCanvasElement>().and_then(|element| {
+            let mut canvas = Canvas::new(element.clone())?;
+            let watch = SizeWatch::new(move || {
+                canvas.fit();
+                canvas.paint_fitted(list, theme);
+            })?;
+            watch.add(&element);
+            Some(watch)
         });
-    }
+        move || drop(watch)
+    });
+    canvas.into()
 }

@@ -1,15 +1,14 @@
-//! A lesson on the map: its stage, its question, how long it takes and how far one has come.
+//! A lesson on the map: its picture, title, duration, prerequisites and progress.
 
 use faultline_course::Address;
-use yew::{Html, html};
 
-use super::thumbnail::Thumbnail;
+use super::thumbnail::thumbnail;
 use crate::app::Site;
-use crate::app::el::el;
+use crate::app::el::{El, el};
 use crate::content::LessonRef;
 
 /// The whole tile leads to the lesson, by the link in its title.
-pub fn tile(site: &Site, lesson: LessonRef, is_next: bool) -> Html {
+pub fn tile(site: &Site, lesson: LessonRef, is_next: bool) -> El {
     let progress = site.progress.of(&lesson.0.slug);
     let LessonRef(data) = lesson;
     let steps = data.steps.len();
@@ -30,14 +29,20 @@ pub fn tile(site: &Site, lesson: LessonRef, is_next: bool) -> Html {
         .text(format!("{} min{state}", data.minutes));
     let title = el("a")
         .set("href", Address::lesson(&data.slug).to_string())
-        .set("title", data.promise.as_str())
         .text(data.title.as_str());
+    let required = data
+        .requires
+        .iter()
+        .filter_map(|slug| LessonRef::find(slug));
+    let required: Vec<&str> = required.map(|lesson| lesson.0.title.as_str()).collect();
+    let required =
+        (!required.is_empty()).then(|| el("small").text(format!("After: {}", required.join("; "))));
     el("li")
         .class_if("tile", is_next, "next")
         .set("data-lesson", data.slug.as_str())
-        .set("data-terms", data.teaches.join(", "))
-        .child(html! { <Thumbnail {lesson} theme={site.theme} class="thumbnail" /> })
+        .child(thumbnail(&data.slug, site.theme))
         .child(el("h3").child(title))
+        .child(el("p").text(data.subtitle.as_str()))
         .child(time)
-        .into()
+        .child_some(required)
 }

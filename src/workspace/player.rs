@@ -19,6 +19,7 @@ use faultline_view::View;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
+use faultline_view::sorting::SmallSort;
 use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -368,7 +369,7 @@ impl Player {
             .overlays
             .retain(|(other, _)| (*other == 0) != (first == 0));
         inner.overlays.push((first, overlay));
-        inner.overlays.sort_by_key(|(first, _)| *first);
+        inner.overlays.small_sort_by_key(|(first, _)| *first);
         drop(inner);
         self.repaint();
     }
@@ -378,6 +379,11 @@ impl Player {
         let mut focus = self.read(Session::focus);
         focus.marks.retain(|_| is_narrated);
         focus.hint = "Click a node or message. Drag to partition the network.";
+        self.set_focus(focus);
+    }
+
+    /// Sets what the stage marks and hides.
+    pub fn set_focus(&self, focus: Focus) {
         if self.0.borrow().focus != focus {
             self.0.borrow_mut().focus = focus;
             self.repaint();

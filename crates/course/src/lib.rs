@@ -14,8 +14,10 @@
 //! - [`ranking`] runs a learner's program beside what is built in.
 //! - [`recording`] is a run with a learner's program on its way to the engine and back.
 //! - [`samples`] are a run's numbers over time, [`sweep`] and [`statistics`] those of many runs.
+//! - [`search`] finds lessons.
 //! - [`session`] is a lesson being run: what the page and the command line both hold.
 //! - [`staging`] is what a step puts on the stage.
+//! - [`thumbnail`] is a lesson's picture on the home page.
 //! - [`walkthrough`] is a reader's way through the steps, with votes and presenting.
 //! - [`author`] (feature `author`) reads lesson folders, says what is wrong with them, and plays
 //!   them through.
@@ -36,11 +38,13 @@ pub mod playground;
 pub mod puzzle;
 pub mod ranking;
 pub mod samples;
+pub mod search;
 pub mod session;
 pub mod staging;
 pub mod statistics;
 pub mod story;
 pub mod sweep;
+pub mod thumbnail;
 pub mod walkthrough;
 pub mod words;
 

@@ -1,5 +1,7 @@
 //! The playground: a system without a lesson.
 
+use std::cell::LazyCell;
+
 use faultline_sim::Time;
 use faultline_systems::{LogEntry, Scenario, SystemInfo};
 use faultline_view::paint::node_name;
@@ -43,12 +45,15 @@ pub fn run_of(system: &SystemInfo, scenario: &Scenario) -> Run {
 /// The latest notable events in words, the newest first.
 pub fn latest_events(session: &Session, count: usize) -> Vec<(Time, String)> {
     let lab = session.lab(session.pane_count() - 1);
-    let commands = session.commands();
+    let commands = LazyCell::new(|| session.commands());
     // The trace names a command by its type alone, so prefer the words that were typed.
     let typed = |entry: &LogEntry| {
+        if entry.kind != "command" {
+            return None;
+        }
         let mut then = commands.iter().filter(|one| one.at == entry.at);
         let only = then.next().filter(|_| then.next().is_none())?;
-        (entry.kind == "command").then(|| only.text.clone())
+        Some(only.text.clone())
     };
     // A command names a message by an id such as "2.9", which the stage does not show.
     let message_fault = |entry: &LogEntry| {

@@ -4,22 +4,24 @@
 //! | file | what is in it |
 //! | --- | --- |
 //! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title |
-//! | `titles.json` | by lesson: title and promise, to be read while the page loads |
+//! | `titles.json` | by lesson: title and subtitle, to be read while the page loads |
 //! | `SLUG.bin` | a lesson |
-//! | `thumbnails.bin` | by lesson: its stage, small, from a run of the lesson |
+//! | `glossary.bin` | the terms |
+//! | `search.bin` | what the search reads |
+//! | `thumbnails.bin` | by lesson: its picture for the home page |
 //!
 //! The `.bin` files are in Postcard's format.
+
+mod thumbnail;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs};
 
-use faultline_course::{Course, Lesson, compile, still};
+use faultline_course::search::Corpus;
+use faultline_course::{Course, Lesson, compile};
 use faultline_lessons::read_folder;
-use faultline_view::View;
-use faultline_view::display::{DisplayList, Point, Size};
-use faultline_view::picture::Stage;
 
 fn main() -> ExitCode {
     let mut arguments = env::args_os().skip(1).map(PathBuf::from);
@@ -44,7 +46,8 @@ fn main() -> ExitCode {
 }
 
 fn write(lessons: &Path, output: &Path) -> Result<(), String> {
-    let course = compile(&read_folder(lessons)?).map_err(|faults| {
+    let sources = read_folder(lessons)?;
+    let course = compile(&sources).map_err(|faults| {
         let lines = faults
             .iter()
             .map(|fault| format!("{}/{fault}", lessons.display()));
@@ -52,16 +55,18 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
     })?;
     let index = Course {
         tracks: course.tracks.clone(),
-        lessons: course.lessons.iter().map(Lesson::entry).collect(),
+        lessons: course.lessons.iter().map(entry).collect(),
         glossary: Vec::new(),
     };
     let titles: BTreeMap<_, _> = (course.lessons.iter())
-        .map(|lesson| (&lesson.slug, [&lesson.title, &lesson.promise]))
+        .map(|lesson| (&lesson.slug, [&lesson.title, &lesson.subtitle]))
         .collect();
     let systems = faultline_systems::registry().iter();
     let systems: Vec<_> = systems.map(|system| (system.name, system.title)).collect();
     let mut files = vec![
         ("index.bin".to_owned(), encoded(&(index, systems))),
+        ("glossary.bin".to_owned(), encoded(&course.glossary)),
+        ("search.bin".to_owned(), encoded(&Corpus::of(&course))),
         (
             "titles.json".to_owned(),
             serde_json::to_vec(&titles).expect("titles are texts"),
@@ -70,7 +75,12 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
     for lesson in &course.lessons {
         files.push((format!("{}.bin", lesson.slug), encoded(lesson)));
     }
-    let thumbnail = |lesson: &Lesson| (lesson.slug.clone(), thumbnail(&still(&course, lesson)));
+    let thumbnail = |lesson: &Lesson| {
+        (
+            lesson.slug.clone(),
+            thumbnail::of(&sources, &course, lesson),
+        )
+    };
     let thumbnails: Vec<_> = course.lessons.iter().map(thumbnail).collect();
     files.push(("thumbnails.bin".to_owned(), encoded(&thumbnails)));
     fs::create_dir_all(output)
@@ -82,31 +92,15 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
         .map_err(|error| format!("cannot write to {}: {error}", output.display()))
 }
 
-/// The stage that has most to show, without its words, which would be too small to read.
-fn thumbnail(views: &[View]) -> DisplayList {
-    let stage = |view: &View| {
-        let alone = View {
-            stage: view.stage.clone(),
-            ..View::default()
-        };
-        let (mut large, mut small) = (DisplayList::new(), DisplayList::new());
-        Stage::new([(&alone, LARGE)], &[]).paint([&mut large]);
-        small.add_list(&large, Point::new(0.0, 0.0), SMALL, f32::INFINITY);
-        small
-    };
-    let stages = views.iter().map(stage);
-    stages
-        .max_by_key(|list| encoded(list).len())
-        .unwrap_or_default()
+/// Every page loads the index, so it leaves out what only an open lesson needs.
+fn entry(lesson: &Lesson) -> Lesson {
+    Lesson {
+        promise: String::new(),
+        teaches: Vec::new(),
+        controls: Vec::new(),
+        ..lesson.entry()
+    }
 }
-
-/// The size at which a stage is painted, pixels, and how much smaller it is then.
-const LARGE: Size = Size {
-    width: 724.0,
-    height: 264.0,
-    scale: 1.0,
-};
-const SMALL: f32 = 0.25;
 
 fn encoded(value: &impl serde::Serialize) -> Vec<u8> {
     postcard::to_allocvec(value).expect("lessons and pictures are plain data")

@@ -20,6 +20,7 @@ use faultline_runtime::commands::{Names, fault_text};
 use faultline_runtime::{Lab, PropertyReport};
 use faultline_sim::{Fault, FaultKind, Purpose, Stream, Time};
 use faultline_view::Label;
+use faultline_view::sorting::SmallSort;
 use serde::{Deserialize, Serialize};
 
 use crate::SETTLE_EVENTS;
@@ -305,7 +306,7 @@ impl Exploration {
         run.seed = plan.seed;
         for pane in &mut run.panes {
             pane.commands.extend(self.commands(plan));
-            pane.commands.sort_by_key(|(at, _)| *at);
+            pane.commands.small_sort_by_key(|(at, _)| *at);
         }
         let last = plan.faults.last().map_or(Time::ZERO, |(at, _)| *at);
         // What takes much longer to break is no smaller.

@@ -2,7 +2,9 @@
 
 use faultline_linearizability::{Action, Operation};
 use faultline_sim::{Purpose, Span, Stream, Time};
-use faultline_view::sentences;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::mechanism::{self, Focus};
+use faultline_view::{legibility, sentences};
 
 use crate::{Lab, MetricValue, PropertyState, System, Values};
 
@@ -149,4 +151,24 @@ pub fn undecided_history() -> Vec<Operation> {
         operation(Action::Read { result }, i * 2 + 1, Some(i * 2 + 2))
     }));
     history
+}
+
+/// Everything illegible in a run's mechanism at the cursor, at the sizes that the page gives it.
+pub fn illegible(lab: &Lab) -> Vec<String> {
+    let (view, mut list, mut faults) = (lab.view(), DisplayList::new(), Vec::new());
+    assert!(!view.cluster.nodes.is_empty());
+    for (width, height) in [
+        (358, 340),
+        (495, 239),
+        (703, 239),
+        (740, 390),
+        (1278, 280),
+        (1640, 660),
+    ] {
+        let size = Size::new(width as f32, height as f32);
+        mechanism::paint(&view, size, &Focus::default(), &mut list);
+        let found = legibility::faults(&list, size).into_iter();
+        faults.extend(found.map(|fault| format!("{width}x{height} at {}: {fault}", lab.now())));
+    }
+    faults
 }

@@ -199,6 +199,22 @@ mod tests {
     }
 
     #[test]
+    fn a_finished_lesson_stays_finished_when_it_gains_steps() {
+        let step = |id: &str| faultline_course::Step {
+            id: id.to_owned(),
+            ..Default::default()
+        };
+        let course = Course::of(faultline_course::Lesson {
+            slug: "01-a".to_owned(),
+            steps: ["new", "x", "y"].map(step).into(),
+            ..Default::default()
+        });
+        let migrated = |text| Progress::parse(text).unwrap().migrated(&course).to_string();
+        assert_eq!(migrated("01-a x y x=1\n"), "01-a x y new x=1\n");
+        assert_eq!(migrated("01-a x x=1\n"), "01-a x x=1\n");
+    }
+
+    #[test]
     fn progress_survives_its_own_text() {
         let mut progress = Progress::default();
         assert!(progress.set("01-a", done(&["x", "y"])));

@@ -18,6 +18,7 @@ pub mod paint;
 pub mod panel;
 pub mod picture;
 pub mod sentences;
+pub mod sorting;
 pub mod spacetime;
 pub mod svg;
 pub mod theme;

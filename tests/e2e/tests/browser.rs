@@ -16,8 +16,10 @@ mod browser {
     mod every_lesson;
     mod explore;
     mod first_sight;
+    mod glossary;
     mod handout;
     mod history;
+    mod home;
     mod keys;
     mod link;
     mod messages;

@@ -111,7 +111,7 @@ fn arguments_that_make_no_sense_are_refused_in_one_line() {
             &["lesson.toml: this is not a run file", "line 1"],
         ),
         (&["run", "sharding", "extra"], &["extra", "--set"]),
-        (&["replay"], &["LINK_OR_FILE", "address", "run file"]),
+        (&["replay"], &["LINK_OR_FILE", "link", "run file"]),
         (&["list", "shardng"], &["did you mean \"sharding\"?"]),
         (&["lint", nowhere], &["no-such-lessons"]),
         (&["bench"], &["WORKLOAD", "mm1, pingring, timers"]),

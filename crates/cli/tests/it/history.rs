@@ -123,7 +123,7 @@ fn every_operation_of_both_models_is_read() {
     let register = file("all-register.jsonl", register.concat());
     check(
         &["history", &register, "--model", "register"],
-        Expect::Failed(&["answered \"-1\"", "; -1 would have been valid"]),
+        Expect::Failed(&["returned \"-1\"", "; -1 would have been valid"]),
     );
     let kv = [
         line(1, "get", Value::Null, json!(""), 0, Some(1)),
@@ -135,7 +135,7 @@ fn every_operation_of_both_models_is_read() {
     let kv = file("all-kv.jsonl", kv.concat());
     check(
         &["history", &kv, "--model", "kv"],
-        Expect::Failed(&["client 1's get of \"x\"", "answered \"b\"", "\"ab\" would"]),
+        Expect::Failed(&["client 1's get of \"x\"", "returned \"b\"", "\"ab\" would"]),
     );
 }
 
@@ -185,7 +185,10 @@ fn a_budget_that_is_too_small_is_said() {
     let args = ["history", &hard, "--model", "register", "--budget", "1ms"];
     let output = faultline(&args);
     let text = str::from_utf8(&output.stdout).expect("text");
-    assert!(text.starts_with("Undecided: in 1ms "), "{text}");
+    assert!(
+        text.starts_with("Undecided: ") && text.contains(" in 1ms"),
+        "{text}"
+    );
     assert_eq!(output.status.code(), Some(3));
     let output = faultline(&[&args[..], &["--format", "json"]].concat());
     assert_eq!(

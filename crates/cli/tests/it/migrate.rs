@@ -38,11 +38,7 @@ fn the_whole_course_converts_without_losing_text() {
         report.code == 0 && report.out.contains("14 lessons converted"),
         "{report:?}"
     );
-    assert!(
-        report
-            .out
-            .contains("step \"add-node\": shortened its question")
-    );
+    assert!(report.out.contains("step \"add-node\": shortened its"));
     // Lint has played every converted step against the checks that its author wrote.
     // Two of them expect the counts of a registry that hands out expired entries.
     let to_fix: Vec<_> = report
@@ -119,7 +115,7 @@ fn surplus_buttons_are_merged_and_failing_checks_reported() {
     let (here, files) = old_course("migrate-long", |path| path.starts_with("05"));
     let waits = format!(
         "actions = [{}{{",
-        "{ label = \"Wait\", play = \"10ms\" }, ".repeat(3)
+        "{ label = \"Wait\", play = \"10ms\" }, ".repeat(25)
     );
     let manifest = files["05-sharding/lesson.toml"]
         .replace("actions = [{", &waits)

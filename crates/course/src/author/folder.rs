@@ -17,6 +17,7 @@ use crate::lesson::{Action, Check, Code, Example, Lesson, Step, Track, text_prob
 use crate::puzzle::Puzzle;
 use crate::run::{Pane, Panes, Run, TimedCommand};
 use crate::staging::Staging;
+use crate::thumbnail::FILE as THUMBNAIL;
 
 /// The file that names the tracks.
 pub(super) const COURSE_FILE: &str = "course.toml";
@@ -70,6 +71,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
         match path.split_once('/') {
             Some((slug, name))
                 if LESSON_FILES.contains(&name)
+                    || name == THUMBNAIL
                     || name.ends_with(PROGRAM_END) && !name.contains('/') =>
             {
                 by_slug
@@ -78,7 +80,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
                     .insert(name, Source { path, text });
             }
             Some(_) => {
-                let allowed = format!("{}, *{PROGRAM_END}", LESSON_FILES.join(", "));
+                let allowed = format!("{}, {THUMBNAIL}, *{PROGRAM_END}", LESSON_FILES.join(", "));
                 diagnostics.add_file(
                     path,
                     format!("does not belong in a lesson folder; allowed: {allowed}"),

@@ -120,7 +120,15 @@ impl Session {
     /// # Errors
     /// As [`Session::take_step`].
     pub fn go_to_step(&mut self, index: usize) -> Result<(), RunError> {
-        self.go_to(&self.moment(index))
+        let mut run = self.moment(index);
+        // A step that follows the loading of an example is about that, not the learner's program.
+        if let Some([before, step]) = self.steps().get(index.wrapping_sub(1)..=index)
+            && !step.by_code
+            && !before.action.code.is_empty()
+        {
+            run.code.clone_from(&before.action.code);
+        }
+        self.go_to(&run)
     }
 
     /// The run as a step finds it. From the first step on in which the learner writes a program,

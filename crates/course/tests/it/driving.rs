@@ -159,7 +159,7 @@ fn a_driver_ends_at_its_limits() {
     assert_eq!(late.line, 3, "{late}");
     // What does something to a run needs one.
     let used = fault("def main():\n    write(1, 2)\n", Limits::default());
-    assert_eq!(used.message, "a key is a text without =, not 1");
+    assert_eq!(used.message, "a key must be a string without =, not 1");
 }
 
 #[test]

@@ -274,7 +274,10 @@ fn what_cannot_be_exported_is_refused() {
     let said = refusal(&session, 1, Format::ShiViz);
     assert_eq!(said, "there is no pane 1; allowed: 0 to 0");
     let said = refusal(&session, 0, Format::History);
-    assert!(said.starts_with("no client reads or writes"), "{said}");
+    assert!(
+        said.starts_with("this run has no client reads or writes"),
+        "{said}"
+    );
     session.seek(Time::from_secs(10), 1);
     let said = refusal(&session, 0, Format::Json);
     assert!(said.contains("still being computed"), "{said}");

@@ -74,10 +74,17 @@ fn the_lessons_have_no_fault() {
 #[test]
 fn a_wrong_program_that_does_the_step_is_a_fault() {
     let mut files = lessons();
-    files.retain(|path, _| path.starts_with("15-limiter") || path == "course.toml");
+    // Emptied, the other lessons are not played, and links to them still lead somewhere.
+    files.retain(|path, _| path.starts_with("15-limiter") || !path.ends_with(".star"));
+    for (path, text) in &mut files {
+        if path.contains('/') && !path.starts_with("15-limiter") {
+            text.clear();
+        }
+    }
     let solution = files["15-limiter/solution.star"].clone();
     files.insert("15-limiter/wrong-canary.star".into(), solution);
-    let faults = lint(&files, Some(&engine()));
+    let mut faults = lint(&files, Some(&engine()));
+    faults.retain(|fault| fault.file.starts_with("15-limiter"));
     let [fault] = &faults[..] else {
         panic!("{faults:?}")
     };
@@ -109,6 +116,44 @@ fn a_lesson_runs_the_same_without_its_lesson() {
             alone.fingerprints(),
             "{}",
             lesson.slug
+        );
+    }
+}
+
+/// Format 3 is what makes lint check a lesson's terms, feedback and figures.
+#[test]
+fn every_lesson_is_held_to_the_strict_rules() {
+    let files = lessons();
+    for lesson in course().lessons {
+        let manifest = &files[&format!("{}/lesson.toml", lesson.slug)];
+        assert!(
+            manifest.lines().any(|line| line == "format = 3"),
+            "{}",
+            lesson.slug
+        );
+        assert!(lesson.subtitle.ends_with('?'), "{}", lesson.slug);
+    }
+}
+
+/// Links name steps, and saved progress names steps and the places of options.
+#[test]
+fn released_steps_keep_their_ids_and_answers() {
+    let course = course();
+    for line in include_str!("../../../../tests/compat/1386b63/steps.txt").lines() {
+        let (slug, released) = line.split_once(' ').unwrap();
+        let steps = &course.lesson(slug).expect(slug).steps;
+        for word in released.split(' ') {
+            let (id, answer) = word.split_once('=').unwrap_or((word, ""));
+            let step = steps.iter().find(|step| step.id == id);
+            let step = step.unwrap_or_else(|| panic!("{slug} has lost {id}"));
+            if !answer.is_empty() && !step.options.is_empty() {
+                assert_eq!(step.answer.to_string(), answer, "{slug}: {id}");
+            }
+        }
+        // A lesson counts as finished once its last step is done.
+        assert_eq!(
+            released.rsplit(' ').next(),
+            Some(&*steps.last().unwrap().id)
         );
     }
 }

@@ -280,9 +280,9 @@ fn addresses_lead_somewhere_or_say_why_not() {
         ("#/a/b", "is not a page"),
         ("#/?embed", "is not a page"),
         ("#/<script>alert(1)</script>", "is not a page"),
-        ("#/a?seed=1", "\"seed=1\" means nothing"),
-        ("#/a?embed=1", "\"embed=1\" means nothing"),
-        ("#/a?run=1.x&run=1.y", "\"run=1.y\" means nothing"),
+        ("#/a?seed=1", "\"seed=1\" is not recognised"),
+        ("#/a?embed=1", "\"embed=1\" is not recognised"),
+        ("#/a?run=1.x&run=1.y", "\"run=1.y\" is not recognised"),
     ] {
         let error = Address::parse(text).expect_err(text).to_string();
         assert!(error.contains(wanted), "{error:?} does not say {wanted:?}");

@@ -203,7 +203,7 @@ fn the_schema_is_strict() {
 #[test]
 fn texts_have_limits() {
     let long = "x".repeat(51);
-    let button = "Ask for one more than is allowed";
+    let button = "Ask for exactly one more than is allowed!";
     check(
         TOML,
         &[
@@ -261,11 +261,11 @@ fn texts_have_limits() {
                 "\"Ask\"",
                 &format!("{button:?}"),
                 &format!("{button:?}"),
-                "at most 28 are allowed",
+                "at most 40 are allowed",
             ),
         ],
     );
-    let long = "x".repeat(61);
+    let long = "x".repeat(91);
     check(
         MD,
         &[
@@ -273,25 +273,25 @@ fn texts_have_limits() {
                 "How much moves?",
                 "",
                 "## It answered",
-                "the sentence is empty",
+                "the narration is empty",
             ),
             (
                 "## It answered.",
                 &format!("## {long}"),
                 "## xxx",
-                "what has happened has 61 characters",
+                "the heading has 91 characters",
             ),
             (
                 "Take more keys.",
-                &"Take it. ".repeat(12),
+                &"Take it. ".repeat(112),
                 "## It grew",
-                "the sentence has 107 characters",
+                "the narration has 1007 characters",
             ),
             (
                 "Take more keys.",
                 "Take [it](01-tiny).",
                 "## It grew",
-                "a link has no place in the sentence",
+                "links are not allowed in the narration",
             ),
         ],
     );
@@ -452,7 +452,7 @@ fn times_fit_the_lesson() {
 #[test]
 fn steps_and_panes_are_well_formed() {
     let panes = "{ id = \"b\" }, { id = \"c\" }, { id = \"right\" }";
-    let steps = "[[steps]]\nid = \"s\"\n".repeat(9) + "[[failures]]";
+    let steps = "[[steps]]\nid = \"s\"\n".repeat(97) + "[[failures]]";
     let first = "[[failures]]\nbutton = \"Crash A\"\ndo = { play = \"1s\" }\n";
     let nine = first.repeat(8) + "[[failures]]\nbutton = \"Last\"";
     check(
@@ -492,7 +492,7 @@ fn steps_and_panes_are_well_formed() {
                 "[[failures]]",
                 &steps,
                 "\"ask\"",
-                "has 13 steps; 1 to 12 are allowed",
+                "has 101 steps; 1 to 100 are allowed",
             ),
             (
                 "button = \"Ask\"\n",
@@ -612,7 +612,7 @@ fn prose_has_its_sections() {
                 "## Notes",
                 "## Late. {#end}",
                 "## Late",
-                "steps must come before ## Remember",
+                "steps must come before ## Recap",
             ),
             (
                 "Two *clusters*",
@@ -628,7 +628,7 @@ fn prose_has_its_sections() {
         format!("{MD}:{lines}:1: ")
     };
     for (text, section) in [
-        ("Machines join.", "## Remember"),
+        ("Machines join.", "## Recap"),
         ("See [it again](../01-tiny/lesson.md).", "## Read on"),
     ] {
         let mut files = tiny();

@@ -1,5 +1,6 @@
 //! Every playground's scenarios run as they are written, and its toolbar names what exists.
 
+use faultline_course::author::screens;
 use faultline_course::{Course, Session, playground};
 use faultline_sim::{Span, Time};
 use faultline_systems::{SystemInfo, registry};
@@ -7,7 +8,8 @@ use faultline_systems::{SystemInfo, registry};
 use crate::lessons::settle;
 
 #[test]
-fn every_scenario_runs_without_a_refused_command() {
+fn every_scenario_runs_legibly_and_without_a_refused_command() {
+    let mut illegible = Vec::new();
     for system in registry() {
         let scenarios = system.playground.scenarios;
         assert!(
@@ -29,8 +31,12 @@ fn every_scenario_runs_without_a_refused_command() {
                 .filter_map(|one| one.refused)
                 .collect();
             assert_eq!(refused, Vec::<String>::new(), "{name}");
+            session.seek(session.now() + Span::from_millis(1_370), u64::MAX);
+            let found = screens::faults(&session).into_iter();
+            illegible.extend(found.map(|fault| format!("{name}: {fault}")));
         }
     }
+    assert!(illegible.is_empty(), "{}", illegible.join("\n"));
 }
 
 #[test]

@@ -115,8 +115,8 @@ fn what_cannot_be_told_says_what_is_allowed() {
         "1 to 8",
     );
     refused(
-        |story| story.steps[1].say = "a".repeat(101),
-        "step 2: its narration has 101",
+        |story| story.steps[1].say = "a".repeat(1_001),
+        "step 2: its narration has 1001",
     );
     refused(|story| story.steps[2].answer = 1, "as correct");
     refused(|story| story.steps[2].options.truncate(2), "2 to 4 choices");

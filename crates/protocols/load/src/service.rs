@@ -33,6 +33,7 @@ use faultline_runtime::{
 };
 use faultline_sim::property::Goal;
 use faultline_sim::{Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World};
+use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
@@ -612,7 +613,7 @@ impl System for Service {
 fn rows(settings: &Settings, mut members: Vec<Member<'_>>, out: &mut String) {
     let more = members.len().saturating_sub(ROWS_MAX);
     if more > 0 {
-        members.sort_by_key(|one| (Reverse(one.count), one.id));
+        members.small_sort_by_key(|one| (Reverse(one.count), one.id));
         members.truncate(ROWS_MAX);
     }
     for one in members {

@@ -19,6 +19,7 @@ use faultline_runtime::{
     States, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Purpose, Span, Time, World};
+use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 
 use judge::{Call, Judge, Over};
@@ -215,7 +216,7 @@ impl System for Capstone {
                 script.push((at + settings.after, back));
             }
         }
-        script.sort_by_key(|(at, _)| *at);
+        script.small_sort_by_key(|(at, _)| *at);
         script
     }
 

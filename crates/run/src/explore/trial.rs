@@ -3,6 +3,7 @@
 use faultline_runtime::commands::{Names, fault_text};
 use faultline_runtime::{Lab, PropertyState};
 use faultline_sim::{Fault, Time};
+use faultline_view::sorting::SmallSort;
 
 use super::Goal;
 use super::nemesis::Nemesis;
@@ -73,7 +74,7 @@ impl Trial {
             let faults = nemesis.answer(&entries).unwrap_or_default();
             struck.extend(strike(lab, faults));
         }
-        struck.sort_by_key(|(at, _)| *at);
+        struck.small_sort_by_key(|(at, _)| *at);
         struck
     }
 }

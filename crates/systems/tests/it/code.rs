@@ -221,8 +221,8 @@ fn answers_of_no_use_are_refused_with_what_is_allowed() {
     );
     assert_eq!(
         picks.refused.take().unwrap(),
-        "pick must return one of the workers, its id (1, 2, 3), or None to turn the request \
-         away, but it returned 9"
+        "pick must return one of the workers, its id (1, 2, 3), or None to reject the request, \
+         but it returned 9"
     );
     let allows = InRust::remembers(&["allow"], Box::new(|_| Datum::Text("yes".into())));
     run(

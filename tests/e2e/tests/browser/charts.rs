@@ -123,7 +123,7 @@ async fn a_chart_is_read_by_keyboard_and_leads_into_the_run() -> Result<()> {
         let value = "return document.getElementById('chart').getAttribute('aria-valuetext');";
         let read = page.run(value).await?;
         let read = read.as_str().context("a text")?.to_owned();
-        ensure!(read.contains("Remainder rule: "), "{read}");
+        ensure!(read.contains("Modulo hashing: "), "{read}");
         let shown = page.text(".plot-reading").await?;
         let seconds = read.split(' ').next().unwrap_or_default().to_owned();
         ensure!(

@@ -201,7 +201,7 @@ async fn what_is_wrong_is_said_with_its_line_and_nothing_is_lost() -> Result<()>
         let program = "def hash(key): return key.nosuch";
         write(page, program).await?;
         page.click("#code-run").await?;
-        until_said(page, "Line 1, column 23: a text has no .nosuch").await?;
+        until_said(page, "Line 1, column 23: a string has no .nosuch").await?;
         ensure!(figures(page).await? == before, "the run has changed");
         ensure!(written(page).await? == program, "the text has changed");
         // It stays said when the text has been read, which finds nothing wrong.
@@ -353,7 +353,7 @@ async fn a_program_is_written_and_run_by_keyboard_alone() -> Result<()> {
         tab_to(page, "#code-editor").await?;
         write_here(page, "def hash(key): return key.nosuch").await?;
         run_by_keys(page).await?;
-        until_said(page, "Line 1, column 23: a text has no .nosuch").await?;
+        until_said(page, "Line 1, column 23: a string has no .nosuch").await?;
         // What is wrong is in a live region, and the text is still where the keys go.
         let live = "return document.getElementById('code-said').getAttribute('role');";
         ensure!(page.run(live).await? == "status", "nobody hears of it");

@@ -31,12 +31,10 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
                 steps.len() + 1 + may_skip >= last,
                 "{address}: only {steps:?}"
             );
-            let onward = content(page, "#go").await?;
-            ensure!(
-                ["Next lesson", "All lessons"].contains(&&*onward),
-                "{address} ends with {onward:?}"
-            );
             page.assert_accessible().await?;
+            page.click("#go").await?;
+            page.wait_for("#recap-dialog dt").await?;
+            page.wait_for("#next-lesson").await?;
         }
         Ok(())
     })
@@ -72,9 +70,9 @@ async fn the_figures_are_those_that_the_sentences_name() -> Result<()> {
             page.click("#go").await?;
         }
         let said = page
-            .wait_for_text("#say", "Not quite: it is “80 %”.")
+            .wait_for_text("#feedback", "Not quite: the answer was “80%”.")
             .await?;
-        ensure!(said.contains("Four in five"), "{said}");
+        ensure!(said.contains("one key in five"), "{said}");
         let moved = lesson::metric(page, "modulo", "moved_percent").await?;
         ensure!(moved.starts_with("8"), "{moved} % have moved");
 

@@ -50,7 +50,7 @@ const TEXTS: &str = r"
     return [texts('svg text'), texts('h2 + p')];";
 
 #[tokio::test]
-async fn every_lesson_prints_with_all_its_steps_and_its_whole_picture() -> Result<()> {
+async fn every_lesson_prints_with_all_its_questions_and_its_whole_picture() -> Result<()> {
     visit("handouts", Visit::default(), async |page| {
         for address in course::sample() {
             lesson::follow(page, &address).await?;
@@ -58,10 +58,12 @@ async fn every_lesson_prints_with_all_its_steps_and_its_whole_picture() -> Resul
             let (_, body) = html.split_once("</style>").context("no style")?;
             let texts = page.client.execute(TEXTS, vec![body.into()]).await?;
             let [picture, steps]: [Vec<String>; 2] = serde_json::from_value(texts)?;
-            ensure!(
-                steps.len() >= lesson::step(page).await?.1,
-                "{address}: {steps:?}"
-            );
+            let lesson = course::COURSE.lesson(&address[2..]).context("a lesson")?;
+            let asked = lesson
+                .steps
+                .iter()
+                .filter(|step| step.by_code || step.right().is_some());
+            ensure!(steps.len() > asked.count(), "{address}: {steps:?}");
             let cut: Vec<_> = picture
                 .iter()
                 .filter(|label| label.ends_with('…'))
@@ -71,6 +73,10 @@ async fn every_lesson_prints_with_all_its_steps_and_its_whole_picture() -> Resul
             for size in [PrintSize::A4, PrintSize::US_LETTER] {
                 let pages = printed(page, size).await?;
                 ensure!((2..=4).contains(&pages.len()), "{address}: {pages:#?}");
+                ensure!(
+                    pages[0].contains(&format!("{}{address}", page.site())),
+                    "{address}: no address"
+                );
                 for words in &picture {
                     ensure!(
                         pages[0].contains(words),

@@ -15,8 +15,18 @@ const BULLY: &str = "#/09-bully";
 /// Waits until a node other than `not` leads, and gives its name.
 async fn leader(page: &Page, not: &str) -> Result<String> {
     let leader = format!("{MECHANISM} .target[aria-label*=', Leader']:not([data-target='{not}'])");
-    let name = page.wait_for(&leader).await?.attr("data-target").await?;
-    name.context("a node has a name")
+    // Buttons are reused as messages come and go, so finding and reading one must be a single step.
+    let find = format!("window.leader = document.querySelector({leader:?})?.dataset.target");
+    page.until(&find).await?;
+    let name = page.run("return window.leader;").await?;
+    Ok(name.as_str().context("a node has a name")?.to_owned())
+}
+
+/// The time of the first command on the timeline, in whole milliseconds. The slider would round it.
+async fn first_command_at(page: &Page) -> Result<u32> {
+    let label = lesson::label(page, ".mark").await?;
+    let (_, time) = label.split_once(" at 00:").context("a time")?;
+    Ok(time.replace('.', "").parse()?)
 }
 
 #[tokio::test]
@@ -33,21 +43,19 @@ async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought
         let first = leader(page, "").await?;
         page.wait_for_text("#invariants", "leader").await?;
 
-        page.click(&target(&first)).await?;
+        stage::click(page, &first).await?;
         page.wait_for("#popover").await?;
         page.assert_accessible().await?;
-        let before = page
-            .run("return document.getElementById('scrub').valueAsNumber;")
-            .await?;
         page.click("[data-item=Crash]").await?;
         comes_to(page, &format!("crash {first}")).await?;
+        let crashed_at = first_command_at(page).await?;
         let second = leader(page, &first).await?;
         page.wait_for_text("#events", &second).await?;
 
         stage::cut(page, 0.58).await?;
         page.wait_for(".mark[aria-label^=partition]").await?;
         page.wait_for(&format!(
-            "{MECHANISM} canvas[aria-label*='network is split']"
+            "{MECHANISM} canvas[aria-label*='network is partitioned']"
         ))
         .await?;
         page.wait_for(&target("heal")).await?;
@@ -59,7 +67,7 @@ async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought
             .await?;
         press(page, ['f']).await?;
 
-        lesson::seek(page, before.as_u64().context("a time")? as u32 - 1).await?;
+        lesson::seek(page, crashed_at - 1).await?;
         ensure!(
             leader(page, "").await? == first,
             "rewinding does not bring the leader back"

@@ -10,6 +10,7 @@ use faultline_runtime::traffic::Percentiles;
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::*;
+use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, Panel, Tone, View};
 
 use super::process::{Body, Ended, Rpc};
@@ -279,7 +280,7 @@ fn last_batch(run: &Scene<Service>) -> Vec<Span> {
 fn batch(run: &Scene<Service>) -> View {
     let settings = run.config();
     let mut batch = last_batch(run);
-    batch.sort();
+    batch.small_sort();
     let median = batch.get(batch.len() / 2).copied().unwrap_or_default();
     let busy = (batch.len() as u32)
         .min(settings.workers)
@@ -342,7 +343,7 @@ fn turns(run: &Scene<Service>, members: &[Member]) -> View {
                 let open = client(run).calls.iter().map(|(_, sent, _)| sent).min();
                 spans.extend(open.map(|sent| (sent.as_secs_f64(), now.as_secs_f64())));
             }
-            spans.sort_by(|one, other| one.0.total_cmp(&other.0));
+            spans.small_sort_by(|one, other| one.0.total_cmp(&other.0));
             let mut busy: Vec<(f64, f64)> = Vec::new();
             for (since, until) in spans {
                 match busy.last_mut() {
@@ -397,7 +398,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
     let all = members.len();
     let mut shown: Vec<(usize, &Member)> = members.iter().enumerate().collect();
     if all > ROWS_MAX {
-        shown.sort_by_key(|(_, one)| (Reverse(one.active()), one.id));
+        shown.small_sort_by_key(|(_, one)| (Reverse(one.active()), one.id));
         shown.truncate(LONGEST_SHOWN);
     }
     let home = |(index, one): &(usize, &Member)| {
@@ -498,7 +499,7 @@ fn latencies(run: &Scene<Service>) -> Panel {
 /// Each server in a row; of many those with the most requests.
 fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
     let title = if members.len() > ROWS_MAX {
-        members.sort_by_key(|one| (Reverse(one.server.station.active()), one.id));
+        members.small_sort_by_key(|one| (Reverse(one.server.station.active()), one.id));
         members.truncate(ROWS_MAX);
         "The busiest servers"
     } else {

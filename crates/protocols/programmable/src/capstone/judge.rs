@@ -149,12 +149,12 @@ impl Judge {
             Some(why) => why.clone(),
             None if self.passes(kills) => "It survived.".into(),
             None if self.writes.is_empty() => {
-                "Nothing was written: end your program with survive(write_quorum, read_quorum)."
+                "Nobody writes: end your program with survive(write_quorum, read_quorum)."
                     .into()
             }
             None => format!(
-                "{} writes succeeded, with {kills} crashes. The goal is {WRITES_MIN} writes and \
-                 {KILLS_MIN} crashes.",
+                "{} writes succeeded and {kills} machines died. The goal is {WRITES_MIN} writes and \
+                 {KILLS_MIN} deaths.",
                 self.writes_ok()
             )
             .into(),

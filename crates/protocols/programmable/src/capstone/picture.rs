@@ -5,6 +5,7 @@ use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
 use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
+use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, Panel, Tone, View};
 
 use super::process::MACHINES;
@@ -144,7 +145,7 @@ fn values(run: &Scene<Capstone>) -> Panel {
         .iter()
         .flat_map(|id| run.disk(*id).keys())
         .collect();
-    keys.sort_unstable();
+    keys.small_sort();
     keys.dedup();
     let row = |key: &Label| {
         let held = |id| {

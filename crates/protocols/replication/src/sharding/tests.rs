@@ -233,7 +233,7 @@ fn commands_that_make_no_sense_then_say_why() {
         ),
         (one, "heal", "remove A", "A is the last one"),
         (&[], "crash client", "add", "the client is down"),
-        (full, "heal", "add", "there are 26 nodes already"),
+        (full, "heal", "add", "the maximum of 26 nodes"),
     ] {
         let lab = run::<Sharding>(set, &[("2s", before), ("3s", command)], "4s", 42);
         let refused = lab.commands()[1].refused.clone().unwrap_or_default();

@@ -55,3 +55,8 @@ pub async fn cut(page: &Page, across: f64) -> Result<()> {
     )
     .await
 }
+
+/// Clicks where a node is. While time runs, its button may pass to another target at any moment.
+pub async fn click(page: &Page, node: &str) -> Result<()> {
+    drag(page, &[middle(page, &target(node)).await?]).await
+}

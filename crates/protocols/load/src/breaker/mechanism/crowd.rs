@@ -121,6 +121,7 @@ impl Crowd {
         layout.paint(&drawn, pen);
         decorate_server(cluster, &layout, pen);
         for (state, place) in self.states.iter().zip(&places[1..]) {
+            pen.reserve(Rect::around(*place, pitch / 2.0, pitch / 2.4));
             if let Some(state) = state.filter(|_| has_screens) {
                 let contact = |side: f32| place.moved(side * radius * 0.42, radius * 0.02);
                 let stroke = Stroke::new(tone(state), radius * 0.11);

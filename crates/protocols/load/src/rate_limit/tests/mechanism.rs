@@ -1,24 +1,9 @@
 //! What the mechanism view shows at known moments.
 
 use faultline_runtime::Lab;
-use faultline_runtime::testing::{self, seek};
-use faultline_sim::Time;
-use faultline_view::display::{DisplayList, Size};
-use faultline_view::legibility;
-use faultline_view::mechanism::{self, Focus};
+use faultline_runtime::testing::{illegible, seek};
 
 use super::run;
-use crate::rate_limit::RateLimit;
-use crate::rate_limit::playground::PLAYGROUND;
-
-const CANVASES: [(f32, f32); 6] = [
-    (358.0, 340.0),
-    (495.0, 239.0),
-    (703.0, 239.0),
-    (740.0, 390.0),
-    (1_278.0, 280.0),
-    (1_640.0, 660.0),
-];
 
 pub fn expect_described(lab: &Lab, words: &str) {
     let said = lab.view().mechanism.describe().join(" ");
@@ -94,31 +79,12 @@ fn the_mechanism_is_legible_in_every_state() {
         let mut lab = run(set, commands, "0s");
         for at in ["0s", "1003ms", "3051ms", "7777ms"] {
             seek(&mut lab, at);
-            let (view, mut list) = (lab.view(), DisplayList::new());
-            assert!(!view.cluster.nodes.is_empty());
-            for size in CANVASES.map(|(width, height)| Size::new(width, height)) {
-                mechanism::paint(&view, size, &Focus::default(), &mut list);
-                let found = legibility::faults(&list, size).into_iter();
-                faults.extend(found.map(|fault| format!("{set}, {at}, {}: {fault}", size.width)));
-            }
+            faults.extend(
+                illegible(&lab)
+                    .iter()
+                    .map(|fault| format!("{set}, {fault}")),
+            );
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-#[test]
-fn no_command_of_the_playground_is_refused() {
-    for scenario in PLAYGROUND.scenarios {
-        let mut lab = testing::run::<RateLimit>(scenario.params, &[], "0s", scenario.seed);
-        let actions = PLAYGROUND
-            .actions
-            .iter()
-            .map(|(_, command)| (1_000, *command));
-        for (at, command) in scenario.commands.iter().copied().chain(actions) {
-            lab.insert(Time::from_millis(at), command).unwrap();
-        }
-        seek(&mut lab, "20s");
-        assert!(lab.commands().iter().all(|one| one.refused.is_none()));
-        assert!(lab.next_time().is_some(), "{}", scenario.title);
-    }
 }

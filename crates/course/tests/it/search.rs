@@ -1,0 +1,74 @@
+//! The search, on the real course.
+
+use faultline_course::search::{Corpus, Field, Index};
+use faultline_sim::{Purpose, Stream};
+
+use crate::lessons::course;
+
+#[test]
+fn topics_find_their_lesson_first() {
+    let corpus = Corpus::of(&course());
+    let index = Index::new(&corpus);
+    for (query, slug) in [
+        ("Raft log replication", "17-agreement"),
+        ("2PC", "19-canary"),
+        ("idempotent", "30-once-or-twice"),
+        ("CAP", "37-old-answer"),
+        ("half-open", "10-breaker"),
+        ("what is a quorum?", "06-quorums"),
+        ("thundering herds", "11-stampede"),
+        ("load balancers", "03-balancing"),
+        ("replicating the log in raft", "17-agreement"),
+        ("vnodes", "05-sharding"),
+        ("consistent hash", "05-sharding"),
+        ("lineariz", "37-old-answer"),
+        ("CRDT", "36-counter"),
+        ("deadlock", "39-transfer"),
+        ("etcd kubernetes state", "17-agreement"),
+    ] {
+        let found: Vec<_> = index.search(query).iter().map(|hit| hit.slug).collect();
+        assert_eq!(found.first(), Some(&slug), "{query}: {found:?}");
+    }
+    for nothing in ["", " ?! ", "quorum zebra"] {
+        assert_eq!(index.search(nothing), [], "{nothing}");
+    }
+}
+
+#[test]
+fn a_hit_says_why_it_matched() {
+    let corpus = Corpus::of(&course());
+    let index = Index::new(&corpus);
+    let hit = index.search("thundering herd").remove(0);
+    assert_eq!(hit.field, Field::Title);
+    let hit = index.search("Resilience4j").remove(0);
+    let marked: Vec<_> = hit
+        .matches
+        .into_iter()
+        .map(|word| &hit.text[word])
+        .collect();
+    assert_eq!((hit.field, marked), (Field::Text, vec!["Resilience4j"]));
+    assert_eq!(index.term("2pc").unwrap().name, "two-phase commit");
+    assert_eq!(index.term("?"), None);
+}
+
+#[test]
+fn any_query_gives_ordered_ranges_of_whole_characters() {
+    let corpus = Corpus::of(&course());
+    let index = Index::new(&corpus);
+    let pieces = [
+        "raft", "İ", "’", " ", "-", "é", "node", "2", "\u{202e}", "the", "ß", "qu",
+    ];
+    let mut random = Stream::derive(1, Purpose::Chaos, 0);
+    for _ in 0..100 {
+        let query: String = (0..3).map(|_| pieces[random.index(pieces.len())]).collect();
+        for hit in index.search(&query) {
+            assert!(hit.matches.windows(2).all(|two| two[0].end <= two[1].start));
+            assert!(
+                hit.matches
+                    .into_iter()
+                    .all(|word| hit.text.get(word).is_some()),
+                "{query}"
+            );
+        }
+    }
+}

@@ -1,0 +1,32 @@
+//! A lesson's picture on the home page.
+
+use faultline_course::author::Files;
+use faultline_course::thumbnail::{FILE, Thumbnail};
+use faultline_course::{Course, Lesson, still};
+use faultline_view::display::{DisplayList, Point, Size};
+use faultline_view::mechanism::{self, Focus};
+
+/// The size at which it is painted, in pixels, and how much smaller it is then.
+const LARGE: Size = Size {
+    width: 495.0,
+    height: 260.0,
+    scale: 1.0,
+};
+const SMALL: f32 = 0.4;
+
+pub fn of(files: &Files, course: &Course, lesson: &Lesson) -> Thumbnail {
+    match files.get(&format!("{}/{FILE}", lesson.slug)) {
+        Some(svg) => Thumbnail::Svg(svg.clone()),
+        None => Thumbnail::Shapes(painted(course, lesson)),
+    }
+}
+
+/// The mechanism without its words, which would be too small to read.
+fn painted(course: &Course, lesson: &Lesson) -> DisplayList {
+    let (mut large, mut small) = (DisplayList::new(), DisplayList::new());
+    if let Some(view) = still(course, lesson).last() {
+        mechanism::paint(view, LARGE, &Focus::default(), &mut large);
+    }
+    small.add_list(&large, Point::new(0.0, 0.0), SMALL, f32::INFINITY);
+    small
+}

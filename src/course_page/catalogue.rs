@@ -1,0 +1,99 @@
+//! The lessons by track, or those that a search has found.
+
+use std::sync::OnceLock;
+
+use faultline_course::Track;
+use faultline_course::search::{Corpus, Index};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::loaded::use_loaded;
+use super::tile::tile;
+use super::{results, thumbnail};
+use crate::app::el::{El, button_of, el};
+use crate::app::{Site, dom};
+use crate::content::{LessonRef, course};
+
+static CORPUS: OnceLock<Corpus> = OnceLock::new();
+static INDEX: OnceLock<Index> = OnceLock::new();
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub site: Site,
+    /// The lesson to take next.
+    pub next: Option<LessonRef>,
+}
+
+#[component]
+pub fn Catalogue(props: &Props) -> Html {
+    // The tiles do without their pictures if these do not load.
+    let _ = use_loaded("thumbnails.bin", &thumbnail::ALL, true);
+    let query = use_state(String::new);
+    let is_searching = !query.trim().is_empty();
+    let corpus = use_loaded("search.bin", &CORPUS, is_searching);
+    let (status, content): (String, Html) = match corpus {
+        _ if !is_searching => {
+            let tracks = course().tracks.iter().map(|one| track(props, one));
+            let count = format!("{} lessons", course().lessons.len());
+            (count, el("div").children(tracks).into())
+        }
+        Err(instead) => (String::new(), instead.into()),
+        Ok(corpus) => {
+            let index = INDEX.get_or_init(|| Index::new(corpus));
+            let hits = index.search(&query);
+            let count = match hits.len() {
+                0 => "No lessons found".to_owned(),
+                1 => "1 lesson found".to_owned(),
+                count => format!("{count} lessons found"),
+            };
+            (count, results::view(&props.site, index.term(&query), &hits))
+        }
+    };
+    let on_type = Callback::from(move |event: InputEvent| {
+        query.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    });
+    let field = el("input")
+        .class("field")
+        .id("find")
+        .set("type", "search")
+        .set("placeholder", "Search: quorum, timeout, Raft\u{2026}")
+        .set("aria-label", "Search the lessons")
+        .set("autocomplete", "off")
+        .on_input(on_type);
+    let links = el("nav")
+        .set("aria-label", "Tracks")
+        .flag("hidden", is_searching)
+        .children(course().tracks.iter().map(track_link));
+    let bar = el("div")
+        .class("catalogue-bar")
+        .child(el("p").id("found").set("role", "status").text(status))
+        .child(links)
+        .child(el("div").set("role", "search").child(field));
+    html! { <>{ bar }{ el("div").class("catalogue").child(content) }</> }
+}
+
+/// The fragment is the page's address, so a link could not lead within the page.
+fn track_link(track: &'static Track) -> El {
+    let go = |_| {
+        let id = format!("track-{}", track.id);
+        if let Some(section) = dom::document().get_element_by_id(&id) {
+            dom::focus(&id);
+            section.scroll_into_view();
+        }
+    };
+    button_of("plain", track.title.as_str()).on_click(Callback::from(go))
+}
+
+fn track(props: &Props, track: &'static Track) -> El {
+    let lessons = course().lessons_of(track).map(LessonRef);
+    let tiles = lessons.map(|lesson| tile(&props.site, lesson, props.next == Some(lesson)));
+    let about = el("div")
+        .child(el("h2").text(track.title.as_str()))
+        .child(el("p").text(track.summary.as_str()));
+    el("section")
+        .class("track")
+        .id(format!("track-{}", track.id))
+        .set("tabindex", "-1")
+        .child(about)
+        .child(el("ul").children(tiles))
+}

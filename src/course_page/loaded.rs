@@ -1,0 +1,44 @@
+//! A file of the course that is fetched when it is first needed, and kept from then on.
+
+use std::sync::OnceLock;
+
+use serde::de::DeserializeOwned;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::app::el::{El, button_of, el};
+use crate::content;
+
+/// The file's contents or, until they are there, what to show instead. Nothing is fetched before it
+/// is wanted.
+#[hook]
+pub fn use_loaded<T>(
+    file: &'static str,
+    kept: &'static OnceLock<T>,
+    is_wanted: bool,
+) -> Result<&'static T, El>
+where
+    T: DeserializeOwned + 'static,
+{
+    let has_failed = use_state(|| false);
+    let failed = has_failed.setter();
+    use_effect_with(is_wanted && !*has_failed, move |&fetches| {
+        if fetches && kept.get().is_none() {
+            spawn_local(async move {
+                let fetched = content::fetch(file).await;
+                failed.set(fetched.map(|value| kept.get_or_init(|| value)).is_err());
+            });
+        }
+    });
+    kept.get().ok_or_else(|| match *has_failed {
+        false => el("p").class("loading").text("Loading\u{2026}"),
+        true => {
+            let retry = Callback::from(move |_| has_failed.set(false));
+            el("p")
+                .class("loading")
+                .set("role", "alert")
+                .text("This did not load. Check your connection. ")
+                .child(button_of("btn", "Try again").on_click(retry))
+        }
+    })
+}

@@ -1,0 +1,47 @@
+//! What a search has found, and why.
+
+use faultline_course::glossary::Term;
+use faultline_course::search::{Field, Hit};
+use yew::Html;
+
+use super::glossary;
+use super::tile::tile;
+use crate::app::Site;
+use crate::app::el::{El, el};
+use crate::content::LessonRef;
+
+/// The definition of the term that was searched for, if it is one, and the lessons.
+pub fn view(site: &Site, term: Option<&'static Term>, hits: &[Hit<'static>]) -> Html {
+    let found = hits.iter().filter_map(|hit| {
+        let lesson = LessonRef::find(hit.slug)?;
+        Some(tile(site, lesson, false).child(reason(hit)))
+    });
+    let hint = (hits.is_empty() && term.is_none())
+        .then(|| el("p").text("Try fewer words, or look the topic up in the glossary."));
+    el("section")
+        .class("results")
+        .child(el("h2").class("said").text("Search results"))
+        .child_some(term.map(|term| el("dl").child(glossary::entry(term).class("entry chosen"))))
+        .child(el("ol").children(found))
+        .child_some(hint)
+        .into()
+}
+
+/// The text that matched, with the matching words marked.
+fn reason(hit: &Hit<'static>) -> El {
+    let place = match hit.field {
+        Field::Title => "Title: ",
+        Field::Term => "Teaches: ",
+        Field::Summary => "Summary: ",
+        Field::Text => "In the text: ",
+    };
+    let mut reason = el("p").class("reason").child(el("b").text(place));
+    let mut end = 0;
+    for word in &hit.matches {
+        reason = reason
+            .child(el("span").text(&hit.text[end..word.start]))
+            .child(el("mark").text(&hit.text[word.clone()]));
+        end = word.end;
+    }
+    reason.child(el("span").text(&hit.text[end..]))
+}

@@ -1,4 +1,4 @@
-# Writes to all three replicas, and fails unless every one acknowledges.
+# A write fails unless all three store it.
 last = {"version": 0}
 
 def write_quorum(key, value, w=2):

@@ -1,4 +1,4 @@
-# Uses quorums of two for writes and reads, but never repairs a replica.
+# Quorums of two, without any repair.
 last = {"version": 0}
 
 def write_quorum(key, value, w=2):

@@ -1,3 +1,3 @@
-# Uses only the first character, which is the same in every key.
+# Uses only the first character.
 def hash(key):
     return ord(key[0])

@@ -1,3 +1,3 @@
-# This number decides which node stores the key. It is a poor hash.
+# The result picks the node for the key.
 def hash(key):
     return len(key)

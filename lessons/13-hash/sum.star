@@ -1,4 +1,4 @@
-# Adds up the character codes: a is 97, b is 98, and so on.
+# Adds up the codes of all the characters.
 def hash(key):
     total = 0
     for letter in key:

@@ -1,14 +1,14 @@
-# A key-value store replicated with Raft. You write the first two functions.
+# Raft. Edit may_vote and is_safe.
 
-# Should this node vote for the candidate message.src in the term message.term?
-# message.last_term and message.length describe the candidate's log.
+# Should this node vote for message.src?
+# Its log: message.last_term and .length.
 def may_vote(node, message):
     log = node.disk["log"]
     is_free = node.disk["vote"] in [None, message.src]
     knows_all = [message.last_term, message.length] >= [last_term(log), len(log)]
     return is_free and knows_all
 
-# May the leader commit a current-term entry that `copies` of the nodes have stored?
+# May a current-term entry be committed?
 def is_safe(copies, machines):
     return 2 * copies > machines
 

@@ -52,11 +52,7 @@ fn Keeping(props: &Props) -> Html {
     for lesson in &course().lessons {
         let progress = site.progress.of(&lesson.slug);
         all += lesson.steps.len();
-        done += lesson
-            .steps
-            .iter()
-            .filter(|step| progress.is_done(&step.id))
-            .count();
+        done += progress.steps_done(lesson);
     }
     let on_save = {
         let (progress, said) = (site.progress.clone(), said.clone());

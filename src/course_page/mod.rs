@@ -9,7 +9,7 @@ mod results;
 mod thumbnail;
 mod tile;
 
-use faultline_course::Address;
+use faultline_course::{Address, Lesson};
 use yew::prelude::*;
 
 use crate::app::Site;
@@ -68,8 +68,10 @@ fn page(site: &Site, address: &Address) -> Html {
 
 /// The lesson that was begun, or else the first that was not.
 fn next_lesson(site: &Site) -> Option<LessonRef> {
-    let steps = course().syllabus();
-    let steps = steps.map(|lesson| (lesson.slug.as_str(), lesson.steps.len()));
+    let is_open =
+        |lesson: &&Lesson| site.progress.of(&lesson.slug).steps_done(lesson) < lesson.steps.len();
+    let open = course().syllabus().filter(is_open);
+    let steps = open.map(|lesson| (lesson.slug.as_str(), usize::MAX));
     let next = site.progress.next(steps).and_then(LessonRef::find);
     next.or_else(|| course().syllabus().next().map(LessonRef))
 }

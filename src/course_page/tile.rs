@@ -12,9 +12,7 @@ pub fn tile(site: &Site, lesson: LessonRef, is_next: bool) -> El {
     let progress = site.progress.of(&lesson.0.slug);
     let LessonRef(data) = lesson;
     let steps = data.steps.len();
-    // Steps may have been renamed since they were done.
-    let done = data.steps.iter().filter(|step| progress.is_done(&step.id));
-    let done = done.count();
+    let done = progress.steps_done(data);
     let state = match done {
         0 => String::new(),
         _ if done == steps => ", done".to_owned(),

@@ -7,7 +7,7 @@ mod first_course;
 
 use std::fmt;
 
-use faultline_course::Course;
+use faultline_course::{Course, Lesson};
 
 /// The name under which progress is kept.
 pub const KEY: &str = "faultline.progress";
@@ -32,6 +32,19 @@ impl LessonProgress {
     /// Whether a step is done.
     pub fn is_done(&self, step: &str) -> bool {
         self.done.iter().any(|id| id == step)
+    }
+
+    /// How many of a lesson's steps count as done. One that was finished stays so when it gains
+    /// steps.
+    pub fn steps_done(&self, lesson: &Lesson) -> usize {
+        match lesson.steps.last() {
+            Some(last) if self.is_done(&last.id) => lesson.steps.len(),
+            _ => lesson
+                .steps
+                .iter()
+                .filter(|step| self.is_done(&step.id))
+                .count(),
+        }
     }
 
     /// Adds the steps done elsewhere, and the predictions that were made only there.
@@ -107,18 +120,6 @@ impl Progress {
         for (slug, progress) in &mut self.0 {
             if let Some(lesson) = course.lesson(slug) {
                 first_course::migrate(progress, lesson);
-                // A lesson that was finished stays so when steps are added to it.
-                let ids = lesson.steps.iter().map(|step| step.id.clone());
-                if ids
-                    .clone()
-                    .next_back()
-                    .is_some_and(|last| progress.is_done(&last))
-                {
-                    progress.merge(LessonProgress {
-                        done: ids.collect(),
-                        guesses: Vec::new(),
-                    });
-                }
             }
         }
         self
@@ -204,14 +205,12 @@ mod tests {
             id: id.to_owned(),
             ..Default::default()
         };
-        let course = Course::of(faultline_course::Lesson {
-            slug: "01-a".to_owned(),
+        let lesson = Lesson {
             steps: ["new", "x", "y"].map(step).into(),
-            ..Default::default()
-        });
-        let migrated = |text| Progress::parse(text).unwrap().migrated(&course).to_string();
-        assert_eq!(migrated("01-a x y x=1\n"), "01-a x y new x=1\n");
-        assert_eq!(migrated("01-a x x=1\n"), "01-a x x=1\n");
+            ..Lesson::default()
+        };
+        assert_eq!(done(&["x", "y"]).steps_done(&lesson), 3);
+        assert_eq!(done(&["x", "gone"]).steps_done(&lesson), 1);
     }
 
     #[test]

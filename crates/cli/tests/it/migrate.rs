@@ -38,7 +38,7 @@ fn the_whole_course_converts_without_losing_text() {
         report.code == 0 && report.out.contains("14 lessons converted"),
         "{report:?}"
     );
-    assert!(report.out.contains("step \"add-node\": shortened its"));
+    assert!(!report.out.contains(": shortened its"), "{report:?}");
     // Lint has played every converted step against the checks that its author wrote.
     // Two of them expect the counts of a registry that hands out expired entries.
     let to_fix: Vec<_> = report
@@ -119,11 +119,16 @@ fn surplus_buttons_are_merged_and_failing_checks_reported() {
     );
     let manifest = files["05-sharding/lesson.toml"]
         .replace("actions = [{", &waits)
-        .replace("\"open\"", "\"violated\"");
+        .replace("\"open\"", "\"violated\"")
+        .replace("When Node C", &"Think first. ".repeat(80));
     here.write("lessons/05-sharding/lesson.toml", manifest);
     let report = here.call("migrate lessons/05-sharding").out;
     assert!(
         report.contains("merged into one") && report.contains("(found: open)"),
+        "{report}"
+    );
+    assert!(
+        report.contains("step \"add-node\": shortened its question"),
         "{report}"
     );
     assert_eq!(report.matches("To fix").count(), 1, "{report}");

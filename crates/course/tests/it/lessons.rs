@@ -157,3 +157,21 @@ fn released_steps_keep_their_ids_and_answers() {
         );
     }
 }
+
+#[test]
+fn going_back_to_an_example_shows_the_example_and_keeps_the_learners_program() {
+    let course = course();
+    let lesson = course.lesson("33-broadcast").unwrap();
+    let task = lesson.steps.iter().position(|step| step.by_code).unwrap();
+    let loads = |index: &usize| {
+        !lesson.steps[index - 1].action.code.is_empty() && !lesson.steps[*index].by_code
+    };
+    let example = (task + 1..lesson.steps.len()).find(loads).unwrap();
+    let mut session = Session::open(&course, lesson.opening.clone()).unwrap();
+    session.go_to_step(task).unwrap();
+    session.run_step("# mine").unwrap();
+    session.go_to_step(example).unwrap();
+    assert_eq!(session.code(), lesson.steps[example - 1].action.code);
+    session.go_to_step(task).unwrap();
+    assert_eq!(session.code(), "# mine");
+}

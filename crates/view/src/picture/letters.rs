@@ -97,7 +97,9 @@ impl<'s> Letters<'s> {
             let space = self.width(run, &rest[..rest.len() - words.len()]);
             let room = limit - line.width - space;
             let fitting = self.fitting(run, words, room);
-            let may_break = !line.pieces.is_empty() && space > 0.0;
+            // The space may also be the end of the run before.
+            let is_parted = |last: &Piece| space > 0.0 || last.x + last.width < line.width;
+            let may_break = line.pieces.last().is_some_and(is_parted);
             let taken = match fitting {
                 0 if may_break => {
                     lines.push(LineOfText::default());

@@ -272,7 +272,7 @@ async fn a_data_centre_overflows_is_mended_kept_and_proved_by_its_link() -> Resu
         lesson::rest(page).await?;
         let time = lesson::time(page).await?;
         ensure!(time.starts_with("0."), "the line is full at {time}");
-        page.wait_for("#stage [aria-label*='W1 has no place for']")
+        page.wait_for("#stage [aria-label*='queue overflowed']")
             .await?;
         // What is selected shows who made it.
         page.run("document.querySelector(\"#stages .target[aria-label^='W1']\").click()")

@@ -154,7 +154,6 @@ fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Blo
         words(format!("node {id}"), TextSize::Huge),
         words(format!("node {id}"), TextSize::Body),
         words(id.to_string(), TextSize::Body),
-        text(format!("{id}\n{}", if is_down { note } else { value })).centred(),
     ]);
     let inner = column([inner.wide(1.0).high(1.0)]).wide(1.0).high(1.0);
     let inner = match (is_down, is_new) {

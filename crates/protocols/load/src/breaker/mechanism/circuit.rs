@@ -203,6 +203,7 @@ impl Circuit {
                 let path = (0..=8).map(turn).chain([straight]);
                 pen.list.polyline(path, false, None, Some(stroke));
             }
+            pen.reserve(Rect::around(middle, width / 2.0, lane));
             let head = (middle.moved(0.0, -lane), Point::new(1.0, 0.0));
             pen.list.arrows([head], 0.7 * unit, REQUEST.into());
             let way = (bend.x - start.x - 0.6 * unit) * self.returned;

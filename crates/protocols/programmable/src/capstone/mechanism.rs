@@ -91,8 +91,12 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
             with_version(MessageStyle::reply("Value"), version).tone(READ)
         }
         Message::HoldsNothing { .. } => MessageStyle::reply("Not found").tone(READ),
-        Message::Ping => MessageStyle::request("Ping").tone(Tone::Muted),
-        Message::Pong => MessageStyle::reply("Pong").tone(Tone::Muted),
+        Message::Ping => MessageStyle::request("Ping")
+            .detail("are you up?")
+            .tone(Tone::Muted),
+        Message::Pong => MessageStyle::reply("Pong")
+            .detail("I am up")
+            .tone(Tone::Muted),
     }
 }
 
@@ -194,11 +198,14 @@ fn monkey(run: &Scene<Capstone>) -> (String, Option<(NodeId, f32)>) {
     let at = visit_at(run, visit);
     let will_be_up = |id| run.is_up(id) || returns_at(run, id).is_some_and(|back| back <= at);
     let Some(victim) = victim(run, visit as u32, &will_be_up) else {
-        return ("The chaos monkey has no replica left to kill.".into(), None);
+        return (
+            "The chaos monkey has no replica left to crash.".into(),
+            None,
+        );
     };
     let left = at.since(run.now());
     let words = format!(
-        "The chaos monkey kills {} in {}.",
+        "The chaos monkey crashes {} in {}.",
         name(victim),
         seconds(left)
     );

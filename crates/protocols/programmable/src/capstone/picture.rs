@@ -66,14 +66,18 @@ fn stage(run: &Scene<Capstone>) -> Picture {
     let key = run.system.call.as_ref().map(|call| call.key.clone());
     let lane = |node: NodeId| {
         let states = run.system.up.of(node, run.now());
+        let states = states.filter(|(is_up, since, until)| {
+            until.as_secs_f64() > from && (since < until || !is_up)
+        });
         let spans = states.map(|(is_up, since, until)| {
             let shown = match is_up {
                 true => text("").underlined(Tone::Hair, Line::Thin),
+                // It has crashed this very moment, so its band has no width yet.
+                false if since == until => sign(Sign::Cross, Tone::Bad),
                 false => either([text("down").strong().centred(), text("")]).hatched(Tone::Bad),
             };
             (since.as_secs_f64().max(from), until.as_secs_f64(), shown)
         });
-        let spans = spans.filter(|(since, until, _)| since < until);
         let spans = track(from, to, spans.collect::<Vec<_>>());
         [
             held(run, node, key.as_deref()).wide(1.0).high(1.0),

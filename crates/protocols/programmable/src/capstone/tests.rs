@@ -143,7 +143,7 @@ fn the_monkey_kills_the_replica_that_the_mechanism_announced() {
         let after = play::<Capstone>("", "", &format!("{}s", kill * 10 + 1), 1).view();
         let mut nodes = after.cluster.nodes.iter();
         let victim = nodes.find(|node| node.status == NodeStatus::Down).unwrap();
-        let announced = format!("The chaos monkey kills {} in 8.0 s.", victim.name);
+        let announced = format!("The chaos monkey crashes {} in 8.0 s.", victim.name);
         assert_eq!(before.mechanism.describe().last(), Some(&announced));
     }
 }

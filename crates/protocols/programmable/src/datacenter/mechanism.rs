@@ -163,7 +163,7 @@ fn worker(run: &Scene<DataCenter>, id: NodeId) -> Worker {
         return shown;
     };
     let current = worker.current.as_ref().map(|one| &one.request);
-    shown.does = Does::of(nodes(run), id, &|id| run.is_down(id));
+    shown.does = Does::of(nodes(run), id, run.now(), &|id| run.is_down(id));
     shown.user = current.map(|request| request.user);
     shown.has_overflowed = worker.overflowed.is_some();
     if let (Node::Users(users), Some(newest)) = (run.node(USERS), worker.waiting.back().or(current))

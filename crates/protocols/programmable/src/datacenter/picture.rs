@@ -3,11 +3,11 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, Span, Time};
 use faultline_view::picture::{self, *};
 use faultline_view::{Label, Tone, View};
 
-use super::process::{Database, Node, QUEUE_MAX, USERS, Worker};
+use super::process::{CONNECTIONS, Database, Node, QUEUE_MAX, RATE_MAX, USERS, Worker};
 use super::program::Kind;
 use super::users::User;
 use super::{Attempt, DataCenter, Overflow, complete_percent, latest, mechanism, price, score};
@@ -28,7 +28,7 @@ pub enum Does {
     Nothing,
     Works,
     Saves,
-    /// For a database that saves something else.
+    /// For a database that is busy, down, or has not received its save.
     Waits,
 }
 
@@ -37,20 +37,22 @@ impl Does {
     pub const ALL: [Self; 3] = [Self::Works, Self::Saves, Self::Waits];
 
     /// What a worker does among these nodes.
-    pub fn of(nodes: &[Node], id: NodeId, is_down: &dyn Fn(NodeId) -> bool) -> Self {
+    pub fn of(nodes: &[Node], id: NodeId, now: Time, is_down: &dyn Fn(NodeId) -> bool) -> Self {
         let (Node::Worker(worker), false) = (&nodes[id.index()], is_down(id)) else {
             return Self::Nothing;
         };
-        let holds_up = |database: &NodeId| match &nodes[database.index()] {
-            _ if is_down(*database) => true,
-            Node::Database(database) => database.station.line().any(|job| job.about.0 == id),
+        let serves = |database: &NodeId| match &nodes[database.index()] {
+            Node::Database(up) if !is_down(*database) => (0..CONNECTIONS).any(|connection| {
+                let job = up.station.serving(connection, now).next();
+                job.is_some_and(|(job, _)| job.about.0 == id)
+            }),
             _ => false,
         };
         match worker.current.map(|current| current.unsaved) {
             None => Self::Nothing,
             Some(None) => Self::Works,
-            Some(_) if worker.saves_in.iter().all(holds_up) => Self::Waits,
-            Some(_) => Self::Saves,
+            Some(_) if worker.saves_in.iter().any(serves) => Self::Saves,
+            Some(_) => Self::Waits,
         }
     }
 
@@ -164,7 +166,7 @@ impl<'a> Moment<'a> {
     }
 
     fn does(&self, id: NodeId) -> Does {
-        Does::of(self.nodes, id, &|id| self.is_down(id))
+        Does::of(self.nodes, id, self.run.now(), &|id| self.is_down(id))
     }
 
     /// How much traffic the machines cope with; of a single simulation, how much there is.
@@ -266,10 +268,19 @@ impl<'a> Moment<'a> {
         self.links(&most).into_iter().fold(picture, Picture::link)
     }
 
-    /// The score and how it comes about, once a simulation is over.
+    /// Once a simulation is over: the score and how it comes about in the design challenge, which is
+    /// a capacity search while machines crash; elsewhere, whether several databases split profiles.
     fn formula(&self) -> Option<Block> {
         let (run, system) = (self.run, &self.run.system);
         system.attempts.last()?.ended?;
+        if system.looked_up.is_some() {
+            return None;
+        }
+        if run.config().rate < RATE_MAX || run.config().fails_every == Span::ZERO {
+            self.of_kind(Kind::Database).nth(1)?;
+            let share = text(format!("{:.0}%", complete_percent(run))).strong();
+            return Some(share.and(" of the profiles are complete.").quiet());
+        }
         let (_, [sent, ok]) = latest(run);
         let formula = format!(
             " = {:.0}/s × {:.0}% answered × {:.0}% complete profiles − {:.1} for cost{}",
@@ -277,13 +288,14 @@ impl<'a> Moment<'a> {
             ok as f64 * 100.0 / sent.max(1) as f64,
             complete_percent(run),
             system.cost() as f64 / 10.0,
-            if score(run) > 0.0 { "" } else { ", at least 0" },
+            if score(run) > 0.0 {
+                ""
+            } else {
+                " (never below 0)"
+            },
         );
         let score = text(format!("Score {:.0}", score(run))).strong();
-        system
-            .looked_up
-            .is_none()
-            .then(|| score.and(formula).quiet())
+        Some(score.and(formula).quiet())
     }
 
     /// Lines, workers and databases side by side: where there is room for it, with what workers do
@@ -448,7 +460,7 @@ impl<'a> Moment<'a> {
                 .iter()
                 .fold(0.0, |sum, id| sum + self.spent_percent(*id)[place]);
             let percent = spent / workers.len().max(1) as f64;
-            let swatch = text("■").tone(does.tone().area()).says("");
+            let swatch = does.sign().says("");
             let percent = text(format!("{percent:.0}%")).strong();
             row([swatch, text(does.word()), percent]).gap(0.28)
         };
@@ -611,7 +623,10 @@ fn tries(attempts: &[Attempt]) -> Block {
         let rate = text(grouped(one.rate as u64)).strong().tone(tone);
         column([picture::sign(sign, tone).centred(), rate.centred()]).gap(0.1)
     });
-    let count = format!("Capacity search: {} trials", attempts.len());
+    let count = match attempts.len() {
+        all @ ..=SHOWN => format!("Capacity search: {all} trials"),
+        all => format!("Capacity search: last {SHOWN} of {all} trials"),
+    };
     column([text(count).quiet(), row(marks).gap(0.5)]).gap(0.3)
 }
 

@@ -103,3 +103,19 @@ fn the_mechanism_shows_a_worker_waiting_for_a_crashed_database() {
         ]
     );
 }
+
+#[test]
+fn a_worker_whose_save_was_lost_is_not_shown_as_saving() {
+    let view = play::<DataCenter>("", "1s cut W1>DB1", "1200ms", 1).view();
+    assert_eq!(
+        view.mechanism.describe()[1],
+        "W1 is waiting for a database."
+    );
+}
+
+#[test]
+fn only_the_design_challenge_shows_a_score() {
+    let has_score = |set| says(&play::<DataCenter>(set, "", "60s", 1).view(), "Score");
+    assert!(has_score("rate=10000 fails_every=10s"));
+    assert!(!has_score("rate=10000"));
+}

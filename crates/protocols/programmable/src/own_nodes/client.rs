@@ -43,6 +43,11 @@ struct Open {
 type Out<'a> = Outbox<'a, Node>;
 
 impl Client {
+    /// Whether it has a request in progress.
+    pub const fn is_waiting(&self) -> bool {
+        self.open.is_some()
+    }
+
     pub fn new(number: u32) -> Self {
         Self {
             number,

@@ -102,9 +102,12 @@ impl Finding {
     }
 
     pub fn malformed(node: &str, why: &str) -> Self {
+        let (it, rest) = why
+            .strip_prefix("its answer")
+            .map_or(("", why), |rest| ("it", rest));
         Self::new(
             format!("{node} was not understood: {why}"),
-            format!("Invalid response from {node}: {why}."),
+            format!("Invalid response from {node}: {it}{rest}."),
         )
     }
 

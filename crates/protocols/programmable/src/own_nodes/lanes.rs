@@ -195,9 +195,14 @@ impl<'a> Lanes<'a> {
         }
         let marks = marks.into_iter().map(|mark| {
             let at = mark.at.as_secs_f64();
-            let is_wrong = judge.is_given_twice(&mark.words) || is_unexplained(&mark);
+            let is_wrong = judge.is_given_twice(&mark.words);
             let block = match (&*mark.words, mark.client, is_wrong) {
                 ("", ..) => sign(Sign::Cross, Tone::Bad),
+                // The verdict names this client.
+                (words, Some((client, _)), _) if is_unexplained(&mark) => {
+                    let words = format!("{}:\u{a0}{words}", run.name(client));
+                    text(words).strong().round().filled(Tone::Bad)
+                }
                 (words, Some(_), true) => text(words).strong().round().filled(Tone::Bad),
                 (words, Some(_), false) => text(words).round().filled(Tone::Muted),
                 (words, None, _) => {
@@ -217,11 +222,16 @@ impl<'a> Lanes<'a> {
 
     /// Between two lanes: when their cable was cut.
     fn cable(&self, node: NodeId) -> Option<[Block; 3]> {
-        let cut = self.spans(&self.run.system.story.cut, node, true);
-        let cut = cut
-            .into_iter()
-            .flat_map(|(_, from, to)| outage(from, to, ["link\u{a0}cut", "cut"]));
-        let cut: Vec<_> = cut.collect();
+        let story = &self.run.system.story;
+        let mut cut = Vec::new();
+        for (states, words) in [
+            (&story.cut, "link\u{a0}cut"),
+            (&story.partitioned, "partition"),
+        ] {
+            for (_, from, to) in self.spans(states, node, true) {
+                cut.extend(outage(from, to, [words, "cut"]));
+            }
+        }
         (!cut.is_empty()).then(|| [text(""), track(self.from, self.to, cut).high(0.7), text("")])
     }
 
@@ -259,10 +269,15 @@ impl<'a> Lanes<'a> {
             _ => line,
         };
         let gone = (self.run.now().as_secs_f64() - start) / (ends - start).max(shortest);
+        // A cross stands just before the receiver's lane, never on a lane in between.
+        let lanes = match arrow.from.max(arrow.to).0 < self.run.config().nodes {
+            true => arrow.from.0.abs_diff(arrow.to.0).max(1),
+            false => 1,
+        };
         Some(match (arrow.arrived, arrives) {
             (Some(_), _) => line.arrow(),
             (None, Some(_)) => line.message("", gone.min(1.0) as f32),
-            (None, None) => line.lost(0.5),
+            (None, None) => line.lost(1.0 - 0.5 / lanes as f32),
         })
     }
 
@@ -278,7 +293,7 @@ impl<'a> Lanes<'a> {
             };
             return said.map_or(text(""), |said| {
                 let said = text(said.to_string()).strong().size(TextSize::Large);
-                row([text("reads"), said.tone(tone)]).gap(0.3)
+                row([text("last\u{a0}read"), said.tone(tone)]).gap(0.3)
             });
         }
         let value = |(told, tone): &(Told, Tone)| {

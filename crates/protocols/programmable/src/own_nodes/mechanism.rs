@@ -188,9 +188,15 @@ impl Diagram for Lab {
         layout.paint(&shown, pen);
         let style = pen.scaled(0.0, Tone::Ink).centered();
         let clients = cluster.nodes.iter().zip(&layout.spots).skip(self.nodes);
-        for (client, spot) in clients.filter(|(_, spot)| spot.half.1 >= style.size * 0.7) {
+        // Either every client has room for its name, or none is named.
+        let widest = cluster
+            .nodes
+            .last()
+            .map_or(0.0, |last| style.width(&last.name));
+        let fits = |(wide, high): (f32, f32)| high >= style.size * 0.7 && widest <= wide * 1.4;
+        for (client, spot) in clients.filter(|(_, spot)| fits(spot.half)) {
             let at = spot.center.moved(0.0, -spot.half.1 * 0.2);
-            pen.text_within(&[&client.name, ""], at, style, spot.half.0 * 1.4);
+            pen.text(&client.name, at, style);
         }
         if let Some(table) = table {
             table.paint(self, cluster, &layout, pen);

@@ -8,6 +8,7 @@ use faultline_view::{Tone, View};
 
 use super::knowledge::Knowledge;
 use super::lanes::lanes;
+use super::process::Node;
 use super::story::LANES_MAX;
 use super::workload::Workload;
 use super::{OwnNodes, machines, mechanism};
@@ -58,7 +59,15 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
         Workload::GCounter => figure(judge.added().to_string()).and("added in total"),
         Workload::UniqueIds => figure(grouped(judge.answered)).and("IDs generated"),
         Workload::Echo | Workload::LinKv => {
-            of(judge.answered, judge.asked()).and("requests answered")
+            let block = of(judge.answered, judge.asked()).and("requests answered");
+            // Only these lanes have an arrow for a request that is not counted yet.
+            let is_open = |node: &Node| matches!(node, Node::Client(client) if client.is_waiting());
+            match run.nodes().iter().filter(|node| is_open(node)).count() {
+                open @ 1.. if settings.workload == Workload::Echo && settings.nodes <= 2 => {
+                    block.and(format!(" ({open} more in progress)"))
+                }
+                _ => block,
+            }
         }
     };
     let tone = match passed {

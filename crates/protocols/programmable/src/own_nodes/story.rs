@@ -43,8 +43,10 @@ pub struct Story {
     pub marks: Latest<Mark>,
     /// Whether each node is up.
     pub up: States<bool>,
-    /// Whether the cable from each machine to the next is cut.
+    /// Whether the cable from each machine to the next is cut, other than by a partition.
     pub cut: States<bool>,
+    /// Whether a partition separates each machine from the next.
+    pub partitioned: States<bool>,
     /// Whether the program has ever set a timer.
     pub has_timers: bool,
 }
@@ -59,7 +61,13 @@ impl Story {
         self.up.record(now, world.ids().map(|id| world.is_up(id)));
         let pairs = (1..nodes).map(|next| (NodeId(next - 1), NodeId(next)));
         let is_cut = |(one, next)| world.network().is_cut(one, next);
-        self.cut.record(now, pairs.map(is_cut));
+        let is_partitioned = world.network().is_partitioned();
+        for (states, applies) in [
+            (&mut self.cut, !is_partitioned),
+            (&mut self.partitioned, is_partitioned),
+        ] {
+            states.record(now, pairs.clone().map(|pair| applies && is_cut(pair)));
+        }
         let has_timer = |node: &Node| matches!(node, Node::Machine(one) if !one.timers.is_empty());
         self.has_timers |= world.nodes().iter().any(has_timer);
     }

@@ -84,7 +84,10 @@ impl Diagram for Store {
         for (row, replica) in self.replicas.iter().enumerate() {
             let mut at = Point::new(inner.x, middle(row));
             at.y -= if has_versions { unit * 0.6 } else { 0.0 };
-            pen.text(replica.name, at, pen.small(Tone::Ink).bold());
+            // "A is down" on the same line names the replica already.
+            if has_versions || !replica.is_down {
+                pen.text(replica.name, at, pen.small(Tone::Ink).bold());
+            }
             if has_versions {
                 replica.paint_versions(&columns, at.y, pen);
                 at.y += unit * 1.35;

@@ -9,11 +9,16 @@ use super::super::picture::Does;
 use super::super::process::QUEUE_MAX;
 use super::layout::{Floor, Tier};
 use super::{Database, Site, Worker};
-use crate::caption::{counted, label_once, opaque_text};
+use crate::caption::{Caption, counted, label_once, opaque_text};
 
 impl Diagram for Site {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
-        self.caption.paint(pen);
+        // The full caption counts the requests in the queues too.
+        let Caption { short, tone, .. } = &self.caption;
+        match pen.shows("queues") || *tone == Tone::Bad || self.rate.is_none() {
+            true => self.caption.paint(pen),
+            false => Caption::new(format!("Requests: {short}"), short.clone(), *tone).paint(pen),
+        }
         // A few machines stay close to their headings.
         let rows = self
             .workers
@@ -190,7 +195,7 @@ impl Site {
         if pen.shows("connections") {
             for database in &self.databases {
                 if let Some(tray) = floor.layout.spots[database.node].tray {
-                    pen.queue(tray, database.waiting.len() as u32, Does::Waits.tone());
+                    paint_saves(tray, database.waiting.len(), pen);
                 }
             }
         }
@@ -263,6 +268,26 @@ impl Site {
             pen.text_within(&["Connections", ""], at, quiet.right(), room);
         }
     }
+}
+
+/// The saves that wait for a connection: a dot for each, or their number if the dots do not fit.
+fn paint_saves(tray: Rect, waiting: usize, pen: &mut Pen) {
+    let tone = Does::Waits.tone();
+    let style = pen.small(tone).bold().centered();
+    let dots = (waiting as f32 + 0.3) * tray.height * 0.7;
+    if dots <= tray.width || style.size > tray.height + 1.0 {
+        return pen.queue(tray, waiting as u32, tone);
+    }
+    let edge = pen.outline(tone);
+    pen.list
+        .rect(tray, 2.0, Some(Tone::Paper.into()), Some(edge));
+    pen.text_within(
+        &[&waiting.to_string(), ""],
+        tray.center(),
+        style,
+        tray.width,
+    );
+    pen.reserve(tray);
 }
 
 /// A tray with one place for each request that may wait.

@@ -18,6 +18,8 @@ const SHOWN_MAX: usize = 12;
 
 pub struct Spread {
     nodes: usize,
+    /// One bit for each node that is up.
+    up: u32,
     /// The most interesting first: the oldest that some node lacks, then the latest of the rest.
     values: Vec<Value>,
 }
@@ -53,7 +55,8 @@ impl Spread {
         let lacking = told.clone().filter(|(_, told)| !known.is_everywhere(told));
         let latest = told.rev().filter(|(_, told)| known.is_everywhere(told));
         let values = lacking.chain(latest).take(SHOWN_MAX).map(value).collect();
-        Self { nodes, values }
+        let up = machines(run).fold(0, |bits, id| bits | u32::from(!run.is_down(id)) << id.0);
+        Self { nodes, up, values }
     }
 
     /// The value whose holders are tinted.
@@ -66,6 +69,11 @@ impl Spread {
             let words = "No value has been broadcast yet.";
             return Caption::new(words.into(), words.into(), Tone::Ink);
         };
+        // A crashed node is not drawn in blue.
+        if holders != 0 && holders & self.up == 0 {
+            let full = format!("Value {value} has not reached any node that is still up.");
+            return Caption::new(full, format!("No live node has value {value}."), BLUE);
+        }
         let reached = format!(
             "has reached {} of {}.",
             holders.count_ones(),

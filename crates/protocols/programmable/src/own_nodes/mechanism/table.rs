@@ -9,6 +9,7 @@ use faultline_view::{NodeStatus, Tone, Topology};
 
 use super::Lab;
 use super::state::{Field, Source};
+use crate::caption::counted;
 
 pub enum Table {
     /// One row for each node.
@@ -34,7 +35,7 @@ impl Table {
                 pen.text("No node has any state yet.", rect.center(), style);
             }
             Self::Rows(_) => rows(lab, cluster, inner, pen),
-            Self::Beneath(_) => beneath(lab, layout, inner, pen),
+            Self::Beneath(_) => beneath(lab, cluster, layout, inner, pen),
         }
     }
 }
@@ -72,6 +73,10 @@ fn rows(lab: &Lab, cluster: &Topology, rect: Rect, pen: &mut Pen) {
         (fields, rest) = rest.split_at(widths.len());
         bands.push((fields, widths));
     }
+    let hidden = own_count(rest);
+    let needed = unit * (1.2 + bands.len() as f32 * (HEAD + nodes * 1.25));
+    let has_footer = hidden > 0 && rect.height >= needed;
+    let (rect, footer) = rect.split_bottom(if has_footer { unit * 1.2 } else { 0.0 });
     let height = (rect.height / bands.len() as f32).min(unit * (HEAD + 0.8 + nodes * 2.2));
     let top = rect.center().y - height * bands.len() as f32 / 2.0;
     for (index, (fields, widths)) in bands.iter().enumerate() {
@@ -80,9 +85,12 @@ fn rows(lab: &Lab, cluster: &Topology, rect: Rect, pen: &mut Pen) {
         let rect = Rect { y, height, ..rect }.inset(0.0, gap);
         band(lab, cluster, (fields, widths), rect, pen);
     }
-    if let count @ 1.. = own_count(rest) {
+    if has_footer {
+        let words = format!("{} not shown", counted(hidden, "more field"));
+        pen.text(&words, footer.at(0.0, 0.4), pen.small(Tone::Muted));
+    } else if hidden > 0 {
         let corner = Point::new(rect.x, top + unit * 0.6);
-        pen.text(&format!("+{count}"), corner, pen.small(Tone::Muted));
+        pen.text(&format!("+{hidden}"), corner, pen.small(Tone::Muted));
     }
 }
 
@@ -147,7 +155,7 @@ fn band(lab: &Lab, cluster: &Topology, columns: (&[Field], &[f32]), rect: Rect, 
     }
 }
 
-fn beneath(lab: &Lab, layout: &ClusterLayout, rect: Rect, pen: &mut Pen) {
+fn beneath(lab: &Lab, cluster: &Topology, layout: &ClusterLayout, rect: Rect, pen: &mut Pen) {
     let (unit, quiet) = (pen.unit, pen.small(Tone::Muted));
     let (names, cells) = rect.split_left(Table::gutter(lab.nodes, pen) - unit * 0.5);
     let room = ((rect.height / (unit * 1.3)) as usize).max(1);
@@ -160,11 +168,14 @@ fn beneath(lab: &Lab, layout: &ClusterLayout, rect: Rect, pen: &mut Pen) {
         Some(_) if lab.nodes > 2 => room.saturating_sub(lab.fields.len()).min(2),
         _ => 0,
     };
-    let lines = lab.fields.len().min(room) + extra;
+    // The columns of two nodes are not always under them, so they are named if there is room.
+    let is_headed = lab.nodes == 2 && room > lab.fields.len();
+    let lines = lab.fields.len().min(room) + extra + usize::from(is_headed);
     let pitch = (rect.height / lines as f32).min(unit * 1.9);
     let mut y = rect.center().y - pitch * lines as f32 / 2.0;
     let width = cells.width / lab.nodes as f32;
-    for field in &lab.fields[..shown] {
+    y += if is_headed { pitch } else { 0.0 };
+    for (index, field) in lab.fields[..shown].iter().enumerate() {
         let on_disk = format!("{} (disk)", field.name);
         let wordings = [&*on_disk, &field.name, &shortened(&field.name, 6)];
         let wordings = &wordings[usize::from(field.source != Source::Disk)..];
@@ -186,6 +197,14 @@ fn beneath(lab: &Lab, layout: &ClusterLayout, rect: Rect, pen: &mut Pen) {
                 }
                 _ => share,
             };
+            if is_headed && index == 0 {
+                let at = Point::new(rect.center().x, y - pitch / 2.0);
+                pen.text(
+                    &cluster.nodes[node].name,
+                    at,
+                    pen.small(Tone::Ink).bold().centered(),
+                );
+            }
             cell(lab, field, node, (rect.inset(2.5, 0.0), pitch), true, pen);
         }
         y += height;

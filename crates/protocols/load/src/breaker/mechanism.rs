@@ -147,7 +147,7 @@ impl BreakerDiagram {
     fn caption(&self, has_states: bool) -> &'static str {
         match (&self.clients, &self.machine) {
             (Clients::One(_), Some(machine)) => machine.caption(has_states),
-            (Clients::One(_), None) => "Without a breaker, every request goes to the server.",
+            (Clients::One(_), None) => "Every request goes straight to the server.",
             (Clients::Many(crowd), machine) => crowd.caption(machine.as_ref()),
         }
     }

@@ -43,18 +43,16 @@ pub(super) fn titles(settings: &Settings) -> [String; 2] {
 
 pub(super) fn view(run: &Scene<Breaker>) -> View {
     let panels = vec![calls(run), last_calls(run)];
-    let calls = match run.system.alone {
-        true => "Each line is a request:",
-        false => "Each dot is a request:",
-    };
     View {
         headline: headline(run),
         legend: row([
-            text(calls).optional(),
+            text("Attempts:"),
             sign(Sign::Check, Tone::Series(0)),
             text("succeeded"),
             sign(Sign::Cross, Tone::Bad),
             text("failed"),
+            queue(1, [group(1, Tone::Muted).hollow()]),
+            text("rejected"),
         ]),
         stage: match run.system.alone {
             true => lines(run),
@@ -95,7 +93,7 @@ fn headline(run: &Scene<Breaker>) -> Block {
         |(began, end): &(Time, CallEnd)| *end == CallEnd::FastFail && works_at(run, *began);
     match ended(run).filter(is_needless).count() {
         0 => words,
-        needless => words.and(format!(", {needless}\u{a0}needlessly")),
+        needless => words.and(format!(" ({needless}\u{a0}with the server up)")),
     }
 }
 
@@ -185,10 +183,6 @@ fn lines(run: &Scene<Breaker>) -> Picture {
         let block = match end {
             end if end.is_ok() => sign(Sign::Check, Tone::Series(0)),
             end if !is_spared(*end) => sign(Sign::Cross, Tone::Bad),
-            // It would have gone well.
-            _ if works_at(run, *began) => {
-                queue(1, [group(1, Tone::Series(0)).sign(Sign::Check).hollow()])
-            }
             _ => queue(1, [group(1, Tone::Muted).hollow()]),
         };
         (began.as_secs_f64(), began.as_secs_f64(), block)

@@ -65,11 +65,16 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
 fn headline(run: &Scene<RateLimit>) -> Block {
     let most = highest(run, None, 2);
     if most >= run.config().capacity {
-        return figure(most.to_string()).and("passed\nat once");
+        return figure(most.to_string()).and(match run.config().algorithm {
+            Algorithm::LeakyBucket => "accepted\nand queued",
+            _ => "passed\nat once",
+        });
     }
-    let tallies = clients(run).map(|(name, _)| tally(run, &name));
-    let [sent, allowed, _] = tallies.max_by_key(|[sent, ..]| *sent).unwrap_or_default();
-    figure(grouped(allowed)).and(format!("of {}\npassed", grouped(sent)))
+    let tallies = clients(run).map(|(name, id)| (tally(run, &name), client_title(id)));
+    let ([sent, allowed, _], who) = tallies
+        .max_by_key(|([sent, ..], _)| *sent)
+        .unwrap_or_default();
+    figure(grouped(allowed)).and(format!("of {} passed\n({who})", grouped(sent)))
 }
 
 /// The moments shown, of equal length, the last of which is now: when the first begins and how long

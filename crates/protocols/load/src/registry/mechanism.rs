@@ -128,7 +128,7 @@ impl Diagram for RegistryDiagram {
         let (caption, body) = pen.area.split_top((pen.area.height * 0.09).max(1.8 * unit));
         let style = pen.scaled(if is_narrow { 1.0 } else { 1.2 }, Tone::Ink);
         pen.text_within(
-            &[&entries.caption()],
+            &[&entries.caption(pen.shows("timers"))],
             caption.at(0.0, 0.4),
             style,
             caption.width,

@@ -39,6 +39,10 @@ pub(super) fn view(run: &Scene<Registry>) -> View {
     }
     View {
         headline: headline(run),
+        legend: row([
+            sign(Sign::Person, Tone::Series(0)),
+            text("a request from the client"),
+        ]),
         stage: stage(run),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
@@ -80,13 +84,13 @@ fn stage(run: &Scene<Registry>) -> Picture {
     let ttl = run.config().ttl.as_secs_f64();
     let end = ttl * BEYOND;
     let heard = text("Last heartbeat").strong();
-    let limit = text(format!("TTL\u{a0}{ttl}\u{a0}s\u{a0}"))
-        .strong()
-        .across(Align::End);
+    // The heading may have no room, so the line is named in the first row that leaves some.
+    let limit = text(format!("TTL\u{a0}{ttl}\u{a0}s")).strong();
+    let mut limit = Some(either([limit, text("TTL").strong(), space()]));
     let head = [
         text("").optional(),
         text("Status").strong().optional(),
-        track(0.0, end, [(0.0, ttl * 0.5, heard), (ttl * 0.5, ttl, limit)])
+        track(0.0, end, [(0.0, ttl, heard)])
             .named("limit")
             .optional(),
     ];
@@ -103,7 +107,7 @@ fn stage(run: &Scene<Registry>) -> Picture {
         .flatten()
         .map(|node| format!("row {}", node.0));
     let along: Vec<_> = ends.chain(["limit".to_owned()]).collect();
-    let rows = shown.iter().map(|node| row_of(run, *node, ttl));
+    let rows = shown.iter().map(|node| row_of(run, *node, ttl, &mut limit));
     let rows: Vec<_> = std::iter::once(head).chain(rows).collect();
     let more = format!("and {} more nodes", grouped((all - shown.len()) as u64));
     let more = (all > shown.len()).then(|| text(more).quiet());
@@ -139,7 +143,7 @@ fn chip(run: &Scene<Registry>, node: NodeId, with_words: bool) -> Block {
     column([number.node(run.name(node))].into_iter().chain(words)).gap(0.2)
 }
 
-fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64) -> [Block; 3] {
+fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64, limit: &mut Option<Block>) -> [Block; 3] {
     let (now, end) = (run.now(), ttl * BEYOND);
     let (state, since) = run.system.states.current()[node.index() - 1];
     let number = text(node.0.to_string())
@@ -193,6 +197,9 @@ fn row_of(run: &Scene<Registry>, node: NodeId, ttl: f64) -> [Block; 3] {
         false => (silent.max(ttl), end.max(silent + 1.0)),
     };
     spans.push((from, to, ago));
+    if let Some(name) = limit.take_if(|_| to == ttl) {
+        spans.push((ttl * 1.04, end, name));
+    }
     [number, says, track(0.0, end, spans).named(row).high(1.0)]
 }
 

@@ -122,7 +122,8 @@ impl Caller {
             _ if disk.last == 0 || run.is_down(client) => String::new(),
             _ if disk.waits => format!("{order}, attempt {}", tries(run, client)),
             Some(true) => format!("{order} confirmed"),
-            Some(false) => "wrong reply".into(),
+            // The client cannot tell that the reply was meant for another request.
+            Some(false) => format!("{order} “confirmed”"),
             None => format!("gave up on {order}"),
         };
         let sentence = match (loss, fate.times, is_cached) {

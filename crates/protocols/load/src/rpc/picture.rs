@@ -7,7 +7,7 @@ use faultline_sim::{NodeId, Time};
 use faultline_view::picture::*;
 use faultline_view::{Label, Tone, View};
 
-use super::process::{Line as Happened, Order, SERVER};
+use super::process::{Line as Happened, Order, SERVER, Semantics};
 use super::{Letter, Rpc, mechanism};
 
 /// So many time-outs of the past are shown.
@@ -44,7 +44,8 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
 fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
     if let (1, Some((order, fate))) = (system.orders.len(), system.orders.iter().next()) {
-        return figure(format!("{}×", fate.times)).and(format!("{order} was executed"));
+        let plural = if fate.times == 1 { "" } else { "s" };
+        return figure(fate.times.to_string()).and(format!("execution{plural} of {order}"));
     }
     let once = system.count(|fate| fate.times == 1);
     let twice = system.count(|fate| fate.times > 1);
@@ -94,10 +95,14 @@ fn stage(run: &Scene<Rpc>) -> Picture {
     let rows: Vec<_> = rows.chain(beneath.iter().map(client)).collect();
     let lanes = grid(rows).gap(0.6).high(1.0);
     let [list, kept, count] = lists(run);
-    let both = grid([list, kept]).gap(0.4);
+    // Only a server that answers retries from its cache has a use for these rows.
+    let caches = settings.semantics == Semantics::ExactlyOnce;
+    let both = grid([list].into_iter().chain(caches.then_some(kept))).gap(0.4);
+    let count = caches.then(|| row(count).gap(0.4));
     let full = column([lanes.clone(), both.clone()]).gap(0.8);
     // In a low pane, the lanes tell the story of one order best, and the lists that of many.
-    let low = (run.system.orders.len() <= 1).then(|| column([lanes, row(count).gap(0.4)]).gap(0.1));
+    let low =
+        (run.system.orders.len() <= 1).then(|| column([lanes].into_iter().chain(count)).gap(0.1));
     let picture = Picture::new(either([full].into_iter().chain(low).chain([both])));
     let letters = run
         .system
@@ -164,10 +169,11 @@ fn waits(run: &Scene<Rpc>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> 
         match line {
             Happened::Asked(order, 1, _) => asked = Some((*at, *order)),
             Happened::Over(order, receipt) => {
-                let is_right = receipt.is_some_and(|receipt| receipt.order == *order);
-                let end = match is_right {
-                    true => sign(Sign::Check, colour(client)),
-                    false => sign(Sign::Cross, Tone::Bad),
+                let end = match receipt {
+                    Some(one) if one.order == *order => sign(Sign::Check, colour(client)),
+                    Some(_) => sign(Sign::Check, Tone::Bad),
+                    // A client that gives up does not know whether its request was executed.
+                    None => text("?").strong().filled(Tone::Bad).round(),
                 };
                 if let Some((since, order)) = asked.take() {
                     wait(since, *at, order, Some(end));

@@ -61,8 +61,8 @@ fn each_other_rule_has_its_own_damage() {
 fn a_lost_question_and_a_lost_answer_are_two_stories() {
     let alone = "clients=1 loss_percent=0 every=60s";
     for (lost, counts, words) in [
-        ("0s drop Ann.1", [1.0, 0.0, 0.0], "0× A1 was executed"),
-        ("70ms drop server.1", [0.0, 1.0, 1.0], "1× A1 was executed"),
+        ("0s drop Ann.1", [1.0, 0.0, 0.0], "0 executions of A1"),
+        ("70ms drop server.1", [0.0, 1.0, 1.0], "1 execution of A1"),
     ] {
         // The way takes 25 to 75 ms: at 70 ms the answer has been sent, and is still on its way.
         let seed = (1..100).find(|seed| {

@@ -43,8 +43,8 @@ pub struct Client {
     to: To,
     /// Its requests without an answer so far.
     pub calls: Calls<Asked>,
-    /// The last answer that came after it had given up: when, how long it took, and what it says.
-    pub late: Option<(Time, Span, Reply)>,
+    /// Each server's last answer that came too late: when, how long it took, and what it says.
+    pub late: Vec<(Time, Span, Reply)>,
     /// How many requests it has made by itself.
     made: u32,
     /// What it stores, and under which keys in turn.
@@ -64,7 +64,7 @@ impl Client {
             next: None,
             to: To::First,
             calls: Calls::new(settings.timeout),
-            late: None,
+            late: Vec::new(),
             made: 0,
             value: "Alice".into(),
             keys,
@@ -164,7 +164,8 @@ impl Client {
             Answer::InTime { call, .. } => self.end(call, Some(reply), out),
             Answer::Late { latency } => {
                 out.count("late", 1);
-                self.late = Some((out.now(), latency, reply));
+                self.late.retain(|(.., other)| other.node != reply.node);
+                self.late.push((out.now(), latency, reply));
             }
             Answer::Unknown => {}
         }

@@ -66,6 +66,7 @@ fn ms(span: Span) -> String {
 
 /// What a user asked a server.
 pub(super) struct Question {
+    server: NodeId,
     pub rpc: Rpc,
     pub asked: Time,
     /// How long it took, and the answer; none of that if the client still waits.
@@ -77,6 +78,7 @@ pub(super) fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Quest
     let open = client(run).calls.iter();
     let open = open.filter(|(.., call)| call.to == member.id);
     let open = open.map(|(_, asked, call)| Question {
+        server: member.id,
         rpc: call.rpc.clone(),
         asked,
         over: None,
@@ -89,6 +91,7 @@ pub(super) fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Quest
     let over = over.map(|(at, _, ended)| {
         let body = ended.reply.as_ref().map(|reply| reply.body.clone());
         Question {
+            server: member.id,
             rpc: ended.rpc.clone(),
             asked: Time(at.0 - ended.latency.as_nanos()),
             over: Some((ended.latency, body)),
@@ -105,7 +108,8 @@ pub(super) fn last_questions(run: &Scene<Service>, member: &Member) -> Vec<Quest
 
 /// The answer that came when the client had given up on this question, if it did.
 pub(super) fn late_answer(run: &Scene<Service>, question: &Question) -> Option<(Span, Body)> {
-    let (at, took, reply) = client(run).late.as_ref()?;
+    let mut late = client(run).late.iter();
+    let (at, took, reply) = late.find(|(.., reply)| reply.node == question.server)?;
     let asked = Time(at.0 - took.as_nanos());
     (asked == question.asked).then(|| (*took, reply.body.clone()))
 }
@@ -286,16 +290,10 @@ fn batch(run: &Scene<Service>) -> View {
         .min(settings.workers)
         .min(settings.cores);
     let to = settings.timeout.as_secs_f64();
-    let shown = batch.len().min(BARS_MAX);
-    let bars = batch
-        .iter()
-        .take(BARS_MAX)
-        .enumerate()
-        .map(|(index, took)| {
-            let is_followed = index == shown * 4 / 5;
-            let bar = space().filled(tone(if is_followed { 2 } else { 0 }));
-            track(0.0, to, [(0.0, took.as_secs_f64(), bar)]).high(1.0)
-        });
+    let bars = batch.iter().take(BARS_MAX).map(|took| {
+        let bar = space().filled(tone(0));
+        track(0.0, to, [(0.0, took.as_secs_f64(), bar)]).high(1.0)
+    });
     let idle = settings.cores - busy;
     let words = match (idle, settings.cores) {
         (0, 1) => "Its core is busy".to_owned(),
@@ -357,6 +355,7 @@ fn turns(run: &Scene<Service>, members: &[Member]) -> View {
             let took = run
                 .system
                 .of_server(one.id)
+                .filter(|_| !one.down)
                 .and_then(|all| all.quantile(0.5));
             let took = took.map_or("–".to_owned(), |ms| {
                 seconds(Span::from_millis(1).scaled(ms))
@@ -376,7 +375,11 @@ fn turns(run: &Scene<Service>, members: &[Member]) -> View {
             ]
         });
     let throughput = libm::round(run.system.throughput(now));
-    let words = format!("Throughput: about {throughput} requests/s");
+    let mut words = format!("Throughput: about {throughput} requests/s");
+    if let Some(all) = run.system.latencies.percentiles() {
+        let (median, p95) = (seconds(all.p50), seconds(all.p95));
+        words += &format!("\nLatency so far: median {median}, p95 {p95}");
+    }
     View {
         legend: text("A bar shows when a server is busy."),
         stage: Picture::new(column([grid(rows).gap(1.2).high(1.0), text(words)]).gap(0.5)),
@@ -393,7 +396,7 @@ pub(super) fn given_up(run: &Scene<Service>, member: &Member) -> u32 {
     jobs.filter(|job| job.about.is_given_up(run)).count() as u32
 }
 
-/// People in line at each machine.
+/// The requests at each machine.
 fn lines(run: &Scene<Service>, members: &[Member]) -> View {
     let all = members.len();
     let mut shown: Vec<(usize, &Member)> = members.iter().enumerate().collect();
@@ -404,26 +407,19 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
     let home = |(index, one): &(usize, &Member)| {
         let tone = tone(if all > ROWS_MAX { 0 } else { *index });
         let active = one.active();
-        let people = match one.down {
+        let requests = match one.down {
             true => dots([]).hatched(Tone::Bad).outlined(Tone::Bad),
             false => {
                 let given_up = given_up(run, one);
-                let people = [
+                let requests = [
                     group(given_up, Tone::Bad).sign(Sign::Cross).hollow(),
-                    group(active - given_up.min(active), tone).sign(Sign::Person),
+                    group(active - given_up.min(active), tone),
                 ];
-                dots(people).boxed()
+                dots(requests).boxed()
             }
         };
         let (count, said) = match one.down {
-            true => {
-                // Until the health checks notice, it still gets its share.
-                let words = match one.count > 0 && all <= 3 {
-                    true => format!("down, got {:.0}%", one.share * 100.0),
-                    false => "down".to_owned(),
-                };
-                (text(words).tone(Tone::Bad), "is down".to_owned())
-            }
+            true => (text("down").tone(Tone::Bad), "is down".to_owned()),
             false => {
                 let count = grouped(u64::from(active - given_up(run, one).min(active)));
                 (text(count.clone()), format!("has {count} active"))
@@ -432,7 +428,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
         let name = text(one.name.clone()).strong().tone(tone).centred();
         [
             count.centred().says(""),
-            people.node(one.name.clone()).high(1.0).wide(1.0),
+            requests.node(one.name.clone()).high(1.0).wide(1.0),
             name.says(format!("Server {} {said}", one.name)),
         ]
     };
@@ -461,7 +457,7 @@ fn lines(run: &Scene<Service>, members: &[Member]) -> View {
     View {
         headline: headline.unwrap_or_default(),
         legend: row([
-            sign(Sign::Person, tone(0)),
+            sign(Sign::Dot, tone(0)),
             text("active request"),
             text("×").strong().tone(Tone::Bad),
             text("timed out"),

@@ -18,7 +18,7 @@ use database::Database;
 const QUERY: Tone = Tone::Series(0);
 const FRESH: Tone = Tone::Series(1);
 const STALE: Tone = Tone::Series(2);
-const SHARED: Tone = Tone::Series(3);
+pub(super) const SHARED: Tone = Tone::Series(3);
 /// All clients are one node, which is drawn as up to this many laptops.
 const LAPTOPS_MAX: u32 = 5;
 /// Playback slows down for each query while no more than this many are under way.
@@ -44,7 +44,7 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
     match flight.message {
         Message::Get(_) => MessageStyle::request("GET").tone(Tone::Muted),
         Message::Query { .. } => MessageStyle::request("Query").tone(QUERY),
-        Message::Row { .. } => MessageStyle::reply("Row").tone(QUERY),
+        Message::Row { .. } => MessageStyle::reply("Result").tone(QUERY),
         Message::Value { from, .. } => match from {
             Source::Cache => MessageStyle::reply("Hit").tone(FRESH),
             Source::Stale => MessageStyle::reply("Stale").tone(STALE),
@@ -86,6 +86,9 @@ pub(super) fn diagram(run: &Scene<Stampede>) -> Mechanism {
         2.. => "Each key is queried again when it expires.",
         _ if cache.fresh > 0 && at_database > 0 => {
             "The key is fresh, but queries for it still run."
+        }
+        _ if cache.fresh > 0 && cache.hits == 0 => {
+            "A fresh value is now cached for later requests."
         }
         _ if cache.fresh > 0 => "The key is fresh, so requests hit the cache.",
         _ if cache.serves_stale && at_database > 0 => {

@@ -14,8 +14,6 @@ use super::{Stampede, at_database, latency_ms, mechanism, nodes};
 
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
-/// The name of who has waited for longest in line.
-const LAST: &str = "last";
 
 pub(super) fn view(run: &Scene<Stampede>) -> View {
     let (now, system) = (run.now(), &run.system);
@@ -38,9 +36,9 @@ pub(super) fn view(run: &Scene<Stampede>) -> View {
     View {
         headline: headline(run),
         legend: row([
-            sign(Sign::Person, Tone::Series(0)),
+            sign(Sign::Dot, Tone::Series(0)),
             text("queries the database"),
-            queue(1, [group(1, Tone::Ink).sign(Sign::Person).hollow()]),
+            queue(1, [group(1, mechanism::SHARED).hollow()]),
             text("shares a query"),
         ]),
         stage: stage(run),
@@ -96,7 +94,6 @@ fn headline(run: &Scene<Stampede>) -> Block {
 fn stage(run: &Scene<Stampede>) -> Picture {
     let (running, waiting) = at_database(run);
     let settings = run.config();
-    let person = |count, tone| group(count, tone).sign(Sign::Person);
     let room = match settings.connections {
         1 => "1 connection".to_owned(),
         many => format!("{} connections", grouped(many.into())),
@@ -108,23 +105,23 @@ fn stage(run: &Scene<Stampede>) -> Picture {
     };
     let name = name.size(TextSize::Large);
     let with_room = column([name.clone(), text(room).quiet()]).gap(0.0);
-    let places = queue(settings.connections, [person(running, Tone::Series(0))]);
+    let places = queue(settings.connections, [group(running, Tone::Series(0))]);
     let database = row([either([with_room, name]), places.wide(1.0)]);
     let database = database.soft().outlined(Tone::Ink);
     let lost = lost(run) as u32;
     // Who shares a query that is lost is lost as well.
     let sharing = (sharing(run) as u32).saturating_sub(lost);
     let (waits, shares) = (
-        person(waiting, Tone::Series(0)),
-        person(sharing, Tone::Ink).hollow(),
+        group(waiting, Tone::Series(0)),
+        group(sharing, mechanism::SHARED).hollow(),
     );
-    let crowd = dots([person(lost, Tone::Bad).hollow(), shares, waits.named(LAST)]);
+    let crowd = dots([group(lost, Tone::Bad).hollow(), shares, waits]);
     let words = match (waiting, sharing, running) {
         (0, 0, 0) if lost > 0 => {
             let words = format!("{} waiting for a lost query", grouped(lost.into()));
             text(words).strong().tone(Tone::Bad)
         }
-        (1.., ..) => text("last in the queue").strong().points_to(LAST),
+        (1.., ..) => text("These requests wait in the queue."),
         (0, 1.., _) => text("These requests wait for that query."),
         (0, 0, _) if run.config().asks == Asks::Again => text(grouped(run.counter("db_queries")))
             .strong()

@@ -55,7 +55,7 @@ fn the_picture_shows_what_is_at_the_database() {
         &lab,
         &[
             "4\u{a0}connections",
-            "last in the queue",
+            "wait in the queue",
             "queued: from 0 to 1",
         ],
     );

@@ -200,7 +200,7 @@ impl Crowd {
         };
         let timed_out = self.timed_out();
         for (awaited, count, words) in [
-            (true, self.queue.len() - timed_out, "awaited"),
+            (true, self.queue.len() - timed_out, "waiting"),
             (false, timed_out, "timed out"),
         ] {
             requests(

@@ -203,6 +203,14 @@ impl Trace {
             .dashed(Dash::Dotted)
             .faded(0.7);
         pen.list.segments([limit.into()], dotted);
+        let style = pen.small(Tone::Muted).right();
+        if plot.height >= 2.0 * pen.unit {
+            let (at, room) = (
+                limit[1].moved(0.0, style.size * 0.6),
+                plot.width * AHEAD as f32,
+            );
+            pen.text_within(&["limit", ""], at, style, room);
+        }
     }
 }
 
@@ -210,7 +218,11 @@ impl Trace {
 pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mut Pen) {
     let unit = pen.unit;
     let area = area.split_top(unit * 1.4).1.split_bottom(unit * 1.4).0;
-    let (margin, plot) = area.split_left(unit * if is_named { 6.3 } else { 3.6 });
+    let (statuses, margin) = match is_named {
+        true => (["200", "429"], 6.3),
+        false => (["passed", "rejected"], 4.8),
+    };
+    let (margin, plot) = area.split_left(unit * margin);
     let plot = plot.split_right(unit * 0.3).0;
     axis.paint(plot, pen);
     for (index, trace) in traces.iter().enumerate() {
@@ -227,6 +239,8 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
             let words = match axis.algorithm {
                 Algorithm::TokenBucket => "tokens",
                 Algorithm::LeakyBucket => "queue",
+                Algorithm::Custom if axis.window == 1.0 => "last 1 s",
+                Algorithm::Custom => "recent",
                 _ => "count",
             };
             pen.text(
@@ -245,8 +259,8 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
             pen.text(name, at, pen.small(Tone::Ink).bold());
         }
         let kinds = [
-            ("200", PASSED, Badge::Check),
-            ("429", Tone::Bad, Badge::Cross),
+            (statuses[0], PASSED, Badge::Check),
+            (statuses[1], Tone::Bad, Badge::Cross),
         ];
         for (kind, (status, tone, badge)) in kinds.into_iter().enumerate() {
             let track = row(responses, kind, 2);
@@ -297,10 +311,16 @@ fn paint_responses(
     pen.list
         .segments([rule], Stroke::new(Tone::Muted, 1.0).faded(0.2));
     let (mut singles, mut counts) = (Vec::new(), Vec::new());
-    for group in times.chunk_by(|a, b| (a / bin) as u64 == (b / bin) as u64) {
-        let spread = axis.pixels(group[group.len() - 1] - group[0], track);
+    let bin_of = |at: f64| (at / bin) as u64;
+    let groups = || times.chunk_by(|a, b| bin_of(*a) == bin_of(*b));
+    let is_dense = |group: &[f64]| {
+        axis.pixels(group[group.len() - 1] - group[0], track) < (group.len() - 1) as f32 * radius
+    };
+    for group in groups() {
         let middle = (libm::floor(group[0] / bin) + 0.5) * bin;
-        if spread >= (group.len() - 1) as f32 * radius {
+        // A badge next to a count would read as part of it, so it is counted as well.
+        let is_near = |other: &[f64]| bin_of(other[0]).abs_diff(bin_of(group[0])) <= 1;
+        if !groups().any(|other| is_near(other) && is_dense(other)) {
             singles.extend(group.iter().map(|at| axis.x(*at, track)));
         } else if middle >= axis.from {
             let x = track.x + axis.pixels(middle - axis.from, track);
@@ -308,11 +328,7 @@ fn paint_responses(
         }
     }
     counts.retain(|(x, _)| x + least * 0.3 <= track.right());
-    for mut x in singles {
-        let reach = least / 2.0 + radius;
-        if let Some((pill, _)) = counts.iter().find(|(pill, _)| (x - pill).abs() < reach) {
-            x = pill + reach.copysign(x - pill);
-        }
+    for x in singles {
         pen.badge(Point::new(x, y), radius, badge, tone);
     }
     for (x, count) in counts {

@@ -1,7 +1,7 @@
 //! What the mechanism view shows at known moments.
 
 use faultline_runtime::Lab;
-use faultline_runtime::testing::{illegible, seek};
+use faultline_runtime::testing::{expect_said, illegible, seek};
 
 use super::run;
 
@@ -70,6 +70,12 @@ fn each_algorithm_shows_its_own_state() {
         let set = format!("{QUIET} algorithm={algorithm}");
         expect_described(&run(&set, "1500ms burst bad", "2200ms"), words);
     }
+}
+
+#[test]
+fn a_leaky_bucket_is_not_said_to_pass_a_burst_at_once() {
+    let set = format!("{QUIET} algorithm=leaky-bucket");
+    expect_said(&run(&set, "1500ms burst bad", "2200ms"), &["5 accepted"]);
 }
 
 #[test]

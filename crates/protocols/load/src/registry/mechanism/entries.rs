@@ -54,7 +54,7 @@ impl Entries {
         self.rows.len()
     }
 
-    pub fn caption(&self) -> String {
+    pub fn caption(&self, has_heartbeats: bool) -> String {
         if self.is_down {
             return "The registry has crashed, and its table is lost.".into();
         }
@@ -72,7 +72,13 @@ impl Entries {
             let row = rows.find(|row| (row.runs, row.left.is_some()) == (runs, listed))?;
             Some(format!("Node {} {words}", row.node.0))
         });
-        found.unwrap_or_else(|| format!("Each heartbeat renews an entry for {}.", self.ttl))
+        found.unwrap_or_else(|| match has_heartbeats {
+            true => format!(
+                "Each heartbeat renews an entry for {} s.",
+                self.ttl.as_secs_f64()
+            ),
+            false => "The registry lists the address of every node.".into(),
+        })
     }
 
     pub fn describe(&self) -> Vec<String> {
@@ -88,7 +94,10 @@ impl Entries {
         let entries = listed.take(DESCRIBED).map(|(node, left)| {
             format!("The entry of {} expires in {}.", name(node), seconds(left))
         });
-        [self.caption(), count].into_iter().chain(entries).collect()
+        [self.caption(true), count]
+            .into_iter()
+            .chain(entries)
+            .collect()
     }
 
     pub fn paint(&self, table: Rect, pen: &mut Pen) {
@@ -97,7 +106,7 @@ impl Entries {
         let header = header.inset(0.4 * unit, 0.0);
         pen.text("Registry", header.at(0.0, 0.45), pen.body(Tone::Ink).bold());
         if pen.shows("ttl") {
-            let long = format!("expires in (TTL {})", self.ttl);
+            let long = format!("expires in (TTL {} s)", self.ttl.as_secs_f64());
             let (style, room) = (pen.small(Tone::Muted).right(), header.width - 4.8 * unit);
             pen.text_within(&[&long, "expires in"], header.at(1.0, 0.45), style, room);
         }

@@ -98,10 +98,10 @@ impl Exchange {
     }
 }
 
-/// How several calls ended, such as "1 × 200, 2 × 404".
+/// How several calls ended, such as "1 × 200 OK, 2 × 404".
 fn tally(questions: &[Question]) -> [String; 3] {
     let mut counts = [
-        ("200", 0),
+        ("200 OK", 0),
         ("404", 0),
         ("503", 0),
         ("timeout", 0),
@@ -114,7 +114,7 @@ fn tally(questions: &[Question]) -> [String; 3] {
             None => "open",
         };
         for (name, count) in &mut counts {
-            *count += u32::from(*name == ending);
+            *count += u32::from(name.starts_with(ending));
         }
     }
     let counts = counts.iter().filter(|(_, count)| *count > 0);

@@ -179,10 +179,11 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     for (index, lane) in flow.lanes.iter().enumerate() {
         let (spot, row) = (layout.spots[first + index], row(index));
         if let Some(tray) = spot.tray {
-            queue::paint_tray(lane, tray, pen);
             let entry = flow.routing.as_ref().and_then(|one| one.entries.get(index));
             let (width, height) = (tray.width - unit * 0.7, row.bottom() - tray.bottom());
-            if height >= unit * 1.35 {
+            let has_caption = height >= unit * 1.35;
+            queue::paint_tray(lane, tray, has_caption, pen);
+            if has_caption {
                 let caption = Rect::new(tray.x, tray.bottom(), width, height);
                 queue::paint_caption(
                     lane,

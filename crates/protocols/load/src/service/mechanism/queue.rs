@@ -8,8 +8,8 @@ use faultline_view::mechanism::{Badge, Pen};
 use super::{LANES_MAX, Lane, phrase};
 
 /// A tray with a dot for each request, and a cross for each whose caller has timed out. What does
-/// not fit is counted at its open end.
-pub fn paint_tray(lane: &Lane, tray: Rect, pen: &mut Pen) {
+/// not fit is counted at its open end, unless a caption counts it all.
+pub fn paint_tray(lane: &Lane, tray: Rect, has_caption: bool, pen: &mut Pen) {
     let pitch = tray.height * 0.7;
     let slots_in = |width: f32| ((width - pitch * 0.3) / pitch) as u32;
     let slot = |index: u32| tray.at(1.0, 0.5).moved(-(index as f32 + 0.65) * pitch, 0.0);
@@ -22,7 +22,10 @@ pub fn paint_tray(lane: &Lane, tray: Rect, pen: &mut Pen) {
         let free = slot(shown).x + pitch * 0.4 - tray.x;
         let cover = tray.inset(0.0, 1.0).split_left(free).0;
         pen.list.rect(cover, 0.0, Some(Tone::Paper.into()), None);
-        let more = format!("+{}", lane.queued - shown);
+        let more = match has_caption {
+            true => "…".into(),
+            false => format!("+{}", lane.queued - shown),
+        };
         pen.text(&more, tray.at(0.0, 0.5).moved(1.0, 0.0), style);
     }
     let crosses = (lane.abandoned * shown).div_ceil(lane.queued.max(1));
@@ -56,13 +59,19 @@ pub fn paint_caption(
         _ => phrase(pen, &[(&count, bold), (state, bold)], start),
     };
     if lane.abandoned > 0 {
-        let words = format!("{} timed out", grouped(lane.abandoned.into()));
+        // The client's count of timeouts also includes requests that have left the server.
+        let count = grouped(lane.abandoned.into());
+        let wordings = [
+            &*format!("{count} timed out but still here"),
+            &format!("{count} abandoned"),
+            "",
+        ];
         if within.width < pen.unit * 12.5 && within.height >= 2.1 * line {
             at = start.moved(0.0, line);
         } else if waiting > 0 {
             at.x += pen.unit * 0.3;
         }
-        pen.text_within(&[&words, ""], at, bad, within.right() - at.x);
+        pen.text_within(&wordings, at, bad, within.right() - at.x);
     }
 }
 

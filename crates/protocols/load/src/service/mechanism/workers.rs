@@ -186,8 +186,17 @@ impl Worker {
             };
             pen.text_within(&[words, &amount, ""], at(0), style, card.width);
         } else if style.width(&entries.join(", ")) <= card.width || entries.len() > lines {
-            let wordings = [&*entries.join(", "), &values.join(", "), &amount, ""];
-            pen.text_within(&wordings, at(0), style, card.width);
+            let all = entries.join(", ");
+            let (named, bold) = (format!("In memory: {all}"), style.bold());
+            match bold.width(&named) <= card.width {
+                true => pen.text_within(&[&named], at(0), bold, card.width),
+                false => pen.text_within(
+                    &[&all, &values.join(", "), &amount, ""],
+                    at(0),
+                    style,
+                    card.width,
+                ),
+            }
         } else {
             for (line, (entry, value)) in entries.iter().zip(values).rev().enumerate() {
                 pen.text_within(&[entry, value, "…"], at(line), style, card.width);

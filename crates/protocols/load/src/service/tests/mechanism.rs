@@ -74,6 +74,14 @@ fn the_timeout_runs_down_while_a_server_is_silent() {
 }
 
 #[test]
+fn each_server_keeps_its_own_late_reply() {
+    let commands = "0s pause 1; 0s pause 2; 1s health 1; 2s health 2; 5s resume 1; 6s resume 2";
+    let lab = run("policy=none arrivals=none timeout=2s", commands, "7s");
+    let said = lab.view().mechanism.describe().join(" ");
+    assert_eq!(said.matches("late reply").count(), 2, "{said}");
+}
+
+#[test]
 fn the_mechanism_is_legible_in_every_state() {
     let mut faults = Vec::new();
     for (set, commands) in STATES {

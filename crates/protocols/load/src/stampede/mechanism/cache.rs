@@ -138,7 +138,7 @@ impl Cache {
         let (title, chart) = card.split_top(1.4 * pen.unit);
         let (fresh, keys) = (self.fresh, self.keys);
         let wordings = [
-            &*format!("TTL left: {fresh} of {keys} fresh"),
+            &*format!("{fresh} of {keys} keys are fresh"),
             &format!("{fresh} of {keys} fresh"),
             &format!("{fresh} fresh"),
         ];
@@ -204,7 +204,20 @@ impl Cache {
             waiting_room(room.inset(0.0, 2.0), (self.sharing, slots), SHARED, pen);
         }
         if !is_low {
-            pen.text(&words, foot.center(), pen.small(tone).centered());
+            let noun = match self.protection {
+                Protection::Early if count == 1 => " refresh",
+                Protection::Early => " refreshes",
+                Protection::StaleLock if count == 1 => " response",
+                Protection::StaleLock => " responses",
+                _ => "",
+            };
+            let wordings = [&*format!("{words}{noun}"), &words];
+            pen.text_within(
+                &wordings,
+                foot.center(),
+                pen.small(tone).centered(),
+                foot.width,
+            );
         }
     }
 }

@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 use faultline_course::{Address, Course, Lesson, RunError, SavedRun, Session};
 use faultline_systems::{SystemInfo, Values};
 use futures_util::future::join3;
-use js_sys::Uint8Array;
+use js_sys::{Promise, Reflect, Uint8Array};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -56,9 +56,12 @@ impl From<wasm_split_helpers::SplitLoaderError> for Unloaded {
 /// # Errors
 /// It did not load.
 pub async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
+    read(dom::window().fetch_with_str(&address(&format!("course/{file}")))).await
+}
+
+async fn read<T: DeserializeOwned>(response: Promise) -> Result<T, Unloaded> {
     let bytes = async {
-        let address = address(&format!("course/{file}"));
-        let response = JsFuture::from(dom::window().fetch_with_str(&address)).await?;
+        let response = JsFuture::from(response).await?;
         let response: Response = response.dyn_into()?;
         if !response.ok() {
             return Err(JsValue::NULL);
@@ -219,7 +222,9 @@ static INDEX: OnceLock<(Course, Vec<(String, String)>)> = OnceLock::new();
 
 /// Loads the lessons without their prose: the page begins with this.
 pub async fn load_course() -> Result<(), Unloaded> {
-    let index = fetch("index.bin").await?;
+    // static/page/start.js has asked for it while the program loaded.
+    let begun = Reflect::get(&dom::window(), &"courseIndex".into()).and_then(JsCast::dyn_into);
+    let index = read(begun.map_err(|_| Unloaded::told())?).await?;
     INDEX.get_or_init(|| index);
     Ok(())
 }

@@ -62,19 +62,18 @@ pub fn whole(lesson: LessonRef) -> Html {
 }
 
 fn prerequisites(slugs: &[String]) -> Option<El> {
-    let link = |LessonRef(lesson)| {
-        let to = Address::lesson(&lesson.slug).to_string();
-        el("li").child(el("a").set("href", to).text(lesson.title.as_str()))
-    };
-    let links = slugs
+    let mut sentence = el("p").child(text("This lesson builds on "));
+    for (index, LessonRef(lesson)) in slugs
         .iter()
         .filter_map(|slug| LessonRef::find(slug))
-        .map(link);
-    (!slugs.is_empty()).then(|| {
-        el("div")
-            .child(el("p").text("This lesson builds on:"))
-            .child(el("ul").children(links))
-    })
+        .enumerate()
+    {
+        let to = Address::lesson(&lesson.slug).to_string();
+        sentence = sentence
+            .child_some((index > 0).then(|| text(" and ")))
+            .child(el("a").set("href", to).text(lesson.title.as_str()));
+    }
+    (!slugs.is_empty()).then(|| sentence.child(text(".")))
 }
 
 /// What the stage shows, run by run.

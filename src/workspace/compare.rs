@@ -8,7 +8,14 @@ use crate::app::el::{El, el};
 
 /// What a pane is called; never empty.
 pub fn title(session: &Session, pane: usize) -> Label {
-    let title = session.view(pane).title;
+    let own = session.pane(pane);
+    let mut others = (0..session.pane_count()).filter(|other| *other != pane);
+    let title = match others.any(|other| session.pane(other).title == own.title) {
+        // A view is costly to build, but only it knows what an untitled pane is called.
+        _ if own.title.is_empty() => session.view(pane).title,
+        true if !own.term.is_empty() => format!("{}, {}", own.title, own.term).into(),
+        _ => own.title.as_str().into(),
+    };
     match title.is_empty() {
         true => "This run".into(),
         false => title,

@@ -228,6 +228,16 @@ fn read(event: &KeyboardEvent, mode: Mode) -> Option<Press> {
         return None;
     }
     let name = on_latin_keys(event.key(), &event.code());
+    // The browser closes an open definition by itself.
+    let definition = || {
+        dom::document()
+            .query_selector(":popover-open")
+            .ok()
+            .flatten()
+    };
+    if name == "Escape" && definition().is_some() {
+        return None;
+    }
     let is_sign = name.chars().count() == 1 && name != " ";
     if is_sign && !mode.letters {
         return None;

@@ -2,6 +2,7 @@
 //! and taken off. Among them, the moments at which something ceased to hold that always must.
 
 mod editor;
+mod label;
 mod layout;
 
 use std::rc::Rc;
@@ -168,11 +169,9 @@ fn mark(handles: &Handles, one: &PlacedCommand, place: f64, room: f64) -> El {
         .workspace
         .player
         .read(|session| only(session, one.id));
-    let text = match only {
-        Some(pane) => format!("{pane}: {}", one.text),
-        None => one.text.clone(),
-    };
-    let name = format!("{text} at {}{fate}", clock::long(at));
+    let pane = only.map(|pane| format!("{pane}: ")).unwrap_or_default();
+    let name = format!("{pane}{} at {}{fate}", one.text, clock::long(at));
+    let text = label::of(&one.text);
     let words = text.len() as f64 * LETTER + 14.0;
     let shown = (words <= room).then(|| el("span").text(text));
     let class = match (&one.refused, shown.is_some()) {

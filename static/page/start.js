@@ -6,6 +6,12 @@ const site = new URL("..", import.meta.url);
 // Empty while one works on it.
 const published = document.querySelector("meta[name=version]").content;
 
+// The program begins with this file; see src/content.rs. A preload would do, but the browser warns
+// of one that a slow device has not used after three seconds.
+const courseIndex = fetch(new URL("course/index.bin", site));
+courseIndex.catch(() => {}); // The program reports it.
+Object.assign(window, { courseIndex });
+
 // Shows what a lesson promises, to be read while it loads.
 async function promise(lesson) {
   const titles = await (await fetch(new URL("course/titles.json", site))).json();

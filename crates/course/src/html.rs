@@ -71,7 +71,19 @@ fn block(block: &Block) -> String {
 
 /// Text within a block.
 pub fn inlines(text: &[Inline]) -> String {
-    text.iter().map(inline).collect()
+    joined(text.iter().map(inline))
+}
+
+/// A line may break after a term's button, so the punctuation that follows joins it in its span.
+fn joined(parts: impl Iterator<Item = String>) -> String {
+    let mut html = String::new();
+    for part in parts {
+        let words = part.trim_start_matches(['.', ',', ':', ';', '?', '!', ')']);
+        let end = html.strip_suffix("</span>").map_or(html.len(), str::len);
+        html.insert_str(end, &part[..part.len() - words.len()]);
+        html += words;
+    }
+    html
 }
 
 /// A step's sentence: what is strong in it is marked, as it is on the stage.
@@ -80,7 +92,7 @@ pub fn sentence(step: &Step) -> String {
         Inline::Strong(words) => element("mark", &inlines(words)),
         other => inline(other),
     });
-    said.collect()
+    joined(said)
 }
 
 fn inline(inline: &Inline) -> String {
@@ -93,7 +105,7 @@ fn inline(inline: &Inline) -> String {
             if let Some(id) = to.strip_prefix(LINK_PREFIX) {
                 let id = escaped(id);
                 let start = format!("button type=button class=term popovertarget=\"term-{id}\"");
-                return element(&start, &inlines(text));
+                return element("span class=unbroken", &element(&start, &inlines(text)));
             }
             let to = match to.starts_with("https://") {
                 true => to.clone(),

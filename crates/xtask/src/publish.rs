@@ -39,10 +39,9 @@ const AT_ROOT: [&str; 5] = [
 ];
 
 /// What index.html names of the rest, by the beginning of the address.
-const NAMED: [&str; 6] = [
+const NAMED: [&str; 5] = [
     "app.bin",
     "app.js",
-    "course/",
     "loader.js",
     "page/",
     "parts.js",

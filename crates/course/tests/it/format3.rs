@@ -162,7 +162,7 @@ fn an_emphasised_term_opens_its_definition_as_text() {
     let lesson = &course.lessons[0];
     let said = html::sentence(&lesson.steps[0]);
     assert!(
-        said.contains("popovertarget=\"term-sharding\">sharded</button>"),
+        said.contains("popovertarget=\"term-sharding\">sharded</button>.</span> Where"),
         "{said}"
     );
     let definitions = html::definitions(&lesson.terms);

@@ -68,13 +68,16 @@ async fn a_room_sees_the_stage_and_two_keys_lead_through_the_lesson() -> Result<
     .await
 }
 
-/// A lesson that opens with a question.
-const AGREEMENT: &str = "#/17-agreement";
+/// Opens a lesson at a question, which is its second step.
+async fn open_question(page: &Page) -> Result<()> {
+    lesson::open(page, "#/17-agreement").await?;
+    lesson::go_on(page).await
+}
 
 #[tokio::test]
 async fn either_window_drives_and_only_the_speaker_sees_the_answer() -> Result<()> {
     visit("speaker", Visit::default(), async |page| {
-        lesson::open(page, AGREEMENT).await?;
+        open_question(page).await?;
         let (projected, before) = (page.client.window().await?, page.client.windows().await?);
         press(page, ['r']).await?;
         page.wait_for(".room:not(:has(.verdict, .prose))").await?;
@@ -82,19 +85,18 @@ async fn either_window_drives_and_only_the_speaker_sees_the_answer() -> Result<(
         windows.retain(|one| !before.contains(one));
         ensure!(windows.len() == 1, "new windows: {windows:?}");
         page.client.switch_to_window(windows[0].clone()).await?;
-        page.wait_for_text("#answer h3", "When three have it")
-            .await?;
+        page.wait_for_text("#answer h3", "Three").await?;
         page.wait_for(".speaker:has(#notes p):has(#next p):has(#clock)")
             .await?;
         page.assert_accessible().await?;
         press(page, [Key::PageDown.into(); 2]).await?;
 
         page.client.switch_to_window(projected.clone()).await?;
-        page.wait_for_text(".verdict", "When three have it").await?;
+        page.wait_for_text(".verdict", "Three").await?;
         press(page, [Key::PageDown.into(); 2]).await?;
 
         page.client.switch_to_window(windows[0].clone()).await?;
-        page.wait_for_text("#place", "Step 3").await?;
+        page.wait_for_text("#place", "Step 4").await?;
         page.client.close_window().await?;
         Ok(page.client.switch_to_window(projected).await?)
     })
@@ -105,7 +107,7 @@ async fn either_window_drives_and_only_the_speaker_sees_the_answer() -> Result<(
 async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
     const HEIGHT: &str = "return document.getElementById('stage').clientHeight;";
     visit("vote", Visit::default(), async |page| {
-        lesson::open(page, AGREEMENT).await?;
+        open_question(page).await?;
         press(page, "fm".chars()).await?;
         page.wait_for_text("#drawer .panels", "Who leads").await?;
         press(page, "ma".chars()).await?;

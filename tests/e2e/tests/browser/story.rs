@@ -78,7 +78,8 @@ async fn a_story_is_written_shared_and_presented_by_keyboard() -> Result<()> {
             page.wait_for_text("#say", say).await?;
             assert_sound(page, "#main", false, say).await?;
         }
-        page.wait_for_text("#say", "The answer: “Yes”").await?;
+        page.wait_for_text("#feedback", "The answer was “Yes”")
+            .await?;
         ensure!(lesson::time(page).await? == "2.0 s");
         ensure!(lesson::address(page).await?.contains("&story="));
         press(page, ['f']).await?;

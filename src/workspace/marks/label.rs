@@ -1,0 +1,39 @@
+//! What a mark on the timeline says. Its tooltip and its editor have the command itself.
+
+/// A command in a few plain words.
+pub fn of(command: &str) -> String {
+    let words: Vec<&str> = command.splitn(4, ' ').collect();
+    match words[..] {
+        ["slow", node, "1"] => format!("{node} back to speed"),
+        ["slow", node, factor] => format!("slow {node} down {factor}\u{d7}"),
+        ["loss", "0"] => "loss ends".to_owned(),
+        ["loss", percent] => format!("{}% loss", percent.trim_end_matches('%')),
+        ["restart", node, "--empty"] => format!("wipe {node}"),
+        [verb @ ("drop" | "delay" | "duplicate"), ..] => format!("{verb} a message"),
+        ["partition", ..] => "partition".to_owned(),
+        ["cut", link] => format!("cut {}", link.replace('>', " \u{2192} ")),
+        _ => command.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn arguments_are_put_into_words() {
+        for (command, label) in [
+            ("slow 3 6", "slow 3 down 6×"),
+            ("slow 3 1", "3 back to speed"),
+            ("loss 1", "1% loss"),
+            ("loss 0", "loss ends"),
+            ("restart 1 --empty", "wipe 1"),
+            ("drop server.1", "drop a message"),
+            ("partition 1,2|3", "partition"),
+            ("cut n2>n5", "cut n2 → n5"),
+            ("crash B", "crash B"),
+        ] {
+            assert_eq!(of(command), label);
+        }
+    }
+}

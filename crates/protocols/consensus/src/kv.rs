@@ -114,6 +114,8 @@ pub struct Kv {
     commits: Commits,
     /// What the first key holds on each machine: none while it is down.
     held: States<Option<u32>>,
+    /// Since when some replicas have been cut off from each other.
+    split_at: Option<Time>,
 }
 
 fn raft_settings(settings: &Settings) -> Raft {
@@ -177,6 +179,7 @@ impl System for Kv {
             judge: Judge::default(),
             commits: Commits::default(),
             held: States::default(),
+            split_at: None,
         };
         let network = Network::around(raft.latency);
         (system, World::new(raft, nodes, network, seed))
@@ -227,6 +230,9 @@ impl System for Kv {
                 _ => None,
             });
         self.held.record(world.now(), held);
+        let members = || world.config().first_members();
+        let is_split = members().any(|from| members().any(|to| world.network().is_cut(from, to)));
+        self.split_at = is_split.then(|| self.split_at.unwrap_or(world.now()));
         self.commits.observe(world);
         self.judge
             .observe(world.operations(), world.counter("answered"));

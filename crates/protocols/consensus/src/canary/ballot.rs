@@ -1,8 +1,8 @@
 //! The votes that a coordinator has collected, drawn alike wherever two-phase commit runs.
 
-use faultline_view::Tone;
 use faultline_view::display::{Dash, Point, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
+use faultline_view::{Tone, Topology};
 
 /// A check for Yes, a cross for No, and an empty ring for a vote that is missing.
 pub(crate) fn vote(at: Point, radius: f32, yes: Option<bool>, tone: Tone, pen: &mut Pen) {
@@ -14,5 +14,15 @@ pub(crate) fn vote(at: Point, radius: f32, yes: Option<bool>, tone: Tone, pen: &
             pen.list
                 .circles([at], radius - 0.6, Some(Tone::Paper.into()), Some(edge));
         }
+    }
+}
+
+/// Explains the arcs around nodes, in the top left corner given, while there are any.
+pub fn timeout_key(cluster: &Topology, corner: Point, pen: &mut Pen) {
+    if cluster.nodes.iter().any(|node| node.timer.is_some()) {
+        let unit = pen.unit;
+        let at = corner.moved(0.6 * unit, 0.7 * unit);
+        pen.timer(at, 0.4 * unit, 0.7, Tone::Muted);
+        pen.text("timeout", at.moved(0.8 * unit, 0.0), pen.small(Tone::Muted));
     }
 }

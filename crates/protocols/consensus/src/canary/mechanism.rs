@@ -11,9 +11,10 @@ use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen, Side};
 use faultline_view::{Tone, Topology};
 
+use super::ballot;
 use super::log::{Routing, Status, Why};
 use super::process::{COORDINATOR, Recent};
-use super::{Canary, blocked};
+use super::{Canary, Phase, blocked};
 pub(super) use cluster::{cluster, interest};
 
 /// The protocol's messages, and the nodes that have prepared.
@@ -77,7 +78,7 @@ pub(super) fn diagram(run: &Scene<Canary>) -> Mechanism {
     let members: Vec<Member> = run.ids().map(member).collect();
     let (headline, is_alarming) = match alarm(run, &members) {
         Some(alarm) => (alarm, true),
-        None => (progress(last, &members), false),
+        None => (progress(run, last, &members), false),
     };
     Mechanism::new(Rollout {
         members,
@@ -102,7 +103,22 @@ fn alarm(run: &Scene<Canary>, members: &[Member]) -> Option<[String; 2]> {
     Some([format!("Atomicity is violated: {short}"), short])
 }
 
-fn progress(last: Option<(Routing, Status)>, members: &[Member]) -> [String; 2] {
+/// Whether the coordinator crashed while it collected the votes on its last proposal.
+fn was_interrupted(run: &Scene<Canary>) -> bool {
+    let (mut was_asking, mut interrupted) = (false, false);
+    for (phase, ..) in run.system.phases.of(COORDINATOR, run.now()) {
+        let asks = matches!(phase, Phase::Asks(..));
+        interrupted = !asks && (interrupted || was_asking && matches!(phase, Phase::Down));
+        was_asking = asks;
+    }
+    interrupted
+}
+
+fn progress(
+    run: &Scene<Canary>,
+    last: Option<(Routing, Status)>,
+    members: &[Member],
+) -> [String; 2] {
     let Some((Routing { percent, why, .. }, status)) = last else {
         let short = "No rollout yet".to_owned();
         return [
@@ -122,7 +138,13 @@ fn progress(last: Option<(Routing, Status)>, members: &[Member]) -> [String; 2] 
         }
         (Status::Committed, _) => ("all voted Yes".to_owned(), "committed"),
         (Status::Aborted, Some(veto)) => (format!("{} voted No", veto.name), "aborted"),
-        (Status::Aborted, None) => ("a vote is missing".to_owned(), "aborted"),
+        (Status::Aborted, None) if was_interrupted(run) => {
+            return [
+                format!("A restarted with no decision in its log, so it aborted {change}"),
+                format!("A restarted undecided, so {percent}% is aborted"),
+            ];
+        }
+        (Status::Aborted, None) => ("a Yes is missing".to_owned(), "aborted"),
     };
     let long = format!("Phase 2: {reason}, so A has {decision} {change}");
     [
@@ -157,7 +179,11 @@ impl Diagram for Rollout {
             panels::paint(self, panel, pen);
             nodes.split_right(0.5 * unit).0
         };
-        layout(cluster, nodes, pen).paint(cluster, pen);
+        ballot::timeout_key(cluster, nodes.at(0.0, 0.0), pen);
+        // A health report leaves with every heartbeat, and the two would share one dot.
+        let mut cluster = cluster.clone();
+        cluster.messages.retain(|message| message.name != "Health");
+        layout(&cluster, nodes, pen).paint(&cluster, pen);
     }
 
     fn describe(&self) -> Vec<String> {

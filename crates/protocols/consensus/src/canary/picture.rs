@@ -146,7 +146,9 @@ fn stage(run: &Scene<Canary>) -> Picture {
             sampled(run, id),
         ]
     });
-    Picture::new(grid([head].into_iter().chain(rows)).gap(0.6))
+    let axis = small("each node’s share for v2 over time →").across(Align::End);
+    let chart = grid([head].into_iter().chain(rows)).gap(0.6).high(1.0);
+    Picture::new(column([chart, axis.says("")]).gap(0.2))
 }
 
 /// What a machine did for a while, long enough to call it waiting or not: full to where the new

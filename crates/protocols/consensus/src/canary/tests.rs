@@ -448,18 +448,24 @@ fn the_mechanism_shows_votes_and_then_the_commit() {
         view.mechanism.describe()[2],
         "B sends 20% of its requests to v2."
     );
+
+    let again = "0s latency 100-100ms; 2s rollout 20; 3s rollout 50";
+    let view = play::<Canary>(CALM, again, "3050ms", 1).view();
+    assert_eq!(&*view.cluster.nodes[1].role, "Participant");
 }
 
 #[test]
 fn the_mechanism_names_a_veto_a_block_and_a_broken_promise() {
     let crash = "0s latency 100-100ms; 2s rollout 20; 2150ms crash A";
+    let restart = format!("{crash}; 4s restart A");
     let alone = format!("{crash}; 2500ms crash C; 3s go-alone B; 4s restart A");
     for (commands, expected) in [
         (
             "1s degrade C; 2s rollout 20",
             "C voted No, so A has aborted",
         ),
-        ("1s crash C; 2s rollout 20", "a vote is missing"),
+        ("1s crash C; 2s rollout 20", "a Yes is missing"),
+        (&restart, "A restarted with no decision in its log"),
         (crash, "Blocked: B and C voted Yes"),
         (&alone, "20% is both committed and aborted."),
     ] {

@@ -1,9 +1,7 @@
 //! What there is to see: what each client was told when, what each machine had at that time, and the
 //! answer that cannot be right.
 
-use std::sync::Arc;
-
-use faultline_linearizability::{Action, Operation};
+use faultline_linearizability::Action;
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
 use faultline_sim::{NodeId, Time};
@@ -89,7 +87,21 @@ fn stage(run: &Scene<Kv>) -> Picture {
                 ])
                 .gap(0.0)
             };
-            rows.push([Block::default(), row([line(), cut, line()]).high(0.1)]);
+            let since = run
+                .system
+                .split_at
+                .map_or(0.0, Time::as_secs_f64)
+                .max(span.0);
+            // The word stands before a band that is still short.
+            let spans = match to - since < SHOWN / 2.0 {
+                true => vec![
+                    (span.0, since, cut.across(Align::End)),
+                    (since, to, line().high(1.0)),
+                ],
+                false => vec![(since, to, row([line(), cut, line()]))],
+            };
+            let band = track(span.0, span.1, spans);
+            rows.push([Block::default(), band.high(0.1)]);
         }
         above = Some(id);
         let near = settings
@@ -108,14 +120,16 @@ fn stage(run: &Scene<Kv>) -> Picture {
         let held = track(span.0, span.1, held(run, id, span.0));
         rows.push([name.node(run.name(id)), held.high(1.0)]);
     }
-    Picture::new(grid(rows).gap(0.3))
+    let axis = text("time →")
+        .quiet()
+        .size(TextSize::Small)
+        .across(Align::End);
+    Picture::new(column([grid(rows).gap(0.3).high(1.0), axis.says("").optional()]).gap(0.1))
 }
 
 /// What a client asked and was answered.
 fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
-    let (wrong, commits) = (run.system.judge.wrong.as_ref(), &run.system.commits);
-    let is_wrong =
-        |one: &Arc<Operation>| wrong.is_some_and(|wrong| Arc::ptr_eq(one, &wrong.answer));
+    let commits = &run.system.commits;
     let own = run
         .operations()
         .iter()
@@ -137,25 +151,21 @@ fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
         let number = value(one).map_or(0, number);
         let is_read = matches!(one.action, Action::Read { .. });
         let is_stale = is_read && one.end.is_some() && commits.is_stale(key, number, began);
-        let (long, short) = match (is_read, one.end) {
-            (true, None) => (format!("{key}?"), "?".into()),
-            (true, _) if is_stale => (format!("{key} is {number}\n(stale)"), number.to_string()),
-            (true, _) => (format!("{key} is {number}"), number.to_string()),
-            (false, _) => (format!("{key} = {number}"), number.to_string()),
+        let (verb, what, short) = match (is_read, one.end) {
+            (true, None) => ("read", key.to_string(), "?".into()),
+            (true, _) if is_stale => ("stale", format!("{key} = {number}"), number.to_string()),
+            (true, _) => ("read", format!("{key} = {number}"), number.to_string()),
+            (false, _) => ("write", format!("{key} = {number}"), number.to_string()),
         };
         let framed = |block: Block| match one.end {
             None => block.outlined(Tone::Muted).line(Line::Dashed),
-            _ if is_wrong(one) => block.outlined(Tone::Bad).line(Line::Thick),
+            _ if is_stale => block.outlined(Tone::Bad).line(Line::Thick),
             _ if is_read => block.outlined(colour(number)).line(Line::Thick),
             _ => block.filled(colour(number)),
         };
-        let tone = if is_stale || is_wrong(one) {
-            Tone::Bad
-        } else {
-            Tone::Ink
-        };
-        let wordings =
-            [long, short].map(|words| text(words.replace(' ', "\u{a0}")).strong().tone(tone));
+        let tone = if is_stale { Tone::Bad } else { Tone::Ink };
+        let wordings = [format!("{verb}\n{what}"), what, short]
+            .map(|words| text(words.replace(' ', "\u{a0}")).strong().tone(tone));
         let inside = |words: Block| framed(words.centred());
         let mut boxes = Vec::new();
         let before = std::mem::replace(&mut free_from, end);
@@ -189,7 +199,8 @@ fn held(run: &Scene<Kv>, id: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
             }
             Some(held) => {
                 let words = text(held.to_string()).quiet();
-                either([words, text("")]).underlined(colour(held), Line::Thick)
+                let long = text(format!("holds\u{a0}{held}")).quiet();
+                either([long, words, text("")]).underlined(colour(held), Line::Thick)
             }
         };
         (since.as_secs_f64().max(from), until.as_secs_f64(), block)

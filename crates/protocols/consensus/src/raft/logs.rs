@@ -96,16 +96,24 @@ impl Logs {
         last + 1 - columns..=last
     }
 
-    /// Runs of indexes with one term, each as first index, last index and term. Where logs
-    /// conflict, the newer term counts.
-    pub fn terms(&self, window: RangeInclusive<u32>) -> Vec<(u32, u32, u32)> {
-        let mut runs: Vec<(u32, u32, u32)> = Vec::new();
+    /// Runs of indexes with the same terms, each as first index, last index, terms and colour.
+    /// Where logs conflict, every term is named, such as "1 or 2".
+    pub fn terms(&self, window: RangeInclusive<u32>) -> Vec<(u32, u32, String, Tone)> {
+        let mut runs: Vec<(u32, u32, String, Tone)> = Vec::new();
         for index in window {
+            let (mut names, mut tone, mut last) = (String::new(), Tone::Muted, 0);
             let terms = self.rows.iter().filter_map(|row| row.cell(index)?.term);
-            match (terms.max(), runs.last_mut()) {
-                (Some(term), Some(run)) if run.2 == term => run.1 = index,
-                (Some(term), _) => runs.push((index, index, term)),
-                (None, _) => {}
+            while let Some(term) = terms.clone().filter(|term| *term > last).min() {
+                (names, tone) = match last {
+                    0 => (term.to_string(), term_tone(term)),
+                    _ => (format!("{names} or {term}"), Tone::Ink),
+                };
+                last = term;
+            }
+            match runs.last_mut() {
+                _ if names.is_empty() => {}
+                Some(run) if run.2 == names => run.1 = index,
+                _ => runs.push((index, index, names, tone)),
             }
         }
         runs
@@ -153,7 +161,7 @@ fn wordings(entry: &Entry) -> Vec<Label> {
             [.., node] => (format!("learner {node}"), Some("learner".into())),
         },
         Update::Request { request, .. } => match request {
-            Request::CreateAccount { name, .. } => (request.to_string(), Some(format!("+{name}"))),
+            Request::CreateAccount { .. } => ("sign-up".into(), Some("new".into())),
             Request::Login { .. } => ("login".into(), None),
             // The automatic client's texts differ only in their number.
             Request::Say { text } => {

@@ -200,6 +200,7 @@ fn wordings(request: &Request) -> Wordings {
 
 fn shard_view(run: &Scene<Transactions>, number: u32) -> ShardView {
     let shard = shard(run, number);
+    let has_locks = run.config().without != super::Without::Locks;
     let accounts = shard.held.iter().map(|(account, balance)| {
         let wanting = |is_prepared: bool| {
             let mut all = shard
@@ -209,7 +210,6 @@ fn shard_view(run: &Scene<Transactions>, number: u32) -> ShardView {
             all.find(|one| one.is_prepared == is_prepared)
                 .map(|one| one.id.by)
         };
-        let has_locks = run.config().without != super::Without::Locks;
         AccountView {
             account: *account,
             balance: balance.coins,
@@ -220,7 +220,9 @@ fn shard_view(run: &Scene<Transactions>, number: u32) -> ShardView {
     });
     let (status, is_stuck) = match leader(run, number) {
         None => ("offline", true),
-        _ if shard.prepared().any(|one| !run.is_up(one.id.by)) => ("blocked", true),
+        _ if shard.prepared().any(|one| !run.is_up(one.id.by)) => {
+            (if has_locks { "blocked" } else { "in doubt" }, true)
+        }
         _ if shard.prepared().next().is_some() => ("prepared", false),
         _ => ("", false),
     };

@@ -3,7 +3,7 @@
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{expected, seconds, series, steps, table};
 use faultline_runtime::text::listed;
-use faultline_sim::{NodeId, Time};
+use faultline_sim::{NodeId, Span, Time};
 use faultline_view::picture::*;
 use faultline_view::{Label, Panel, Tone, View};
 
@@ -71,6 +71,7 @@ fn headline(run: &Scene<Bully>) -> Block {
     let (several, nobody) = (several.total(run.now()), nobody.longest(run.now()));
     match several > nobody {
         true => figure(seconds(several)).and("with two\nleaders"),
+        false if nobody == Span::ZERO => figure(seconds(nobody)).and("with two\nor no leaders"),
         false => figure(seconds(nobody)).and("without\na leader"),
     }
 }
@@ -130,7 +131,7 @@ fn shown(node: NodeId, role: Role, nodes: u32) -> Block {
             format!("follows\u{a0}{}", id(leader)),
             id(leader).to_string(),
         ],
-        Role::Silence => ["silence", "?"].map(str::to_owned),
+        Role::Silence => ["silence", ""].map(str::to_owned),
         Role::Paused => ["paused", "■"].map(str::to_owned),
         Role::Down => ["crashed", "×"].map(str::to_owned),
     };

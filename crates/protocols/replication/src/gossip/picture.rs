@@ -89,8 +89,12 @@ fn rounds(run: &Scene<Gossip>) -> Picture {
     });
     let heaps = track(0.0, end, heaps).underlined(Tone::Ink, Line::Thin);
     let name = text("round").quiet();
+    let measure = text("newly\ninformed").quiet();
     let rows = [
-        [text(""), heaps.high(1.0)],
+        [
+            measure.size(TextSize::Small).down(Align::End),
+            heaps.high(1.0),
+        ],
         [name, track(0.0, end, numbers)],
     ];
     let said = counts.iter().map(u32::to_string).collect::<Vec<_>>();

@@ -12,7 +12,7 @@ use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
 use super::Quorum;
 use super::client::{Kind, Request};
-use super::picture::is_new;
+use super::picture::{is_new, state};
 use super::process::{CLIENT, Message, Node, Scenario, Settings, Timer};
 
 const AVAILABILITY: &str = "availability";
@@ -131,6 +131,12 @@ fn outcome(run: &Scene<Quorum>, request: &Request) -> (String, bool) {
         (Kind::Read, Some(answer)) => match run.system.missed(request) {
             Some(_) => format!("returned stale v{}", answer.version),
             None if run.system.goes_back(request) => format!("went back to v{}", answer.version),
+            None if answer.version < run.system.version() => {
+                return (
+                    format!("came before write v{}", run.system.version()),
+                    false,
+                );
+            }
             None => return (format!("returned v{}", answer.version), false),
         },
     };
@@ -188,15 +194,13 @@ fn client(run: &Scene<Quorum>, awaited: Option<&Request>) -> TopologyNode {
 
 fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
     let (version, is_new) = (run.disk(id).held.version, is_new(run, id));
-    let (label, state) = match version {
-        0 => ("–".to_owned(), "empty"),
-        // A write that is under way, or has failed, is ahead of what clients know.
-        _ if version > run.system.known() => (format!("v{version}"), "pending"),
-        _ => (format!("v{version}"), if is_new { "new" } else { "old" }),
+    let label = match version {
+        0 => "–".to_owned(),
+        _ => format!("v{version}"),
     };
     TopologyNode {
         label: label.into(),
-        state: state.into(),
+        state: state(run, id).into(),
         tone: if is_new { WRITE } else { Tone::Muted },
         filled: is_new,
         ..TopologyNode::default()
@@ -247,11 +251,11 @@ impl Quorums {
         let (w, r, n) = (self.write.size, self.read.size, self.replicas);
         match w + r > n {
             true => (
-                format!("W + R = {} > N = {n}", w + r),
+                format!("R + W = {} > N = {n}", w + r),
                 "quorums always overlap",
             ),
             false => (
-                format!("W + R = {} ≤ N = {n}", w + r),
+                format!("R + W = {} ≤ N = {n}", w + r),
                 "quorums may not overlap",
             ),
         }

@@ -93,7 +93,11 @@ fn stage(run: &Scene<Quorum>) -> Picture {
         }
         false => row(boxes).gap(0.4).high(1.0),
     };
-    Picture::new(column([boxes].into_iter().chain(history(run))).gap(0.4))
+    let key = read.filter(|_| run.config().n <= BOXES_MAX).map(|_| {
+        let key = text("Green border: in the last read quorum").quiet();
+        key.size(TextSize::Small).says("").optional()
+    });
+    Picture::new(column([Some(boxes), key, history(run)].into_iter().flatten()).gap(0.4))
 }
 
 /// A sign for each of the last reads, the latest on the right.
@@ -127,6 +131,17 @@ pub(super) fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
     held.version > 0 && held.version >= run.system.known()
 }
 
+/// How a replica's version compares with what clients know.
+pub(super) fn state(run: &Scene<Quorum>, id: NodeId) -> &'static str {
+    match run.disk(id).held.version {
+        0 => "empty",
+        // A write that is under way, or has failed, is ahead of what clients know.
+        version if version > run.system.known() => "pending",
+        _ if is_new(run, id) => "new",
+        _ => "old",
+    }
+}
+
 /// A node's box: what it has, and a thick frame if it answers the last read.
 fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Block {
     let (is_down, is_new) = (run.status(id) != Some(Status::Up), is_new(run, id));
@@ -136,11 +151,7 @@ fn machine(run: &Scene<Quorum>, id: NodeId, answers: bool, in_both: bool) -> Blo
         (false, true) => "in both",
         (false, false) => "",
     };
-    let value = match run.disk(id).held.version {
-        0 => "empty",
-        _ if is_new => "new",
-        _ => "old",
-    };
+    let value = state(run, id);
     let words = |name: String, size| {
         let words = text(name + "\n").and(value).strong().size(size);
         match (note, size) {

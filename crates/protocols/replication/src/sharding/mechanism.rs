@@ -56,7 +56,7 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
     let (members, ring) = (nodes.members.iter(), is_ring.then(|| Ring::new(run, held)));
     let note = match ring.as_ref().and_then(Ring::crowd) {
         Some((keys, _)) => format!(
-            "{} keys hash to the same spot on the ring.",
+            "{} keys hash to almost the same spot.",
             grouped(keys as u64)
         ),
         None => note(run),

@@ -148,7 +148,7 @@ impl Moment<'_> {
             false => group(1, Tone::Ink).hollow(),
         };
         let part = turns.iter().filter(|turned| **turned).count();
-        let words = format!("{part} of {count} bits differ");
+        let words = format!("{part} of {count} hash bits differ");
         let words = text(words)
             .strong()
             .and(format!(" between {} and {}", NEIGHBOURS[0], NEIGHBOURS[1]));

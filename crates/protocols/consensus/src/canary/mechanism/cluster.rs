@@ -45,6 +45,8 @@ fn describe(run: &Scene<Canary>, id: NodeId) -> TopologyNode {
         _ if id == COORDINATOR => "Coordinator",
         _ if is_blocked => "Blocked",
         _ if staged.is_some() => "Prepared",
+        // Its last decision says nothing about a proposal that it has yet to hear of.
+        _ if disk.newest < run.disk(COORDINATOR).newest => "Participant",
         Some((_, Status::Committed)) => "Committed",
         Some(_) => "Aborted",
         None => "Participant",

@@ -4,7 +4,7 @@ use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 
-use crate::raft::logs::{Logs, Row, SHOWN_MAX, term_tone};
+use crate::raft::logs::{Logs, Row, SHOWN_MAX};
 
 /// The least and the greatest distance between rows, in units.
 const PITCH: (f32, f32) = (1.45, 2.5);
@@ -60,14 +60,14 @@ pub(super) fn paint(logs: &Logs, area: Rect, pen: &mut Pen) {
         }
     }
     let y = body.y + rows * pitch + 2.0;
-    for (first, last, term) in logs.terms(window.clone()).into_iter().filter(|_| has_notes) {
-        let (from, to, tone) = (x(first) + 2.0, x(last) + width - 2.0, term_tone(term));
+    for (first, last, term, tone) in logs.terms(window.clone()).into_iter().filter(|_| has_notes) {
+        let (from, to) = (x(first) + 2.0, x(last) + width - 2.0);
         let corners = [(from, y), (from, y + 4.0), (to, y + 4.0), (to, y)];
         let corners = corners.map(|(x, y)| Point::new(x, y));
         pen.list
             .polyline(corners, false, None, Some(Stroke::new(tone, 1.3)));
         let middle = Point::new((from + to) / 2.0, y + 4.0 + unit * 0.75);
-        let wordings = [&*format!("term {term}"), &term.to_string()];
+        let wordings = [&*format!("term {term}"), &term, ""];
         pen.text_within(&wordings, middle, pen.small(tone).centered(), to - from);
     }
 }

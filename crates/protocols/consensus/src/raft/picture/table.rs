@@ -78,12 +78,15 @@ fn table(run: &Scene<Raft>, logs: &Logs, columns: u32, has_votes: bool, has_text
         let election = [ballot(run, row), timeout(run, row.node)];
         push(name(run, row, has_text), election, entries);
     }
-    let terms = logs.terms(window).into_iter().map(|(first, last, term)| {
-        let label = |words: String| caption(&words).tone(term_tone(term));
-        let wordings = [format!("term\u{a0}{term}"), term.to_string()];
-        let wordings = wordings.map(|words| label(words).bracketed(term_tone(term)));
-        (first, last, either(wordings))
-    });
+    let terms = logs
+        .terms(window)
+        .into_iter()
+        .map(|(first, last, term, tone)| {
+            let label = |words: String| caption(&words.replace(' ', "\u{a0}")).tone(tone);
+            let wordings = [format!("term {term}"), term, String::new()];
+            let wordings = wordings.map(|words| label(words).bracketed(tone));
+            (first, last, either(wordings))
+        });
     // The blank keeps the row's height before the first entry is written.
     push(
         caption(""),

@@ -65,6 +65,9 @@ fn a_leader_in_the_minority_commits_nothing() {
         "node 4 ends at index 3 with “hello” of term 3, and its commit index is 3.",
     ];
     expect_described(&lab, &expected);
+    let (mut list, size) = (DisplayList::new(), Size::new(1640.0, 660.0));
+    mechanism::paint(&lab.view(), size, &Focus::default(), &mut list);
+    assert!(format!("{list:?}").contains("1 or 3"));
 }
 
 #[test]

@@ -54,6 +54,10 @@ pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
         places.push(center);
     }
 
+    if places[0].x - pen.area.x > 14.0 * unit {
+        ballot::timeout_key(cluster, Point::new(pen.area.x, field.y), pen);
+    }
+
     let (mut x, y) = (area.x, field.bottom() - 1.2 * radius);
     // The first replica stands in the middle, and higher than the others where there is room.
     let lift = match bank.copies > 1 && field.height > 10.0 * unit {
@@ -193,10 +197,11 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
     let name = pen.text(view.account.name(), owner, style);
     let (balance, decided) = (view.balance, view.decided);
     let (plain, thousands) = (balance.to_string(), format!("{}k", balance / 1_000));
-    let full = match decided == balance {
-        true => plain.clone(),
-        false => format!("{balance} → {decided}"),
-    };
+    let change = decided - balance;
+    let [full, short] = [" pending", ""].map(|word| match change {
+        0 => plain.clone(),
+        _ => format!("{balance} ({change:+}{word})"),
+    });
     let large = pen
         .scaled((card.height / unit * 0.31).max(1.25), Tone::Ink)
         .bold()
@@ -206,7 +211,7 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
     } else {
         style.bold()
     };
-    pen.text_within(&[&full, &plain, &thousands], amount, style, room);
+    pen.text_within(&[&full, &short, &plain, &thousands], amount, style, room);
 
     let chips = [(holder, true), (view.waiter, false)];
     let count = chips.iter().filter(|(id, _)| id.is_some()).count() as f32;

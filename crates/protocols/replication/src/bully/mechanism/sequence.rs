@@ -1,7 +1,7 @@
 //! The latest election as a sequence diagram, which stays when its messages have arrived.
 
 use faultline_runtime::text::listed;
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, Time};
 use faultline_view::display::{Dash, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 use faultline_view::{NodeStatus, Tone, Topology};
@@ -35,7 +35,15 @@ pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, 
     let x = |node: NodeId| lanes.x + (node.0 as f32 + 0.5) * lanes.width / count;
 
     let (title, y) = (pen.small(Tone::Ink).bold(), header.center().y);
-    let wordings = ["Latest election", "Node"];
+    let is_first = election.steps.iter().any(|step| step.at == Time::ZERO);
+    let wordings = [
+        if is_first {
+            "At start-up"
+        } else {
+            "Latest election"
+        },
+        "Node",
+    ];
     pen.text_within(
         &wordings,
         Point::new(header.x, y),

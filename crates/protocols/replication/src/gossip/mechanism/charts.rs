@@ -145,7 +145,7 @@ fn curve(spread: &Spread, area: Rect, pen: &mut Pen) {
     let plot = frame(spread, area, TITLE, true, pen);
     if area.height > 6.0 * unit && !curves.expected.is_empty() {
         remark(
-            &["dashed: logistic model", "dashed: model", ""],
+            &["dashed: predicted by theory", "dashed: theory", ""],
             area,
             TITLE,
             pen,
@@ -186,7 +186,12 @@ fn tree(spread: &Spread, area: Rect, has_axis: bool, pen: &mut Pen) {
     if tree.depth() > 0 {
         let hops = spread.hops();
         remark(
-            &[&format!("longest chain: {hops}"), &hops, ""],
+            &[
+                &format!("longest chain: {hops} from the origin"),
+                &format!("longest chain: {hops}"),
+                &hops,
+                "",
+            ],
             area,
             TITLE,
             pen,

@@ -44,6 +44,12 @@ fn the_quorums_overlap_in_the_replica_that_has_the_write() {
 }
 
 #[test]
+fn a_read_before_the_last_write_does_not_look_stale() {
+    let lab = play::<Quorum>("scenario=none", "1s read; 3s write new", "5s", 1);
+    expect(&lab, &["The last read came before write v2"]);
+}
+
+#[test]
 fn quorums_that_miss_each_other_give_a_stale_read() {
     let commands = "1s partition client,1|2,3; 1s write new; 3s partition client,2|1,3; 3s read";
     let lab = play::<Quorum>("scenario=none r=1 w=1", commands, "5s", 1);

@@ -205,16 +205,11 @@ impl Lookup {
                 .map_or("Placing one key", |_| "Looking up one key");
             let title = pen.text(title, row.at(0.0, 0.5), pen.small(Tone::Ink).bold());
             let aside = match &self.route {
-                Route::Ring(_, stops) => {
-                    match (stops[stops.len() - 1].turn - stops[0].turn) * 360.0 {
-                        ..1.0 => "under 1° of the ring".to_owned(),
-                        degrees => format!("{degrees:.0}° of the ring"),
-                    }
-                }
-                _ => String::new(),
+                Route::Ring(..) => "close-up of the ring",
+                _ => "",
             };
             let room = row.right() - title.right() - unit;
-            pen.text_within(&[&aside, ""], row.at(1.0, 0.5), quiet.right(), room);
+            pen.text_within(&[aside, ""], row.at(1.0, 0.5), quiet.right(), room);
             inner = rest;
         }
         if panel.height >= unit * 11.3 {
@@ -303,7 +298,11 @@ impl Lookup {
             if stop.is_replica {
                 style = style.bold();
             }
-            let names = [&*format!("Node {}", stop.name), &stop.name, ""];
+            let long = match stop.name.split_once('-') {
+                Some((node, point)) => format!("{node}, point {point}"),
+                None => format!("Node {}", stop.name),
+            };
+            let names = [&*long, &stop.name, ""];
             let names = &names[usize::from(pitch < unit * 6.0)..];
             pen.text_within(names, center.moved(0.0, unit * 1.5), style, pitch - 2.0);
             let role = match stop.is_removed {
@@ -335,13 +334,20 @@ impl Lookup {
         let [top, middle, base, bottom] = [0.14, 0.38, 0.66, 0.9].map(|y| body.at(0.0, y).y);
         let (gutter, least) = if columns > 99 { (4.2, 2.2) } else { (3.5, 1.5) };
         if let (Route::Modulo(.., before), true) = (&self.route, columns > count) {
-            for (y, modulus) in [(top, columns), (middle, before.len()), (base, count)] {
+            pen.text("hash", Point::new(body.x, top), quiet);
+            for (y, modulus) in [(middle, before.len()), (base, count)] {
                 pen.text(&format!("mod {modulus}"), Point::new(body.x, y), quiet);
             }
             body = body.split_left(unit * gutter).1;
         }
         let fitting = ((body.width / (unit * least)) as usize).clamp(1, columns);
-        let first = (chosen / fitting * fitting).min(columns - fitting);
+        let first = match &self.route {
+            // The hashes that stay begin each period, so the row runs on into the next one.
+            Route::Modulo(.., before) if columns > count && chosen >= fitting => {
+                (columns + count.min(before.len()) - fitting).min(chosen)
+            }
+            _ => (chosen / fitting * fitting).min(columns - fitting),
+        };
         let pitch = body.width / fitting as f32;
         let x = |column: usize| body.x + (column as f32 - first as f32 + 0.5) * pitch;
         let half = (pitch / 2.0).min(unit * 1.7);

@@ -39,13 +39,7 @@ const AT_ROOT: [&str; 5] = [
 ];
 
 /// What index.html names of the rest, by the beginning of the address.
-const NAMED: [&str; 5] = [
-    "app.bin",
-    "app.js",
-    "loader.js",
-    "page/",
-    "parts.js",
-];
+const NAMED: [&str; 5] = ["app.bin", "app.js", "loader.js", "page/", "parts.js"];
 
 /// What index.html preloads of the program: in development, and once it is split and compressed.
 const PRELOAD: [&str; 2] = [

@@ -83,9 +83,13 @@ impl Screen {
     /// Paints the legend beneath the stage, if a view has one.
     fn legend(&self, view: &View) -> Option<Canvas> {
         let is_phone = self.widths.0 < NARROW;
-        let size = Size::new(self.widths.0, if is_phone { 38.0 } else { 20.0 });
+        let size = Size::new(self.widths.0, if is_phone { 38.0 } else { 22.0 });
         let mut list = DisplayList::new();
         paint_untitled(&legend(view)?, size, &mut list);
+        // A picture that is too low for its only row leaves it out without a report.
+        if list.shapes().is_empty() {
+            list.omit("the legend");
+        }
         Some(Canvas {
             name: "legend".to_owned(),
             rect: Rect::new(0.0, self.height, size.width, size.height),

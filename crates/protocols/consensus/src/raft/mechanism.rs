@@ -129,7 +129,7 @@ fn server_node(world: &World<Node>, id: NodeId, server: &Server) -> TopologyNode
     let disk = world.disk(id);
     let caption = match (tally(world, id), disk.voted_for) {
         (Some(tally), _) => format!("{} of {} votes", tally.votes, tally.voters),
-        (None, Some(vote)) if vote != id => format!("vote: node {vote}"),
+        (None, Some(vote)) if vote != id => format!("voted for {vote}"),
         _ => String::new(),
     };
     TopologyNode {

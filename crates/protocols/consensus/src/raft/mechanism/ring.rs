@@ -145,7 +145,7 @@ impl Tally {
     }
 }
 
-/// Drops the votes cast in every term that has a leader.
+/// Drops "voted for" in every term that has a leader.
 fn forget_settled_votes(cluster: &mut Topology) {
     let leaders = cluster.nodes.iter().filter(|node| node.lead);
     let terms: Vec<_> = leaders.map(|node| node.state.clone()).collect();

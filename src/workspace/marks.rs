@@ -170,8 +170,12 @@ fn mark(handles: &Handles, one: &PlacedCommand, place: f64, room: f64) -> El {
         .player
         .read(|session| only(session, one.id));
     let pane = only.map(|pane| format!("{pane}: ")).unwrap_or_default();
-    let name = format!("{pane}{} at {}{fate}", one.text, clock::long(at));
+    let mut name = format!("{pane}{} at {}{fate}", one.text, clock::long(at));
     let text = label::of(&one.text);
+    // Voice control finds a button by the words on it.
+    if !name.contains(&text) {
+        name = format!("{name} ({text})");
+    }
     let words = text.len() as f64 * LETTER + 14.0;
     let shown = (words <= room).then(|| el("span").text(text));
     let class = match (&one.refused, shown.is_some()) {

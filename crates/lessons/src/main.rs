@@ -96,8 +96,6 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
 fn entry(lesson: &Lesson) -> Lesson {
     Lesson {
         promise: String::new(),
-        teaches: Vec::new(),
-        controls: Vec::new(),
         ..lesson.entry()
     }
 }

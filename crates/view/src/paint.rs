@@ -42,7 +42,11 @@ pub fn paint_untitled(panel: &Panel, size: Size, list: &mut DisplayList) {
     list.clear();
     if size.width >= 1.0 && size.height >= 1.0 {
         let whole = Rect::new(0.0, 0.0, size.width, size.height);
-        any(panel, &mut PaintContext::new(whole, size.scale, list));
+        match panel {
+            // It has a margin of its own, and a legend has no height to spare for a second.
+            Panel::Picture(picture) => crate::picture::paint(picture, whole, size.scale, list),
+            _ => any(panel, &mut PaintContext::new(whole, size.scale, list)),
+        }
     }
 }
 

@@ -145,9 +145,9 @@ impl Step {
         match self {
             Self::Fmt => "the format of every file (a second)",
             Self::Scripts => "lints and types of JavaScript (seconds)",
-            Self::Clippy => "lints (4 minutes the first time, then seconds)",
-            Self::Compile => "the native tests and the site (20 minutes the first time)",
-            Self::Native => "native tests (3 minutes, once compiled)",
+            Self::Clippy => "lints (3 minutes the first time, then seconds)",
+            Self::Compile => "the native tests and the site (11 minutes the first time)",
+            Self::Native => "native tests (2 minutes, once compiled)",
             Self::Lint => "lesson folders (seconds)",
             Self::Site => "the page and its engine (seconds, once compiled)",
             Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",

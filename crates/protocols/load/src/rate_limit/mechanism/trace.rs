@@ -203,14 +203,6 @@ impl Trace {
             .dashed(Dash::Dotted)
             .faded(0.7);
         pen.list.segments([limit.into()], dotted);
-        let style = pen.small(Tone::Muted).right();
-        if plot.height >= 2.0 * pen.unit {
-            let (at, room) = (
-                limit[1].moved(0.0, style.size * 0.6),
-                plot.width * AHEAD as f32,
-            );
-            pen.text_within(&["limit", ""], at, style, room);
-        }
     }
 }
 

@@ -45,14 +45,14 @@ pub fn Glossary(props: &Props) -> Html {
 
 /// A link to the first term of each letter.
 fn letters(terms: &[Term]) -> El {
-    let mut firsts: Vec<String> = terms.iter().map(Term::id).collect();
-    firsts.dedup_by_key(|id| id.chars().next());
-    let link = |id: String| {
-        let letter: String = id.chars().take(1).collect();
+    let initial = |term: &Term| term.name.chars().take(1).collect::<String>().to_uppercase();
+    let mut firsts: Vec<&Term> = terms.iter().collect();
+    firsts.dedup_by_key(|term| initial(term));
+    let link = |term: &Term| {
         el("a")
             .class("plain")
-            .set("href", Address::Glossary(id).to_string())
-            .text(letter.to_ascii_uppercase())
+            .set("href", Address::Glossary(term.id()).to_string())
+            .text(initial(term))
     };
     el("nav")
         .class("letters")

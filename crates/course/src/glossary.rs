@@ -22,12 +22,22 @@ pub struct Term {
 }
 
 impl Term {
-    /// Its name in addresses, e.g. "two-phase-commit".
+    /// Its name in addresses, e.g. "two-phase-commit". Those are ASCII, so any other letter is
+    /// written as `_` and its code point.
     pub fn id(&self) -> String {
-        let name = self.name.to_ascii_lowercase();
-        let words = name.split(|c: char| !c.is_ascii_alphanumeric());
-        let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
-        words.join("-")
+        let mut id = String::new();
+        for letter in self.name.chars() {
+            match letter {
+                _ if letter.is_ascii_alphanumeric() => id.push(letter.to_ascii_lowercase()),
+                // `is_alphanumeric` would add Unicode's tables to every lesson's download.
+                _ if letter > '\u{bf}' && !('\u{2000}'..'\u{2070}').contains(&letter) => {
+                    id += &format!("_{:x}", u32::from(letter));
+                }
+                _ if id.is_empty() || id.ends_with('-') => {}
+                _ => id.push('-'),
+            }
+        }
+        id.trim_end_matches('-').to_owned()
     }
 
     /// Its name as a heading.
@@ -58,7 +68,9 @@ mod tests {
             ("two-phase commit", "two-phase-commit", "Two-phase commit"),
             ("Amdahl's law", "amdahl-s-law", "Amdahl's law"),
             ("p95 latency", "p95-latency", "p95 latency"),
-            ("élan", "lan", "élan"),
+            ("élan", "_e9lan", "élan"),
+            ("共识", "_5171_8bc6", "共识"),
+            ("Amdahl’s law?", "amdahl-s-law", "Amdahl’s law?"),
         ] {
             let term = Term {
                 name: name.to_owned(),

@@ -28,6 +28,7 @@ pub(super) struct Glossary {
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct GlossaryFile {
+    #[serde(default)]
     terms: Vec<Spanned<Term>>,
 }
 
@@ -65,7 +66,7 @@ impl Glossary {
             }
         }
         if term.id().is_empty() {
-            problems.push("a term's name needs an ASCII letter or digit for its address".into());
+            problems.push("a term's name needs a letter or digit for its address".into());
         }
         let definition = text_problem(&term.definition, MAX_DEFINITION);
         problems.extend(definition.map(|why| format!("the definition {why}")));

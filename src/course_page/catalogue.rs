@@ -50,7 +50,12 @@ pub fn Catalogue(props: &Props) -> Html {
         }
     };
     let on_type = Callback::from(move |event: InputEvent| {
-        query.set(event.target_unchecked_into::<HtmlInputElement>().value());
+        let field = event.target_unchecked_into::<HtmlInputElement>();
+        // Otherwise the results would begin below the window.
+        if !is_searching {
+            field.scroll_into_view();
+        }
+        query.set(field.value());
     });
     let field = el("input")
         .class("field")

@@ -71,7 +71,7 @@ pub fn entry(term: &'static Term) -> El {
     let lessons = (!term.lessons.is_empty()).then(|| {
         el("dd")
             .class("taught")
-            .child(el("span").text("Taught in:"))
+            .child(el("span").text("Lessons:"))
             .children(lessons.map(link))
     });
     let synonyms = (!term.synonyms.is_empty()).then(|| {

@@ -123,7 +123,7 @@ impl Component for LiveCluster {
             .id("live-play")
             .on_click(ctx.link().callback(|_| Msg::PlayOrPause));
         frame
-            .child(el("p").child(el("mark").text("Click a node to crash or restart it")))
+            .child(el("p").child(el("mark").text("Click or tap a node to crash or restart it")))
             .child(canvases("live", &self.stage, &[pane], false))
             .child(player.read(status).child(pause))
             .into()

@@ -164,10 +164,11 @@ impl LessonPage {
     fn event(&self, ctx: &Context<Self>, player: &Player) -> Html {
         let step = player.read(Session::step_index);
         let event = self.lesson.0.steps.get(step).map_or("", |step| &step.event);
-        let event = if self.is_off_script(player) {
-            "Your own experiment"
-        } else {
-            event
+        let event = match self.is_off_script(player) {
+            true => "Your own experiment",
+            // The heading states an outcome, which is not on the stage yet.
+            false if self.lead_in == LeadIn::Playing => "Playing up to the first step\u{2026}",
+            false => event,
         };
         el("div")
             .class("event")

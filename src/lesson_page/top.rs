@@ -110,7 +110,7 @@ impl LessonPage {
             narrow(item("more-help", "Help", Press::Help)),
             always(item("share", "Share, or create a story", Press::Share)),
             always(item("redo", "Redo", Press::Redo)),
-            always(item("present", "Presenter mode", Press::Present)),
+            always(item("present", "Presenter mode (F)", Press::Present)),
             always(item("speaker", "Speaker view", Press::Speaker)),
             always(print("print", "Print a worksheet", Paper::Sheet)),
             always(print("print-key", "Print the answer key", Paper::Key)),

@@ -212,7 +212,7 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
     let area = area.split_top(unit * 1.4).1.split_bottom(unit * 1.4).0;
     let (statuses, margin) = match is_named {
         true => (["200", "429"], 6.3),
-        false => (["passed", "rejected"], 4.8),
+        false => (["200 OK", "429 error"], 4.8),
     };
     let (margin, plot) = area.split_left(unit * margin);
     let plot = plot.split_right(unit * 0.3).0;

@@ -61,7 +61,7 @@ pub fn Catalogue(props: &Props) -> Html {
         .class("field")
         .id("find")
         .set("type", "search")
-        .set("placeholder", "Search: quorum, timeout, Raft\u{2026}")
+        .set("placeholder", "Search: quorum, Raft, 2PC\u{2026}")
         .set("aria-label", "Search the lessons")
         .set("autocomplete", "off")
         .on_input(on_type);

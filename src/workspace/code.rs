@@ -697,7 +697,7 @@ impl Code {
     fn luck(&self, ctx: &Context<Self>) -> Option<El> {
         let compares = ctx.props().workspace.player.read(Session::system).compares;
         let ask = || {
-            button_of("btn", "Was that luck?")
+            button_of("btn", "Try more seeds")
                 .id("code-luck-run")
                 .set("title", "Repeat the run with different random seeds")
                 .on_click(ctx.link().callback(|_| Msg::Luck))

@@ -34,7 +34,7 @@ pub fn keep(player: &Player, figures: Vec<f64>) {
 }
 
 /// The last designs, the latest first, each with a button that brings it back; none before there
-/// is one. Beneath them, what the latest came to when it ran many times.
+/// are two to compare. Beneath them, what the latest came to when it ran many times.
 pub fn show(
     designs: &Designs,
     luck: Option<&Tally>,
@@ -59,7 +59,7 @@ pub fn show(
     };
     let rows: Vec<_> = designs.0.iter().enumerate().rev().map(row).collect();
     let luck = luck.and_then(|tally| spans(info, tally));
-    (!rows.is_empty() || luck.is_some()).then(|| {
+    (rows.len() > 1 || luck.is_some()).then(|| {
         let caption = el("caption").text("Your recent designs");
         el("table")
             .class("designs")

@@ -174,7 +174,7 @@ fn mark(handles: &Handles, one: &PlacedCommand, place: f64, room: f64) -> El {
     let text = label::of(&one.text);
     // Voice control finds a button by the words on it.
     if !name.contains(&text) {
-        name = format!("{name} ({text})");
+        name = format!("{name}, {text}");
     }
     let words = text.len() as f64 * LETTER + 14.0;
     let shown = (words <= room).then(|| el("span").text(text));

@@ -54,13 +54,17 @@ pub fn worksheet(lesson: &Lesson, session: &Session, site: &str) -> String {
         .iter()
         .position(|step| !step.options.is_empty());
     for (index, step) in lesson.steps.iter().enumerate() {
-        // Later steps explain the answers to earlier ones, so only what they ask is printed.
+        // Later steps explain the answers to earlier ones, and so do the tasks that follow
+        // them. Of those steps, only the questions themselves are printed.
         let is_told = first_question.is_none_or(|first| index <= first);
         let (text, task) = match step.action.label.as_str() {
-            _ if step.by_code => (
-                inlines(&step.say),
-                "What did you change, and why?".to_owned(),
-            ),
+            _ if step.by_code => {
+                let text = match is_told {
+                    true => inlines(&step.say),
+                    false => "Complete the programming task on the page.".to_owned(),
+                };
+                (text, "What did you change, and why?".to_owned())
+            }
             _ if !step.options.is_empty() => {
                 let text = match is_told {
                     true => inlines(&step.say),

@@ -235,6 +235,7 @@ fn a_worksheet_has_the_address_and_the_questions_but_no_answers() {
             .filter(|pair| !pair[0].options.is_empty())
         {
             let (question, next) = (&pair[0], &pair[1]);
+            assert!(!sheet.contains(&html::inlines(&next.say)) || !next.options.is_empty());
             let feedback = html::inlines(&question.feedback);
             assert!(!sheet.contains(&feedback) && handout::key(lesson).contains(&feedback));
             assert!(

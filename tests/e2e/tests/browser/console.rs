@@ -24,8 +24,8 @@ async fn the_chats_scenario_is_typed_before_a_room() -> Result<()> {
     visit("console-chat", Visit::default(), async |page| {
         page.resize(1280, 720).await?;
         lesson::open(page, "#/18-chat").await?;
-        // A test of a chat that is dead takes ten seconds.
-        press(page, "+++".chars()).await?;
+        // A test of a chat that is dead takes ten seconds, and slow motion would add to every line.
+        press(page, "q+++".chars()).await?;
         press(page, ['f']).await?;
         page.wait_for("#main.room").await?;
         press(page, ['5']).await?;

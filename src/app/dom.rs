@@ -164,6 +164,18 @@ pub fn reveal(selector: &str) {
     }
 }
 
+/// Scrolls just far enough to show an element, once the page shows what is being changed.
+pub fn show_soon(selector: &'static str) {
+    let show = || {
+        if let Ok(Some(element)) = document().query_selector(selector) {
+            let options = ScrollIntoViewOptions::new();
+            options.set_block(ScrollLogicalPosition::Nearest);
+            element.scroll_into_view_with_scroll_into_view_options(&options);
+        }
+    };
+    gloo_timers::callback::Timeout::new(50, show).forget();
+}
+
 /// Sets or removes an attribute of the root element.
 pub fn flag(name: &str, is_set: bool) {
     if let Some(root) = root() {

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::live::LeadIn;
 use super::{LessonPage, Over};
+use crate::app::dom;
 use crate::app::progress::LessonProgress;
 use crate::workspace::intent::Selected;
 use crate::workspace::player::Player;
@@ -102,6 +103,10 @@ impl LessonPage {
                     self.stage_view.begin_step();
                     self.keep_progress(ctx, player);
                     self.say_step(player);
+                    // Feedback and narration together can push the button off a phone's screen.
+                    if dom::matches("(max-width: 719px)") {
+                        dom::show_soon(".go > :first-child");
+                    }
                 }
             }
         }

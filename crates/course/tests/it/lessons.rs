@@ -175,3 +175,16 @@ fn going_back_to_an_example_shows_the_example_and_keeps_the_learners_program() {
     session.go_to_step(task).unwrap();
     assert_eq!(session.code(), "# mine");
 }
+
+#[test]
+fn the_quorum_rule_is_not_claimed_of_quorums_that_miss_each_other() {
+    let course = course();
+    let lesson = course.lesson("06-quorums").unwrap();
+    for (id, words) in [("overlap", "always overlap"), ("empty", "no overlap here")] {
+        let step = lesson.steps.iter().position(|step| step.id == id).unwrap();
+        let session = Session::open(&course, lesson.moment(step)).unwrap();
+        let view = session.view(session.followed_pane());
+        let said = view.mechanism.describe().join(" ");
+        assert!(said.contains(words), "{id}: {said}");
+    }
+}

@@ -249,10 +249,18 @@ impl Quorums {
     /// The inequality, and what follows from it.
     fn rule(&self) -> (String, &'static str) {
         let (w, r, n) = (self.write.size, self.read.size, self.replicas);
+        // A failed operation, or a replica that has lost its disk, escapes the rule.
+        let (written, read) = (&self.write.members, &self.read.members);
+        let are_apart =
+            !written.is_empty() && !read.is_empty() && !read.iter().any(|id| self.is_in_both(*id));
         match w + r > n {
             true => (
                 format!("R + W = {} > N = {n}", w + r),
-                "quorums always overlap",
+                if are_apart {
+                    "but no overlap here"
+                } else {
+                    "quorums always overlap"
+                },
             ),
             false => (
                 format!("R + W = {} ≤ N = {n}", w + r),

@@ -41,6 +41,18 @@ pub fn button_of(class: &'static str, words: impl Into<AttrValue>) -> El {
     button.text(words)
 }
 
+/// A field for searching, with its name and an example.
+pub fn search_field(id: &'static str, name: &'static str, example: &'static str) -> El {
+    el("input")
+        .class("field")
+        .id(id)
+        .set("type", "search")
+        .set("placeholder", example)
+        .set("aria-label", name)
+        .set("autocomplete", "off")
+        .set("spellcheck", "false")
+}
+
 /// Why what the reader wanted was not done, said aloud at once.
 pub fn refused(why: AttrValue) -> El {
     el("p")

@@ -1,7 +1,9 @@
 //! A lesson's prose as elements. `faultline_course::html` writes them, and escapes every text.
 
 use faultline_course::{Block, Inline, Step, html};
-use yew::Html;
+use yew::{Html, Properties, component};
+
+use crate::content::LessonRef;
 
 /// What `faultline_course` has written as HTML; never a text from anywhere else.
 pub fn trusted_html(html: String) -> Html {
@@ -24,4 +26,17 @@ pub fn sentence(step: &Step) -> Html {
 /// Text within a block, in one element.
 pub fn inlines(text: &[Inline]) -> Html {
     trusted_html(format!("<bdi>{}</bdi>", html::inlines(text)))
+}
+
+/// Whose terms are defined.
+#[derive(PartialEq, Properties)]
+pub struct DefinitionsProps {
+    /// The lesson.
+    pub lesson: LessonRef,
+}
+
+/// The popovers of a lesson's terms. As a component they are written once, not at every render.
+#[component]
+pub fn Definitions(props: &DefinitionsProps) -> Html {
+    trusted_html(html::definitions(&props.lesson.0.terms))
 }

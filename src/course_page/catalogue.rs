@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::loaded::use_loaded;
 use super::tile::tile;
 use super::{results, thumbnail};
-use crate::app::el::{El, button_of, el};
+use crate::app::el::{El, button_of, el, search_field};
 use crate::app::{Site, dom};
 use crate::content::{LessonRef, course};
 
@@ -57,14 +57,12 @@ pub fn Catalogue(props: &Props) -> Html {
         }
         query.set(field.value());
     });
-    let field = el("input")
-        .class("field")
-        .id("find")
-        .set("type", "search")
-        .set("placeholder", "Search: quorum, Raft, 2PC\u{2026}")
-        .set("aria-label", "Search the lessons")
-        .set("autocomplete", "off")
-        .on_input(on_type);
+    let field = search_field(
+        "find",
+        "Search the lessons",
+        "Search: quorum, Raft, 2PC\u{2026}",
+    )
+    .on_input(on_type);
     let links = el("nav")
         .set("aria-label", "Tracks")
         .flag("hidden", is_searching)

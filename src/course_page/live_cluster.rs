@@ -1,10 +1,10 @@
 //! The home page's Raft cluster: the playground's run, in which a click crashes or restarts a node.
 
-use faultline_course::{Course, Session, playground};
-use faultline_sim::{Status, Time};
+use faultline_course::{Course, Found, Readings, Session, playground};
+use faultline_sim::Time;
 use faultline_view::mechanism::Focus;
 use faultline_view::theme::Theme;
-use faultline_view::{Selection, sentences};
+use faultline_view::{NodeStatus, Selection, sentences};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
@@ -178,16 +178,15 @@ fn command(session: &Session, intent: Intent) -> Option<String> {
 }
 
 fn is_down(session: &Session, node: &str) -> bool {
-    let lab = session.lab(0);
-    let mut nodes = lab.kernel().ids().zip(lab.node_names());
-    nodes.any(|(id, name)| *name == *node && lab.kernel().status(id) == Some(Status::Down))
+    let report = session.lab(0).inspect(node);
+    report.is_some_and(|report| report.status == NodeStatus::Down)
 }
 
 /// The caption, from the run's metrics.
 fn status(session: &Session) -> El {
-    let readings = faultline_course::Readings::of(session.lab(0));
+    let readings = Readings::of(session.lab(0));
     let read = |metric| match readings.find(metric) {
-        Some(faultline_course::Found::Number(number)) => number as u32,
+        Some(Found::Number(number)) => number as u32,
         _ => 0,
     };
     let (up, all) = (read("nodes_up"), read("param.nodes"));

@@ -17,7 +17,7 @@ use super::tools::{self, CodeTools, Tools};
 use super::{LessonPage, Msg, Over, vote};
 use crate::app::el::{El, el};
 use crate::app::part::Part;
-use crate::app::prose;
+use crate::app::prose::Definitions;
 use crate::workspace::door::{Door, Tab};
 use crate::workspace::intent::Intent;
 use crate::workspace::picture::Still;
@@ -70,7 +70,13 @@ impl LessonPage {
             // On a phone it is there when it is needed.
             let step = player.read(Session::step_index);
             let steps = &lesson.0.steps;
-            let is_needed = step + 1 >= steps.len() || steps[step].by_code;
+            // A name such as "n1" may be in the program too, but it is marked on the stage.
+            let is_code = |words: &String| {
+                words.contains(['(', '=']) && player.read(|session| session.code().contains(words))
+            };
+            let is_needed = step + 1 >= steps.len()
+                || steps[step].by_code
+                || steps[step].marks().iter().any(is_code);
             el("section")
                 .class_if("program", !is_needed, "aside")
                 .id("program")
@@ -155,9 +161,8 @@ impl LessonPage {
         html! { <>{ top }{ main }{ said }{ over }{ paper }</> }
     }
 
-    /// The popovers of the lesson's terms.
     fn definitions(&self) -> Html {
-        prose::trusted_html(faultline_course::html::definitions(&self.lesson.0.terms))
+        html! { <Definitions lesson={self.lesson} /> }
     }
 
     /// What has happened on the stage.

@@ -8,7 +8,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::figures::{head, part};
-use crate::app::el::{El, el};
+use crate::app::el::{El, el, search_field};
 use crate::workspace::compare;
 use crate::workspace::intent::Workspace;
 
@@ -69,14 +69,7 @@ fn find(wanted: &UseStateHandle<String>, found: usize, all: usize) -> El {
         let field = event.target_unchecked_into::<HtmlInputElement>();
         state.set(field.value());
     });
-    let field = el("input")
-        .class("field")
-        .id("find-figure")
-        .set("type", "search")
-        .set("placeholder", "Find a metric, e.g. node 7")
-        .set("aria-label", "Find a metric")
-        .set("autocomplete", "off")
-        .set("spellcheck", "false")
+    let field = search_field("find-figure", "Find a metric", "Find a metric, e.g. node 7")
         .on_input(on_input);
     let count = match found {
         0 => format!("None of the {all} metrics match."),

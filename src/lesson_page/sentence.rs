@@ -121,7 +121,7 @@ impl LessonPage {
         }
         if index + 1 == self.lesson.0.steps.len() && self.is_story() {
             // Another element than the button before it, so that one Enter too many does nothing.
-            let again = button_of("black", "Start over").id("go").key("again");
+            let again = button_of("black", "Start again").id("go").key("again");
             return again.on_click(link.callback(|_| Msg::Press(Press::Again)));
         }
         if index + 1 == self.lesson.0.steps.len() {

@@ -7,7 +7,7 @@
 pub mod window;
 
 use faultline_course::walkthrough::{Onward, Vote, Walkthrough};
-use faultline_course::{Address, Session, Step, html};
+use faultline_course::{Address, Block, Session, Step, html};
 use faultline_sim::Status;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
@@ -78,15 +78,11 @@ struct Said {
 
 impl Said {
     fn of(step: &Step) -> Self {
+        let feedback = (!step.feedback.is_empty()).then(|| Block::Paragraph(step.feedback.clone()));
         Self {
             event: step.event.clone(),
             say: format!("<p>{}</p>", html::sentence(step)),
-            notes: format!(
-                "<p>{}</p>{}",
-                html::inlines(&step.feedback),
-                html::blocks(&step.why)
-            )
-            .replace("<p></p>", ""),
+            notes: html::blocks(feedback.as_slice()) + &html::blocks(&step.why),
             options: step.options.clone(),
             answer: step.answer,
         }

@@ -10,6 +10,9 @@ use crate::words::{has_phrase, stems};
 
 /// Words that are ignored in a query, unless it has no others.
 const STOP_WORDS: &str = "a an and are do does how in is of the to what why with";
+/// How well a word fits that only begins like the one typed. Even in a title, that counts for less
+/// than the whole word in the text.
+const BEGUN: f32 = 0.09;
 /// Further words of a query are ignored.
 const MAX_QUERY_WORDS: usize = 12;
 
@@ -97,7 +100,8 @@ fn texts(lesson: &Lesson, glossary: &[Term]) -> Vec<(Field, String)> {
 
 /// A corpus, ready to be searched.
 pub struct Index<'a> {
-    terms: &'a [Term],
+    /// Every name of every term.
+    names: Vec<(&'a str, Query, &'a Term)>,
     lessons: Vec<(&'a str, Vec<Passage<'a>>)>,
 }
 
@@ -130,8 +134,9 @@ impl<'a> Index<'a> {
             stems: stems(text),
         };
         let lessons = corpus.lessons.iter();
+        let names = |term: &'a Term| term.names().map(move |name| (name, Query::new(name), term));
         Self {
-            terms: &corpus.terms,
+            names: corpus.terms.iter().flat_map(names).collect(),
             lessons: lessons
                 .map(|(slug, texts)| (slug.as_str(), texts.iter().map(passage).collect()))
                 .collect(),
@@ -140,11 +145,10 @@ impl<'a> Index<'a> {
 
     /// The term that a query names, by any of its names.
     pub fn term(&self, query: &str) -> Option<&'a Term> {
-        let named =
-            |is_it: &dyn Fn(&str) -> bool| self.terms.iter().find(|term| term.names().any(is_it));
-        let words = Query::new(query).stems;
-        named(&|name| name.eq_ignore_ascii_case(query.trim()))
-            .or_else(|| named(&|name| Query::new(name).stems == words))
+        let (words, names) = (Query::new(query).stems, || self.names.iter());
+        let exact = names().find(|(name, ..)| name.eq_ignore_ascii_case(query.trim()));
+        let found = exact.or_else(|| names().find(|(_, name, _)| name.stems == words));
+        found.map(|(.., term)| *term)
     }
 
     /// The lessons that have every word of a query, the best first. A synonym also finds the
@@ -185,12 +189,12 @@ impl Query {
     /// How well a text's word matches one of the query's. The last may be half typed.
     fn fit(&self, index: usize, word: &str) -> f32 {
         let own = self.stems[index].as_str();
-        // Half a word may also be longer than its stem: "replica" is the start of "replication".
+        // Half a word may also be longer than its stem: "lineariza" has typed past "lineariz".
         let is_begun = word.starts_with(own)
             || word.len() >= 5 && own.starts_with(word) && own.len() <= word.len() + 4;
         match word == own {
             true => 1.0,
-            false if is_begun && index + 1 == self.stems.len() => 0.09,
+            false if is_begun && index + 1 == self.stems.len() => BEGUN,
             false => 0.0,
         }
     }

@@ -74,9 +74,9 @@ impl LessonPage {
             let is_code = |words: &String| {
                 words.contains(['(', '=']) && player.read(|session| session.code().contains(words))
             };
-            let is_needed = step + 1 >= steps.len()
-                || steps[step].by_code
-                || steps[step].marks().iter().any(is_code);
+            // It makes way for the stage again while the step's button plays.
+            let is_quoted = !self.walk.is_playing() && steps[step].marks().iter().any(is_code);
+            let is_needed = step + 1 >= steps.len() || steps[step].by_code || is_quoted;
             el("section")
                 .class_if("program", !is_needed, "aside")
                 .id("program")

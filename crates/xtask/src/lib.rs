@@ -6,6 +6,7 @@
 mod bench;
 mod context;
 mod end_to_end;
+mod http;
 #[cfg(feature = "publish")]
 mod offline;
 mod package;

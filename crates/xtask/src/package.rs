@@ -15,7 +15,7 @@ const DOCUMENTS: [&str; 3] = ["CHANGELOG.md", "LICENSE", "README.md"];
 pub fn run(context: &Context) -> Result<()> {
     let tar = process::find("tar").context("packaging needs tar on PATH")?;
     let build = "cargo build --release --locked --package faultline-cli";
-    process::run(&mut process::parsed(build, &context.root))?;
+    process::run_for_release(&mut process::parsed(build, &context.root))?;
 
     let name = format!("faultline-{}-{ARCH}-{OS}", env!("CARGO_PKG_VERSION"));
     let output = context.target().join("package");

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::iter;
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Component, Path, PathBuf};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, mpsc};
 use std::thread;
@@ -12,9 +12,9 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, Result, anyhow};
 use clap::Args;
 use notify::{Event, EventKind, RecursiveMode, Watcher as _};
-use tiny_http::{Header, Request, Response, Server};
 
 use crate::context::Context;
+use crate::http::{self, Found};
 use crate::process;
 use crate::setup::wasm::Toolchain;
 use crate::site::Site;
@@ -67,7 +67,7 @@ enum Part {
 /// Serves until stopped.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
     let address = SocketAddr::from((Ipv4Addr::LOCALHOST, options.port));
-    let server = Server::http(address).map_err(|error| {
+    let server = TcpListener::bind(address).map_err(|error| {
         anyhow!(
             "no server on port {}: {error}; choose another with --port",
             options.port
@@ -80,7 +80,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     let page = Arc::new(Page::new(site.folder.clone()));
     thread::spawn({
         let page = Arc::clone(&page);
-        move || page.serve(&server)
+        move || http::serve(&server, move |target| page.answer(target))
     });
     if options.open {
         open(context, &format!("http://{address}/"));
@@ -221,22 +221,8 @@ impl Page {
         self.changed.notify_all();
     }
 
-    fn serve(self: Arc<Self>, server: &Server) {
-        for request in server.incoming_requests() {
-            let page = Arc::clone(&self);
-            // One thread each: some requests wait for news.
-            thread::spawn(move || {
-                // A browser that went away is no failure.
-                let _ = page.answer(request);
-            });
-        }
-    }
-
-    fn answer(&self, request: Request) -> std::io::Result<()> {
-        let (path, query) = match request.url().split_once('?') {
-            Some((path, query)) => (path, query),
-            None => (request.url(), ""),
-        };
+    fn answer(&self, target: &str) -> Option<Found> {
+        let (path, query) = target.split_once('?').unwrap_or((target, ""));
         let name = path.trim_start_matches('/').to_owned();
         let (name, content) = match name.as_str() {
             name if name == NEWS.0 => ("news.json", self.news(query.parse().unwrap_or(0))),
@@ -244,7 +230,7 @@ impl Page {
             "" | "index.html" => {
                 let mut html = match self.state().version {
                     0 => BEING_BUILT.as_bytes().to_vec(),
-                    _ => fs::read(self.folder.join("index.html"))?,
+                    _ => fs::read(self.folder.join("index.html")).ok()?,
                 };
                 // A browser takes it for the end of the body.
                 let script = format!("<script type=\"module\" src=\"{}\"></script>", LIVE.0);
@@ -255,19 +241,11 @@ impl Page {
                 Some(content) => (name, content),
                 None => {
                     self.state().missed_engine |= name.starts_with("code/");
-                    return request.respond(Response::empty(404));
+                    return None;
                 }
             },
         };
-        let kind = mime_guess::from_path(name).first_or_octet_stream();
-        let header = |name: &str, value: &str| {
-            Header::from_bytes(name, value).expect("names and media types are plain text")
-        };
-        request.respond(
-            Response::from_data(content)
-                .with_header(header("Content-Type", kind.as_ref()))
-                .with_header(header("Cache-Control", "no-store")),
-        )
+        Some((name.to_owned(), content))
     }
 
     /// What there is to say to a page that knows the news up to a number, as soon as there is

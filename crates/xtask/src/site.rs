@@ -107,7 +107,11 @@ impl<'a> Site<'a> {
         for package in packages {
             cargo.args(["--package", package]);
         }
-        process::run(cargo.args(["--profile", self.profile]).args(targets))
+        cargo.args(["--profile", self.profile]).args(targets);
+        match self.profile {
+            DEVELOPMENT => process::run(&mut cargo),
+            _ => process::run_for_release(&mut cargo),
+        }
     }
 
     fn bind_if_changed(&self, compiled: &str, name: &str, to: &Path) -> Result<()> {

@@ -3,5 +3,6 @@
 pub mod apt;
 pub mod browser;
 pub mod npm;
+mod rustpython;
 pub mod tools;
 pub mod wasm;

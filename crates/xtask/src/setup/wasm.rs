@@ -85,7 +85,8 @@ impl Toolchain {
             .env("CARGO_TARGET_DIR", context.wasm_target())
             // A browser makes nothing of it, and binding takes half the time without.
             .env("CARGO_PROFILE_DEV_DEBUG", "0")
-            .args([subcommand, "--target", TARGET]);
+            .args([subcommand, "--target", TARGET])
+            .args(["--config", &super::rustpython::path_override(context)?]);
         Ok(command)
     }
 }

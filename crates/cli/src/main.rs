@@ -23,6 +23,7 @@ mod storyboard;
 mod sweep;
 mod transactions;
 mod usage;
+mod watchdog;
 
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;

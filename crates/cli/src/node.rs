@@ -5,11 +5,11 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::rc::Rc;
-use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::sync::mpsc::{RecvTimeoutError, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use faultline_script::{Limits, Source, record};
+use faultline_script::{Limits, Source, run_live};
 use faultline_sim::Time;
 use faultline_systems::code::{Datum, Entries, Program};
 use faultline_systems::own_nodes::message::Body;
@@ -20,7 +20,7 @@ use faultline_view::Label;
 use serde_json::{Value, json};
 
 use crate::failure::{Failure, say};
-use crate::program;
+use crate::{program, watchdog};
 
 /// Run your program as a single node in a real process, using Maelstrom's protocol.
 ///
@@ -39,9 +39,9 @@ pub struct Args {
 }
 
 const EXAMPLES: &str = r#"Examples:
-  faultline node --code echo.star < messages.jsonl
+  faultline node --code echo.py < messages.jsonl
   maelstrom test -w echo --bin ./node.sh --node-count 1 --time-limit 10
-      where node.sh is: exec faultline node --code echo.star
+      where node.sh is: exec faultline node --code echo.py
 
 The first message tells the node its ID:
   {"src":"c0","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1","n2"]}}"#;
@@ -49,6 +49,8 @@ The first message tells the node its ID:
 /// Steps and memory of a program that runs for hours.
 const STEPS_MAX: u64 = u64::MAX;
 const MEMORY_MAX: usize = 4 << 30;
+/// Lines read before they are handled. A faster sender waits, so memory stays constant.
+const LINES_AHEAD: usize = 64;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (text, name) = (program::read(&args.code)?, program::name(&args.code));
@@ -69,18 +71,20 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         }
         serve(&*program, out)
     };
-    match record(source, &limits, args.seed, FUNCTIONS, BUILTINS, work) {
-        Ok((served, ..)) => served.map(|()| ExitCode::SUCCESS),
+    watchdog::start(&name, 1);
+    match run_live(source, &limits, args.seed, FUNCTIONS, BUILTINS, work) {
+        Ok(served) => served.map(|()| ExitCode::SUCCESS),
         Err(fault) => {
-            fault.printed.iter().for_each(|line| say(line));
-            Err(Failure::Failed(fault.to_string()))
+            let failure = Failure::Failed(fault.to_string());
+            program::explain(&fault.into(), &text, &name);
+            Err(failure)
         }
     }
 }
 
 /// Answers what comes on standard input until that ends, or the program has failed.
 fn serve(program: &dyn Program, out: &mut dyn Write) -> Result<(), Failure> {
-    let (sender, lines) = channel();
+    let (sender, lines) = sync_channel(LINES_AHEAD);
     thread::spawn(move || {
         for line in crate::input::lines() {
             if sender.send(line).is_err() {

@@ -1,29 +1,44 @@
 //! Learner code on the command line: its file, and the engine that runs it.
 
-use std::path::Path;
+use std::cell::OnceCell;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use faultline_course::{Engine as _, MAX_CODE_BYTES, Recorded, RecordingRequest};
-use faultline_script::{Limits, Starlark};
+use faultline_course::{
+    Engine as _, MAX_CODE_BYTES, ProgramError, Recorded, RecordingRequest, StackFrame,
+};
+use faultline_script::{Limits, Python};
 use faultline_systems::{Lab, registry};
 
-use crate::failure::{Failure, say};
-use crate::input;
+use crate::failure::{Failure, one_line, say};
+use crate::{input, watchdog};
 
 /// How long a pane's program may run.
-const TIME_MAX: Duration = Duration::from_secs(10);
+pub const TIME_MAX: Duration = Duration::from_secs(10);
 /// How a program is called that came with a link or a run file.
 pub const UNNAMED: &str = "program";
 
 /// Reads a program. Lines may end as on Windows.
 pub fn read(path: &Path) -> Result<String, Failure> {
     let refused = |why: String| Failure::Refused(format!("--code {}: {why}", path.display()));
-    let text = input::text(path, "a program", MAX_CODE_BYTES).map_err(refused)?;
+    let text = input::text(&renamed(path), "a program", MAX_CODE_BYTES).map_err(refused)?;
     if text.trim().is_empty() {
         return Err(refused("the file is empty".into()));
     }
     Ok(text)
+}
+
+/// Scripts written for earlier releases name the lessons' programs, which were `.star` files.
+fn renamed(path: &Path) -> PathBuf {
+    let python = path.with_extension("py");
+    let is_old = path
+        .extension()
+        .is_some_and(|extension| extension == "star");
+    match is_old && !path.exists() && python.exists() {
+        true => python,
+        false => path.to_path_buf(),
+    }
 }
 
 /// How a program is called in messages: by its file's name.
@@ -51,19 +66,42 @@ pub fn start<R>(
 /// What is wrong with the program: `name:line:column: message`.
 pub fn record(recording: &RecordingRequest, name: &str) -> Result<Recorded, Failure> {
     engine(name).record(recording).map_err(|fault| {
-        fault.printed.iter().for_each(|line| say(line));
+        explain(&fault, &recording.code, name);
         Failure::Refused(format!("{name}:{fault}"))
     })
 }
 
+/// Says what a failed program printed, and the calls that led to its error if there were any.
+pub fn explain(fault: &ProgramError, code: &str, name: &str) {
+    fault.printed.iter().for_each(|line| say(line));
+    if fault.traceback.len() < 2 {
+        return;
+    }
+    say("Traceback (most recent call last):");
+    for StackFrame { function, line } in &fault.traceback {
+        let text = code.lines().nth(line.saturating_sub(1) as usize);
+        say(&one_line(&format!(
+            "  File \"{name}\", line {line}, in {function}"
+        )));
+        say(&one_line(&format!(
+            "    {}",
+            text.unwrap_or_default().trim()
+        )));
+    }
+}
+
 /// The engine for a run that begins now.
-pub fn engine(name: &str) -> Starlark<'_> {
-    let end = Instant::now() + TIME_MAX;
-    Starlark {
+pub fn engine(name: &str) -> Python<'_> {
+    watchdog::start(name, 2);
+    // Runs on other threads take their turns first, and waiting for them is not this program's time.
+    let start = OnceCell::new();
+    Python {
         systems: registry(),
         name,
         limits: Limits {
-            clock: Some(Rc::new(move || Instant::now() > end)),
+            clock: Some(Rc::new(move || {
+                start.get_or_init(Instant::now).elapsed() > TIME_MAX
+            })),
             ..Limits::default()
         },
         progress: &|_| {},

@@ -73,7 +73,7 @@ Examples:
   faultline run sharding --format csv --every 100ms > sharding.csv
   faultline run sharding --at 1s \"crash A\" --format run > my-run.json
   faultline run my-run.json --set strategy=ring
-  faultline run sharding --code hash.star --format json
+  faultline run sharding --code hash.py --format json
   faultline run sharding --seeds 1..200 --format json
   faultline run sharding --set nodes=5 --link";
 

@@ -12,7 +12,7 @@ use std::{env, fs};
 use faultline_course::Session;
 use faultline_course::author::screens::{self, SCREENS};
 use faultline_course::author::{Files, lint_watching};
-use faultline_script::{Limits, Starlark};
+use faultline_script::{Limits, Python};
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
 use faultline_view::svg::{self, Description};
@@ -28,7 +28,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         [output, slug, theme] if theme == "dark" => (Path::new(output), slug, &Theme::DARK),
         _ => return Err("usage: stages <output folder> <lesson> [dark]".into()),
     };
-    let engine = Starlark {
+    let engine = Python {
         systems: faultline_systems::registry(),
         name: "program",
         limits: Limits::default(),

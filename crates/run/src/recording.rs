@@ -64,6 +64,18 @@ pub struct ProgramError {
     pub message: String,
     /// What the program printed before.
     pub printed: Vec<String>,
+    /// The program's own stack frames at the error, outermost first. Empty for a syntax error.
+    #[serde(default)]
+    pub traceback: Vec<StackFrame>,
+}
+
+/// One entry of a traceback.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Eq, Serialize)]
+pub struct StackFrame {
+    /// The function's name, or `<module>` for code outside all functions.
+    pub function: String,
+    /// The line that was running in it, from 1.
+    pub line: u32,
 }
 
 /// Whoever can run learner code.

@@ -110,6 +110,10 @@ pub enum Datum {
     /// of what it [told](Caller::tell), and for each of them, in order, its [`changes`].
     #[serde(skip)]
     Kept(Name, Rc<Entries>),
+    /// Like [`Datum::Kept`], but empty at first and never read back, so it may hold any value:
+    /// sets are reported as lists, and objects as dictionaries of their attributes.
+    #[serde(skip)]
+    Shown(Name),
 }
 
 /// A name that a system gives. (Serde takes a reference that it sees for one to be read.)
@@ -131,7 +135,7 @@ impl Datum {
             Datum::Text(text) => format!("\"{}\"", excerpt(text)),
             Datum::List(_) => "a list".into(),
             Datum::Record(_) => "a record".into(),
-            Datum::Dict(_) | Datum::Kept(..) => "a dict".into(),
+            Datum::Dict(_) | Datum::Kept(..) | Datum::Shown(_) => "a dict".into(),
             Datum::Other(kind) => kind.clone(),
             Datum::Object(object) => format!("a {}", object.0.kind()),
             Datum::Function(_) | Datum::Builtin(_) => "a function".into(),
@@ -221,6 +225,11 @@ pub trait Program {
         turn: Turn,
         arguments: &dyn Fn() -> Vec<Datum>,
     ) -> Option<Datum>;
+
+    /// Sets the time that the program's `time` module reports during the calls that follow.
+    fn set_clock(&self, now: Time) {
+        let _ = now;
+    }
 
     /// An answer is of no use: the program fails with this message, at the function. `what` is
     /// a whole sentence without its full stop, and says what would be of use.

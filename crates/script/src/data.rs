@@ -1,163 +1,322 @@
-//! Plain data to Starlark's values and back.
+//! Plain data to Python's values and back. Converting never runs the program's code.
 
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 use faultline_runtime::code::{Datum, Entries};
-use num_bigint::{BigInt, Sign};
-use send_wrapper::SendWrapper;
-use starlark::environment::Module;
-use starlark::values::dict::{AllocDict, DictRef};
-use starlark::values::float::UnpackFloat;
-use starlark::values::list::{AllocList, ListRef};
-use starlark::values::structs::{AllocStruct, StructRef};
-use starlark::values::tuple::TupleRef;
-use starlark::values::{UnpackValue, Value};
+use malachite_bigint::{BigInt, Sign};
+use rustpython_vm::builtins::{
+    PyDict, PyDictRef, PyFloat, PyFrozenSet, PyInt, PyList, PySet, PyStr, PyTuple,
+};
+use rustpython_vm::types::PyTypeFlags;
+use rustpython_vm::{
+    AsObject as _, PyObject, PyObjectRef, PyPayload as _, PyResult, VirtualMachine,
+};
 
+use crate::realm::{Kept, Realm};
 use crate::system::{self, SystemObject};
-use crate::text::with_article;
-use crate::walk::is_scalar;
+use crate::vm::record::Record;
 
 /// Lists within lists of an answer.
 const NESTING_MAX: usize = 16;
+/// Objects within objects of a node's displayed state, which may well refer to each other.
+const OBJECT_NESTING_MAX: usize = 3;
 /// Values in an answer, and characters in its texts: answers are kept with the run.
 const PARTS_MAX: usize = 100_000;
 
-/// A value of this data.
-pub fn value<'v>(module: &Module<'v>, datum: &Datum) -> Value<'v> {
-    let heap = module.heap();
-    match datum {
-        Datum::None | Datum::Other(_) => Value::new_none(),
-        Datum::Bool(bool) => Value::new_bool(*bool),
-        Datum::Int(int) => heap.alloc(*int),
-        Datum::Large(bytes) => heap.alloc(BigInt::from_bytes_be(Sign::Plus, bytes)),
-        Datum::Float(float) => heap.alloc(*float),
-        Datum::Text(text) => heap.alloc(text.as_str()),
-        Datum::List(items) => {
-            let items: Vec<_> = items.iter().map(|item| value(module, item)).collect();
-            heap.alloc(AllocList(items))
-        }
-        Datum::Record(fields) => {
-            let fields = fields
+/// A Python value of this data.
+pub fn value(datum: &Datum, realm: &Realm, vm: &VirtualMachine) -> PyResult {
+    let nested = |datum| value(datum, realm, vm);
+    Ok(match datum {
+        Datum::None | Datum::Other(_) => vm.ctx.none(),
+        Datum::Bool(bool) => vm.new_pyobj(*bool),
+        Datum::Int(int) => vm.new_pyobj(*int),
+        Datum::Large(bytes) => vm.new_pyobj(BigInt::from_bytes_be(Sign::Plus, bytes)),
+        Datum::Float(float) => vm.new_pyobj(*float),
+        Datum::Text(text) => vm.new_pyobj(text.as_str()),
+        Datum::List(items) => vm
+            .ctx
+            .new_list(items.iter().map(nested).collect::<PyResult<_>>()?)
+            .into(),
+        Datum::Record(fields) => Record {
+            names: fields.iter().map(|(name, _)| name.clone()).collect(),
+            values: fields
                 .iter()
-                .map(|(name, field)| (name.as_str(), value(module, field)));
-            heap.alloc(AllocStruct(fields.collect::<Vec<_>>()))
+                .map(|(_, field)| nested(field))
+                .collect::<PyResult<_>>()?,
         }
-        Datum::Dict(entries) => dict(module, entries),
-        Datum::Kept(name, first) => system::kept_dict(module, name, first),
-        Datum::Builtin(name) => module.get(name).unwrap_or_else(Value::new_none),
-        Datum::Object(object) => {
-            let object = SendWrapper::new(Rc::clone(&object.0));
-            heap.alloc_complex_no_freeze(SystemObject(object))
-        }
-        Datum::Function(function) => system::kept(module, function).unwrap_or_else(Value::new_none),
-    }
+        .into_pyobject(vm),
+        Datum::Dict(entries) => dict(entries, realm, vm)?.into(),
+        Datum::Kept(name, first) => kept(name, first, realm, vm)?,
+        Datum::Shown(name) => kept(name, &Entries::new(), realm, vm)?,
+        Datum::Builtin(name) => vm.unwrap_or_none(realm.builtins.get_item_opt(*name, vm)?),
+        Datum::Object(object) => SystemObject(Rc::clone(&object.0)).into_pyobject(vm),
+        Datum::Function(function) => vm.unwrap_or_none(system::held(function, realm)),
+    })
 }
 
-/// A new dictionary.
-pub fn dict<'v>(module: &Module<'v>, entries: &Entries) -> Value<'v> {
-    let entries = entries
-        .iter()
-        .map(|(key, held)| (value(module, key), value(module, held)));
-    module.heap().alloc(AllocDict(entries.collect::<Vec<_>>()))
+fn dict(entries: &Entries, realm: &Realm, vm: &VirtualMachine) -> PyResult<PyDictRef> {
+    let dict = vm.ctx.new_dict();
+    for (key, held) in entries {
+        dict.set_item(&*value(key, realm, vm)?, value(held, realm, vm)?, vm)?;
+    }
+    Ok(dict)
 }
 
-/// The data of a value, and about how many bytes it takes.
-pub fn datum(value: Value<'_>) -> (Datum, usize) {
-    let mut left = PARTS_MAX;
-    let datum = convert(value, 0, &mut left, &mut |_| None);
-    // Counts a character like a value, which is as large as some of them.
-    (datum, (PARTS_MAX - left) + size_of::<Datum>())
-}
-
-/// The data of a value in which what is no plain data is what `other` says.
-pub fn with<'v>(value: Value<'v>, other: &mut dyn FnMut(Value<'v>) -> Option<Datum>) -> Datum {
-    convert(value, 0, &mut PARTS_MAX.clone(), other)
-}
-
-fn convert<'v>(
-    value: Value<'v>,
-    depth: usize,
-    left: &mut usize,
-    other: &mut dyn FnMut(Value<'v>) -> Option<Datum>,
-) -> Datum {
-    let parts = 1 + value.unpack_str().map_or(0, str::len);
-    match left.checked_sub(parts) {
-        Some(rest) => *left = rest,
-        None => return Datum::Other("a value that is too large".into()),
+fn kept(name: &'static str, first: &Entries, realm: &Realm, vm: &VirtualMachine) -> PyResult {
+    if let Some(kept) = realm.kept.borrow().get(name) {
+        return Ok(kept.dict.clone().into());
     }
-    if value.is_none() {
-        return Datum::None;
-    }
-    if let Some(bool) = value.unpack_bool() {
-        return Datum::Bool(bool);
-    }
-    if let Some(text) = value.unpack_str() {
-        return Datum::Text(text.into());
-    }
-    if value.get_type() == "int" {
-        return whole(value);
-    }
-    if let Ok(Some(UnpackFloat(float))) = UnpackFloat::unpack_value(value) {
-        return Datum::Float(float);
-    }
-    let mut nested = |left: &mut usize, value| convert(value, depth + 1, left, other);
-    let deep = || Datum::Other("a value with lists nested too deeply".into());
-    if let Some(list) = ListRef::from_value(value) {
-        if depth >= NESTING_MAX {
-            return deep();
-        }
-        return Datum::List(list.iter().map(|item| nested(left, item)).collect());
-    }
-    if let Some(tuple) = TupleRef::from_value(value) {
-        if depth >= NESTING_MAX {
-            return deep();
-        }
-        return Datum::List(tuple.iter().map(|item| nested(left, item)).collect());
-    }
-    if let Some(record) = StructRef::from_value(value) {
-        if depth >= NESTING_MAX {
-            return deep();
-        }
-        let fields = record.iter();
-        let fields = fields.map(|(name, field)| (name.as_str().to_owned(), nested(left, field)));
-        return Datum::Record(fields.collect());
-    }
-    if let Some(dict) = DictRef::from_value(value) {
-        if depth >= NESTING_MAX {
-            return deep();
-        }
-        let mut entries = Vec::new();
-        for (key, held) in dict.iter() {
-            if !is_scalar(key) {
-                return Datum::Other("a dict with keys that are not strings or numbers".into());
-            }
-            entries.push((nested(left, key), nested(left, held)));
-        }
-        return Datum::Dict(entries);
-    }
-    other(value).unwrap_or_else(|| Datum::Other(with_article(system::kind(value))))
-}
-
-fn whole(value: Value<'_>) -> Datum {
-    if let Some(int) = value.unpack_i32() {
-        return Datum::Int(i64::from(int));
-    }
-    let Ok(Some(int)) = BigInt::unpack_value(value) else {
-        return Datum::Other("an integer".into());
+    let kept = Kept {
+        dict: dict(first, realm, vm)?,
+        before: first.clone(),
     };
-    if let Ok(int) = i64::try_from(&int) {
+    let dict = kept.dict.clone();
+    realm.kept.borrow_mut().insert(name, kept);
+    Ok(dict.into())
+}
+
+/// About how many bytes a datum takes.
+pub fn size(datum: &Datum) -> usize {
+    fn parts(datum: &Datum) -> usize {
+        1 + match datum {
+            Datum::Text(text) => text.len(),
+            Datum::List(items) => items.iter().map(parts).sum(),
+            Datum::Record(fields) => fields.iter().map(|(_, field)| parts(field)).sum(),
+            Datum::Dict(entries) => entries
+                .iter()
+                .map(|(key, held)| parts(key) + parts(held))
+                .sum(),
+            _ => 0,
+        }
+    }
+    size_of::<Datum>() + parts(datum)
+}
+
+/// Who reads a value, which decides what becomes of objects that are not plain data.
+#[derive(Clone, Copy)]
+pub enum Reader<'a> {
+    /// The system, which refuses them.
+    System,
+    /// A built-in, which may hold the program's functions and the system's objects.
+    Builtin(&'a Realm),
+    /// A person, who is shown the nearest plain data.
+    Display,
+}
+
+/// The data of a value.
+pub fn datum(value: &PyObject, reader: Reader<'_>, vm: &VirtualMachine) -> Datum {
+    let mut conversion = Conversion {
+        vm,
+        reader,
+        parts_left: PARTS_MAX,
+        objects: Vec::new(),
+    };
+    conversion.convert(value, 0)
+}
+
+struct Conversion<'a> {
+    vm: &'a VirtualMachine,
+    reader: Reader<'a>,
+    parts_left: usize,
+    /// The ids of the objects whose attributes are being converted.
+    objects: Vec<usize>,
+}
+
+impl Conversion<'_> {
+    fn convert(&mut self, value: &PyObject, depth: usize) -> Datum {
+        let vm = self.vm;
+        let text = value.downcast_ref::<PyStr>();
+        match self
+            .parts_left
+            .checked_sub(1 + text.map_or(0, |text| text.byte_len()))
+        {
+            Some(left) => self.parts_left = left,
+            None => return self.too_large(),
+        }
+        if let Some(text) = text {
+            return Datum::Text(text.to_string_lossy().into_owned());
+        }
+        if vm.is_none(value) {
+            return Datum::None;
+        }
+        if value.class().is(vm.ctx.types.bool_type) {
+            return Datum::Bool(value.is(&vm.ctx.true_value));
+        }
+        if let Some(int) = value.downcast_ref::<PyInt>() {
+            return whole(int.as_bigint());
+        }
+        if let Some(float) = value.downcast_ref::<PyFloat>() {
+            return Datum::Float(float.to_f64());
+        }
+        if depth >= NESTING_MAX {
+            return Datum::Other("a value with lists nested too deeply".into());
+        }
+        if let Some(list) = value.downcast_ref::<PyList>() {
+            return self.list(&list.borrow_vec(), depth);
+        }
+        if let Some(tuple) = value.downcast_ref::<PyTuple>() {
+            return self.list(tuple.as_slice(), depth);
+        }
+        if let Some(dict) = value.downcast_ref::<PyDict>() {
+            return self.dict(dict.items_vec(), depth);
+        }
+        if let Some(record) = value.downcast_ref::<Record>() {
+            let values = record
+                .values
+                .iter()
+                .map(|field| self.convert(field, depth + 1));
+            return Datum::Record(record.names.iter().cloned().zip(values).collect());
+        }
+        if let Some(items) = self.items(value) {
+            return self.list(&items, depth);
+        }
+        let special = match self.reader {
+            Reader::System => None,
+            Reader::Builtin(realm) => system::argument(value, realm),
+            Reader::Display => self.display(value, depth),
+        };
+        special.unwrap_or_else(|| Datum::Other(describe(value)))
+    }
+
+    fn too_large(&mut self) -> Datum {
+        self.parts_left = 0;
+        Datum::Other("a value that is too large".into())
+    }
+
+    fn list(&mut self, items: &[PyObjectRef], depth: usize) -> Datum {
+        if items.len() > self.parts_left {
+            return self.too_large();
+        }
+        Datum::List(
+            items
+                .iter()
+                .map(|item| self.convert(item, depth + 1))
+                .collect(),
+        )
+    }
+
+    fn dict(&mut self, items: Vec<(PyObjectRef, PyObjectRef)>, depth: usize) -> Datum {
+        if items.len() > self.parts_left {
+            return self.too_large();
+        }
+        let is_display = matches!(self.reader, Reader::Display);
+        let mut entries = Vec::with_capacity(items.len());
+        for (key, held) in items {
+            // Callbacks and timers are how a node works, not what it knows.
+            if is_display && depth == 0 && (held.is_callable() || &*held.class().name() == "Timer")
+            {
+                continue;
+            }
+            let key = match self.convert(&key, depth + 1) {
+                Datum::List(parts) if is_display => {
+                    let parts = parts.iter().map(|part| match part {
+                        Datum::Text(text) => text.clone(),
+                        other => other.to_string(),
+                    });
+                    Datum::Text(parts.collect::<Vec<_>>().join(", "))
+                }
+                Datum::List(_) | Datum::Record(_) | Datum::Dict(_) | Datum::Other(_) => {
+                    return Datum::Other("a dict with keys that are not strings or numbers".into());
+                }
+                key => key,
+            };
+            entries.push((key, self.convert(&held, depth + 1)));
+        }
+        Datum::Dict(entries)
+    }
+
+    /// The items of a built-in collection that stands for a list: a view, a range or a deque.
+    fn items(&self, value: &PyObject) -> Option<Vec<PyObjectRef>> {
+        let class = value.class();
+        let is_listed = matches!(
+            &*class.name(),
+            "dict_keys" | "dict_values" | "dict_items" | "range" | "deque"
+        );
+        let is_builtin = !class.slots.flags.has_feature(PyTypeFlags::HEAPTYPE);
+        let fits = is_listed && is_builtin && value.length(self.vm).ok()? <= self.parts_left;
+        fits.then(|| self.vm.extract_elements_with(value, Ok).ok())?
+    }
+
+    fn display(&mut self, value: &PyObject, depth: usize) -> Option<Datum> {
+        let set = value.downcast_ref::<PySet>().map(|set| set.elements());
+        if let Some(elements) =
+            set.or_else(|| Some(value.downcast_ref::<PyFrozenSet>()?.elements()))
+        {
+            let mut list = self.list(&elements, depth);
+            if let Datum::List(items) = &mut list {
+                items.sort_by(display_order);
+            }
+            return Some(list);
+        }
+        let is_nested =
+            self.objects.contains(&value.get_id()) || self.objects.len() >= OBJECT_NESTING_MAX;
+        let mut attributes = value
+            .dict()
+            .filter(|_| !is_nested && !value.is_callable())?
+            .items_vec();
+        let name =
+            |key: &PyObject| Some(key.downcast_ref::<PyStr>()?.to_string_lossy().into_owned());
+        if let Some((_, member)) = attributes
+            .iter()
+            .find(|(key, _)| name(key).as_deref() == Some("_name_"))
+        {
+            // An enum's member.
+            return Some(self.convert(member, depth));
+        }
+        attributes.retain(|(key, _)| name(key).is_some_and(|name| !name.starts_with('_')));
+        self.objects.push(value.get_id());
+        let shown = self.dict(attributes, depth);
+        self.objects.pop();
+        Some(shown)
+    }
+}
+
+/// Integers first, then texts; the rest stays in the order of insertion.
+fn display_order(one: &Datum, other: &Datum) -> Ordering {
+    fn key(datum: &Datum) -> (u8, i64, &str) {
+        match datum {
+            Datum::Int(int) => (0, *int, ""),
+            Datum::Text(text) => (1, 0, text),
+            _ => (2, 0, ""),
+        }
+    }
+    key(one).cmp(&key(other))
+}
+
+fn whole(int: &BigInt) -> Datum {
+    if let Ok(int) = i64::try_from(int) {
         return Datum::Int(int);
     }
-    let (sign, bytes) = int.to_bytes_be();
-    if sign == Sign::Minus {
+    if int.sign() == Sign::Minus {
         return Datum::Other("an integer below -2^63".into());
     }
-    let mut large = [0; 32];
-    match large.len().checked_sub(bytes.len()) {
-        Some(start) => {
-            large[start..].copy_from_slice(&bytes);
-            Datum::Large(large)
-        }
-        None => Datum::Other("an integer above 2^256 - 1".into()),
+    if int.bits() > 256 {
+        return Datum::Other("an integer above 2^256 - 1".into());
     }
+    let (_, bytes) = int.to_bytes_be();
+    let mut large = [0; 32];
+    large[32 - bytes.len()..].copy_from_slice(&bytes);
+    Datum::Large(large)
+}
+
+/// A value's type with its article: "a set".
+pub fn describe(value: &PyObject) -> String {
+    let class = value.class().name();
+    let kind = match value.downcast_ref::<SystemObject>() {
+        Some(object) => object.0.kind(),
+        None if value.is_callable() => "function",
+        None => match &*class {
+            "bytes" => return "bytes".into(),
+            "NoneType" => return "None".into(),
+            "int" => "integer",
+            other => other,
+        },
+    };
+    let article = if kind.starts_with(['a', 'e', 'i', 'o', 'u', 'A', 'E', 'I', 'O', 'U']) {
+        "an"
+    } else {
+        "a"
+    };
+    format!("{article} {kind}")
 }

@@ -4,7 +4,10 @@ use faultline_runtime::Lab;
 use faultline_runtime::code::{Datum, ProgramCommand, Refusal};
 use faultline_runtime::text::grouped;
 use faultline_sim::{Span, Time};
+use rustpython_vm::VirtualMachine;
+use rustpython_vm::builtins::PyBaseExceptionRef;
 
+use crate::error::Kind;
 use crate::meter;
 
 /// Events of a run in all.
@@ -28,7 +31,7 @@ pub enum Halt {
     /// It is recorded up to here.
     Over,
     /// The program has no time left.
-    Failed(starlark::Error),
+    Failed(PyBaseExceptionRef),
 }
 
 impl DrivenRun {
@@ -50,6 +53,7 @@ impl DrivenRun {
         &mut self,
         most: Span,
         look: &mut dyn FnMut(&Lab) -> Option<Datum>,
+        vm: &VirtualMachine,
     ) -> Result<Option<Datum>, Halt> {
         let end = self.lab.now() + most;
         let mut events = 0;
@@ -66,10 +70,14 @@ impl DrivenRun {
             };
             self.lab.seek(next, 1);
             if self.lab.events() > EVENTS_MAX {
-                return Err(Halt::Failed(meter::over(too_many_events())));
+                return Err(Halt::Failed(meter::trip(
+                    Kind::Limit,
+                    too_many_events(),
+                    vm,
+                )));
             }
             if events % EVENTS_PER_LOOK == 0 {
-                meter::check_time().map_err(Halt::Failed)?;
+                meter::check_time(vm).map_err(Halt::Failed)?;
             }
             events += 1;
         }

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use faultline_run::StackFrame;
+
 /// What kind of fault it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -22,14 +24,14 @@ pub enum Kind {
 pub struct Call {
     /// The function that was called.
     pub function: String,
-    /// The line of the call, from 1.
+    /// The line of the call, from 1; 0 for the first, which the system made.
     pub line: u32,
 }
 
 /// What is wrong with a program, in words for a beginner, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CodeError {
-    /// The program's name, e.g. "hash.star".
+    /// The program's name, e.g. "hash.py".
     pub file: String,
     /// Where it begins: the line, from 1.
     pub line: u32,
@@ -47,6 +49,19 @@ pub struct CodeError {
     pub trace: Vec<Call>,
     /// What the program printed before, line by line.
     pub printed: Vec<String>,
+}
+
+impl CodeError {
+    /// The line that each function was running, outermost first.
+    pub fn traceback(&self) -> Vec<StackFrame> {
+        let later_calls = self.trace.get(1..).unwrap_or_default();
+        let lines = later_calls.iter().map(|call| call.line).chain([self.line]);
+        let frame = |(call, line): (&Call, u32)| StackFrame {
+            function: call.function.clone(),
+            line,
+        };
+        self.trace.iter().zip(lines).map(frame).collect()
+    }
 }
 
 impl fmt::Display for CodeError {

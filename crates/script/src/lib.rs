@@ -1,43 +1,38 @@
-//! Learner code: Python syntax on Starlark, bounded and deterministic.
+//! Learner code: Python on RustPython, bounded and deterministic.
 //!
-//! [`check`] reads a text while it is typed. [`record`] runs something, such as a lab, with a
+//! [`check`] reads a program while it is typed. [`record`] runs something, such as a lab, with a
 //! [`Program`](faultline_runtime::code::Program) that can be asked, and gives the
 //! [`Tape`](faultline_runtime::code::Tape) of what it answered.
 //!
-//! A learner's text goes through these stages:
-//!
-//! 1. `scan`: bytes and tokens, before the parser: sizes, nesting, what Python writes otherwise.
-//! 2. Starlark's parser; `scope` looks up every name.
-//! 3. `emit`: the tree is written out again with guards (`guard`, `methods`) for all that could
-//!    be large work in one step, with a map back to the learner's text.
-//! 4. `engine`: the guarded program is loaded into a module that can be asked; `meter` counts.
-//! 5. `messages`: errors of any stage become a [`CodeError`] with a place and words for a beginner.
+//! 1. `compile` parses the text, adapts programs written for Starlark, and inserts step counting.
+//! 2. `vm` holds the thread's interpreter, with its guards, built-ins and library.
+//! 3. `engine` loads the program into a `realm`: one node's own modules and built-ins.
+//! 4. `meter` counts steps and memory, and [`backstop`] catches what it cannot interrupt.
+//! 5. `messages` turns an error of any stage into a [`CodeError`] with a place and a hint.
 
-mod builtins;
-mod collect;
+pub mod backstop;
+mod compile;
 mod data;
 mod drive;
-mod emit;
 mod engine;
 mod error;
-mod guard;
 mod limits;
 pub mod memory;
 mod messages;
 mod meter;
-mod methods;
 mod panes;
-mod program;
+mod realm;
 mod record;
-mod scan;
-mod scope;
+mod stack;
 mod system;
 mod text;
-mod walk;
-mod write;
+mod vm;
 
 pub use error::{Call, CodeError, Kind};
 pub use limits::{Clock, Limits};
-pub use panes::Starlark;
-pub use record::{Stats, check, record};
+/// The engine's former name.
+pub use panes::Python as Starlark;
+pub use panes::Python;
+pub use record::{Stats, check, record, run_live};
 pub use text::Source;
+pub use vm::import::AVAILABLE as MODULES;

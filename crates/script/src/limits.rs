@@ -9,7 +9,7 @@ pub type Clock = Rc<dyn Fn() -> bool>;
 /// How much a program may use.
 #[derive(Clone)]
 pub struct Limits {
-    /// Steps in all: operators, calls, rounds of loops, and the work of what is built in.
+    /// Steps in all: calls, rounds of loops, and the work of what is built in.
     pub steps: u64,
     /// Rounds of loops, with the work of what is built in, of one question.
     pub question_steps: u64,
@@ -17,11 +17,11 @@ pub struct Limits {
     pub memory_bytes: usize,
     /// Calls within calls.
     pub call_depth: usize,
-    /// Lists within lists, for whatever looks at all of them: `==`, `str`, `print`.
+    /// Lists within lists, beyond the call depth, for whatever looks at all of them: `==`, `str`, `print`.
     pub nesting: usize,
-    /// Characters of a text, in bytes of UTF-8.
+    /// Bytes of a string that one operator or method makes.
     pub text_bytes: usize,
-    /// Elements of a list, and numbers of a `range`.
+    /// Elements of a list that one operator makes.
     pub list_items: usize,
     /// Bits of a whole number.
     pub int_bits: u64,
@@ -37,11 +37,11 @@ impl Default for Limits {
             steps: 400_000_000,
             question_steps: 5_000_000,
             memory_bytes: 64 << 20,
-            call_depth: 100,
+            call_depth: 200,
             nesting: 100,
-            text_bytes: 1 << 18,
-            list_items: 1_000_000,
-            int_bits: 16_384,
+            text_bytes: 1 << 24,
+            list_items: 4_000_000,
+            int_bits: 65_536,
             printed_lines: 200,
             clock: None,
         }

@@ -1,9 +1,7 @@
 //! Counts the memory that this thread has from the allocator.
 //!
-//! Much of what a program makes lies outside of Starlark's own heap (dictionaries, big numbers),
-//! so only the allocator knows what it takes.
-//! A binary that runs learner code or measures memory installs [`Counting`]; without it the engine sees Starlark's
-//! heap alone.
+//! Only the allocator knows how much memory a program's values take, so a binary that runs learner
+//! code must install [`Counting`]. Without it, only the sizes of single values are limited.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
@@ -12,6 +10,7 @@ thread_local! {
     static TAKEN: Cell<isize> = const { Cell::new(0) };
     static PEAK: Cell<isize> = const { Cell::new(0) };
     static ALLOCATIONS: Cell<u64> = const { Cell::new(0) };
+    static CEILING: Cell<isize> = const { Cell::new(isize::MAX) };
 }
 
 /// The system's allocator, with a count of what each thread has taken from it.
@@ -46,6 +45,18 @@ pub fn allocations() -> u64 {
     ALLOCATIONS.get()
 }
 
+/// Sets the count beyond which an allocation goes to the [backstop](crate::backstop).
+pub(crate) fn set_ceiling(bytes: isize) {
+    CEILING.set(bytes);
+}
+
+fn before_taking(bytes: usize) {
+    if TAKEN.get().saturating_add_unsigned(bytes) > CEILING.get() {
+        CEILING.set(isize::MAX);
+        crate::backstop::memory_exhausted();
+    }
+}
+
 fn count(bytes: isize) {
     if bytes > 0 {
         let _ = ALLOCATIONS.try_with(|all| all.set(all.get() + 1));
@@ -59,10 +70,12 @@ fn count(bytes: isize) {
 }
 
 // SAFETY: every call goes to the system's allocator unchanged; counting takes no memory, because
-// the counters are constants to begin with and need no dropping.
+// the counters are constants to begin with and need no dropping. The backstop's handler never returns or
+// unwinds.
 #[expect(unsafe_code, reason = "an allocator is unsafe to write")]
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
+        before_taking(layout.size());
         let pointer = unsafe { System.alloc(layout) };
         if !pointer.is_null() {
             count(layout.size() as isize);
@@ -71,6 +84,7 @@ unsafe impl GlobalAlloc for Counting {
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
+        before_taking(layout.size());
         let pointer = unsafe { System.alloc_zeroed(layout) };
         if !pointer.is_null() {
             count(layout.size() as isize);
@@ -84,6 +98,7 @@ unsafe impl GlobalAlloc for Counting {
     }
 
     unsafe fn realloc(&self, pointer: *mut u8, layout: Layout, size: usize) -> *mut u8 {
+        before_taking(size.saturating_sub(layout.size()));
         let moved = unsafe { System.realloc(pointer, layout, size) };
         if !moved.is_null() {
             count(size as isize - layout.size() as isize);

@@ -1,311 +1,376 @@
-//! What the program that runs now has used, and what it may use.
+//! Counts a recording's steps and memory, and ends a program that exceeds a limit.
 //!
-//! Guards and built-in functions have no room for a reference of ours, so the meter is the
-//! thread's. It is set before a program runs and taken away after.
+//! Exceeding a limit *trips* the meter: from then on every check fails, so `try` cannot hide it.
 
 use std::cell::{Cell, RefCell};
 
-use starlark::values::Heap;
+use faultline_runtime::text::grouped;
+use rustpython_vm::builtins::PyBaseExceptionRef;
+use rustpython_vm::gc_state::gc_state;
+use rustpython_vm::{PyResult, VirtualMachine};
 
-use crate::limits::{Clock, Limits};
-use crate::memory;
+use crate::error::Kind;
+use crate::limits::Limits;
+use crate::stack::{self, Frame};
+use crate::{backstop, memory};
 
-/// What the program printed, in all.
-const PRINTED_BYTES_MAX: usize = 100_000;
-/// How many steps go by before the clock is asked again.
-const CLOCK_STEPS: u64 = 20_000;
+/// Steps between two looks at the clock.
+const STEPS_PER_LOOK: u64 = 256;
+/// Memory in use at which reference cycles are first collected.
+const FIRST_COLLECTION_BYTES: isize = 4 << 20;
+/// Characters kept of a printed line.
+const LINE_CHARS_MAX: usize = 500;
 
-/// A limit that was passed; the message says which and what to do.
-#[derive(Debug)]
-pub struct OverLimit(pub String);
+const TOO_MANY_STEPS: &str =
+    "this takes too many steps: is there an infinite loop? Exit it with break, or loop fewer times";
+const TOO_DEEP: &str =
+    "RecursionError: too many nested calls: is there infinite recursion? Use a loop instead";
 
-impl std::fmt::Display for OverLimit {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.0)
-    }
+/// The limit that a program exceeded, and where.
+#[derive(Clone, Debug)]
+pub struct Trip {
+    pub kind: Kind,
+    pub message: String,
+    pub frames: Vec<Frame>,
 }
 
-impl std::error::Error for OverLimit {}
-
-/// The program was told to stop, or its time is up.
-#[derive(Debug)]
-pub struct OutOfTime;
-
-impl std::fmt::Display for OutOfTime {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("stopped: the time limit was reached")
-    }
+/// What every step reads, kept apart so that the usual check is two comparisons.
+struct Counters {
+    steps: Cell<u64>,
+    /// The step count, and the allocator's count, beyond which [`look`] is needed.
+    look_at_steps: Cell<u64>,
+    look_at_bytes: Cell<isize>,
+    frames_max: Cell<usize>,
+    int_bits: Cell<u64>,
 }
 
-impl std::error::Error for OutOfTime {}
-
-/// What a guard says where it refuses.
-pub fn over(message: impl Into<String>) -> starlark::Error {
-    starlark::Error::new_other(OverLimit(message.into()))
-}
-
-/// Rounds of loops from one look at the memory to the next.
-const ROUNDS_PER_LOOK: u64 = 32;
-/// How often Starlark asks before it is told to stop, if no guard has stopped the program.
-const STRIKES_MAX: u32 = 3;
-
-/// Limits that guards look at often, as plain numbers.
-#[derive(Clone, Copy, Debug)]
-pub struct Sizes {
-    pub nesting: usize,
-    pub text_bytes: usize,
-    pub list_items: usize,
-    pub int_bits: u64,
-}
-
-struct Meter {
-    sizes: Cell<Sizes>,
-    /// Steps that guards counted in this question.
-    worked: Cell<u64>,
-    /// Rounds of loops in this question: Starlark counts them as well, but does not say where.
-    rounds: Cell<u64>,
-    /// Steps that this question may take.
-    allowed: Cell<u64>,
-    /// When guards ask the clock next.
-    clock_at: Cell<u64>,
-    memory_bytes: Cell<usize>,
-    /// What this thread had taken when the program began, less what the program had before.
-    memory_base: Cell<isize>,
-    /// The most that the program had.
-    memory_peak: Cell<usize>,
-    clock: RefCell<Option<Clock>>,
-    /// How often Starlark asked in vain whether to stop.
-    strikes: Cell<u32>,
-    /// Why the program was told to stop.
-    stopped: RefCell<Option<starlark::Error>>,
-    printed: RefCell<Vec<String>>,
-    printed_bytes: Cell<usize>,
-    printed_lines: Cell<usize>,
+#[derive(Default)]
+struct State {
+    limits: Limits,
+    /// The step count at which the current call ends.
+    deadline: u64,
+    /// While Python runs, the allocator's count at which the program would have used nothing.
+    zero: Option<isize>,
+    /// The program's memory when it was last measured.
+    used: isize,
+    peak: isize,
+    collect_at: isize,
+    trip: Option<Trip>,
+    /// Set while objects are freed at a moment that differs between platforms.
+    is_muted: bool,
+    printed: Vec<String>,
+    is_line_open: bool,
 }
 
 thread_local! {
-    static METER: Meter = const {
-        Meter {
-            sizes: Cell::new(Sizes { nesting: 0, text_bytes: 0, list_items: 0, int_bits: 0 }),
-            worked: Cell::new(0),
-            rounds: Cell::new(0),
-            allowed: Cell::new(0),
-            clock_at: Cell::new(0),
-            memory_bytes: Cell::new(0),
-            memory_base: Cell::new(0),
-            memory_peak: Cell::new(0),
-            clock: RefCell::new(None),
-            strikes: Cell::new(0),
-            stopped: RefCell::new(None),
-            printed: RefCell::new(Vec::new()),
-            printed_bytes: Cell::new(0),
-            printed_lines: Cell::new(0),
+    static COUNTERS: Counters = const {
+        Counters {
+            steps: Cell::new(0),
+            look_at_steps: Cell::new(u64::MAX),
+            look_at_bytes: Cell::new(isize::MAX),
+            frames_max: Cell::new(usize::MAX),
+            int_bits: Cell::new(u64::MAX),
         }
     };
+    static STATE: RefCell<State> = RefCell::default();
 }
 
-/// Begins a recording: nothing has been printed.
-pub fn begin(limits: &Limits) {
-    METER.with(|meter| {
-        meter.sizes.set(Sizes {
-            nesting: limits.nesting,
-            text_bytes: limits.text_bytes,
-            list_items: limits.list_items,
-            int_bits: limits.int_bits,
+impl State {
+    fn memory_limit(&self) -> isize {
+        isize::try_from(self.limits.memory_bytes)
+            .map_or(isize::MAX / 8, |limit| limit.min(isize::MAX / 8))
+    }
+
+    fn measure(&mut self) {
+        if let Some(zero) = self.zero {
+            self.used = (memory::taken() - zero).max(0);
+            self.peak = self.peak.max(self.used);
+        }
+    }
+
+    /// Starts or stops counting allocations as the program's; returns whether they were counted.
+    fn count_memory(&mut self, counts: bool) -> bool {
+        self.measure();
+        let counted = self.zero.is_some();
+        self.zero = counts.then(|| memory::taken() - self.used);
+        self.arm();
+        counted
+    }
+
+    /// Sets when the next look is due.
+    fn arm(&self) {
+        let limit = self.memory_limit();
+        backstop::watch(self.zero.map(|zero| zero + 3 * limit + (32 << 20)));
+        COUNTERS.with(|counters| {
+            let (steps, bytes) = match self.zero {
+                _ if self.is_muted => (0, 0),
+                Some(_) if self.trip.is_some() => (0, 0),
+                Some(zero) => (
+                    (counters.steps.get() + STEPS_PER_LOOK).min(self.deadline),
+                    zero + self.collect_at.min(limit),
+                ),
+                None => (u64::MAX, isize::MAX),
+            };
+            counters.look_at_steps.set(steps);
+            counters.look_at_bytes.set(bytes);
         });
-        meter.memory_bytes.set(limits.memory_bytes);
-        meter.memory_peak.set(0);
-        meter.clock.replace(limits.clock.clone());
-        meter.stopped.replace(None);
-        meter.printed.replace(Vec::new());
-        meter.printed_bytes.set(0);
-        meter.printed_lines.set(limits.printed_lines);
+    }
+}
+
+/// Begins a recording.
+pub fn begin(limits: &Limits) {
+    STATE.set(State {
+        limits: limits.clone(),
+        collect_at: FIRST_COLLECTION_BYTES,
+        ..State::default()
+    });
+    COUNTERS.with(|counters| {
+        counters.steps.set(0);
+        counters.int_bits.set(limits.int_bits);
     });
 }
 
-/// Ends a recording: what was printed, and the most memory that the program had.
+/// Ends a recording: what the program printed, and the most memory that it used.
 pub fn end() -> (Vec<String>, usize) {
-    METER.with(|meter| {
-        meter.clock.replace(None);
-        (meter.printed.take(), meter.memory_peak.get())
+    collect();
+    let state = STATE.take();
+    (state.printed, state.peak as usize)
+}
+
+/// The steps of this recording so far.
+pub fn steps() -> u64 {
+    COUNTERS.with(|counters| counters.steps.get())
+}
+
+/// Reads the limits.
+pub fn limit<T>(read: impl FnOnce(&Limits) -> T) -> T {
+    STATE.with_borrow(|state| read(&state.limits))
+}
+
+/// Runs one call into the program, with a fresh allowance of steps.
+pub fn call<R>(vm: &VirtualMachine, run: impl FnOnce() -> R) -> Result<R, Trip> {
+    let (deadline, counted, depth) = STATE.with_borrow_mut(|state| {
+        let limits = &state.limits;
+        let deadline = steps()
+            .saturating_add(limits.question_steps)
+            .min(limits.steps);
+        let outer = std::mem::replace(&mut state.deadline, deadline);
+        let depth = vm.frames.borrow().len() + limits.call_depth;
+        vm.recursion_limit.set(depth + limits.nesting);
+        (outer, state.count_memory(true), depth)
+    });
+    let frames_max = COUNTERS.with(|counters| counters.frames_max.replace(depth));
+    let result = run();
+    COUNTERS.with(|counters| counters.frames_max.set(frames_max));
+    STATE.with_borrow_mut(|state| {
+        state.deadline = deadline;
+        state.count_memory(counted);
+        state.trip.take().map_or(Ok(result), Err)
     })
 }
 
-/// What was printed is not kept.
-pub fn forget_printed() {
-    METER.with(|meter| {
-        meter.printed.take();
-        meter.printed_bytes.set(0);
-    });
-}
-
-/// The program begins to work: `had_bytes` is the memory that it has from before.
-pub fn enter(had_bytes: isize) {
-    METER.with(|meter| meter.memory_base.set(memory::taken() - had_bytes));
-}
-
-/// The program has worked: the memory that it has now.
-pub fn leave() -> isize {
-    METER.with(|meter| memory::taken() - meter.memory_base.get())
-}
-
-/// Does what is not the program's own work, though it waits for it: of that, neither steps nor
-/// memory count. Another program may be asked meanwhile.
+/// Does work whose memory is the simulator's, not the program's.
 pub fn aside<R>(work: impl FnOnce() -> R) -> R {
-    METER.with(|meter| {
-        let cells = [
-            &meter.worked,
-            &meter.rounds,
-            &meter.allowed,
-            &meter.clock_at,
-        ];
-        let values = cells.map(Cell::get);
-        let had_bytes = leave();
-        let result = work();
-        enter(had_bytes);
-        cells
-            .iter()
-            .zip(values)
-            .for_each(|(cell, value)| cell.set(value));
-        meter.strikes.set(0);
-        result
-    })
+    let counted = STATE.with_borrow_mut(|state| state.count_memory(false));
+    let result = work();
+    STATE.with_borrow_mut(|state| state.count_memory(counted));
+    result
 }
 
-/// Whether there is time left.
-pub fn check_time() -> starlark::Result<()> {
-    METER.with(check_clock)
+/// Runs Python under the limits, but does not count the memory that it keeps: a library module.
+pub fn excused<R>(run: impl FnOnce() -> R) -> R {
+    let before = STATE.with_borrow_mut(|state| {
+        state.measure();
+        state.used
+    });
+    let result = run();
+    STATE.with_borrow_mut(|state| {
+        state.zero = state.zero.map(|_| memory::taken() - before);
+        state.arm();
+    });
+    result
 }
 
-/// A question begins, which may take this many steps.
-pub fn question(allowed: u64) {
-    METER.with(|meter| {
-        meter.worked.set(0);
-        meter.rounds.set(0);
-        meter.allowed.set(allowed);
-        meter.clock_at.set(CLOCK_STEPS);
-        meter.strikes.set(0);
-        meter.stopped.replace(None);
+/// Frees objects without running their finalisers, and credits the memory to the program.
+pub fn muted(free: impl FnOnce()) {
+    let (was_muted, counted) = STATE.with_borrow_mut(|state| {
+        let was_muted = std::mem::replace(&mut state.is_muted, true);
+        (was_muted, state.count_memory(true))
+    });
+    free();
+    STATE.with_borrow_mut(|state| {
+        state.is_muted = was_muted;
+        state.count_memory(counted);
     });
 }
 
-/// Steps that guards counted in this question.
-pub fn worked() -> u64 {
-    METER.with(|meter| meter.worked.get())
+fn collect() {
+    muted(|| {
+        gc_state().collect_force(2);
+    });
 }
 
-pub fn sizes() -> Sizes {
-    METER.with(|meter| meter.sizes.get())
+/// Counts steps.
+#[inline]
+pub fn spend(steps: u64, vm: &VirtualMachine) -> PyResult<()> {
+    let is_due = COUNTERS.with(|counters| {
+        let total = counters.steps.get().saturating_add(steps);
+        counters.steps.set(total);
+        total >= counters.look_at_steps.get() || memory::taken() > counters.look_at_bytes.get()
+    });
+    if is_due { look(steps, vm) } else { Ok(()) }
 }
 
-/// Why the program was told to stop.
-pub fn stopped() -> Option<starlark::Error> {
-    METER.with(|meter| meter.stopped.take())
-}
-
-/// Counts work of this many steps and refuses what is too much; `bytes` more memory is needed.
-pub fn spend(heap: Heap<'_>, steps: u64, bytes: usize) -> starlark::Result<()> {
-    METER.with(|meter| {
-        meter.worked.set(meter.worked.get() + steps);
-        check_steps(meter)?;
-        check_memory(meter, heap, bytes)
-    })
-}
-
-/// Counts a round of a loop.
-pub fn round(heap: Heap<'_>) -> starlark::Result<()> {
-    METER.with(|meter| {
-        let rounds = meter.rounds.get() + 1;
-        meter.rounds.set(rounds);
-        check_steps(meter)?;
-        // What is large in a round was looked at by its own guard.
-        match rounds % ROUNDS_PER_LOOK {
-            0 => check_memory(meter, heap, 0),
-            _ => Ok(()),
-        }
-    })
-}
-
-fn check_steps(meter: &Meter) -> starlark::Result<()> {
-    let steps = meter.worked.get() + meter.rounds.get();
-    if steps > meter.allowed.get() {
-        return Err(over(too_many_steps()));
+/// Counts a function's entry.
+#[inline]
+pub fn enter_function(vm: &VirtualMachine) -> PyResult<()> {
+    if vm.frames.borrow().len() > COUNTERS.with(|counters| counters.frames_max.get()) {
+        return Err(trip(Kind::Limit, TOO_DEEP, vm));
     }
-    if steps > meter.clock_at.get() {
-        meter.clock_at.set(steps + CLOCK_STEPS);
-        check_clock(meter)?;
+    spend(1, vm)
+}
+
+/// Checks the size of an integer, before or after it is computed.
+#[inline]
+pub fn allow_bits(bits: u64, vm: &VirtualMachine) -> PyResult<()> {
+    let most = COUNTERS.with(|counters| counters.int_bits.get());
+    if bits <= most {
+        return Ok(());
     }
-    Ok(())
+    let message = format!(
+        "this number is too large: the limit is {} bits. Keep it small with % or &, or use \
+         pow(x, n, m)",
+        grouped(most)
+    );
+    Err(trip(Kind::Limit, message, vm))
 }
 
-/// What a program is told that takes too many steps.
-pub fn too_many_steps() -> String {
-    "this takes too many steps: is there an infinite loop? Exit it with break, or loop fewer \
-     times"
-        .into()
+/// Checks that so much more memory is available, before it is allocated.
+pub fn allow_bytes(bytes: usize, vm: &VirtualMachine) -> PyResult<()> {
+    let fits = || {
+        STATE.with_borrow_mut(|state| {
+            state.measure();
+            (state.used as usize).saturating_add(bytes) <= state.memory_limit() as usize
+        })
+    };
+    if !fits() {
+        collect();
+    }
+    if fits() {
+        Ok(())
+    } else {
+        Err(out_of_memory(vm))
+    }
 }
 
-/// Asked every thousand steps: whether the program has to stop.
-pub fn must_stop(heap: Heap<'_>) -> bool {
-    METER.with(|meter| {
-        let check = check_clock(meter).and_then(|()| check_memory(meter, heap, 0));
-        match check {
-            Ok(()) => false,
-            Err(error) => {
-                // Guards find the same at their next look, and can say where.
-                meter.clock_at.set(0);
-                meter.strikes.set(meter.strikes.get() + 1);
-                let stop = meter.strikes.get() > STRIKES_MAX;
-                if stop {
-                    meter.stopped.replace(Some(error));
-                }
-                stop
-            }
-        }
-    })
-}
-
-fn check_clock(meter: &Meter) -> starlark::Result<()> {
-    let clock = meter.clock.borrow();
-    match &*clock {
-        Some(is_up) if is_up() => Err(starlark::Error::new_other(OutOfTime)),
+/// Fails if the wall clock has run out.
+pub fn check_time(vm: &VirtualMachine) -> PyResult<()> {
+    backstop::beat();
+    match limit(|limits| limits.clock.clone()) {
+        Some(is_up) if is_up() => Err(trip(
+            Kind::Stopped,
+            "stopped: the time limit was reached",
+            vm,
+        )),
         _ => Ok(()),
     }
 }
 
-fn check_memory(meter: &Meter, heap: Heap<'_>, bytes: usize) -> starlark::Result<()> {
-    let taken = memory::taken() - meter.memory_base.get();
-    let used = usize::try_from(taken)
-        .unwrap_or(0)
-        .max(heap.allocated_bytes());
-    if used > meter.memory_peak.get() {
-        meter.memory_peak.set(used);
-    }
-    let limit = meter.memory_bytes.get();
-    if used.saturating_add(bytes) <= limit {
-        return Ok(());
-    }
-    let limit_mb = limit >> 20;
-    Err(over(if limit_mb > 0 {
-        format!(
-            "this exceeds the memory limit of {limit_mb} MB: keep fewer or smaller lists and \
-             strings"
+#[cold]
+fn look(spent: u64, vm: &VirtualMachine) -> PyResult<()> {
+    let (is_muted, is_tripped, deadline, is_full) = STATE.with_borrow_mut(|state| {
+        state.measure();
+        let is_full = state.used > state.collect_at.min(state.memory_limit());
+        (
+            state.is_muted,
+            state.trip.is_some(),
+            state.deadline,
+            is_full,
         )
-    } else {
-        "out of memory: keep fewer or smaller lists and strings".into()
-    }))
+    });
+    if is_muted {
+        COUNTERS.with(|counters| counters.steps.set(steps().saturating_sub(spent)));
+    }
+    if is_muted || is_tripped {
+        return Err(interrupt(vm));
+    }
+    if steps() >= deadline {
+        return Err(trip(Kind::Limit, TOO_MANY_STEPS, vm));
+    }
+    if is_full {
+        collect();
+        let is_over = STATE.with_borrow_mut(|state| {
+            state.collect_at = (2 * state.used).max(FIRST_COLLECTION_BYTES);
+            // With less to spare, the program would do nothing but collect.
+            state.used > state.memory_limit() / 8 * 7
+        });
+        if is_over {
+            return Err(out_of_memory(vm));
+        }
+    }
+    check_time(vm)?;
+    STATE.with_borrow(State::arm);
+    Ok(())
 }
 
-/// Keeps a printed line.
-pub fn print(line: String) {
-    METER.with(|meter| {
-        let bytes = meter.printed_bytes.get() + line.len();
-        let mut printed = meter.printed.borrow_mut();
-        let full = printed.len() >= meter.printed_lines.get();
-        if full || bytes > PRINTED_BYTES_MAX {
-            return;
-        }
-        meter.printed_bytes.set(bytes);
-        printed.push(line);
+/// What a program is told when it exceeds the memory limit.
+pub fn memory_message() -> String {
+    let megabytes = STATE.with(|state| {
+        state
+            .try_borrow()
+            .map(|state| state.limits.memory_bytes >> 20)
     });
+    let megabytes = megabytes.unwrap_or_default();
+    format!(
+        "this exceeds the memory limit of {megabytes} MB: keep fewer or smaller lists and strings"
+    )
+}
+
+fn out_of_memory(vm: &VirtualMachine) -> PyBaseExceptionRef {
+    trip(Kind::Limit, memory_message(), vm)
+}
+
+/// Ends the program. The first reason is the one that is reported.
+pub fn trip(kind: Kind, message: impl Into<String>, vm: &VirtualMachine) -> PyBaseExceptionRef {
+    let trip = Trip {
+        kind,
+        message: message.into(),
+        frames: stack::current(vm),
+    };
+    STATE.with_borrow_mut(|state| {
+        if !state.is_muted {
+            state.trip.get_or_insert(trip);
+        }
+        state.arm();
+    });
+    interrupt(vm)
+}
+
+/// Only unwinds the stack; the reason is in [`State::trip`].
+fn interrupt(vm: &VirtualMachine) -> PyBaseExceptionRef {
+    vm.new_exception_empty(vm.ctx.exceptions.keyboard_interrupt.to_owned())
+}
+
+/// Adds to the program's output.
+pub fn print(text: &str) {
+    STATE.with_borrow_mut(|state| {
+        for piece in text.split_inclusive('\n') {
+            if !state.is_line_open {
+                if state.printed.len() >= state.limits.printed_lines {
+                    return;
+                }
+                state.printed.push(String::new());
+            }
+            state.is_line_open = !piece.ends_with('\n');
+            if let Some(line) = state.printed.last_mut() {
+                let room = LINE_CHARS_MAX.saturating_sub(line.chars().count());
+                line.extend(piece.trim_end_matches('\n').chars().take(room));
+            }
+        }
+    });
+}
+
+/// Discards the output so far.
+pub fn forget_printed() {
+    STATE.with_borrow_mut(|state| (state.printed, state.is_line_open) = (Vec::new(), false));
 }

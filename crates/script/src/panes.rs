@@ -15,10 +15,10 @@ use crate::{CodeError, Kind, Limits, Source, Stats, record};
 const EVENTS_AT_ONCE: u64 = 256;
 
 /// Runs learner code for the systems that it knows.
-pub struct Starlark<'a> {
+pub struct Python<'a> {
     /// The systems that there are.
     pub systems: &'a [&'static SystemInfo],
-    /// What the program is called in messages, e.g. "hash.star".
+    /// What the program is called in messages, e.g. "hash.py".
     pub name: &'a str,
     /// What a pane's program may use.
     pub limits: Limits,
@@ -26,7 +26,7 @@ pub struct Starlark<'a> {
     pub progress: &'a dyn Fn(f64),
 }
 
-impl Engine for Starlark<'_> {
+impl Engine for Python<'_> {
     fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError> {
         let pane = |pane| {
             let read = |lab: &mut Lab| (lab.fingerprint(), designs::figures(lab));
@@ -48,7 +48,7 @@ impl Engine for Starlark<'_> {
     }
 }
 
-impl Starlark<'_> {
+impl Python<'_> {
     /// Runs all panes for what they come to, and keeps no answers.
     ///
     /// # Errors
@@ -145,7 +145,7 @@ impl Starlark<'_> {
     }
 }
 
-impl Starlark<'_> {
+impl Python<'_> {
     /// A fault that is no single line's; it stands at the first.
     fn fault_of_all(&self, message: String) -> CodeError {
         CodeError {
@@ -188,6 +188,7 @@ fn missing_one(spec: Option<&CodeSpec>, name: &str) -> String {
 impl From<CodeError> for ProgramError {
     fn from(fault: CodeError) -> Self {
         Self {
+            traceback: fault.traceback(),
             line: fault.line,
             column: fault.column,
             end_line: fault.end_line,

@@ -5,23 +5,24 @@ use std::rc::Rc;
 
 use faultline_runtime::Lab;
 use faultline_runtime::code::{
-    Answers, Builtin, Datum, FunctionSpec, Program, Tape, Turn, question,
+    Answers, Builtin, Datum, FunctionSpec, Program, Tape, Turn, name_of, question,
 };
 use faultline_sim::{Purpose, Stream, Time};
 use litemap::LiteMap;
 
+use crate::compile::Code;
 use crate::drive::DrivenRun;
-use crate::engine::{Budget, Loaded, Names};
+use crate::engine::{Loaded, Names, Shared};
 use crate::error::{CodeError, Kind};
 use crate::limits::Limits;
-use crate::meter;
-use crate::program::{Code, functions};
 use crate::text::Source;
+use crate::vm::import;
+use crate::{messages, meter, vm};
 
 /// What a recording took.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stats {
-    /// Steps: operators, calls, rounds of loops, and the work of what is built in.
+    /// Steps: calls, rounds of loops, and the work of what is built in.
     pub steps: u64,
     /// Questions that the program answered.
     pub questions: u64,
@@ -36,10 +37,31 @@ pub struct Stats {
 ///
 /// # Errors
 ///
-/// The first fault of the text.
+/// A syntax error, an import that is not available, or a name that is bound nowhere.
 pub fn check(source: Source<'_>, builtins: &[Builtin]) -> Result<Vec<String>, CodeError> {
-    let functions = functions(source, &Limits::default(), builtins)?;
-    Ok(functions.into_iter().map(|(name, _)| name).collect())
+    vm::with(|_| {
+        let code = Code::read(source)?;
+        let names = &code.names;
+        let is_missing = |name: &str| !import::is_available(name) && name != "simulator";
+        let mut imports = names.imports.iter().filter(|_| !names.is_dynamic);
+        if let Some((name, place)) = imports.find(|(name, _)| is_missing(name)) {
+            let message = format!("ModuleNotFoundError: {}", import::unavailable(name));
+            return Err(code.text.fault(Kind::Syntax, *place, message));
+        }
+        let mut known = vm::builtins::names();
+        known.extend(
+            builtins
+                .iter()
+                .map(|builtin| name_of(builtin.usage).to_owned()),
+        );
+        let is_known = |name: &str| name.starts_with("__") || known.iter().any(|one| one == name);
+        match names.free().find(|(name, _)| !is_known(name)) {
+            Some((name, place)) if !names.is_dynamic => {
+                Err(messages::undefined(name, place, &code))
+            }
+            _ => Ok(names.global.iter().map(|(name, _)| name.clone()).collect()),
+        }
+    })
 }
 
 /// Loads a program, hands `work` what can be asked, and gives what `work` returned with the tape
@@ -59,78 +81,115 @@ pub fn record<R>(
     builtins: &'static [Builtin],
     work: impl FnOnce(Rc<dyn Program>) -> R,
 ) -> Result<(R, Tape, Stats), CodeError> {
-    meter::begin(limits);
-    let recorded = record_within(source, limits, seed, functions, builtins, work);
-    let (printed, memory_bytes) = meter::end();
-    match recorded {
-        Ok((result, tape, stats)) => {
-            let stats = Stats {
-                memory_bytes,
-                printed,
-                ..stats
-            };
-            Ok((result, tape, stats))
-        }
-        Err(fault) => Err(CodeError { printed, ..fault }),
-    }
+    let options = Options {
+        limits,
+        seed,
+        functions,
+        builtins,
+        keeps_tape: true,
+    };
+    options.run(source, work)
 }
 
-fn record_within<R>(
+/// Like [`record`], but keeps no tape, so a program can run for ever in constant memory. Each
+/// question must be asked only once.
+///
+/// # Errors
+///
+/// The first fault of the program.
+pub fn run_live<R>(
     source: Source<'_>,
     limits: &Limits,
     seed: u64,
     functions: &[FunctionSpec],
     builtins: &'static [Builtin],
     work: impl FnOnce(Rc<dyn Program>) -> R,
-) -> Result<(R, Tape, Stats), CodeError> {
-    let code = Rc::new(Code::read(source, limits, functions, builtins)?);
-    let defined = functions.iter().map(FunctionSpec::name);
-    let tape = Tape {
-        functions: defined
-            .filter(|name| code.defines(name))
-            .map(String::from)
-            .collect(),
-        ..Tape::default()
-    };
-    let recorder = Rc::new(Recorder {
-        code,
-        limits: limits.clone(),
+) -> Result<R, CodeError> {
+    let options = Options {
+        limits,
         seed,
-        drives: functions.contains(&FunctionSpec::MAIN),
-        budget: Rc::default(),
-        nodes: RefCell::default(),
-        tape: RefCell::new(tape),
-        fault: RefCell::default(),
-        ended: Cell::new(false),
-    });
-    if !recorder.drives {
-        // A program that does not load has a fault even if it is never asked.
-        recorder.load(Stream::derive(seed, Purpose::Code, 0), Names::new())?;
-        meter::forget_printed();
-    }
-    let result = work(recorder.clone());
-    recorder.ended.set(true);
-    // Whoever still holds it gets no more answers, and its memory goes now.
-    recorder.nodes.take();
-    if let Some(fault) = recorder.fault.take() {
-        return Err(fault);
-    }
-    let stats = Stats {
-        steps: recorder.budget.steps.get(),
-        questions: recorder.budget.questions.get(),
-        ..Stats::default()
+        functions,
+        builtins,
+        keeps_tape: false,
     };
-    Ok((result, recorder.tape.take(), stats))
+    options.run(source, work).map(|(result, ..)| result)
+}
+
+struct Options<'a> {
+    limits: &'a Limits,
+    seed: u64,
+    functions: &'a [FunctionSpec],
+    builtins: &'static [Builtin],
+    keeps_tape: bool,
+}
+
+impl Options<'_> {
+    fn run<R>(
+        &self,
+        source: Source<'_>,
+        work: impl FnOnce(Rc<dyn Program>) -> R,
+    ) -> Result<(R, Tape, Stats), CodeError> {
+        vm::with(|_| {
+            let recorder = Rc::new(self.recorder(Code::read(source)?));
+            meter::begin(self.limits);
+            let result = recorder.try_loading().map(|()| work(recorder.clone()));
+            recorder.ended.set(true);
+            // Whoever still holds it gets no more answers, and its memory goes now.
+            recorder.nodes.take();
+            let steps = meter::steps();
+            let (printed, memory_bytes) = meter::end();
+            match recorder.fault.take().map_or(result, Err) {
+                Ok(result) => {
+                    let stats = Stats {
+                        steps,
+                        questions: recorder.shared.questions.get(),
+                        memory_bytes,
+                        printed,
+                    };
+                    Ok((result, recorder.tape.take(), stats))
+                }
+                Err(fault) => Err(CodeError { printed, ..fault }),
+            }
+        })
+    }
+
+    fn recorder(&self, code: Rc<Code>) -> Recorder {
+        let names = self.functions.iter().map(FunctionSpec::name);
+        let tape = Tape {
+            functions: names
+                .filter(|name| code.defines(name))
+                .map(String::from)
+                .collect(),
+            ..Tape::default()
+        };
+        Recorder {
+            shared: Rc::new(Shared {
+                code,
+                functions: self.functions.to_vec(),
+                builtins: self.builtins,
+                questions: Cell::new(0),
+                answer_bytes: self.keeps_tape.then(Cell::default),
+                clock: Cell::new(Time::ZERO),
+                run: RefCell::default(),
+            }),
+            seed: self.seed,
+            drives: self.functions.contains(&FunctionSpec::MAIN),
+            keeps_tape: self.keeps_tape,
+            nodes: RefCell::default(),
+            tape: RefCell::new(tape),
+            fault: RefCell::default(),
+            ended: Cell::new(false),
+        }
+    }
 }
 
 /// Asks the engine what is not on the tape yet.
 struct Recorder {
-    code: Rc<Code>,
-    limits: Limits,
+    shared: Rc<Shared>,
     seed: u64,
     /// Whether the system lets programs drive its runs.
     drives: bool,
-    budget: Rc<Budget>,
+    keeps_tape: bool,
     /// What each node's program remembers, with the life that it is in.
     nodes: RefCell<LiteMap<u32, (Time, Rc<Loaded>)>>,
     tape: RefCell<Tape>,
@@ -140,7 +199,16 @@ struct Recorder {
 
 impl Recorder {
     fn load(&self, random: Stream, names: Names) -> Result<Loaded, CodeError> {
-        Loaded::new(&self.code, &self.limits, &self.budget, random, names)
+        Loaded::new(&self.shared, random, names)
+    }
+
+    /// A program that does not load has a fault even if it is never asked.
+    fn try_loading(&self) -> Result<(), CodeError> {
+        if !self.drives {
+            self.load(Stream::derive(self.seed, Purpose::Code, 0), Names::new())?;
+            meter::forget_printed();
+        }
+        Ok(())
     }
 
     /// The node's program in this life.
@@ -179,7 +247,7 @@ impl Recorder {
 
 impl Program for Recorder {
     fn defines(&self, function: &str) -> bool {
-        self.code.defines(function)
+        self.shared.code.defines(function)
     }
 
     fn each(
@@ -198,7 +266,7 @@ impl Program for Recorder {
         let random = Stream::derive(self.seed, Purpose::Code, 0);
         let answers = self
             .load(random, context.to_vec())
-            .and_then(|loaded| loaded.each(&self.code, function, arguments, &self.budget));
+            .and_then(|loaded| loaded.each(function, arguments));
         let answers = Rc::new(self.or_fault(answers)?);
         self.tape
             .borrow_mut()
@@ -222,15 +290,20 @@ impl Program for Recorder {
         let arguments = arguments();
         let answer = self
             .node(turn)
-            .and_then(|loaded| loaded.ask(&self.code, function, arguments));
+            .and_then(|loaded| loaded.ask(function, &arguments));
         let answer = self.or_fault(answer)?;
-        self.tape.borrow_mut().turns.insert(turn, answer.clone());
+        if self.keeps_tape {
+            self.tape.borrow_mut().turns.insert(turn, answer.clone());
+        }
         Some(answer)
     }
 
+    fn set_clock(&self, now: Time) {
+        self.shared.clock.set(now);
+    }
+
     fn refuse(&self, function: &'static str, what: &str) {
-        let place = self.code.place(function);
-        let fault = self.code.text().fault(Kind::Answer, place, what);
+        let fault = self.shared.code.fault_at(function, Kind::Answer, what);
         self.or_fault::<()>(Err(fault));
     }
 
@@ -242,7 +315,7 @@ impl Program for Recorder {
         if !self.drives || self.over() {
             return;
         }
-        self.budget.run.replace(Some(DrivenRun {
+        self.shared.run.replace(Some(DrivenRun {
             lab: lab.clone(),
             until,
             commands: Vec::new(),
@@ -252,11 +325,11 @@ impl Program for Recorder {
         let main = FunctionSpec::MAIN.name();
         let done = self.load(random, Names::new()).and_then(|loaded| {
             if self.defines(main) {
-                loaded.ask(&self.code, main, Vec::new())?;
+                loaded.ask(main, &[])?;
             }
             Ok(())
         });
-        if let Some(run) = self.budget.run.take() {
+        if let Some(run) = self.shared.run.take() {
             if !run.is_over {
                 self.or_fault(done);
             }

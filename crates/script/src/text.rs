@@ -1,102 +1,73 @@
-//! A program's text, and where in it something is.
+//! A program's text, and places in it.
 
-use std::rc::Rc;
+use ruff_source_file::{SourceFile, SourceFileBuilder, SourceLocation};
+use ruff_text_size::{TextRange, TextSize};
 
-use starlark::codemap::Span;
+use crate::error::{CodeError, Kind};
 
-use crate::error::{Call, CodeError, Kind};
+/// The file name in a program's bytecode, which tells its frames from the library's.
+pub const PROGRAM_FILE: &str = "<program>";
 
 /// A program, as the learner wrote it.
 #[derive(Clone, Copy, Debug)]
 pub struct Source<'a> {
-    /// Its name for messages, e.g. "hash.star".
+    /// Its name for messages, e.g. "hash.py".
     pub name: &'a str,
     /// Its text.
     pub text: &'a str,
 }
 
-/// A part of the learner's text: bytes from `begin` to before `end`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
-    pub begin: usize,
-    pub end: usize,
-}
-
-impl From<Span> for Part {
-    fn from(span: Span) -> Self {
-        Self {
-            begin: span.begin().get() as usize,
-            end: span.end().get() as usize,
-        }
-    }
-}
-
-/// The learner's text with its name, shared by all that make faults.
+/// The learner's text with its name.
 #[derive(Clone, Debug)]
 pub struct Text {
-    name: Rc<str>,
-    text: Rc<str>,
-    /// The text for the parser; parts are parts of it.
-    written: Rc<str>,
-    /// Its bytes that are not in the learner's text.
-    put_in: Rc<[usize]>,
+    name: String,
+    file: SourceFile,
 }
 
 impl Text {
     pub fn new(source: Source<'_>) -> Self {
+        let text = source.text.trim_start_matches('\u{feff}');
         Self {
-            name: source.name.into(),
-            text: source.text.into(),
-            written: source.text.into(),
-            put_in: Rc::default(),
+            name: source.name.to_owned(),
+            file: SourceFileBuilder::new(PROGRAM_FILE, text).finish(),
         }
     }
 
-    /// The text for the parser: as long as the learner's, with brackets put in, which are in the
-    /// order of their places.
-    pub fn with_brackets(self, prepared: &str, brackets: &[(usize, char)]) -> Self {
-        let mut written = String::with_capacity(prepared.len() + brackets.len());
-        let mut put_in = Vec::with_capacity(brackets.len());
-        let mut done = 0;
-        for (at, bracket) in brackets {
-            written.push_str(&prepared[done..*at]);
-            put_in.push(written.len());
-            written.push(*bracket);
-            done = *at;
-        }
-        written.push_str(&prepared[done..]);
-        Self {
-            written: written.into(),
-            put_in: put_in.into(),
-            ..self
-        }
+    pub fn name(&self) -> &str {
+        &self.name
     }
 
-    /// Whether a part begins with a bracket that is not in the learner's text.
-    pub fn is_put_in(&self, part: Part) -> bool {
-        self.put_in.contains(&part.begin)
-    }
-
-    /// The text for the parser.
-    pub fn written(&self) -> &str {
-        &self.written
+    pub fn file(&self) -> SourceFile {
+        self.file.clone()
     }
 
     pub fn as_str(&self) -> &str {
-        &self.text
+        self.file.source_text()
     }
 
-    /// What a part says; empty where it is none of this text.
-    pub fn part(&self, part: Part) -> &str {
-        self.written.get(part.begin..part.end).unwrap_or_default()
+    /// The text in a range; empty if the range is not in this text.
+    pub fn part(&self, range: TextRange) -> &str {
+        let range = range.start().to_usize()..range.end().to_usize();
+        self.as_str().get(range).unwrap_or_default()
     }
 
-    /// A fault at a part.
-    pub fn fault(&self, kind: Kind, part: Part, message: impl Into<String>) -> CodeError {
-        let (line, column) = self.place(part.begin);
-        let (end_line, end_column) = self.place(part.end.max(part.begin));
+    /// The range between two of the compiler's locations.
+    pub fn range(&self, start: SourceLocation, end: SourceLocation) -> TextRange {
+        let offset = |location: SourceLocation| {
+            let lines = self.as_str().split_inclusive('\n');
+            let before: usize = lines.take(location.line.get() - 1).map(str::len).sum();
+            TextSize::new((before + location.character_offset.get() - 1) as u32)
+        };
+        let start = offset(start);
+        TextRange::new(start, offset(end).max(start))
+    }
+
+    /// An error in a range.
+    pub fn fault(&self, kind: Kind, range: TextRange, message: impl Into<String>) -> CodeError {
+        let (line, column) = self.place(range.start());
+        let (end_line, end_column) = self.place(range.end());
         CodeError {
-            file: self.name.to_string(),
+            file: self.name.clone(),
             line,
             column,
             end_line,
@@ -108,57 +79,22 @@ impl Text {
         }
     }
 
-    /// The name that stands where a fault begins: `message` of `message.value`.
-    pub fn name_at(&self, fault: &CodeError) -> &str {
-        let line = self.text.lines().nth(fault.line.saturating_sub(1) as usize);
-        let line = line.unwrap_or_default();
-        let before = fault.column.saturating_sub(1) as usize;
-        let start = line
-            .char_indices()
-            .nth(before)
-            .map_or(line.len(), |(at, _)| at);
-        let is_outside = |letter: char| !letter.is_alphanumeric() && letter != '_';
-        line[start..].split(is_outside).next().unwrap_or_default()
+    /// The text before an offset, and from it on.
+    pub fn split_at(&self, offset: TextSize) -> (&str, &str) {
+        let text = self.as_str();
+        text.split_at(text.floor_char_boundary(offset.to_usize()))
     }
 
-    /// A call at a part, for a fault's trace.
-    pub fn call(&self, function: &str, part: Part) -> Call {
-        Call {
-            function: function.into(),
-            line: self.line(part),
-        }
-    }
-
-    /// The line in which a part begins, from 1.
-    pub fn line(&self, part: Part) -> u32 {
-        self.place(part.begin).0
-    }
-
-    /// Line and column of a byte, both from 1; columns count characters.
-    fn place(&self, byte: usize) -> (u32, u32) {
-        let put_in = self.put_in.partition_point(|put_in| *put_in < byte);
-        let mut byte = (byte - put_in).min(self.text.len());
-        while !self.text.is_char_boundary(byte) {
-            byte -= 1;
-        }
-        let before = &self.text[..byte];
-        let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
-        let line = before.bytes().filter(|byte| *byte == b'\n').count() + 1;
-        let column = before[line_start..].chars().count() + 1;
+    /// Line and column of an offset, both from 1; columns count characters.
+    pub fn place(&self, offset: TextSize) -> (u32, u32) {
+        let (before, _) = self.split_at(offset);
+        let line = before.split('\n').count();
+        let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
         (line as u32, column as u32)
     }
 }
 
-/// A type with its article, as a beginner calls it: "a text".
-pub fn with_article(kind: &str) -> String {
-    match kind {
-        "string" => "a string".into(),
-        "int" => "an integer".into(),
-        "float" => "a float".into(),
-        "bool" => "a boolean".into(),
-        "NoneType" => "None".into(),
-        "function" | "native_function" | "built-in" => "a function".into(),
-        other if other.starts_with(['a', 'e', 'i', 'o', 'u']) => format!("an {other}"),
-        other => format!("a {other}"),
-    }
+/// The range of so many bytes from an offset.
+pub fn span(start: usize, bytes: usize) -> TextRange {
+    TextRange::at(TextSize::new(start as u32), TextSize::new(bytes as u32))
 }

@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 
 use faultline_run::explore::{Exploration, ExploreRequest, Explored, Trial};
 use faultline_run::{Engine, EngineReply, EngineRequest, ProgramError, RecordingRequest};
-use faultline_script::{Limits, Source, Starlark, check};
+use faultline_script::{Limits, Python, Source, check};
 use faultline_systems::{Lab, find, registry};
 use wasm_bindgen::prelude::*;
 
@@ -57,9 +57,9 @@ pub fn answer(order: &[u8], progress: &js_sys::Function) -> Vec<u8> {
 }
 
 /// An engine for one recording, which begins now.
-fn engine(progress: &dyn Fn(f64)) -> Starlark<'_> {
+fn engine(progress: &dyn Fn(f64)) -> Python<'_> {
     let end = js_sys::Date::now() + TIME_MAX_MS;
-    Starlark {
+    Python {
         systems: registry(),
         name: NAME,
         limits: Limits {

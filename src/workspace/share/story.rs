@@ -371,7 +371,7 @@ fn importer(ctx: &Context<Editor>) -> El {
     let field = el("input")
         .id("story-import")
         .set("type", "file")
-        .set("accept", ".zip,.toml,.md,.star")
+        .set("accept", ".zip,.toml,.md,.py,.star")
         .flag("multiple", true)
         .on_change(on_pick);
     el("label")

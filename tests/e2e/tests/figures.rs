@@ -286,7 +286,7 @@ async fn program(page: &Page) -> Result<()> {
         params: params
             .map(|(name, value)| (name.to_owned(), value.to_owned()))
             .into(),
-        code: include_str!("../../../lessons/13-hash/starter.star").to_owned(),
+        code: include_str!("../../../lessons/13-hash/starter.py").to_owned(),
         at: 500_000_000,
         ..Run::of_system("sharding", 1)
     };

@@ -83,7 +83,7 @@ fn a_leader_of_an_old_term_may_lack_what_came_after() {
 fn a_client_that_crashes_makes_no_program_wrong() {
     let code = concat!(
         env!("CARGO_MANIFEST_DIR"),
-        "/../../lessons/36-counter/solution.star"
+        "/../../lessons/36-counter/solution.py"
     );
     let run = json_of(&[
         "run",

@@ -7,8 +7,8 @@ use serde_json::Value;
 use crate::common::json_of;
 
 const DATACENTER: &str = "datacenter --seed 7";
-const REPLICATED: &str = "../../lessons/23-shards/solution.star";
-const FIVE_WORKERS: &str = "../../lessons/21-five-workers/solution.star";
+const REPLICATED: &str = "../../lessons/23-shards/solution.py";
+const FIVE_WORKERS: &str = "../../lessons/21-five-workers/solution.py";
 
 /// The metrics of a run with faults such as "1s crash DB1; 2s heal".
 fn metrics(run: &str, program: &str, faults: &str) -> Value {
@@ -87,7 +87,7 @@ fn a_healed_link_keeps_no_earlier_loss() {
 fn a_broadcast_does_not_cross_the_only_link_once_it_is_cut() {
     let run = "lab --set workload=broadcast --set cables=line --set lasts=2s";
     let knows = |faults| {
-        let found = metrics(run, "../../lessons/33-broadcast/solution.star", faults);
+        let found = metrics(run, "../../lessons/33-broadcast/solution.py", faults);
         ["state.n1:seen", "state.n3:seen", "state.n5:seen"]
             .map(|name| found[name].as_f64().unwrap())
     };

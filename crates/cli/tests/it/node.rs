@@ -117,7 +117,7 @@ impl Drop for Network {
 
 #[test]
 fn a_machine_says_back_what_a_client_says() {
-    let mut network = Network::start(1, &lesson("31-echo/solution.star"));
+    let mut network = Network::start(1, &lesson("31-echo/solution.py"));
     let answer = network.ask("n1", json!({ "type": "echo", "echo": "hello there" }));
     let expected = json!({ "type": "echo_ok", "in_reply_to": 2, "echo": "hello there" });
     assert_eq!(answer, expected);
@@ -125,7 +125,7 @@ fn a_machine_says_back_what_a_client_says() {
 
 #[test]
 fn news_reaches_all_five_machines() {
-    let mut network = Network::start(5, &lesson("34-cut-cable/solution.star"));
+    let mut network = Network::start(5, &lesson("34-cut-cable/solution.py"));
     let line = json!({
         "n1": ["n2"], "n2": ["n1", "n3"], "n3": ["n2", "n4"], "n4": ["n3", "n5"], "n5": ["n4"],
     });
@@ -147,7 +147,7 @@ fn news_reaches_all_five_machines() {
 
 #[test]
 fn a_store_of_five_machines_survives_the_death_of_two() {
-    let mut network = Network::start(5, &lesson("40-own-store/solution.star"));
+    let mut network = Network::start(5, &lesson("40-own-store/solution.py"));
     let is = |kind: &'static str| move |answer: &Value| answer["type"] == kind;
     network.ask_until(
         &json!({ "type": "write", "key": 0, "value": 3 }),

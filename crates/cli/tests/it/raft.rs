@@ -40,7 +40,7 @@ fn recorded_schedules_give_the_right_result() {
 
 #[test]
 fn the_reference_applies_a_duplicated_request_once() {
-    let code = locate_program("lessons/40-own-store/solution.star");
+    let code = locate_program("lessons/40-own-store/solution.py");
     let run = json_of(&[
         "run",
         "lab",

@@ -42,7 +42,7 @@ impl Story {
 
 /// Reads a file if it is of a kind that lessons have.
 fn add(files: &mut Files, path: String, file: impl Read) -> Result<(), String> {
-    let is_wanted = [".toml", ".md", ".star"]
+    let is_wanted = [".toml", ".md", ".py", ".star"]
         .iter()
         .any(|end| path.ends_with(end));
     if !is_wanted || path.contains("/._") {

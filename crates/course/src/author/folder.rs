@@ -23,11 +23,13 @@ use crate::thumbnail::FILE as THUMBNAIL;
 pub(super) const COURSE_FILE: &str = "course.toml";
 /// What a lesson's folder must hold.
 const LESSON_FILES: [&str; 2] = ["lesson.toml", "lesson.md"];
-/// What else it may hold: programs.
-const PROGRAM_END: &str = ".star";
+/// What else it may hold: programs. Folders from earlier releases have `.star` files.
+const PROGRAM_ENDS: [&str; 2] = [".py", ".star"];
 /// The program that the learner begins with, and the one that makes every check true.
-pub(super) const STARTER: &str = "starter.star";
-pub(super) const SOLUTION: &str = "solution.star";
+pub(super) const STARTER: &str = "starter.py";
+pub(super) const SOLUTION: &str = "solution.py";
+pub(super) const OLD_STARTER: &str = "starter.star";
+pub(super) const OLD_SOLUTION: &str = "solution.star";
 /// How the names of programs begin that a learner may well write, and that do not do what a step
 /// asks for.
 pub(super) const WRONG_START: &str = "wrong-";
@@ -53,9 +55,24 @@ impl<'a> Folder<'a> {
     /// A program's text; empty if there is none of that name, which is a fault.
     fn program(&self, name: &str) -> String {
         self.programs
-            .get(name)
+            .get(self.file_name(name))
             .map_or_else(String::new, |source| normalize(source.text))
     }
+
+    /// What [`STARTER`] or [`SOLUTION`] is called in this folder; any other name stays as it is.
+    pub(super) fn file_name<'n>(&self, name: &'n str) -> &'n str {
+        let old = match name {
+            STARTER => OLD_STARTER,
+            SOLUTION => OLD_SOLUTION,
+            _ => return name,
+        };
+        let has = |name| self.programs.contains_key(name);
+        if has(old) && !has(name) { old } else { name }
+    }
+}
+
+fn is_program(name: &str) -> bool {
+    PROGRAM_ENDS.iter().any(|end| name.ends_with(end))
 }
 
 /// The lesson folders, in order. Files with no place here are diagnostics.
@@ -72,7 +89,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
             Some((slug, name))
                 if LESSON_FILES.contains(&name)
                     || name == THUMBNAIL
-                    || name.ends_with(PROGRAM_END) && !name.contains('/') =>
+                    || is_program(name) && !name.contains('/') =>
             {
                 by_slug
                     .entry(slug)
@@ -80,7 +97,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
                     .insert(name, Source { path, text });
             }
             Some(_) => {
-                let allowed = format!("{}, {THUMBNAIL}, *{PROGRAM_END}", LESSON_FILES.join(", "));
+                let allowed = format!("{}, {THUMBNAIL}, *.py", LESSON_FILES.join(", "));
                 diagnostics.add_file(
                     path,
                     format!("does not belong in a lesson folder; allowed: {allowed}"),
@@ -116,7 +133,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
                 md,
                 programs: found
                     .into_iter()
-                    .filter(|(name, _)| name.ends_with(PROGRAM_END))
+                    .filter(|(name, _)| is_program(name))
                     .collect(),
             }),
             (toml, _) => {

@@ -138,7 +138,7 @@ fn note(step: &Step) -> String {
 }
 
 fn program_file(step: &Step) -> String {
-    format!("after-{}.star", step.id)
+    format!("after-{}.py", step.id)
 }
 
 /// A line of TOML; none for an empty text or list.

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use faultline_course::{Course, Engine as _, ProgramError, Recorded, Run, Session, TimedCommand};
-use faultline_script::{Limits, Starlark};
+use faultline_script::{Limits, Python};
 use faultline_sim::Time;
 use faultline_systems::registry;
 
@@ -34,7 +34,7 @@ fn session(code: &str, commands: &[(u64, &str)]) -> Session {
 }
 
 fn record(session: &Session, limits: Limits) -> Result<Recorded, ProgramError> {
-    let engine = Starlark {
+    let engine = Python {
         systems: registry(),
         name: "driver.star",
         limits,

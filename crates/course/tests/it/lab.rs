@@ -1,17 +1,17 @@
 //! Machines that run a learner's program: the lessons' solutions under trouble, and wrong ones.
 
 use faultline_course::{Course, Engine as _, Run, Session};
-use faultline_script::{Limits, Starlark};
+use faultline_script::{Limits, Python};
 use faultline_sim::Time;
 use faultline_systems::registry;
 
-const STORE: &str = include_str!("../../../../lessons/40-own-store/solution.star");
-const COUNTER: &str = include_str!("../../../../lessons/36-counter/solution.star");
-const NEWS: &str = include_str!("../../../../lessons/34-cut-cable/solution.star");
-const IDS: &str = include_str!("../../../../lessons/32-unique-ids/solution.star");
+const STORE: &str = include_str!("../../../../lessons/40-own-store/solution.py");
+const COUNTER: &str = include_str!("../../../../lessons/36-counter/solution.py");
+const NEWS: &str = include_str!("../../../../lessons/34-cut-cable/solution.py");
+const IDS: &str = include_str!("../../../../lessons/32-unique-ids/solution.py");
 
-fn engine() -> Starlark<'static> {
-    Starlark {
+fn engine() -> Python<'static> {
+    Python {
         systems: registry(),
         name: "program",
         limits: Limits::default(),
@@ -65,7 +65,7 @@ fn solutions_pass_whatever_happens() {
         for seed in faultline_testing::seeds(2, 100) {
             let set = format!("{set} lasts=8s");
             let replay = format!(
-                "faultline run lab --code lessons/{name}/solution.star --seed {seed} --set {}",
+                "faultline run lab --code lessons/{name}/solution.py --seed {seed} --set {}",
                 set.replace(' ', " --set ")
             );
             assert!(passes(code, &set, seed), "{replay}");
@@ -75,7 +75,7 @@ fn solutions_pass_whatever_happens() {
 
 #[test]
 fn a_store_of_one_machine_each_is_found_out() {
-    let starter = include_str!("../../../../lessons/40-own-store/starter.star");
+    let starter = include_str!("../../../../lessons/40-own-store/starter.py");
     for seed in 1..=5 {
         assert!(!passes(starter, "workload=lin-kv", seed), "{seed}");
     }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use faultline_course::author::{Files, compile, lint, lint_watching, screens};
 use faultline_course::{Course, Engine as _, Script, Session};
-use faultline_script::{Limits, Starlark};
+use faultline_script::{Limits, Python};
 
 pub fn lessons() -> Files {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
@@ -29,8 +29,8 @@ pub fn course() -> Course {
     compile(&lessons()).expect("no faults")
 }
 
-pub fn engine() -> Starlark<'static> {
-    Starlark {
+pub fn engine() -> Python<'static> {
+    Python {
         systems: faultline_systems::registry(),
         name: "program",
         limits: Limits::default(),
@@ -75,20 +75,20 @@ fn the_lessons_have_no_fault() {
 fn a_wrong_program_that_does_the_step_is_a_fault() {
     let mut files = lessons();
     // Emptied, the other lessons are not played, and links to them still lead somewhere.
-    files.retain(|path, _| path.starts_with("15-limiter") || !path.ends_with(".star"));
+    files.retain(|path, _| path.starts_with("15-limiter") || !path.ends_with(".py"));
     for (path, text) in &mut files {
         if path.contains('/') && !path.starts_with("15-limiter") {
             text.clear();
         }
     }
-    let solution = files["15-limiter/solution.star"].clone();
-    files.insert("15-limiter/wrong-canary.star".into(), solution);
+    let solution = files["15-limiter/solution.py"].clone();
+    files.insert("15-limiter/wrong-canary.py".into(), solution);
     let mut faults = lint(&files, Some(&engine()));
     faults.retain(|fault| fault.file.starts_with("15-limiter"));
     let [fault] = &faults[..] else {
         panic!("{faults:?}")
     };
-    assert_eq!(fault.file, "15-limiter/wrong-canary.star");
+    assert_eq!(fault.file, "15-limiter/wrong-canary.py");
 }
 
 /// Has a run's program asked, if it has one, as the command line does.

@@ -4,14 +4,14 @@
 use faultline_course::ranking::SeedRanking;
 use faultline_course::sweep::SeedResult;
 use faultline_course::{Course, Engine as _, RecordingRequest, Run, Session, TimedCommand};
-use faultline_script::{Limits, Starlark};
+use faultline_script::{Limits, Python};
 use faultline_sim::Time;
 use faultline_systems::registry;
 
 const UNTIL: Time = Time::from_secs(10);
 
-fn engine() -> Starlark<'static> {
-    Starlark {
+fn engine() -> Python<'static> {
+    Python {
         systems: registry(),
         name: "program",
         limits: Limits::default(),
@@ -94,8 +94,8 @@ fn a_hash_on_a_ring() {
 /// without read repair, lost disks are too much. No wrong program is ever lucky.
 #[test]
 fn the_capstones_solution_survives_every_seed_and_wrong_programs_none() {
-    let solution = include_str!("../../../../lessons/07-capstone/solution.star");
-    let forgets = include_str!("../../../../lessons/07-capstone/forgets.star");
+    let solution = include_str!("../../../../lessons/07-capstone/solution.py");
+    let forgets = include_str!("../../../../lessons/07-capstone/forgets.py");
     let empty = &[("returns", "empty"), ("reads", "10")][..];
     let passed = |code, params, seed| {
         let session = session("capstone", params, code, "monkey on", seed);

@@ -84,6 +84,11 @@ pub trait Caller {
     /// [`Datum::Kept`].
     fn tell(&mut self, what: Datum);
 
+    /// The program's line that called the built-in, from 1; 0 if there is none.
+    fn line(&self) -> u32 {
+        0
+    }
+
     /// Places a command in the run that the program drives, now. It applies once all that is due
     /// now has happened.
     ///

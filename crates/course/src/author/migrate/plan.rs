@@ -5,7 +5,7 @@ use faultline_systems::SystemInfo;
 
 use super::old::{self, Button, Lesson};
 use crate::author::MAX_STEPS_PER_LESSON;
-use crate::author::folder::{SOLUTION, STARTER};
+use crate::author::folder::{OLD_SOLUTION as SOLUTION, OLD_STARTER as STARTER};
 use crate::author::manifest::plain;
 use crate::format::v0::let_phase_override_defaults;
 use crate::run::{Action, Pane, Panes, Run, TimedCommand, over};

@@ -40,8 +40,9 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
             );
         }
     }
+    let [starter, solution] = [STARTER, SOLUTION].map(|name| folder.file_name(name));
     for step in steps.iter().filter(|step| step.by_code) {
-        for name in [STARTER, SOLUTION].into_iter().filter(|name| !has(name)) {
+        for name in [starter, solution].into_iter().filter(|name| !has(name)) {
             let message = format!("a coding step needs a {name} beside this file");
             diagnostics.add(&folder.toml, step.id.span(), message);
         }
@@ -52,8 +53,8 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
     }
     let written = steps.iter().any(|step| step.by_code);
     for (name, source) in &folder.programs {
-        let is_tried = *name == SOLUTION || name.starts_with(WRONG_START);
-        let wanted = *name == STARTER || used.contains(name) || written && is_tried;
+        let is_tried = *name == solution || name.starts_with(WRONG_START);
+        let wanted = *name == starter || used.contains(name) || written && is_tried;
         if !wanted {
             diagnostics.add_file(source.path, "no step or example uses this program");
         }

@@ -107,6 +107,7 @@ fn ask(program: &dyn Program, turn: Turn, client: NodeId, now: Time) -> Decision
         let (name, _) = CLIENTS[client.index() - 1];
         vec![Datum::Text(name.into()), Datum::Float(now.as_secs_f64())]
     };
+    program.set_clock(now);
     let Some(answer) = program.ask(ALLOW, turn, &arguments) else {
         return refuse(0.0);
     };

@@ -141,6 +141,7 @@ impl Balancer {
         let turn = self.turn;
         self.turn.number += 1;
         let number = |node| settings.number(node);
+        program.set_clock(out.clock());
         policy::ask(&**program, turn, request, &self.workers, number)
     }
 

@@ -307,6 +307,7 @@ impl Handlers {
                 .chain(about.map(|about| about()))
                 .collect()
         };
+        program.set_clock(around.clock);
         let answer = program.ask(function, self.turn, &arguments);
         self.turn.number += 1;
         let Some(Datum::List(answer)) = answer else {
@@ -361,7 +362,7 @@ fn node(around: &Surroundings, disk: Rc<Entries>) -> Datum {
         ("ids", Datum::List(names(around.all))),
         ("neighbours", Datum::List(names(around.neighbours))),
         ("now_ms", Datum::Float(around.clock.as_secs_f64() * 1_000.0)),
-        ("state", Datum::Kept("node.state", Rc::default())),
+        ("state", Datum::Shown("node.state")),
         ("disk", Datum::Kept("node.disk", disk)),
     ];
     let methods = BUILTINS.iter().map(|builtin| {

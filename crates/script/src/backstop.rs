@@ -1,0 +1,55 @@
+//! The last defence against a single operation that the meter cannot interrupt, such as a regular
+//! expression that backtracks for hours or `f"{1:9999999999}"`.
+//!
+//! Nothing can unwind out of such an operation, so the host must end the process or the worker. It
+//! registers a handler for memory, and watches [`heartbeat`] from another thread for time.
+
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
+
+use crate::{memory, meter, stack};
+
+/// Reports a program's line and a message, and ends the process.
+pub type Handler = fn(line: u32, message: &str) -> !;
+
+static HANDLER: OnceLock<Handler> = OnceLock::new();
+// One thread runs Python at a time (`vm::with`), so these have a single writer.
+static IS_RUNNING: AtomicBool = AtomicBool::new(false);
+static BEATS: AtomicU32 = AtomicU32::new(0);
+
+/// Sets what happens when one operation allocates several times the memory limit. It needs the
+/// [`Counting`](memory::Counting) allocator.
+pub fn on_memory_exhausted(handler: Handler) {
+    // The first handler stays.
+    let _ = HANDLER.set(handler);
+}
+
+/// A number that keeps changing while a program makes progress; `None` if no program is running.
+pub fn heartbeat() -> Option<u32> {
+    IS_RUNNING
+        .load(Ordering::Relaxed)
+        .then(|| BEATS.load(Ordering::Relaxed))
+}
+
+pub(crate) fn beat() {
+    BEATS.store(
+        BEATS.load(Ordering::Relaxed).wrapping_add(1),
+        Ordering::Relaxed,
+    );
+}
+
+/// Says that Python runs and may allocate up to this count, or that it does not run.
+pub(crate) fn watch(ceiling: Option<isize>) {
+    beat();
+    IS_RUNNING.store(ceiling.is_some(), Ordering::Relaxed);
+    memory::set_ceiling(ceiling.unwrap_or(isize::MAX));
+}
+
+/// Called by the allocator, which has already lifted its ceiling.
+#[cold]
+pub(crate) fn memory_exhausted() {
+    if let Some(handler) = HANDLER.get() {
+        let line = rustpython_vm::vm::thread::with_current_vm(stack::line);
+        handler(line.max(1), &meter::memory_message());
+    }
+}

@@ -1,0 +1,115 @@
+//! From a learner's text to bytecode.
+
+mod imports;
+mod instrument;
+pub mod legacy;
+mod names;
+mod nesting;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use faultline_run::MAX_CODE_BYTES;
+use faultline_runtime::text::grouped;
+use ruff_text_size::TextRange;
+use rustpython_compiler::ast::Mod;
+use rustpython_compiler::codegen::compile::compile_top;
+use rustpython_compiler::{CodeObject, CompileOpts, Mode, parser};
+
+use crate::error::{CodeError, Kind};
+use crate::messages;
+use crate::text::{Source, Text};
+use legacy::Dialect;
+pub use names::Names;
+
+/// A compiled program.
+pub struct Code {
+    pub text: Text,
+    pub bytecode: CodeObject,
+    pub names: Names,
+    pub dialect: Dialect,
+}
+
+thread_local! {
+    /// A sweep or a fault search runs the same program hundreds of times.
+    static LAST: RefCell<Option<Rc<Code>>> = const { RefCell::new(None) };
+}
+
+impl Code {
+    /// Compiles a program.
+    pub fn read(source: Source<'_>) -> Result<Rc<Self>, CodeError> {
+        let is_same =
+            |code: &Rc<Self>| code.text.as_str() == source.text && code.text.name() == source.name;
+        if let Some(code) = LAST.take().filter(is_same) {
+            LAST.set(Some(code.clone()));
+            return Ok(code);
+        }
+        let text = Text::new(source);
+        let mut tree = parse(&text, Mode::Exec)?;
+        let names = Names::of(&tree);
+        let dialect = legacy::adapt(&mut tree, &names, source.name);
+        let code = Rc::new(Self {
+            bytecode: generate(tree, &text, text.file(), Mode::Exec)?,
+            text,
+            names,
+            dialect,
+        });
+        LAST.set(Some(code.clone()));
+        Ok(code)
+    }
+
+    /// Whether the program binds this name outside its functions.
+    pub fn defines(&self, function: &str) -> bool {
+        self.names.place(function).is_some()
+    }
+
+    /// An error at the definition of a function, or at the first line if there is none.
+    pub fn fault_at(&self, function: &str, kind: Kind, message: impl Into<String>) -> CodeError {
+        let place = self.names.place(function).unwrap_or_default();
+        self.text.fault(kind, place, message)
+    }
+}
+
+/// Compiles the text given to `eval`, `exec` or `compile`, under the same rules as a program.
+pub fn dynamic(text: &str, mode: Mode) -> Result<CodeObject, CodeError> {
+    let name = "<string>";
+    let file = ruff_source_file::SourceFileBuilder::new(name, text).finish();
+    let text = Text::new(Source { name, text });
+    generate(parse(&text, mode)?, &text, file, mode)
+}
+
+fn parse(text: &Text, mode: Mode) -> Result<Mod, CodeError> {
+    let length = text.as_str().len();
+    if length > MAX_CODE_BYTES {
+        let message = format!(
+            "this program is too long: it has {} bytes, and the limit is {}",
+            grouped(length as u64),
+            grouped(MAX_CODE_BYTES as u64)
+        );
+        return Err(text.fault(Kind::Limit, TextRange::default(), message));
+    }
+    nesting::check(text)?;
+    let mode = match mode {
+        Mode::Eval => parser::Mode::Expression,
+        _ => parser::Mode::Module,
+    };
+    match parser::parse(text.as_str(), mode.into()) {
+        Ok(parsed) => Ok(parsed.into_syntax()),
+        Err(error) => Err(messages::parse_error(text, &error)),
+    }
+}
+
+fn generate(
+    mut tree: Mod,
+    text: &Text,
+    file: ruff_source_file::SourceFile,
+    mode: Mode,
+) -> Result<CodeObject, CodeError> {
+    imports::restrict(&mut tree);
+    instrument::instrument(&mut tree);
+    let options = CompileOpts {
+        optimize: 0,
+        debug_ranges: true,
+    };
+    compile_top(tree, file, mode, options).map_err(|error| messages::compile_error(text, &error))
+}

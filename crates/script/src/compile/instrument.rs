@@ -1,0 +1,163 @@
+//! Inserts step counting into a syntax tree. `build.rs` applies it to the library too.
+//!
+//! A check is written as a subscript of `...`, whose type slot leads to the meter (`vm/guards.rs`).
+//! That needs no name, so a program cannot rebind it, and it is cheaper than a call.
+//!
+//! | expression | where | what it checks |
+//! | --- | --- | --- |
+//! | `...[...]` | loop bodies, comprehensions, `except` and `finally` | steps, memory and time |
+//! | `...[None]` | function entry | the same, and the call depth |
+//! | `...[a * b]` | products, which the VM computes without its type slots | the integer's size |
+
+use std::mem;
+
+use ruff_text_size::{Ranged as _, TextRange, TextSize};
+use rustpython_compiler::ast::visitor::transformer::{self, Transformer};
+use rustpython_compiler::ast::{self, Expr, Mod, Operator, Stmt};
+
+/// Adds the checks to a module or an expression.
+pub fn instrument(tree: &mut Mod) {
+    match tree {
+        Mod::Module(module) => Instrument.visit_body(&mut module.body),
+        Mod::Expression(expression) => Instrument.visit_expr(&mut expression.body),
+    }
+}
+
+/// Replaces an expression by one that is built from it.
+pub fn wrap(expr: &mut Expr, around: impl FnOnce(Expr) -> Expr) {
+    let inner = mem::replace(expr, ellipsis(expr.range()));
+    *expr = around(inner);
+}
+
+struct Instrument;
+
+impl Transformer for Instrument {
+    fn visit_stmt(&self, stmt: &mut Stmt) {
+        transformer::walk_stmt(self, stmt);
+        let keyword =
+            |range: TextRange, word: &str| TextRange::at(range.start(), TextSize::of(word));
+        match stmt {
+            Stmt::For(it) => it.body.insert(0, statement(step(keyword(it.range, "for")))),
+            Stmt::While(it) => it
+                .body
+                .insert(0, statement(step(keyword(it.range, "while")))),
+            Stmt::FunctionDef(it) => {
+                let has_docstring = matches!(
+                    it.body.first(),
+                    Some(Stmt::Expr(first)) if first.value.is_string_literal_expr()
+                );
+                let check = statement(entry(it.name.range));
+                it.body.insert(usize::from(has_docstring), check);
+            }
+            // Once a limit is exceeded every check fails, so no handler can carry on.
+            Stmt::Try(it) => {
+                for ast::ExceptHandler::ExceptHandler(handler) in &mut it.handlers {
+                    let check = statement(step(keyword(handler.range, "except")));
+                    handler.body.insert(0, check);
+                }
+                if let Some(range) = it.finalbody.first().map(|first| first.range()) {
+                    it.finalbody.insert(0, statement(step(range)));
+                }
+            }
+            _ => {}
+        }
+        if let Some(body) = body_of_loop(stmt) {
+            check_squares(body);
+        }
+    }
+
+    fn visit_annotation(&self, _: &mut Expr) {}
+
+    fn visit_comprehension(&self, comprehension: &mut ast::Comprehension) {
+        transformer::walk_comprehension(self, comprehension);
+        comprehension.ifs.insert(0, step(comprehension.range));
+    }
+
+    fn visit_expr(&self, expr: &mut Expr) {
+        transformer::walk_expr(self, expr);
+        match expr {
+            Expr::Lambda(lambda) => wrap(&mut lambda.body, |body| {
+                Expr::BoolOp(ast::ExprBoolOp {
+                    node_index: Default::default(),
+                    range: body.range(),
+                    op: ast::BoolOp::Or,
+                    values: vec![entry(body.range()), body],
+                })
+            }),
+            Expr::BinOp(it) if it.op == Operator::Mult && can_square(&it.left, &it.right) => {
+                wrap(expr, check);
+            }
+            _ => {}
+        }
+    }
+}
+
+fn body_of_loop(stmt: &mut Stmt) -> Option<&mut Vec<Stmt>> {
+    match stmt {
+        Stmt::For(it) => Some(&mut it.body),
+        Stmt::While(it) => Some(&mut it.body),
+        _ => None,
+    }
+}
+
+/// Follows each `x *= y` in a loop's body by a check of `x`.
+fn check_squares(body: &mut Vec<Stmt>) {
+    for index in (0..body.len()).rev() {
+        if let Stmt::AugAssign(it) = &body[index]
+            && let Expr::Name(name) = &*it.target
+            && it.op == Operator::Mult
+        {
+            let product = Expr::Name(ast::ExprName {
+                ctx: ast::ExprContext::Load,
+                range: it.range,
+                ..name.clone()
+            });
+            body.insert(index + 1, statement(check(product)));
+        }
+    }
+}
+
+/// A product of floats or with a literal sequence cannot be a large integer.
+fn can_square(left: &Expr, right: &Expr) -> bool {
+    let is_other = |expr: &Expr| match expr {
+        Expr::NumberLiteral(number) => !number.value.is_int(),
+        _ => expr.is_literal_expr() || expr.is_list_expr() || expr.is_tuple_expr(),
+    };
+    !is_other(left) && !is_other(right)
+}
+
+fn ellipsis(range: TextRange) -> Expr {
+    Expr::EllipsisLiteral(ast::ExprEllipsisLiteral {
+        node_index: Default::default(),
+        range,
+    })
+}
+
+fn check(value: Expr) -> Expr {
+    Expr::Subscript(ast::ExprSubscript {
+        node_index: Default::default(),
+        range: value.range(),
+        value: Box::new(ellipsis(value.range())),
+        slice: Box::new(value),
+        ctx: ast::ExprContext::Load,
+    })
+}
+
+fn step(range: TextRange) -> Expr {
+    check(ellipsis(range))
+}
+
+fn entry(range: TextRange) -> Expr {
+    check(Expr::NoneLiteral(ast::ExprNoneLiteral {
+        node_index: Default::default(),
+        range,
+    }))
+}
+
+fn statement(value: Expr) -> Stmt {
+    Stmt::Expr(ast::StmtExpr {
+        node_index: Default::default(),
+        range: value.range(),
+        value: Box::new(value),
+    })
+}

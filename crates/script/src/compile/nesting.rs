@@ -1,0 +1,52 @@
+//! Refuses text that would overflow a browser's stack in the recursive parser or compiler.
+
+use rustpython_compiler::ast::token::TokenKind;
+use rustpython_compiler::parser::{Mode, lexer};
+
+use crate::error::{CodeError, Kind};
+use crate::text::{Text, span};
+
+/// Brackets and operators on the way to one operand.
+const EXPRESSION_DEPTH_MAX: usize = 200;
+/// Indentation levels, as in CPython.
+const BLOCK_DEPTH_MAX: usize = 100;
+
+pub fn check(text: &Text) -> Result<(), CodeError> {
+    let mut lexer = lexer::lex(text.as_str(), Mode::Module);
+    // The depth at each open bracket, to which a comma returns.
+    let mut brackets = Vec::new();
+    let (mut depth, mut blocks, mut line) = (0_usize, 0_usize, 0);
+    loop {
+        match lexer.next_token() {
+            TokenKind::EndOfFile => return Ok(()),
+            TokenKind::Lpar | TokenKind::Lsqb | TokenKind::Lbrace => {
+                // Parsing a bracket takes several times the stack of an operator.
+                depth += 4;
+                brackets.push(depth);
+            }
+            TokenKind::Rpar | TokenKind::Rsqb | TokenKind::Rbrace => {
+                depth = brackets.pop().map_or(depth, |inside| inside - 3);
+            }
+            TokenKind::Comma | TokenKind::Semi => depth = brackets.last().copied().unwrap_or(0),
+            TokenKind::Newline => {
+                brackets.clear();
+                (depth, line) = (0, line + 1);
+            }
+            TokenKind::NonLogicalNewline => line += 1,
+            TokenKind::Indent => blocks += 1,
+            TokenKind::Dedent => blocks = blocks.saturating_sub(1),
+            kind if kind.is_operator() || kind.is_non_soft_keyword() => depth += 1,
+            _ => {}
+        }
+        let message = if depth > EXPRESSION_DEPTH_MAX {
+            "this expression is nested too deeply: assign parts of it to variables"
+        } else if blocks > BLOCK_DEPTH_MAX {
+            "too many nested blocks: move the inner ones into a function"
+        } else {
+            continue;
+        };
+        let lines = text.as_str().split_inclusive('\n');
+        let start = lines.take(line).map(str::len).sum();
+        return Err(text.fault(Kind::Limit, span(start, 0), message));
+    }
+}

@@ -1,0 +1,225 @@
+//! Exceptions and exceeded limits, as errors at a place in the program.
+
+use ruff_text_size::TextRange;
+use rustpython_vm::builtins::{PyBaseExceptionRef, PyStr};
+use rustpython_vm::{AsObject as _, VirtualMachine};
+
+use super::{A_RECORD, nearest};
+use crate::compile::Code;
+use crate::error::{Call, CodeError, Kind};
+use crate::meter::Trip;
+use crate::stack::{self, Frame};
+use crate::vm::builtins;
+use crate::vm::import::is_available;
+
+/// Characters kept of an exception's own message.
+const MESSAGE_CHARS_MAX: usize = 260;
+/// Calls kept at each end of a long traceback.
+const CALLS_AT_EACH_END: usize = 5;
+
+/// Advice for an exception whose message contains all of these `|`-separated parts.
+const HINTS: &[(&str, &str)] = &[
+    (
+        "unsupported operand|NoneType",
+        "One side is None: is a function missing its return?",
+    ),
+    (
+        "'NoneType' object",
+        "The value is None: is a function missing its return?",
+    ),
+    (
+        "unsupported operand|'int'|'str'",
+        "Use ord(letter) to get a character's code, or str(x) to make both strings",
+    ),
+    (
+        "can only concatenate str",
+        "Use str(x) or an f-string to make both strings, or ord(letter) to get a character's code",
+    ),
+    (
+        "'int' object is not iterable",
+        "To repeat something, write for i in range(n):",
+    ),
+    (
+        "'float' object cannot be interpreted as an integer",
+        "Write int(x), or divide with //",
+    ),
+    (
+        "indices must be integers|float",
+        "Write int(x), or divide with //",
+    ),
+    ("must be encoded", "Write text.encode()"),
+    ("ZeroDivisionError", "Check first with if n != 0:"),
+    (
+        "IndexError|out of range",
+        "The first element is [0] and the last is [len(x) - 1]",
+    ),
+    (
+        "KeyError",
+        "Check first with if key in table:, or write table.get(key, default)",
+    ),
+    (
+        "changed size during iteration",
+        "Loop over a copy: for key in list(table):",
+    ),
+    (
+        "unhashable type",
+        "Dict keys and set items must be immutable, such as strings, numbers or tuples",
+    ),
+    ("ValueError|empty|arg", "Check first with if items:"),
+    (
+        "'str' object does not support item assignment",
+        "Strings are immutable: build a new one",
+    ),
+    ("'list' object has no attribute 'push'", "Write .append(x)"),
+    ("'list' object has no attribute 'add'", "Write .append(x)"),
+    ("'set' object has no attribute 'append'", "Write .add(x)"),
+    ("has no attribute 'length'", "Write len(x)"),
+    ("cannot contain a set", "Send sorted(items) instead"),
+];
+
+/// The error for a limit that was exceeded while `function` ran.
+pub fn tripped(code: &Code, function: &str, trip: Trip) -> CodeError {
+    located(code, function, trip.kind, trip.message, &trip.frames)
+}
+
+/// The error for an exception that `function` did not catch.
+pub fn exception(
+    code: &Code,
+    function: &str,
+    exception: &PyBaseExceptionRef,
+    vm: &VirtualMachine,
+) -> CodeError {
+    let frames = stack::of_exception(exception);
+    let class = exception.class().name().to_string();
+    let text = exception
+        .as_object()
+        .str(vm)
+        .map(|text| text.to_string_lossy().into_owned());
+    let text: String = text
+        .unwrap_or_default()
+        .chars()
+        .take(MESSAGE_CHARS_MAX)
+        .collect();
+    let place = frames
+        .last()
+        .map(|frame| code.text.range(frame.start, frame.end));
+    let source = code.text.part(place.unwrap_or_default());
+    let owner = source
+        .rsplit_once('.')
+        .map(|(owner, _)| owner)
+        .filter(|owner| owner.len() < 30);
+
+    let mut message = match (text.as_str(), owner) {
+        ("", _) => class.clone(),
+        (text, Some(owner)) if text.starts_with(A_RECORD) => {
+            format!("{class}: {}", text.replacen(A_RECORD, owner, 1))
+        }
+        (text, _) => format!("{class}: {text}"),
+    };
+    let quoted = text.split('\'').nth(1).unwrap_or_default();
+    let listed = HINTS
+        .iter()
+        .find(|(parts, _)| parts.split('|').all(|part| message.contains(part)));
+    let hint = match class.as_str() {
+        "NameError" => Some(name_hint(quoted, code)),
+        "UnboundLocalError" => Some(unbound_hint(quoted, code)),
+        "AttributeError" if listed.is_none() => attribute_hint(exception, owner, vm),
+        "RecursionError" => Some("Is a value nested too deeply?".to_owned()),
+        _ => listed.map(|(_, hint)| (*hint).to_owned()),
+    };
+    if let Some(hint) = hint {
+        message = format!("{}. {hint}", message.trim_end_matches('.'));
+    }
+    let is_limit = matches!(class.as_str(), "RecursionError" | "MemoryError");
+    let kind = if is_limit { Kind::Limit } else { Kind::Runtime };
+    located(code, function, kind, message, &frames)
+}
+
+/// The error for a name that the program reads but binds nowhere.
+pub fn undefined(name: &str, place: TextRange, code: &Code) -> CodeError {
+    let message = format!(
+        "NameError: name '{name}' is not defined. {}",
+        name_hint(name, code)
+    );
+    code.text.fault(Kind::Syntax, place, message)
+}
+
+fn name_hint(name: &str, code: &Code) -> String {
+    let builtins = builtins::names();
+    let known = code.names.bound.iter().chain(&builtins).map(String::as_str);
+    if is_available(name) {
+        format!("Write import {name} at the top")
+    } else if name == "Node" {
+        "Write from faultline import Node at the top".to_owned()
+    } else if name == "self" {
+        "Make self the method's first parameter".to_owned()
+    } else if let Some(near) =
+        nearest(name, known).or(matches!(name, "null" | "nil").then_some("None"))
+    {
+        format!("Did you mean {near}?")
+    } else {
+        format!("Assign it first, as in {name} = 0, or add quotes if you meant a string")
+    }
+}
+
+fn unbound_hint(name: &str, code: &Code) -> String {
+    if code.defines(name) {
+        return format!("To change the outer variable, write global {name} first");
+    }
+    match nearest(name, code.names.bound.iter().map(String::as_str)) {
+        Some(near) => format!("Did you mean {near}?"),
+        None => format!("Write {name} = 0 first"),
+    }
+}
+
+fn attribute_hint(
+    exception: &PyBaseExceptionRef,
+    owner: Option<&str>,
+    vm: &VirtualMachine,
+) -> Option<String> {
+    let object = exception.as_object().get_attr("obj", vm).ok()?;
+    if let Some(module) = owner.filter(|owner| is_available(owner) && object.is_callable()) {
+        return Some(format!("Write import {module} at the top"));
+    }
+    if object.class().name().eq("struct") {
+        return None;
+    }
+    let name = exception.as_object().get_attr("name", vm).ok()?;
+    let name = name.downcast_ref::<PyStr>()?.to_str()?;
+    let attributes = vm.dir(Some(object)).ok()?.borrow_vec().to_vec();
+    let attributes = attributes
+        .iter()
+        .filter_map(|name| name.downcast_ref::<PyStr>()?.to_str());
+    nearest(name, attributes).map(|near| format!("Did you mean .{near}?"))
+}
+
+fn located(
+    code: &Code,
+    function: &str,
+    kind: Kind,
+    message: String,
+    frames: &[Frame],
+) -> CodeError {
+    let Some(innermost) = frames.last() else {
+        return code.fault_at(function, kind, message);
+    };
+    let call = |pair: &[Frame]| Call {
+        function: pair[1].function.clone(),
+        line: pair[0].start.line.get() as u32,
+    };
+    let mut trace: Vec<_> = frames.windows(2).map(call).collect();
+    if trace.len() > 2 * CALLS_AT_EACH_END {
+        trace.drain(CALLS_AT_EACH_END..trace.len() - CALLS_AT_EACH_END);
+    }
+    // The outermost function was called by the system, from no line.
+    let outermost = Call {
+        function: frames[0].function.clone(),
+        line: 0,
+    };
+    trace.insert(0, outermost);
+    let place = code.text.range(innermost.start, innermost.end);
+    CodeError {
+        trace,
+        ..code.text.fault(kind, place, message)
+    }
+}

@@ -1,0 +1,92 @@
+//! Everything that one life of one node can reach.
+//!
+//! All nodes on a thread share an interpreter, because starting one takes as long as a whole run.
+//! But each has its own built-ins and executes its own copy of every module that it imports, so
+//! only immutable objects are shared, and a crash loses all state.
+
+use std::cell::RefCell;
+use std::collections::HashMap;
+use std::rc::Rc;
+
+use faultline_runtime::code::{Datum, Entries, Function};
+use faultline_sim::Stream;
+use litemap::LiteMap;
+use rustpython_vm::builtins::PyDictRef;
+use rustpython_vm::{PyObjectRef, PyResult, VirtualMachine};
+
+use crate::engine::Shared;
+use crate::{meter, vm};
+
+/// A dictionary that the system reads after every call; see [`Datum::Kept`].
+pub struct Kept {
+    pub dict: PyDictRef,
+    /// What it held after the last call.
+    pub before: Entries,
+}
+
+pub struct Realm {
+    pub shared: Rc<Shared>,
+    pub builtins: PyDictRef,
+    /// The imported modules by name, as in `sys.modules`.
+    pub modules: PyDictRef,
+    /// The program's own module.
+    pub globals: PyDictRef,
+    pub random: RefCell<Stream>,
+    /// The last `id()`, and all by address. Holding the object keeps its address unique.
+    pub ids: RefCell<(usize, HashMap<usize, (usize, PyObjectRef)>)>,
+    /// The program's functions that built-ins hold.
+    pub functions: RefCell<Vec<(Function, PyObjectRef)>>,
+    /// What built-ins were told during this call.
+    pub told: RefCell<Vec<Datum>>,
+    pub kept: RefCell<LiteMap<&'static str, Kept>>,
+}
+
+thread_local! {
+    static CURRENT: RefCell<Option<Rc<Realm>>> = const { RefCell::new(None) };
+}
+
+/// The realm whose code is running.
+pub fn current(vm: &VirtualMachine) -> PyResult<Rc<Realm>> {
+    let realm = CURRENT.with_borrow(Clone::clone);
+    realm.ok_or_else(|| vm.new_runtime_error("no program is running"))
+}
+
+impl Realm {
+    pub fn new(shared: Rc<Shared>, random: Stream, vm: &VirtualMachine) -> Rc<Self> {
+        Rc::new(Self {
+            shared,
+            builtins: vm::builtins::fresh(vm),
+            modules: vm.ctx.new_dict(),
+            globals: vm.ctx.new_dict(),
+            random: RefCell::new(random),
+            ids: RefCell::default(),
+            functions: RefCell::default(),
+            told: RefCell::default(),
+            kept: RefCell::default(),
+        })
+    }
+
+    /// Makes this the current realm while `run` runs.
+    pub fn enter<R>(self: &Rc<Self>, vm: &VirtualMachine, run: impl FnOnce() -> R) -> R {
+        vm::sandbox::reset_shared_builtins(vm);
+        let outer = CURRENT.replace(Some(self.clone()));
+        let result = run();
+        CURRENT.set(outer);
+        result
+    }
+
+    /// Frees what the program holds. Modules and functions refer to each other, so dropping our
+    /// references alone would leave everything to the cycle collector.
+    pub fn clear(&self) {
+        meter::muted(|| {
+            self.globals.clear();
+            for module in self.modules.values_vec() {
+                module.dict().inspect(|dict| dict.clear());
+            }
+            self.modules.clear();
+            self.builtins.clear();
+            self.kept.take().values().for_each(|kept| kept.dict.clear());
+            drop((self.ids.take(), self.functions.take()));
+        });
+    }
+}

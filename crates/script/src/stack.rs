@@ -1,0 +1,58 @@
+//! The program's own stack frames, without those of the library.
+
+use ruff_source_file::SourceLocation;
+use rustpython_vm::builtins::{PyBaseExceptionRef, PyCode};
+use rustpython_vm::{Py, VirtualMachine};
+
+use crate::text::PROGRAM_FILE;
+
+/// What a function was evaluating.
+#[derive(Clone, Debug)]
+pub struct Frame {
+    pub function: String,
+    pub start: SourceLocation,
+    pub end: SourceLocation,
+}
+
+fn frame(code: &Py<PyCode>, instruction: usize) -> Option<Frame> {
+    if code.source_path.as_str() != PROGRAM_FILE {
+        return None;
+    }
+    let (start, end) = *code.locations.get(instruction)?;
+    Some(Frame {
+        function: code.obj_name.to_string(),
+        start,
+        end,
+    })
+}
+
+/// The frames that are running, outermost first.
+#[expect(unsafe_code, reason = "the VM lists its frames as raw pointers")]
+pub fn current(vm: &VirtualMachine) -> Vec<Frame> {
+    // The allocator's backstop may call this while the list is being changed.
+    let Ok(frames) = vm.frames.try_borrow() else {
+        return Vec::new();
+    };
+    let frames = frames.iter().filter_map(|pointer| {
+        // SAFETY: the VM keeps a frame alive for as long as it is in this list.
+        let running = unsafe { pointer.as_ref() };
+        frame(&running.code, running.lasti().saturating_sub(1) as usize)
+    });
+    frames.collect()
+}
+
+/// The line of the innermost running frame, from 1; 0 if there is none.
+pub fn line(vm: &VirtualMachine) -> u32 {
+    current(vm)
+        .last()
+        .map_or(0, |frame| frame.start.line.get() as u32)
+}
+
+/// The frames that an exception has passed through, outermost first.
+pub fn of_exception(exception: &PyBaseExceptionRef) -> Vec<Frame> {
+    let entries =
+        std::iter::successors(exception.__traceback__(), |entry| entry.next.lock().clone());
+    // A traceback counts bytes, two for each instruction.
+    let frames = entries.filter_map(|entry| frame(&entry.frame.code, entry.lasti as usize / 2));
+    frames.collect()
+}

@@ -1,0 +1,236 @@
+//! The native functions behind `python/library`, as the module `_host`, and the library's `sys`.
+
+use std::cell::RefCell;
+
+use rand_mt::Mt;
+use rustpython_vm::buffer::{FormatSpec, struct_error_type};
+use rustpython_vm::builtins::{PyDictRef, PyStrRef, PyTupleRef};
+use rustpython_vm::class::PyClassImpl as _;
+use rustpython_vm::function::{ArgBytesLike, ArgIntoFloat, FuncArgs, OptionalArg};
+use rustpython_vm::{PyObjectRef, PyPayload, PyResult, VirtualMachine, pyclass};
+use sha2::Digest;
+
+use super::record::Record;
+use crate::{meter, realm};
+
+/// The functions of `math` that take one float, and whether an infinite result is an overflow
+/// rather than a pole.
+type Unary = (&'static str, fn(f64) -> f64, bool);
+const UNARY: [Unary; 26] = [
+    ("acos", libm::acos, false),
+    ("acosh", libm::acosh, false),
+    ("asin", libm::asin, false),
+    ("asinh", libm::asinh, false),
+    ("atan", libm::atan, false),
+    ("atanh", libm::atanh, false),
+    ("cbrt", libm::cbrt, false),
+    ("cos", libm::cos, false),
+    ("cosh", libm::cosh, true),
+    ("erf", libm::erf, false),
+    ("erfc", libm::erfc, false),
+    ("exp", libm::exp, true),
+    ("exp2", libm::exp2, true),
+    ("expm1", libm::expm1, true),
+    ("fabs", libm::fabs, false),
+    ("gamma", libm::tgamma, true),
+    ("lgamma", libm::lgamma, false),
+    ("ln", libm::log, false),
+    ("ln10", libm::log10, false),
+    ("ln2", libm::log2, false),
+    ("log1p", libm::log1p, false),
+    ("sin", libm::sin, false),
+    ("sinh", libm::sinh, true),
+    ("sqrt", libm::sqrt, false),
+    ("tan", libm::tan, false),
+    ("tanh", libm::tanh, false),
+];
+type Binary = (&'static str, fn(f64, f64) -> f64);
+const BINARY: [Binary; 7] = [
+    ("atan2", libm::atan2),
+    ("copysign", libm::copysign),
+    ("fmod", libm::fmod),
+    ("hypot", libm::hypot),
+    ("nextafter", libm::nextafter),
+    ("pow", libm::pow),
+    ("remainder", libm::remainder),
+];
+
+/// The names in `_host`; `python/_host.pyi` has their types.
+pub fn functions(vm: &VirtualMachine) -> PyResult<PyDictRef> {
+    Twister::make_static_type();
+    let names = vm.ctx.new_dict();
+    macro_rules! define {
+        ($name:expr, $function:expr) => {
+            names.set_item($name, vm.new_function($name, $function).into(), vm)?
+        };
+    }
+    for (name, function, overflows) in UNARY {
+        define!(name, move |x: ArgIntoFloat, vm: &VirtualMachine| {
+            let x = f64::from(x);
+            checked(function(x), &[x], overflows, vm)
+        });
+    }
+    for (name, function) in BINARY {
+        define!(name, move |x: ArgIntoFloat,
+                            y: ArgIntoFloat,
+                            vm: &VirtualMachine| {
+            let (x, y) = (f64::from(x), f64::from(y));
+            checked(function(x, y), &[x, y], x != 0.0, vm)
+        });
+    }
+    define!("frexp", |x: ArgIntoFloat| libm::frexp(x.into()));
+    define!("ldexp", |x: ArgIntoFloat,
+                      exponent: i32,
+                      vm: &VirtualMachine| {
+        let x = f64::from(x);
+        checked(libm::ldexp(x, exponent), &[x], true, vm)
+    });
+    define!("now_ns", now_ns);
+    define!("random_word", |vm: &VirtualMachine| -> PyResult<u64> {
+        Ok(realm::current(vm)?.random.borrow_mut().range(0, u64::MAX))
+    });
+    define!("twister", |key: Vec<u32>| Twister(RefCell::new(
+        Mt::new_with_key(key)
+    )));
+    define!("digest", digest);
+    define!("crc32", |data: ArgBytesLike, start: u32| {
+        let mut hasher = crc32fast::Hasher::new_with_initial(start);
+        hasher.update(&data.borrow_buf());
+        hasher.finalize()
+    });
+    define!("adler32", |data: ArgBytesLike, start: u32| {
+        let mut hasher = adler2::Adler32::from_checksum(start);
+        hasher.write_slice(&data.borrow_buf());
+        hasher.checksum()
+    });
+    define!("calcsize", |format: PyStrRef, vm: &VirtualMachine| layout(
+        &format, vm
+    )
+    .map(|spec| spec.size));
+    define!("pack", |format: PyStrRef,
+                     values: PyTupleRef,
+                     vm: &VirtualMachine| {
+        layout(&format, vm)?
+            .pack(values.to_vec(), vm)
+            .map(|bytes| vm.ctx.new_bytes(bytes))
+    });
+    define!("unpack", |format: PyStrRef,
+                       data: ArgBytesLike,
+                       vm: &VirtualMachine| {
+        layout(&format, vm)?.unpack(&data.borrow_buf(), vm)
+    });
+    names.set_item("StructError", struct_error_type(vm).clone().into(), vm)?;
+    Ok(names)
+}
+
+fn checked(result: f64, arguments: &[f64], overflows: bool, vm: &VirtualMachine) -> PyResult<f64> {
+    let is_invalid = result.is_nan() && !arguments.iter().any(|x| x.is_nan());
+    let is_infinite = result.is_infinite() && arguments.iter().all(|x| x.is_finite());
+    if is_infinite && overflows {
+        Err(vm.new_overflow_error("math range error"))
+    } else if is_infinite || is_invalid {
+        Err(vm.new_value_error("math domain error"))
+    } else {
+        Ok(result)
+    }
+}
+
+fn now_ns(vm: &VirtualMachine) -> PyResult<u64> {
+    let shared = &realm::current(vm)?.shared;
+    let driven = shared.run.borrow().as_ref().map(|run| run.lab.now());
+    Ok(driven.unwrap_or(shared.clock.get()).as_nanos())
+}
+
+fn digest(name: PyStrRef, data: ArgBytesLike, vm: &VirtualMachine) -> PyResult {
+    meter::spend(data.len() as u64 / 64, vm)?;
+    let data = &*data.borrow_buf();
+    let digest = match name.to_str().unwrap_or_default() {
+        "md5" => md5::Md5::digest(data).to_vec(),
+        "sha1" => sha1::Sha1::digest(data).to_vec(),
+        "sha224" => sha2::Sha224::digest(data).to_vec(),
+        "sha256" => sha2::Sha256::digest(data).to_vec(),
+        "sha384" => sha2::Sha384::digest(data).to_vec(),
+        "sha512" => sha2::Sha512::digest(data).to_vec(),
+        _ => return Err(vm.new_value_error(format!("unsupported hash type {name}"))),
+    };
+    Ok(vm.ctx.new_bytes(digest).into())
+}
+
+/// Parses a `struct` format. Native sizes are those of 64-bit Linux on every platform.
+fn layout(format: &PyStrRef, vm: &VirtualMachine) -> PyResult<FormatSpec> {
+    let mut format = format.to_string_lossy().into_owned();
+    if !format.starts_with(['<', '>', '=', '!']) {
+        format = format
+            .replace(['l', 'n'], "q")
+            .replace(['L', 'N', 'P'], "Q");
+    }
+    let spec = FormatSpec::parse(format.as_bytes(), vm)?;
+    meter::allow_bytes(spec.size, vm)?;
+    Ok(spec)
+}
+
+/// The Mersenne Twister, so that `random.seed(1)` gives the numbers that CPython gives.
+#[pyclass(module = false, name = "Twister")]
+#[derive(Debug, PyPayload)]
+struct Twister(RefCell<Mt>);
+
+#[pyclass(flags(DISALLOW_INSTANTIATION))]
+impl Twister {
+    #[pymethod]
+    fn word(&self) -> u32 {
+        self.0.borrow_mut().next_u32()
+    }
+
+    #[pymethod]
+    fn __copy__(&self) -> Self {
+        Self(self.0.clone())
+    }
+
+    #[pymethod]
+    fn __deepcopy__(&self, _memo: PyObjectRef) -> Self {
+        self.__copy__()
+    }
+}
+
+/// What the library and the VM need of `sys`. It is a record, so nobody can change it.
+pub fn sys(vm: &VirtualMachine) -> PyResult {
+    let modules =
+        realm::current(vm).map_or_else(|_| vm.ctx.new_dict(), |realm| realm.modules.clone());
+    let function = |name| vm.sys_module.get_attr(name, vm);
+    let fields = [
+        ("modules", modules.into()),
+        ("maxsize", vm.new_pyobj(isize::MAX)),
+        ("byteorder", vm.new_pyobj("little")),
+        // The one on which `uuid` looks for no network card.
+        ("platform", vm.new_pyobj("wasi")),
+        ("intern", function("intern")?),
+        ("exc_info", function("exc_info")?),
+        (
+            "_clear_type_descriptors",
+            function("_clear_type_descriptors")?,
+        ),
+        (
+            "_getframemodulename",
+            vm.new_function("_getframemodulename", |_: OptionalArg| "__main__")
+                .into(),
+        ),
+        ("_getframe", vm.new_function("_getframe", frame).into()),
+        // An exception in a finaliser is dropped.
+        (
+            "unraisablehook",
+            vm.new_function("unraisablehook", |_: FuncArgs| ()).into(),
+        ),
+    ];
+    let (names, values) = fields
+        .into_iter()
+        .map(|(name, value)| (name.to_owned(), value))
+        .unzip();
+    Ok(Record { names, values }.into_pyobject(vm))
+}
+
+/// An empty stand-in for a frame, since real ones lead to other realms.
+fn frame(_depth: OptionalArg, vm: &VirtualMachine) -> Record {
+    let names = ["f_globals", "f_locals"].map(String::from).into();
+    let values = vec![vm.ctx.new_dict().into(), vm.ctx.new_dict().into()];
+    Record { names, values }
+}

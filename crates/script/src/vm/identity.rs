@@ -1,0 +1,142 @@
+//! `id()`, `hash()` and default `repr()` without addresses or the platform's word size.
+
+use std::cell::Cell;
+
+use faultline_sim::Fingerprint;
+use rustpython_vm::builtins::{PyBytes, PyFrozenSet, PyStr, PyStrRef, PyTuple};
+use rustpython_vm::function::FuncArgs;
+use rustpython_vm::types::PyTypeFlags;
+use rustpython_vm::{AsObject as _, PyObject, PyObjectRef, PyResult, VirtualMachine};
+
+use super::patch::{all_types, wrap_method};
+use crate::{meter, realm};
+
+thread_local! {
+    /// Whether the program is waiting for the result of `hash()`.
+    static IS_HASHING: Cell<bool> = const { Cell::new(false) };
+}
+
+pub fn install(vm: &VirtualMachine) {
+    let types = &vm.ctx.types;
+    let address = |class: &rustpython_vm::Py<rustpython_vm::builtins::PyType>| {
+        class.slots.repr.load().map(|repr| repr as usize)
+    };
+    let default = address(types.object_type);
+    let with_address = [
+        types.function_type,
+        types.generator_type,
+        types.coroutine_type,
+        types.async_generator,
+        types.cell_type,
+        types.code_type,
+        types.weakref_type,
+        types.memoryview_type,
+    ];
+    for class in all_types(vm) {
+        if address(&class) == default || with_address.iter().any(|known| known.is(&class)) {
+            class.slots.repr.store(Some(repr));
+        }
+    }
+    // Classes inherit the slot by way of this attribute.
+    wrap_method(
+        types.object_type,
+        "__repr__",
+        vm,
+        |_, args: FuncArgs, vm| {
+            let (object,): (PyObjectRef,) = args.bind(vm)?;
+            Ok(repr(&object, vm)?.into())
+        },
+    );
+}
+
+fn repr(object: &PyObject, vm: &VirtualMachine) -> PyResult<PyStrRef> {
+    let class = object.class();
+    let text = match class.is(vm.ctx.types.function_type) {
+        true => format!(
+            "<function {}>",
+            object.get_attr("__qualname__", vm)?.str(vm)?
+        ),
+        false => format!("<{} object>", class.name()),
+    };
+    Ok(vm.ctx.new_str(text))
+}
+
+/// Objects are numbered in the order in which their ids are asked for.
+pub fn id(object: PyObjectRef, vm: &VirtualMachine) -> PyResult<usize> {
+    let realm = realm::current(vm)?;
+    let mut ids = realm.ids.borrow_mut();
+    let (last, known) = &mut *ids;
+    // Forgetting the objects that only we hold changes no id, and keeps the table small.
+    if known.len() == known.capacity() {
+        meter::muted(|| known.retain(|_, (_, held)| held.strong_count() > 1));
+        known.reserve(known.len());
+    }
+    let (id, _) = known.entry(object.get_id()).or_insert_with(|| {
+        *last += 1;
+        (*last, object)
+    });
+    Ok(*id)
+}
+
+pub fn hash(object: PyObjectRef, vm: &VirtualMachine) -> PyResult<i64> {
+    // A dict that calls `__hash__` needs the VM's own value, since the key may equal a string or a
+    // tuple. That value stays inside the dict, whose order does not depend on it.
+    let frame = vm.current_frame();
+    if !IS_HASHING.get() && frame.is_some_and(|frame| frame.code.obj_name.as_str() == "__hash__") {
+        return object.hash(vm);
+    }
+    let was_hashing = IS_HASHING.replace(true);
+    let hash = stable_hash(&object, vm);
+    IS_HASHING.set(was_hashing);
+    hash
+}
+
+fn stable_hash(object: &PyObject, vm: &VirtualMachine) -> PyResult<i64> {
+    meter::spend(1, vm)?;
+    let class = object.class();
+    let method = class.get_attr(vm.ctx.names.__hash__);
+    let is_own = class.slots.flags.has_feature(PyTypeFlags::HEAPTYPE)
+        && method.is_some_and(|method| {
+            vm.is_none(&method) || method.class().is(vm.ctx.types.function_type)
+        });
+    let nested = |item: &PyObjectRef| vm.with_recursion("while hashing", || stable_hash(item, vm));
+    let mut hash = Fingerprint::new();
+    if is_own
+        || object.fast_isinstance(vm.ctx.types.int_type)
+        || object.fast_isinstance(vm.ctx.types.float_type)
+    {
+        return object.hash(vm);
+    } else if let Some(text) = object.downcast_ref::<PyStr>() {
+        hash.text(&text.to_string_lossy());
+    } else if let Some(bytes) = object.downcast_ref::<PyBytes>() {
+        hash.text(&bytes.as_bytes().escape_ascii().to_string());
+    } else if let Some(tuple) = object.downcast_ref::<PyTuple>() {
+        for item in tuple.as_slice() {
+            hash.text(&nested(item)?.to_string());
+        }
+    } else if let Some(set) = object.downcast_ref::<PyFrozenSet>() {
+        let mut total = 0_i64;
+        for item in &set.elements() {
+            total = total.wrapping_add(nested(item)?);
+        }
+        hash.text(&total.to_string());
+    } else if !vm.is_none(object) {
+        // Fails if the object is unhashable.
+        object.hash(vm)?;
+        let by_identity = class.slots.hash.load().map(|f| f as usize)
+            == vm
+                .ctx
+                .types
+                .object_type
+                .slots
+                .hash
+                .load()
+                .map(|f| f as usize);
+        match by_identity {
+            true => hash.text(&id(object.to_owned(), vm)?.to_string()),
+            false => hash.text(&object.repr(vm)?.to_string_lossy()),
+        }
+    }
+    // Within the range in which an integer is its own hash, as `__hash__` results are rehashed.
+    Ok(hash.value() as i64 >> 4)
+}

@@ -1,0 +1,85 @@
+//! Closes the ways from one realm to another, and to the interpreter's own modules.
+
+use std::cell::OnceCell;
+
+use rustpython_vm::builtins::{PyStrInterned, PyType};
+use rustpython_vm::types::PyTypeFlags;
+use rustpython_vm::{Py, PyObjectRef, PyResult, VirtualMachine};
+
+use super::import;
+use super::patch::{all_types, remove, wrap_method};
+
+/// The built-ins that the VM itself looks up, in the one module that it knows.
+const NEEDED_BY_VM: [&str; 4] = ["getattr", "iter", "next", "reversed"];
+
+thread_local! {
+    static SHARED_BUILTINS: OnceCell<&'static [(&'static PyStrInterned, PyObjectRef)]> =
+        const { OnceCell::new() };
+}
+
+pub fn install(vm: &VirtualMachine) -> PyResult<()> {
+    let types = &vm.ctx.types;
+    // Frames lead to the globals of whoever called or was called.
+    remove(types.traceback_type, &["tb_frame"], vm);
+    remove(types.generator_type, &["gi_frame"], vm);
+    remove(types.coroutine_type, &["cr_frame"], vm);
+    remove(types.async_generator, &["ag_frame"], vm);
+    // Handmade bytecode would have no step counting, and the VM trusts it with memory safety.
+    remove(types.code_type, &["replace", "__replace__", "__new__"], vm);
+    types.code_type.slots.new.store(Some(|_, _, vm| {
+        Err(vm.new_type_error("cannot create code objects"))
+    }));
+    // The subclasses of a built-in type include those of other realms.
+    wrap_method(
+        types.type_type,
+        "__subclasses__",
+        vm,
+        |original, args, vm| {
+            let class = args
+                .args
+                .first()
+                .and_then(|class| class.downcast_ref::<PyType>());
+            match class
+                .is_some_and(|class| class.slots.flags.has_feature(PyTypeFlags::IMMUTABLETYPE))
+            {
+                true => Ok(vm.ctx.new_list(Vec::new()).into()),
+                false => original.call(args, vm),
+            }
+        },
+    );
+    all_types(vm).iter().for_each(|class| freeze(class));
+
+    let mut shared = vec![(
+        vm.ctx.intern_str("__import__"),
+        vm.new_function("__import__", import::by_vm).into(),
+    )];
+    for name in NEEDED_BY_VM {
+        shared.push((vm.ctx.intern_str(name), vm.builtins.get_attr(name, vm)?));
+    }
+    SHARED_BUILTINS.with(|cell| cell.set(shared.leak())).ok();
+    reset_shared_builtins(vm);
+    Ok(())
+}
+
+/// Makes a type immutable. A few that all realms share are not, such as `typing.Generic`.
+#[expect(unsafe_code, reason = "RustPython has no setter for a type's flags")]
+fn freeze(class: &Py<PyType>) {
+    if !class.slots.flags.has_feature(PyTypeFlags::IMMUTABLETYPE) {
+        let flags = (&raw const class.slots.flags).cast_mut();
+        // SAFETY: the type is on this thread's heap, no Python code is running, and the VM changes
+        // the flags of its own types in the same way.
+        unsafe { flags.write_volatile(flags.read() | PyTypeFlags::IMMUTABLETYPE) };
+    }
+}
+
+/// Restores the VM's own `builtins`. A function made with empty globals exposes that dictionary, so
+/// it must carry nothing from one call to the next.
+pub fn reset_shared_builtins(vm: &VirtualMachine) {
+    let names = vm.builtins.dict();
+    names.clear();
+    let shared = SHARED_BUILTINS.with(|cell| cell.get().copied());
+    for (name, value) in shared.unwrap_or_default() {
+        // The keys are plain strings, so this cannot fail.
+        let _ = names.set_item(*name, value.clone(), vm);
+    }
+}

@@ -1,0 +1,144 @@
+//! Having a run recorded, and playing or undoing it when the outcome arrives.
+
+use faultline_course::{ProgramError, Session};
+use yew::Callback;
+
+use super::engine::{self, Outcome};
+use super::{designs, kept};
+use crate::app::dom;
+use crate::workspace::door::Door;
+use crate::workspace::intent::{Intent, Workspace};
+use crate::workspace::player::Player;
+
+/// What is said when the reader has stopped a program.
+const STOPPED: &str = "Stopped. Your code is unchanged.";
+
+/// Has the run recorded if it needs that, and plays it then. What fails is taken back and said.
+pub fn record(workspace: &Workspace) {
+    let player = &workspace.player;
+    let until = |session: &Session| session.end().max(session.opens_at());
+    let Some(recording) = player.read(|session| session.recording(until(session))) else {
+        return;
+    };
+    let (wanted, player) = (recording.clone(), player.clone());
+    let on_intent = workspace.on_intent.clone();
+    let tell = Callback::from(move |outcome: Outcome| {
+        let still = player.read(|session| session.recording(until(session)));
+        if still.as_ref() != Some(&wanted) {
+            if outcome == Outcome::Stopped {
+                kept::came(kept::Last::said(STOPPED));
+            }
+            // The run is another by now, and is being recorded or has been.
+            return;
+        }
+        finish(&player, &on_intent, outcome);
+    });
+    engine::record(recording, tell);
+}
+
+fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
+    match outcome {
+        Outcome::Recorded(recorded, took_ms) => {
+            let steps: u64 = recorded.panes.iter().map(|pane| pane.steps).sum();
+            let printed = recorded.panes.first().map(|pane| pane.printed.clone());
+            let last = kept::Last {
+                fault: None,
+                said: match steps {
+                    0 => format!("Ran in {}.", span(took_ms)),
+                    _ => format!("Ran in {}, {}.", span(took_ms), counted(steps, "step")),
+                },
+                printed: printed.unwrap_or_default(),
+            };
+            let figures = recorded.panes.last().map(|pane| pane.figures.clone());
+            match player.change(|session| session.play(recorded)) {
+                Ok(()) => designs::keep(player, figures.unwrap_or_default()),
+                Err(error) => on_intent.emit(Intent::Refuse(error.to_string())),
+            }
+            kept::came(last);
+            if let Some(said) = player.read(unasked) {
+                kept::came(kept::Last::said(&said));
+            }
+        }
+        Outcome::Fault(fault) => {
+            let said = format!("Line {}", worded(&fault));
+            kept::came(kept::Last {
+                printed: fault.printed.clone(),
+                fault: Some(fault),
+                said: said.clone(),
+            });
+            give_up(player, on_intent, said);
+        }
+        Outcome::Stopped => {
+            kept::came(kept::Last::said(STOPPED));
+            give_up(player, on_intent, String::new());
+        }
+        Outcome::Lost(why) => {
+            kept::came(kept::Last::said(why));
+            give_up(player, on_intent, why.to_owned());
+            if player.read(Session::needs_recording) {
+                // The stage stays empty.
+                on_intent.emit(Intent::Refuse(why.to_owned()));
+            }
+        }
+    }
+}
+
+/// A fault with its place: "1, column 2: the message."
+pub fn worded(fault: &ProgramError) -> String {
+    let message = &fault.message;
+    let end = if message.ends_with(['.', '?']) {
+        ""
+    } else {
+        "."
+    };
+    format!("{}, column {}: {message}{end}", fault.line, fault.column)
+}
+
+/// Says that a run asked its program nothing, and what would have it ask.
+fn unasked(session: &Session) -> Option<String> {
+    let choice = session.asking_choice();
+    let hint = choice.map_or_else(String::new, |(param, (_, label))| {
+        format!(" Choose \u{201c}{label}\u{201d} under {}.", param.label)
+    });
+    session
+        .asked_nothing()
+        .then(|| format!("Your program was never called in this run.{hint}"))
+}
+
+/// The run is again what it was before the change that failed.
+///
+/// A link's program that fails was never anything else: the lesson's own runs then, and the
+/// link's stands in the editor.
+fn give_up(player: &Player, on_intent: &Callback<Intent>, said: String) {
+    let back = player.change(|session| {
+        let back = session.take_back();
+        // The text that failed stays in the editor.
+        kept::brought(session.code());
+        back
+    });
+    if !back {
+        let lesson = player.read(|session| session.lesson().and_then(|one| one.code.clone()));
+        let starter = lesson.map(|code| code.starter).unwrap_or_default();
+        kept::offer(player.read(|session| session.code().to_owned()));
+        kept::brought(&starter);
+        if let Err(error) = player.change(|session| session.set_code(&starter)) {
+            on_intent.emit(Intent::Refuse(error.to_string()));
+        }
+    }
+    // Where the editor is open, that says it.
+    let tab = dom::document().get_element_by_id("code-said");
+    if tab.is_none() && !said.is_empty() {
+        on_intent.emit(Intent::Say(said));
+    }
+    on_intent.emit(Intent::Show(Door::Code));
+}
+
+/// "0.12 s".
+fn span(ms: f64) -> String {
+    format!("{}.{:02} s", ms as u64 / 1000, ms as u64 % 1000 / 10)
+}
+
+fn counted(count: u64, what: &str) -> String {
+    let count_text = faultline_systems::text::grouped(count);
+    format!("{count_text} {what}{}", if count == 1 { "" } else { "s" })
+}

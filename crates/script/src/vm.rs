@@ -13,6 +13,7 @@ pub mod sandbox;
 use std::cell::{Cell, OnceCell};
 use std::sync::{Mutex, PoisonError};
 
+use rustpython_vm::builtins::PyStrRef;
 use rustpython_vm::gc_state::gc_state;
 use rustpython_vm::{Interpreter, PyResult, Settings, VirtualMachine};
 
@@ -96,10 +97,10 @@ fn add_latin_1(vm: &VirtualMachine) -> PyResult<()> {
         (),
         (),
     ));
-    for name in ["latin1", "latin-1", "latin_1", "iso-8859-1"] {
-        vm.state
-            .codec_registry
-            .register_manual(name, codec.clone().try_into_value(vm)?)?;
-    }
+    let search = move |name: PyStrRef| {
+        let names = ["latin1", "latin-1", "latin_1", "iso-8859-1", "iso_8859_1"];
+        names.contains(&name.to_str()?).then(|| codec.clone())
+    };
+    function("register")?.call((vm.new_function("search", search),), vm)?;
     Ok(())
 }

@@ -1,0 +1,405 @@
+"""Faultline's API for learners' programs.
+
+Save this file beside your program to get completion and type checking in any
+editor. A system's built-ins need no import in Faultline, but you can import
+them so that your editor knows them: `from faultline import Worker`.
+
+A "Systems:" comment says where the definitions below it are available.
+Functions marked `@type_check_only` are the ones that your program defines.
+"""
+
+from collections.abc import Callable, Generator, Sequence
+from typing import Any, type_check_only
+
+# Systems: lab
+
+class Node:
+    """The base class of a node. Every node runs one instance of your subclass.
+
+    A message of type `add` calls your method `on_add(self, msg)`. The
+    attributes that you set are the node's memory: the inspector and the stage
+    show them, and a crash loses them. Any handler may be `async`.
+    """
+
+    def on_start(self) -> object:
+        """Called when the node starts, and again when it restarts after a
+        crash. Set up your attributes and timers here."""
+
+    def on_message(self, msg: Message) -> object:
+        """Called for a message that has no `on_<type>` method. By default it
+        ignores replies and reports any other message as an error."""
+
+    def send(self, to: str, type: str, /, **fields: object) -> None:
+        """Sends a message to a node or client: `self.send("n2", "add",
+        delta=1)`. Fields can hold strings, numbers, booleans, `None`, lists,
+        and dicts with string keys."""
+
+    def reply(self, msg: Message, type: str | None = None, /, **fields: object) -> None:
+        """Responds to a request: `self.reply(msg, value=3)`. The type defaults
+        to the request's type followed by `_ok`."""
+
+    def broadcast(self, type: str, /, **fields: object) -> None:
+        """Sends a message to all other nodes."""
+
+    def call(
+        self,
+        to: str,
+        type: str,
+        /,
+        *,
+        timeout: float = 1.0,
+        on_reply: Callable[[Message], object] | None = None,
+        on_timeout: Callable[[], object] | None = None,
+        **fields: object,
+    ) -> Call[Message]:
+        """Sends a request and expects a reply within `timeout` seconds.
+
+        In an `async` handler, `reply = await self.call("n2", "read")` returns
+        the reply or raises `Timeout`. Alternatively, pass the callbacks
+        `on_reply(reply)` and `on_timeout()`. A reply that arrives too late is
+        treated as an ordinary message.
+        """
+
+    def after(
+        self, seconds: float, callback: Callable[..., object], *args: object
+    ) -> Timer:
+        """Calls `callback(*args)` once, after this many seconds."""
+
+    def every(
+        self, seconds: float, callback: Callable[..., object], *args: object
+    ) -> Timer:
+        """Calls `callback(*args)` repeatedly, with this many seconds before
+        each call."""
+
+    def sleep(self, seconds: float) -> Call[None]:
+        """`await self.sleep(0.5)` suspends an `async` handler. The node keeps
+        handling other messages in the meantime."""
+
+    def log(self, text: object) -> None:
+        """Writes a line to the run's event log."""
+
+    @property
+    def id(self) -> str:
+        """This node's id, such as `"n1"`."""
+
+    @property
+    def ids(self) -> list[str]:
+        """The ids of all nodes, including this one."""
+
+    @property
+    def peers(self) -> list[str]:
+        """The ids of all other nodes."""
+
+    @property
+    def neighbours(self) -> list[str]:
+        """The ids of the nodes that this one has a direct link to."""
+
+    @property
+    def now(self) -> float:
+        """The time on this node's clock, in seconds."""
+
+    @property
+    def disk(self) -> dict[str, Any]:
+        """A dict that survives a crash. It can hold strings, numbers,
+        booleans, `None`, lists and dicts."""
+
+class Message:
+    """A message that has arrived. Read its fields as attributes, `msg.key`, or
+    by name if that is a Python keyword, `msg["from"]`."""
+
+    @property
+    def type(self) -> str:
+        """The message's type, such as `"read"`."""
+
+    @property
+    def src(self) -> str:
+        """The id of the node or client that sent it."""
+
+    @property
+    def dest(self) -> str:
+        """The id of the node that it was sent to."""
+
+    @property
+    def body(self) -> dict[str, Any]:
+        """Its type and fields as a dict."""
+
+    def get(self, name: str, default: Any = None, /) -> Any:
+        """Returns a field, or `default` if the message does not have it."""
+
+    def __getattr__(self, name: str) -> Any: ...
+    def __getitem__(self, name: str) -> Any: ...
+    def __contains__(self, name: str) -> bool: ...
+
+class Timer:
+    """A timer that `after` or `every` has started. A crash cancels it."""
+
+    def cancel(self) -> None:
+        """Stops the timer. Does nothing if it has already finished."""
+
+class Call[T]:
+    """The future result of `call` or `sleep`, which you can `await`. To send
+    requests in parallel, make all the calls first and then await each one."""
+
+    def __await__(self) -> Generator[Any, None, T]: ...
+
+class Timeout(Exception):
+    """Raised by `await self.call(...)` when no reply arrives in time. The
+    request may still have taken effect."""
+
+@type_check_only
+def on_start(node: NodeContext) -> None:
+    """In a program without a `Node` class, called when the node starts, and
+    again when it restarts after a crash."""
+
+@type_check_only
+def on_message(node: NodeContext, message: Message) -> None:
+    """In a program without a `Node` class, called when a message arrives."""
+
+@type_check_only
+def on_timer(node: NodeContext, name: str) -> None:
+    """In a program without a `Node` class, called when a timer that was set
+    with `node.set_timer` fires."""
+
+class NodeContext:
+    """The `node` that the three handler functions receive."""
+
+    def send(self, to: str, message: dict[str, Any] | Message) -> None:
+        """Sends a message, such as `{"type": "hello"}`, to a node or client."""
+
+    def reply(self, request: Message, message: dict[str, Any] | None = None) -> None:
+        """Responds to a request. The type defaults to the request's type
+        followed by `_ok`."""
+
+    def broadcast(self, message: dict[str, Any] | Message) -> None:
+        """Sends a message to all other nodes."""
+
+    def set_timer(self, name: str, after_ms: float) -> None:
+        """Calls `on_timer(node, name)` once, after this many milliseconds.
+        Setting a timer with the same name again restarts it."""
+
+    def cancel_timer(self, name: str) -> None:
+        """Cancels the named timer, if it is running."""
+
+    def log(self, text: object) -> None:
+        """Writes a line to the run's event log."""
+
+    @property
+    def id(self) -> str:
+        """This node's id, such as `"n1"`."""
+
+    @property
+    def ids(self) -> list[str]:
+        """The ids of all nodes, including this one."""
+
+    @property
+    def neighbours(self) -> list[str]:
+        """The ids of the nodes that this one has a direct link to."""
+
+    @property
+    def now_ms(self) -> float:
+        """The time on this node's clock, in milliseconds."""
+
+    @property
+    def state(self) -> dict[str, Any]:
+        """A dict in memory. The inspector and the stage show it, and a crash
+        loses it."""
+
+    @property
+    def disk(self) -> dict[str, Any]:
+        """A dict that survives a crash."""
+
+# Systems: sharding
+
+@type_check_only
+def hash(key: str) -> int:
+    """Returns an integer from 0 to `2**256 - 1` for a string. It places both
+    the keys and the nodes' points on the ring."""
+
+@type_check_only
+def get_node(key: str) -> str:
+    """Returns the name of the node that owns a key, from the list `nodes`. It
+    replaces the built-in strategy."""
+
+class ModuloStrategy:
+    """Places a key by its hash modulo the number of nodes. The hash function
+    defaults to SHA-256."""
+
+    def __init__(
+        self, nodes: list[str] = nodes, hash: Callable[[str], int] | None = None
+    ) -> None: ...
+    def get_node(self, key: str) -> str:
+        """Returns the name of the node that owns a key."""
+
+class ConsistentHashingStrategy:
+    """Places a key on the first node clockwise on a hash ring, where each node
+    has `virtual_nodes` points. The hash function defaults to SHA-256."""
+
+    def __init__(
+        self,
+        nodes: list[str] = nodes,
+        virtual_nodes: int = 100,
+        hash: Callable[[str], int] | None = None,
+    ) -> None: ...
+    def get_node(self, key: str) -> str:
+        """Returns the name of the node that owns a key."""
+
+# Systems: service
+
+@type_check_only
+def pick(request: Request, workers: list[Server]) -> Server | int | None:
+    """Chooses one of the available servers for a request. Returns the server
+    or its id, or `None` to reject the request."""
+
+class Request:
+    """The request that `pick` receives."""
+
+    @property
+    def number(self) -> int:
+        """The request's sequence number."""
+
+    @property
+    def kind(self) -> str:
+        """One of `"get"`, `"put"`, `"health"` and `"stats"`."""
+
+    @property
+    def key(self) -> str:
+        """The key of a get or put; otherwise an empty string."""
+
+class Server:
+    """One of the `workers` that `pick` receives."""
+
+    @property
+    def id(self) -> int:
+        """The server's number."""
+
+    @property
+    def active(self) -> int:
+        """The number of requests that it has in progress."""
+
+    @property
+    def average_ms(self) -> float:
+        """Its average response time, in milliseconds."""
+
+    @property
+    def weight(self) -> float:
+        """Its weight for weighted load balancing."""
+
+# Systems: rate-limit
+
+@type_check_only
+def allow(client: str, now: float) -> bool | float:
+    """Decides on a request, given the client's name and the time in seconds.
+    Returns `True` to allow it. To reject it, returns `False` or the number of
+    seconds until the client may retry."""
+
+# Systems: quorum, capstone, datacenter
+
+@type_check_only
+def main() -> None:
+    """Drives the run from the start. Everything that it calls happens in
+    virtual time."""
+
+# Systems: quorum
+
+def write(key: str, value: str | int) -> bool:
+    """Writes a value, and returns whether W replicas acknowledged it in time.
+    The store holds only one key, so this replaces any other."""
+
+def read(key: str) -> str | int | None:
+    """Returns the newest value among the first R replies. Returns `None` if
+    fewer replicas replied in time, or if another key has been written since."""
+
+# Systems: sharding, capstone
+
+nodes: list[str]
+"""The names of the nodes in the cluster."""
+
+# Systems: capstone
+
+def alive() -> list[str]:
+    """Returns the names of the replicas that responded when last contacted, at
+    most a second ago."""
+
+def put(node: str, key: str, value: str, version: int) -> bool:
+    """Stores a value on one replica, and returns whether it was acknowledged
+    in time. A replica rejects a version lower than the one it has."""
+
+def get(node: str, key: str) -> Versioned | str | None:
+    """Reads a key from one replica. Returns its value and version, `None` if
+    the replica does not have the key, or `no_answer`."""
+
+no_answer: str
+"""What `get` returns if the replica did not respond in time."""
+
+def survive(
+    write_quorum: Callable[[str, str], bool], read_quorum: Callable[[str], str | None]
+) -> None:
+    """Makes the client call `write_quorum(key, value)` and `read_quorum(key)`
+    until the run ends."""
+
+class Versioned:
+    """What `get` returns for a key that the replica has."""
+
+    @property
+    def value(self) -> str:
+        """The stored value."""
+
+    @property
+    def version(self) -> int:
+        """The version that it was stored with."""
+
+# Systems: datacenter
+
+class Database:
+    """Adds a database for $15,000. It has two connections, and each save
+    occupies one for 30 ms."""
+
+    def __init__(self) -> None: ...
+
+class Worker:
+    """Adds a worker for $2,000. It works on a request for 10 ms, then waits
+    for the database to save it. Given a second database, it saves to both,
+    which makes them replicas."""
+
+    def __init__(self, database: Database, copy: Database | None = None) -> None: ...
+
+class LoadBalancer:
+    """Adds a load balancer for $5,000. It passes each request to a random
+    worker in the list."""
+
+    def __init__(self, workers: Sequence[Worker] | Worker) -> None: ...
+    def set_hash(self, rule: Callable[[str], int]) -> None:
+        """Routes by user instead: `rule(user)` returns the number of the
+        worker for that user's requests, counting from 1."""
+
+class Simulation:
+    """Sends the users' requests to a worker or load balancer."""
+
+    def __init__(self, machine: Worker | LoadBalancer) -> None: ...
+    def run(self, rate: float | None = None) -> bool | int:
+        """Sends `rate` requests per second, by default the Traffic setting,
+        and returns whether the design kept up. At the highest setting, it
+        searches for the maximum throughput and returns that."""
+
+    def lookup(self, user: str, database: Database) -> Profile | None:
+        """Returns a user's profile in one database, or `None` if it is not
+        there: `sim.lookup("peter", db)`."""
+
+class Profile:
+    """A user's profile. It has a field for each detail that the user has
+    saved; print it to see them."""
+
+    @property
+    def comments(self) -> list[str]:
+        """The user's comments."""
+
+    def __getattr__(self, name: str) -> str: ...
+
+# Systems: all
+
+def sha256(text: str, /) -> int:
+    """Returns the SHA-256 hash of a string, as an integer."""
+
+def randint(a: int, b: int, /) -> int:
+    """Returns a random integer from `a` to `b` inclusive. Like the `random`
+    module it depends only on the run's seed, but it draws different numbers."""

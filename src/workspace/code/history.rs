@@ -6,7 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::counted;
+use super::recording::counted;
 use crate::app::dialog::Dialog;
 use crate::app::dom;
 use crate::app::el::{button_of, el};

@@ -138,7 +138,7 @@ fn span(ms: f64) -> String {
     format!("{}.{:02} s", ms as u64 / 1000, ms as u64 % 1000 / 10)
 }
 
-fn counted(count: u64, what: &str) -> String {
+pub fn counted(count: u64, what: &str) -> String {
     let count_text = faultline_systems::text::grouped(count);
     format!("{count_text} {what}{}", if count == 1 { "" } else { "s" })
 }

@@ -8,7 +8,7 @@ A "Systems:" comment says where the definitions below it are available.
 Functions marked `@type_check_only` are the ones that your program defines.
 """
 
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Coroutine, Generator, Sequence
 from typing import Any, type_check_only
 
 # Systems: lab
@@ -34,7 +34,9 @@ class Node:
         delta=1)`. Fields can hold strings, numbers, booleans, `None`, lists,
         and dicts with string keys."""
 
-    def reply(self, msg: Message, type: str | None = None, /, **fields: object) -> None:
+    def reply(
+        self, msg: Message, type: str | None = None, /, **fields: object
+    ) -> None:
         """Responds to a request: `self.reply(msg, value=3)`. The type defaults
         to the request's type followed by `_ok`."""
 
@@ -74,6 +76,10 @@ class Node:
     def sleep(self, seconds: float) -> Call[None]:
         """`await self.sleep(0.5)` suspends an `async` handler. The node keeps
         handling other messages in the meantime."""
+
+    def spawn(self, coroutine: Coroutine[Any, Any, object]) -> None:
+        """Starts an `async` method without waiting for it to finish:
+        `self.spawn(self.deliver(peer, value))`."""
 
     def log(self, text: object) -> None:
         """Writes a line to the run's event log."""
@@ -136,13 +142,17 @@ class Timer:
     def cancel(self) -> None:
         """Stops the timer. Does nothing if it has already finished."""
 
+    def restart(self, seconds: float) -> None:
+        """Makes the timer fire this many seconds from now, whether it is
+        running, finished or cancelled."""
+
 class Call[T]:
     """The future result of `call` or `sleep`, which you can `await`. To send
     requests in parallel, make all the calls first and then await each one."""
 
     def __await__(self) -> Generator[Any, None, T]: ...
 
-class Timeout(Exception):
+class Timeout(TimeoutError):  # noqa: N818
     """Raised by `await self.call(...)` when no reply arrives in time. The
     request may still have taken effect."""
 
@@ -166,7 +176,9 @@ class NodeContext:
     def send(self, to: str, message: dict[str, Any] | Message) -> None:
         """Sends a message, such as `{"type": "hello"}`, to a node or client."""
 
-    def reply(self, request: Message, message: dict[str, Any] | None = None) -> None:
+    def reply(
+        self, request: Message, message: dict[str, Any] | None = None
+    ) -> None:
         """Responds to a request. The type defaults to the request's type
         followed by `_ok`."""
 
@@ -207,6 +219,11 @@ class NodeContext:
     @property
     def disk(self) -> dict[str, Any]:
         """A dict that survives a crash."""
+
+# Systems: sharding, capstone
+
+nodes: list[str] = ...
+"""The names of the nodes in the cluster."""
 
 # Systems: sharding
 
@@ -309,11 +326,6 @@ def read(key: str) -> str | int | None:
     """Returns the newest value among the first R replies. Returns `None` if
     fewer replicas replied in time, or if another key has been written since."""
 
-# Systems: sharding, capstone
-
-nodes: list[str]
-"""The names of the nodes in the cluster."""
-
 # Systems: capstone
 
 def alive() -> list[str]:
@@ -332,7 +344,8 @@ no_answer: str
 """What `get` returns if the replica did not respond in time."""
 
 def survive(
-    write_quorum: Callable[[str, str], bool], read_quorum: Callable[[str], str | None]
+    write_quorum: Callable[[str, str], bool],
+    read_quorum: Callable[[str], str | None],
 ) -> None:
     """Makes the client call `write_quorum(key, value)` and `read_quorum(key)`
     until the run ends."""
@@ -361,7 +374,9 @@ class Worker:
     for the database to save it. Given a second database, it saves to both,
     which makes them replicas."""
 
-    def __init__(self, database: Database, copy: Database | None = None) -> None: ...
+    def __init__(
+        self, database: Database, copy: Database | None = None
+    ) -> None: ...
 
 class LoadBalancer:
     """Adds a load balancer for $5,000. It passes each request to a random
@@ -378,8 +393,8 @@ class Simulation:
     def __init__(self, machine: Worker | LoadBalancer) -> None: ...
     def run(self, rate: float | None = None) -> bool | int:
         """Sends `rate` requests per second, by default the Traffic setting,
-        and returns whether the design kept up. At the highest setting, it
-        searches for the maximum throughput and returns that."""
+        and returns whether the design kept up. If Traffic is at its maximum,
+        it searches for the highest rate that works and returns that."""
 
     def lookup(self, user: str, database: Database) -> Profile | None:
         """Returns a user's profile in one database, or `None` if it is not

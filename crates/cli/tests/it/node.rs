@@ -124,6 +124,35 @@ fn a_machine_says_back_what_a_client_says() {
 }
 
 #[test]
+fn a_class_node_awaits_replies_and_timeouts() {
+    let code = Path::new(env!("CARGO_TARGET_TMPDIR")).join("relay.py");
+    let program = "\
+from faultline import Node, Timeout
+
+class Relay(Node):
+    async def on_ask(self, msg):
+        try:
+            reply = await self.call(self.peers[0], msg.question, timeout=msg.seconds)
+            self.reply(msg, answer=reply.name)
+        except Timeout:
+            self.reply(msg, answer=None)
+
+    def on_name(self, msg):
+        self.reply(msg, name=self.id)
+
+    def on_ignored(self, msg):
+        pass
+";
+    std::fs::write(&code, program).unwrap();
+    let mut network = Network::start(2, &code);
+    for (question, seconds, answer) in [("name", 60.0, json!("n2")), ("ignored", 0.01, json!(null))]
+    {
+        let body = json!({ "type": "ask", "question": question, "seconds": seconds });
+        assert_eq!(network.ask("n1", body).get("answer"), Some(&answer));
+    }
+}
+
+#[test]
 fn news_reaches_all_five_machines() {
     let mut network = Network::start(5, &lesson("34-cut-cable/solution.py"));
     let line = json!({

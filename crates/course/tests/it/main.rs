@@ -10,6 +10,7 @@ mod lessons;
 mod link;
 mod link_fuzz;
 mod lint;
+mod node_class;
 mod pacing;
 mod playground;
 mod recording;

@@ -1,6 +1,7 @@
-"""`Node`, built on the three handler functions. `faultline.pyi` documents it."""
+"""`Node`, built on the three handler functions. See `faultline.pyi`."""
 
 import builtins
+from _operator import attrgetter
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -11,51 +12,52 @@ __all__ = ["Call", "Message", "Node", "Timeout", "Timer"]
 
 # Messages are the engine's records; `struct()` makes one.
 Message = type(vars(builtins)["struct"]())
+# The stub's other records, which programs import for their annotations.
+NodeContext = Profile = Request = Server = Versioned = Message
 
 
-class Timeout(Exception):
+class Timeout(TimeoutError):  # noqa: N818
     pass
 
 
 class Timer:
-    __slots__ = ("_args", "_callback", "_name", "_period", "_runtime")
+    __slots__ = ("_args", "_callback", "_label", "_name", "_period", "_runtime")
 
     def __init__(
         self,
         runtime: _Runtime,
-        name: str,
+        label: str,
         callback: Callable[..., object],
         args: tuple[object, ...] = (),
         period: float | None = None,
     ) -> None:
         self._runtime, self._callback, self._args = runtime, callback, args
-        self._period = period
-        # The stage shows the name, and setting a name again would restart that timer.
-        self._name, count = name, 1
-        while self._name in runtime.timers:
-            count += 1
-            self._name = f"{name} {count}"
+        self._label, self._period = label, period
+        # Its key in `runtime.timers` while it is running.
+        self._name: str | None = None
 
-    def _start(self, seconds: float) -> Timer:
-        if not isinstance(seconds, (int, float)):
-            raise TypeError("a timer takes the number of seconds first")
-        self._runtime.node.set_timer(self._name, seconds * 1000)
-        self._runtime.timers[self._name] = self
-        return self
-
-    def _fire(self) -> None:
-        if self._period is not None:
-            self._start(self._period)
-        self._runtime.run(self._callback, *self._args)
+    def restart(self, seconds: float) -> None:
+        if not 0 <= seconds <= 3600:
+            raise ValueError(f"a timer takes 0 to 3600 seconds, not {seconds}")
+        runtime, name = self._runtime, self._name
+        if name is None:
+            # The stage shows the name, and two timers cannot share one.
+            name = self._label
+            if name in runtime.timers:
+                runtime.last_timer += 1
+                name = f"{name} {runtime.last_timer}"
+            runtime.timers[name], self._name = self, name
+        runtime.node.set_timer(name, seconds * 1000)
 
     def cancel(self) -> None:
-        if self._runtime.timers.get(self._name) is self:
+        if self._name is not None:
             del self._runtime.timers[self._name]
             self._runtime.node.cancel_timer(self._name)
+            self._name = None
 
 
 class Call:
-    """A result that arrives later. Awaiting it suspends the handler until then."""
+    """A result that arrives later. Awaiting it suspends the handler."""
 
     __slots__ = ("_outcome", "_waiting")
 
@@ -77,21 +79,16 @@ class Call:
 
 
 class Node:
-    # The instance's __dict__ is `node.state`, so our own state must stay out of it.
-    __slots__ = ("__dict__", "_runtime")
+    # The instance's __dict__ is `node.state`, so ours must stay out of it.
+    __slots__ = ("__dict__", "_disk", "_runtime", "id", "ids", "peers")
+    _disk: dict[str, Any]
     _runtime: _Runtime
+    id: str
+    ids: list[str]
+    peers: list[str]
 
-    @property
-    def id(self) -> Any:
-        return self._runtime.node.id
-
-    @property
-    def ids(self) -> Any:
-        return self._runtime.node.ids
-
-    @property
-    def peers(self) -> list[str]:
-        return [other for other in self.ids if other != self.id]
+    # Read-only, because a dict assigned to it would not survive a crash.
+    disk = property(attrgetter("_disk"))
 
     @property
     def neighbours(self) -> Any:
@@ -101,30 +98,37 @@ class Node:
     def now(self) -> Any:
         return self._runtime.node.now_ms / 1000
 
-    @property
-    def disk(self) -> Any:
-        return self._runtime.node.disk
-
     def on_start(self) -> object:
         pass
 
     def on_message(self, msg: Any) -> object:
-        is_reply = "in_reply_to" in msg or msg.type.endswith(("_ok", "error"))
-        if is_reply:
+        if "in_reply_to" in msg or msg.type.endswith(("_ok", "error")):
             return None
         raise NotImplementedError(
             f"{type(self).__name__} received a message of type {msg.type!r}: "
-            f"write def {_handler_name(msg)}(self, msg):"
+            f"write def {_handler_name(msg.type)}(self, msg):"
         )
 
     def send(self, to: str, type: str, /, **fields: object) -> None:
-        self._runtime.node.send(to, _body(type, fields))
+        try:
+            self._runtime.node.send(to, {"type": type, **fields})
+        except ValueError as error:
+            raise _reworded(error, type) from None
 
     def broadcast(self, type: str, /, **fields: object) -> None:
-        self._runtime.node.broadcast(_body(type, fields))
+        try:
+            self._runtime.node.broadcast({"type": type, **fields})
+        except ValueError as error:
+            raise _reworded(error, type) from None
 
-    def reply(self, msg: Any, type: str | None = None, /, **fields: object) -> None:
-        self._runtime.node.reply(msg, fields if type is None else _body(type, fields))
+    def reply(
+        self, msg: Any, type: str | None = None, /, **fields: object
+    ) -> None:
+        try:
+            body = fields if type is None else {"type": type, **fields}
+            self._runtime.node.reply(msg, body)
+        except ValueError as error:
+            raise _reworded(error, "" if type is None else type) from None
 
     def call(
         self,
@@ -137,100 +141,163 @@ class Node:
         on_timeout: Callable[[], object] | None = None,
         **fields: object,
     ) -> Call:
+        for callback in (on_reply, on_timeout):
+            if callback is not None:
+                _label(callback)
         runtime, call = self._runtime, Call()
-        runtime.last_id = msg_id = runtime.last_id + 1
+        runtime.last_id = fields["msg_id"] = msg_id = runtime.last_id + 1
 
         def answered(reply: object) -> None:
             timer.cancel()
-            if on_reply:
+            if on_reply is not None:
                 runtime.run(on_reply, reply)
             call._finish(reply)
 
         def expired() -> None:
             del runtime.calls[to, msg_id]
-            if on_timeout:
+            if on_timeout is not None:
                 runtime.run(on_timeout)
-            call._finish(Timeout(f"{to} did not reply to {type} within {timeout} s"))
+            call._finish(
+                Timeout(f"{to} did not reply to {type} within {timeout} s")
+            )
 
-        runtime.node.send(to, _body(type, fields | {"msg_id": msg_id}))
-        timer = Timer(runtime, f"{type} timeout", expired)._start(timeout)
+        Node.send(self, to, type, **fields)
+        timer = _started(Timer(runtime, f"{type} timeout", expired), timeout)
         runtime.calls[to, msg_id] = answered
         return call
 
     def after(
         self, seconds: float, callback: Callable[..., object], *args: object
     ) -> Timer:
-        return Timer(self._runtime, _name(callback), callback, args)._start(seconds)
+        _check_seconds(seconds)
+        return _started(
+            Timer(self._runtime, _label(callback), callback, args), seconds
+        )
 
     def every(
         self, seconds: float, callback: Callable[..., object], *args: object
     ) -> Timer:
-        if isinstance(seconds, (int, float)) and seconds < 0.001:
+        _check_seconds(seconds)
+        if seconds < 0.001:
             raise ValueError("every() needs a period of at least 0.001 seconds")
-        timer = Timer(self._runtime, _name(callback), callback, args, seconds)
-        return timer._start(seconds)
+        timer = Timer(self._runtime, _label(callback), callback, args, seconds)
+        return _started(timer, seconds)
 
     def sleep(self, seconds: float) -> Call:
         call = Call()
-        Timer(self._runtime, "sleep", call._finish, (None,))._start(seconds)
+        _started(Timer(self._runtime, "sleep", call._finish, (None,)), seconds)
         return call
+
+    def spawn(self, coroutine: Coroutine[Call, None, object]) -> None:
+        if not _is_coroutine(coroutine):
+            raise TypeError(
+                "spawn() takes a call of an async method: self.retry(msg)"
+            )
+        self._runtime.resume(coroutine)
 
     def log(self, text: object) -> None:
         self._runtime.node.log(str(text))
 
 
-def _body(kind: object, fields: dict[str, object]) -> dict[str, object]:
+def _reworded(error: ValueError, kind: object) -> Exception:
+    """Puts an error of the function API in the terms of `Node`."""
     if not isinstance(kind, str):
-        raise TypeError('give the type as a string and then the fields: "add", delta=1')
-    return {"type": kind, **fields}
+        return TypeError(
+            "pass a message's fields as keyword arguments: value=3"
+        )
+    hint = (
+        "; sorted() turns a set into a list"
+        if str(error).endswith(" set")
+        else ""
+    )
+    return ValueError(str(error).replace("node.", "self.", 1) + hint)
 
 
-def _name(callback: object) -> str:
+def _check_seconds(seconds: object) -> None:
+    if not isinstance(seconds, (int, float)):
+        raise TypeError("a timer takes the number of seconds first")
+
+
+def _started(timer: Timer, seconds: float) -> Timer:
+    timer.restart(seconds)
+    return timer
+
+
+def _label(callback: object) -> str:
     if not callable(callback):
         raise TypeError("pass the function itself, without (): self.flush")
-    return str(getattr(callback, "__name__", "timer")).replace("<lambda>", "timer")
+    return str(getattr(callback, "__name__", "timer")).replace(
+        "<lambda>", "timer"
+    )
 
 
-def _handler_name(msg: Any) -> str:
-    return "on_" + str(msg.type).replace("-", "_")
+def _handler_name(kind: str) -> str:
+    return "on_message" if kind == "start" else "on_" + kind.replace("-", "_")
+
+
+def _is_coroutine(value: object) -> bool:
+    return type(value).__name__ == "coroutine"
 
 
 class _Runtime:
-    """Turns the three handler functions into calls of one `Node`'s methods."""
+    """Turns the three handler functions into calls of one `Node`'s methods.
+
+    `on_message` and `on_timer` run for every event, so they avoid extra calls.
+    """
 
     def __init__(self, cls: type[Node]) -> None:
         self.instance = cls.__new__(cls)
         self.instance._runtime = self
         self.node: Any = None
+        self.handler_names: dict[str, str] = {}
         self.timers: dict[str, Timer] = {}
         self.calls: dict[tuple[str, int], Callable[[Any], None]] = {}
         self.last_id = 0
+        self.last_timer = 1
 
     def on_start(self, node: Any) -> None:
-        self.node = node
+        self.node, instance = node, self.instance
         # A reply to an earlier incarnation must not match a new request.
         self.last_id = int(node.now_ms * 1000)
-        self.instance.__dict__ = node.state
-        type(self.instance).__init__(self.instance)
-        self.run(self.instance.on_start)
+        instance.__dict__, instance._disk = node.state, node.disk
+        instance.id, instance.ids = node.id, node.ids
+        instance.peers = [other for other in node.ids if other != node.id]
+        type(instance).__init__(instance)
+        self.run(instance.on_start)
 
     def on_message(self, node: Any, msg: Any) -> None:
         self.node = node
-        answered = self.calls.pop((msg.src, msg.get("in_reply_to")), None)
-        if answered:
-            answered(msg)
-            return
-        name = _handler_name(msg)
-        handler = None if name == "on_start" else getattr(self.instance, name, None)
-        self.run(handler or self.instance.on_message, msg)
+        if self.calls:
+            answered = self.calls.pop((msg.src, msg.get("in_reply_to")), None)
+            if answered is not None:
+                answered(msg)
+                return
+        name = self.handler_names.get(msg.type)
+        if name is None:
+            name = _handler_name(msg.type)
+            if hasattr(self.instance, name):
+                self.handler_names[msg.type] = name
+            else:
+                name = "on_message"
+        result = getattr(self.instance, name)(msg)
+        if result is not None and _is_coroutine(result):
+            self.resume(result)
 
     def on_timer(self, node: Any, name: str) -> None:
         self.node = node
-        self.timers.pop(name)._fire()
+        timer = self.timers[name]
+        if timer._period is None:
+            del self.timers[name]
+            timer._name = None
+        else:
+            node.set_timer(name, timer._period * 1000)
+        result: Any = timer._callback(*timer._args)
+        if result is not None and _is_coroutine(result):
+            self.resume(result)
 
     def run(self, callback: Callable[..., Any], *args: object) -> None:
         result = callback(*args)
-        if type(result).__name__ == "coroutine":
+        if _is_coroutine(result):
             self.resume(result)
 
     def resume(self, handler: Coroutine[Call, None, object]) -> None:
@@ -246,7 +313,9 @@ def _install_handlers(program: dict[str, Any]) -> None:
     classes = [
         value
         for value in program.values()
-        if isinstance(value, type) and issubclass(value, Node) and value is not Node
+        if isinstance(value, type)
+        and issubclass(value, Node)
+        and value is not Node
     ]
     if classes and "on_message" not in program:
         runtime = _Runtime(classes[-1])

@@ -1,0 +1,171 @@
+//! Lab nodes written as subclasses of `faultline.Node`.
+
+use faultline_course::{Course, Engine as _, Panes, Run, Session, TimedCommand};
+use faultline_script::{Limits, Python};
+use faultline_sim::Time;
+use faultline_systems::registry;
+
+const END: Time = Time::from_secs(5);
+
+/// Runs a class with these methods on two nodes, with commands at times in milliseconds.
+fn run(methods: &str, commands: &[(u64, &str)]) -> Result<Session, String> {
+    let command = |(at, text): &(u64, &str)| TimedCommand {
+        at: Time::from_millis(*at).as_nanos(),
+        text: (*text).to_owned(),
+        panes: Panes::All,
+    };
+    let params = [("workload", "none"), ("nodes", "2"), ("latency", "100ms")];
+    let params = params.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let run = Run {
+        params: params.into_iter().collect(),
+        code: format!("from faultline import Node, Timeout\nclass Test(Node):{methods}\n"),
+        commands: commands.iter().map(command).collect(),
+        ..Run::of_system("lab", 1)
+    };
+    let engine = Python {
+        systems: registry(),
+        name: "program",
+        limits: Limits::default(),
+        progress: &|_| {},
+    };
+    let mut session = Session::open(&Course::default(), run).unwrap();
+    let recorded = engine.record(&session.recording(END).unwrap());
+    let recorded = recorded.map_err(|fault| fault.to_string())?;
+    session.play(recorded).unwrap();
+    assert!(session.seek(END, 100_000).reached);
+    Ok(session)
+}
+
+/// Node 1's attributes at the end, as `name=number`. A collection's number is its length.
+fn attributes(methods: &str, commands: &[(u64, &str)]) -> String {
+    let metrics = run(methods, commands).unwrap().lab(0).metrics();
+    let own = metrics.iter().filter_map(|(name, value)| {
+        let number = serde_json::to_value(value).unwrap().as_f64()?;
+        Some(format!("{}={number}", name.strip_prefix("state.n1:")?))
+    });
+    own.collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn attributes_are_the_nodes_state() {
+    let methods = "
+    def on_start(self):
+        from dataclasses import dataclass
+        @dataclass
+        class Entry:
+            term: int
+            command: str
+        self.seen = {3, 5, 7}
+        self.last = Entry(1, 'x')
+        self.pending = {(peer, 7): 0 for peer in self.peers}
+        self.timer = self.after(1, print)";
+    assert_eq!(attributes(methods, &[]), "seen=3 last=2 pending=1");
+}
+
+#[test]
+fn an_awaited_call_returns_the_reply_or_times_out() {
+    let methods = "
+    async def on_go(self, msg):
+        try:
+            self.answer = (await self.call('n2', 'double', value=21, timeout=0.5)).value
+        except Timeout:
+            self.failed_at = self.now
+    def on_double(self, msg):
+        self.reply(msg, value=2 * msg.value)";
+    let go = (1_000, "tell n1 go");
+    assert_eq!(attributes(methods, &[go]), "answer=42");
+    let failed = attributes(methods, &[(500, "crash n2"), go]);
+    assert_eq!(failed, "failed_at=1.5");
+}
+
+#[test]
+fn a_call_runs_exactly_one_of_its_callbacks() {
+    let methods = "
+    def on_start(self):
+        self.replies, self.timeouts = [], []
+        for timeout in (0.01, 1, 2):
+            self.call('n2', 'ping', timeout=timeout, on_reply=self.replies.append,
+                      on_timeout=lambda: self.timeouts.append(self.now))
+    def on_ping(self, msg):
+        self.reply(msg)";
+    assert_eq!(attributes(methods, &[]), "replies=2 timeouts=1");
+}
+
+#[test]
+fn a_reply_to_an_earlier_incarnation_is_ignored() {
+    let methods = "
+    async def on_go(self, msg):
+        self.answer = (await self.call('n2', 'slow', value=msg.value, timeout=3)).value
+    async def on_slow(self, msg):
+        await self.sleep(1)
+        self.reply(msg, value=msg.value)";
+    let commands = [
+        (100, "tell n1 go value=1"),
+        (200, "crash n1"),
+        (300, "restart n1"),
+        (900, "tell n1 go value=2"),
+    ];
+    assert_eq!(attributes(methods, &commands), "answer=2");
+}
+
+#[test]
+fn timers_repeat_cancel_and_restart() {
+    let methods = "
+    def on_start(self):
+        self.ticks = self.rings = 0
+        self.ticker = self.every(0.5, self.tick)
+        self.after(1, self.ring, 100).cancel()
+        self.after(1, self.ring, 1)
+        self.after(1, self.ring, 10).restart(3)
+    def tick(self):
+        self.ticks += 1
+        if self.ticks == 3:
+            self.ticker.cancel()
+    def ring(self, amount):
+        self.rings += amount
+        self.rang_at = self.now";
+    assert_eq!(attributes(methods, &[]), "ticks=3 rings=11 rang_at=3");
+}
+
+#[test]
+fn spawned_methods_run_concurrently() {
+    let methods = "
+    def on_start(self):
+        self.spawn(self.wait('long', 2))
+        self.spawn(self.wait('short', 1))
+    async def wait(self, name, seconds):
+        await self.sleep(seconds)
+        setattr(self, name, self.now)";
+    assert_eq!(attributes(methods, &[]), "short=1 long=2");
+}
+
+#[test]
+fn a_crash_loses_attributes_and_timers_but_not_the_disk() {
+    let methods = "
+    def on_start(self):
+        self.disk['starts'] = self.starts = self.disk.get('starts', 0) + 1
+    def on_go(self, msg):
+        self.remembered = 1
+        self.after(1, setattr, self, 'fired', 1)";
+    let commands = [(100, "tell n1 go"), (200, "crash n1"), (300, "restart n1")];
+    let without_crash = attributes(methods, &commands[..1]);
+    assert_eq!(without_crash, "starts=1 remembered=1 fired=1");
+    assert_eq!(attributes(methods, &commands), "starts=2");
+}
+
+#[test]
+fn mistakes_get_errors_that_say_what_to_write() {
+    for (statement, advice) in [
+        ("self.send('n2', 'gossip')", "def on_gossip(self, msg):"),
+        ("self.send('n2', {'type': 'go'})", "keyword arguments"),
+        ("self.broadcast('go', seen={1})", "sorted() turns a set"),
+        ("self.after(self.on_go, 1)", "number of seconds first"),
+        ("self.every(1, print())", "without ()"),
+        ("self.spawn(self.on_go)", "a call of an async method"),
+    ] {
+        let methods = format!("\n    def on_go(self, msg):\n        {statement}");
+        let error = run(&methods, &[(100, "tell n1 go")]).err();
+        let error = error.expect(statement);
+        assert!(error.contains(advice), "{statement}: {error}");
+    }
+}

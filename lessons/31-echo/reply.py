@@ -1,3 +1,7 @@
-# The request's text is in message.echo.
-def on_message(node, message):
-    node.reply(message)
+from faultline import Node
+
+
+class Echo(Node):
+    def on_echo(self, msg):
+        # The request's text is in msg.echo.
+        self.reply(msg)

@@ -1,3 +1,8 @@
-# An answer, but to nobody's question in particular.
-def on_message(node, message):
-    node.reply(message, {"echo": "hello"})
+"""Sends the same response to every request."""
+
+from faultline import Node
+
+
+class Echo(Node):
+    def on_echo(self, msg):
+        self.reply(msg, echo="hello")

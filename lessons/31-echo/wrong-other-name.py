@@ -1,3 +1,8 @@
-# The right words in a field that the client does not read.
-def on_message(node, message):
-    node.reply(message, {"message": message.echo})
+"""Puts the text in a field that the client does not read."""
+
+from faultline import Node
+
+
+class Echo(Node):
+    def on_echo(self, msg):
+        self.reply(msg, message=msg.echo)

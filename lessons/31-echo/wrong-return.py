@@ -1,3 +1,8 @@
-# What a function returns stays on the machine: only a message gets out.
-def on_message(node, message):
-    return message.echo
+"""Returns the text, but only a message reaches the client."""
+
+from faultline import Node
+
+
+class Echo(Node):
+    def on_echo(self, msg):
+        return msg.echo

@@ -1,3 +1,8 @@
-# The client cannot tell which question this answers.
-def on_message(node, message):
-    node.send(message.src, {"type": "echo_ok", "echo": message.echo})
+"""The client cannot tell which request this response belongs to."""
+
+from faultline import Node
+
+
+class Echo(Node):
+    def on_echo(self, msg):
+        self.send(msg.src, "echo_ok", echo=msg.echo)

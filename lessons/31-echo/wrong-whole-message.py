@@ -1,3 +1,8 @@
-# The whole letter with its envelope, instead of the words in it.
-def on_message(node, message):
-    node.reply(message, {"echo": message.body})
+"""Sends back the whole message instead of its text."""
+
+from faultline import Node
+
+
+class Echo(Node):
+    def on_echo(self, msg):
+        self.reply(msg, echo=msg.body)

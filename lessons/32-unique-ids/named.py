@@ -1,7 +1,10 @@
-def on_start(node):
-    node.state["count"] = 0
+from faultline import Node
 
-def on_message(node, message):
-    node.state["count"] += 1
-    count = node.state["count"]
-    node.reply(message, {"id": f"{node.id}-{count}"})
+
+class IdGenerator(Node):
+    def on_start(self):
+        self.count = 0
+
+    def on_generate(self, msg):
+        self.count += 1
+        self.reply(msg, id=f"{self.id}-{self.count}")

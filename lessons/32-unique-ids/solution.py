@@ -1,5 +1,9 @@
-# node.disk survives a crash.
-def on_message(node, message):
-    count = node.disk.get("count", 0) + 1
-    node.disk["count"] = count
-    node.reply(message, {"id": f"{node.id}-{count}"})
+from faultline import Node
+
+
+class IdGenerator(Node):
+    def on_generate(self, msg):
+        # Unlike an attribute, self.disk survives a crash.
+        count = self.disk.get("count", 0) + 1
+        self.disk["count"] = count
+        self.reply(msg, id=f"{self.id}-{count}")

@@ -1,3 +1,8 @@
-# The time tells one second from the next, but not one machine from the other.
-def on_message(node, message):
-    node.reply(message, {"id": int(node.now_ms / 1000)})
+"""Nodes that are asked in the same second return the same ID."""
+
+from faultline import Node
+
+
+class IdGenerator(Node):
+    def on_generate(self, msg):
+        self.reply(msg, id=int(self.now))

@@ -1,8 +1,13 @@
-# on_start runs after a crash as well, and wipes out what the disk has kept.
-def on_start(node):
-    node.disk["count"] = 0
+"""on_start also runs after a crash, and resets the saved count."""
 
-def on_message(node, message):
-    node.disk["count"] += 1
-    count = node.disk["count"]
-    node.reply(message, {"id": f"{node.id}-{count}"})
+from faultline import Node
+
+
+class IdGenerator(Node):
+    def on_start(self):
+        self.disk["count"] = 0
+
+    def on_generate(self, msg):
+        count = self.disk["count"] + 1
+        self.disk["count"] = count
+        self.reply(msg, id=f"{self.id}-{count}")

@@ -1,5 +1,10 @@
-# It survives a crash, but three machines still count alike.
-def on_message(node, message):
-    count = node.disk.get("count", 0) + 1
-    node.disk["count"] = count
-    node.reply(message, {"id": count})
+"""The count survives a crash, but every node counts 1, 2, 3."""
+
+from faultline import Node
+
+
+class IdGenerator(Node):
+    def on_generate(self, msg):
+        count = self.disk.get("count", 0) + 1
+        self.disk["count"] = count
+        self.reply(msg, id=count)

@@ -1,3 +1,8 @@
-# A hundred numbers are few: of a dozen drawn by lot, two are often alike.
-def on_message(node, message):
-    node.reply(message, {"id": randint(1, 100)})
+"""Among a dozen random numbers up to 100, two are often equal."""
+
+from faultline import Node, randint
+
+
+class IdGenerator(Node):
+    def on_generate(self, msg):
+        self.reply(msg, id=randint(1, 100))

@@ -1,10 +1,14 @@
-# Every fifth count is written down, and a crash forgets those since.
-def on_start(node):
-    node.state["count"] = node.disk.get("count", 0)
+"""Saves only every fifth count, so a crash loses the ones since."""
 
-def on_message(node, message):
-    node.state["count"] += 1
-    count = node.state["count"]
-    if count % 5 == 0:
-        node.disk["count"] = count
-    node.reply(message, {"id": f"{node.id}-{count}"})
+from faultline import Node
+
+
+class IdGenerator(Node):
+    def on_start(self):
+        self.count = self.disk.get("count", 0)
+
+    def on_generate(self, msg):
+        self.count += 1
+        if self.count % 5 == 0:
+            self.disk["count"] = self.count
+        self.reply(msg, id=f"{self.id}-{self.count}")

@@ -1,17 +1,23 @@
-def on_start(node):
-    node.state["seen"] = []
+from faultline import Node
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        learn(node, message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
 
-# Stores a new value and forwards it to all other nodes.
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        node.broadcast({"type": "news", "message": message.message})
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.learn(msg)
+
+    def learn(self, msg):
+        """Store a new value and forward it to all other nodes."""
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        self.broadcast("news", message=msg.message)

@@ -1,13 +1,19 @@
-# Only one other machine is told.
-def on_start(node):
-    node.state["seen"] = []
+"""Sends the value to only one other node."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        node.state["seen"].append(message.message)
-        node.send(node.neighbours[0], {"type": "news", "message": message.message})
-    elif message.type == "news":
-        node.state["seen"].append(message.message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
+
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.seen.add(msg.message)
+        self.send(self.neighbours[0], "news", message=msg.message)
+
+    def on_news(self, msg):
+        self.seen.add(msg.message)

@@ -1,13 +1,19 @@
-# What a machine hears from another takes the place of all that it knew.
-def on_start(node):
-    node.state["seen"] = []
+"""A value from another node replaces all the earlier ones."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        node.state["seen"].append(message.message)
-        node.broadcast({"type": "news", "message": message.message})
-    elif message.type == "news":
-        node.state["seen"] = [message.message]
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
+
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.seen.add(msg.message)
+        self.broadcast("news", message=msg.message)
+
+    def on_news(self, msg):
+        self.seen = {msg.message}

@@ -1,12 +1,20 @@
-# Each tells the others whatever it hears, also what all know already: it never ends.
-def on_start(node):
-    node.state["seen"] = []
+"""Forwards duplicates too, which causes a broadcast storm."""
 
-def on_message(node, message):
-    if message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
-    else:
-        if message.type == "broadcast":
-            node.reply(message)
-        node.state["seen"].append(message.message)
-        node.broadcast({"type": "news", "message": message.message})
+from faultline import Node
+
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.seen.add(msg.message)
+        self.broadcast("news", message=msg.message)
+
+    def on_news(self, msg):
+        self.seen.add(msg.message)
+        self.broadcast("news", message=msg.message)

@@ -1,31 +1,35 @@
-def on_start(node):
-    node.state["seen"] = []
+from faultline import Node, Timeout
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        node.reply(message, {"message": message.message})
-        learn(node, message)
-    elif message.type == "news_ok":
-        node.cancel_timer(f"{message.src} {message.message}")
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
 
-# Stores a new value and forwards it to the neighbours.
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        for other in node.neighbours:
-            if other != message.src:
-                tell(node, other, message.message)
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
 
-# Sends a value, and retries until news_ok cancels the timer.
-def tell(node, other, value):
-    node.send(other, {"type": "news", "message": value})
-    node.set_timer(f"{other} {value}", 1500)
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
 
-def on_timer(node, name):
-    other, value = name.split()
-    tell(node, other, int(value))
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def learn(self, msg):
+        """Store a new value and forward it to the neighbours."""
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        for other in self.neighbours:
+            if other != msg.src:
+                self.spawn(self.deliver(other, msg.message))
+
+    async def deliver(self, other, value):
+        """Send a value again and again until it is acknowledged."""
+        while True:
+            try:
+                await self.call(other, "news", message=value, timeout=1.5)
+                return
+            except Timeout:
+                pass

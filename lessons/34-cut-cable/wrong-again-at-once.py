@@ -1,20 +1,27 @@
-# Twice as many messages, and both meet the same broken cable.
-def on_start(node):
-    node.state["seen"] = []
+"""Sends every value twice, and the partition drops both copies."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        learn(node, message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
 
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        for other in node.neighbours:
-            if other != message.src:
-                node.send(other, {"type": "news", "message": message.message})
-                node.send(other, {"type": "news", "message": message.message})
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.learn(msg)
+
+    def learn(self, msg):
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        for other in self.neighbours:
+            if other != msg.src:
+                self.send(other, "news", message=msg.message)
+                self.send(other, "news", message=msg.message)

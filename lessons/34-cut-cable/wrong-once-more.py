@@ -1,25 +1,29 @@
-# Says it once more after half a second, when the cable is still broken, and then no more.
-def on_start(node):
-    node.state["seen"] = []
+"""Retries only once, while the network is still partitioned."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        learn(node, message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
 
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        tell(node, message.message)
-        node.set_timer(str(message.message), 500)
 
-def tell(node, value):
-    for other in node.neighbours:
-        node.send(other, {"type": "news", "message": value})
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
 
-def on_timer(node, name):
-    tell(node, int(name))
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.learn(msg)
+
+    def learn(self, msg):
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        self.tell(msg.message)
+        self.after(0.5, self.tell, msg.message)
+
+    def tell(self, value):
+        for other in self.neighbours:
+            self.send(other, "news", message=value)

@@ -1,26 +1,33 @@
-# One timer for all values: each new one sets it anew, and only the last is said again.
-def on_start(node):
-    node.state["seen"] = []
+"""Uses one timer for all values, so only the latest one is retried."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        learn(node, message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
 
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        node.state["last"] = message.message
-        tell(node)
 
-def tell(node):
-    for other in node.neighbours:
-        node.send(other, {"type": "news", "message": node.state["last"]})
-    node.set_timer("again", 2000)
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+        self.retry = None
 
-def on_timer(node, name):
-    tell(node)
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.learn(msg)
+
+    def learn(self, msg):
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        self.last = msg.message
+        self.tell()
+
+    def tell(self):
+        for other in self.neighbours:
+            self.send(other, "news", message=self.last)
+        if self.retry is not None:
+            self.retry.cancel()
+        self.retry = self.after(2, self.tell)

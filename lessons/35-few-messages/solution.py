@@ -1,22 +1,28 @@
-def on_start(node):
-    node.state["seen"] = []
-    node.state["new"] = []
+from faultline import Node
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        node.send("n1", {"type": "collect", "message": message.message})
-    elif message.type == "collect":
-        # The first value of a batch starts n1's timer.
-        if not node.state["new"]:
-            node.set_timer("tell", 200)
-        node.state["new"].append(message.message)
-    elif message.type == "news":
-        node.state["seen"].extend(message.messages)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
 
-def on_timer(node, name):
-    node.state["seen"].extend(node.state["new"])
-    node.broadcast({"type": "news", "messages": node.state["new"]})
-    node.state["new"] = []
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+        self.new = []
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.send("n1", "collect", message=msg.message)
+
+    def on_collect(self, msg):
+        # The first value of a batch starts the timer.
+        if not self.new:
+            self.after(0.2, self.flush)
+        self.new.append(msg.message)
+
+    def on_news(self, msg):
+        self.seen.update(msg.messages)
+
+    def flush(self):
+        self.seen.update(self.new)
+        self.broadcast("news", messages=self.new)
+        self.new = []

@@ -1,20 +1,25 @@
-def on_start(node):
-    node.state["seen"] = []
-    node.state["new"] = []
+from faultline import Node
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+        self.new = []
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
         # The first value of a batch starts the timer.
-        if not node.state["new"]:
-            node.set_timer("tell", 1000)
-        node.state["new"].append(message.message)
-    elif message.type == "news":
-        node.state["seen"].extend(message.messages)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+        if not self.new:
+            self.after(1, self.flush)
+        self.new.append(msg.message)
 
-def on_timer(node, name):
-    node.state["seen"].extend(node.state["new"])
-    node.broadcast({"type": "news", "messages": node.state["new"]})
-    node.state["new"] = []
+    def on_news(self, msg):
+        self.seen.update(msg.messages)
+
+    def flush(self):
+        self.seen.update(self.new)
+        self.broadcast("news", messages=self.new)
+        self.new = []

@@ -1,18 +1,27 @@
-# Each tells two neighbours drawn by lot: cheap, and some machines are never told.
-def on_start(node):
-    node.state["seen"] = []
+"""Forwards to two random neighbours, so some nodes miss the value."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        learn(node, message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+import random
 
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        for turn in range(2):
-            node.send(choice(node.neighbours), {"type": "news", "message": message.message})
+from faultline import Node
+
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.learn(msg)
+
+    def learn(self, msg):
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        for other in random.choices(self.neighbours, k=2):
+            self.send(other, "news", message=msg.message)

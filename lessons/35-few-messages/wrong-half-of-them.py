@@ -1,19 +1,26 @@
-# Fewer messages, because half of the machines are never told.
-def on_start(node):
-    node.state["seen"] = []
+"""Saves messages by never sending to half of the nodes."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        learn(node, message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
 
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        if message.type == "broadcast":
-            for other in node.ids[::2]:
-                node.send(other, {"type": "news", "message": message.message})
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.learn(msg)
+
+    def learn(self, msg):
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        if msg.type == "broadcast":
+            for other in self.ids[::2]:
+                self.send(other, "news", message=msg.message)

@@ -1,19 +1,26 @@
-# Each tells only those with a higher number, and nothing ever comes back to the lower ones.
-def on_start(node):
-    node.state["seen"] = []
+"""Forwards only to higher-numbered nodes, so lower ones miss the value."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        learn(node, message)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
 
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        for other in node.neighbours:
-            if int(other[1:]) > int(node.id[1:]):
-                node.send(other, {"type": "news", "message": message.message})
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.learn(msg)
+
+    def on_news(self, msg):
+        self.learn(msg)
+
+    def learn(self, msg):
+        if msg.message in self.seen:
+            return
+        self.seen.add(msg.message)
+        for other in self.neighbours:
+            if int(other[1:]) > int(self.id[1:]):
+                self.send(other, "news", message=msg.message)

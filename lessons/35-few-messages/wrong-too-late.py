@@ -1,23 +1,30 @@
-# Hardly any messages, but the news comes when nobody asks any more.
-def on_start(node):
-    node.state["seen"] = []
-    node.state["new"] = []
+"""Needs very few messages, but the values arrive after the final reads."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        node.send("n1", {"type": "collect", "message": message.message})
-    elif message.type == "collect":
-        # n1 waits nine seconds for more.
-        if not node.state["new"]:
-            node.set_timer("tell", 9000)
-        node.state["new"].append(message.message)
-    elif message.type == "news":
-        node.state["seen"].extend(message.messages)
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Node
 
-def on_timer(node, name):
-    node.state["seen"].extend(node.state["new"])
-    node.broadcast({"type": "news", "messages": node.state["new"]})
-    node.state["new"] = []
+
+class Broadcast(Node):
+    def on_start(self):
+        self.seen = set()
+        self.new = []
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.send("n1", "collect", message=msg.message)
+
+    def on_collect(self, msg):
+        # The first value of a batch starts the timer.
+        if not self.new:
+            self.after(9, self.flush)
+        self.new.append(msg.message)
+
+    def on_news(self, msg):
+        self.seen.update(msg.messages)
+
+    def flush(self):
+        self.seen.update(self.new)
+        self.broadcast("news", messages=self.new)
+        self.new = []

@@ -1,19 +1,25 @@
-# The table has one count per node, and each node adds only to its own.
-def on_start(node):
-    node.disk.setdefault("counts", {})
-    node.set_timer("tell", 1000)
+from faultline import Node
 
-def on_message(node, message):
-    counts = node.disk["counts"]
-    if message.type == "read":
-        node.reply(message, {"value": sum(counts.values())})
-    elif message.type == "add":
-        counts[node.id] = counts.get(node.id, 0) + message.delta
-        node.reply(message)
-    elif message.type == "counts":
-        for name, count in message.counts.items():
+
+class Counter(Node):
+    """A table with one count per node. Each node adds only to its own."""
+
+    def on_start(self):
+        self.disk.setdefault("counts", {})
+        self.every(1, self.tell)
+
+    def on_read(self, msg):
+        self.reply(msg, value=sum(self.disk["counts"].values()))
+
+    def on_add(self, msg):
+        counts = self.disk["counts"]
+        counts[self.id] = counts.get(self.id, 0) + msg.delta
+        self.reply(msg)
+
+    def tell(self):
+        self.broadcast("counts", counts=self.disk["counts"])
+
+    def on_counts(self, msg):
+        counts = self.disk["counts"]
+        for name, count in msg.counts.items():
             counts[name] = max(count, counts.get(name, 0))
-
-def on_timer(node, name):
-    node.broadcast({"type": "counts", "counts": node.disk["counts"]})
-    node.set_timer("tell", 1000)

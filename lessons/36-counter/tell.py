@@ -1,12 +1,17 @@
-def on_start(node):
-    node.state["count"] = 0
+from faultline import Node
 
-def on_message(node, message):
-    if message.type == "read":
-        node.reply(message, {"value": node.state["count"]})
-    elif message.type == "add":
-        node.state["count"] += message.delta
-        node.reply(message)
-        node.broadcast({"type": "more", "delta": message.delta})
-    elif message.type == "more":
-        node.state["count"] += message.delta
+
+class Counter(Node):
+    def on_start(self):
+        self.count = 0
+
+    def on_read(self, msg):
+        self.reply(msg, value=self.count)
+
+    def on_add(self, msg):
+        self.count += msg.delta
+        self.reply(msg)
+        self.broadcast("more", delta=msg.delta)
+
+    def on_more(self, msg):
+        self.count += msg.delta

@@ -1,19 +1,25 @@
-# A machine that has forgotten its own count begins again below what the others know of it.
-def on_start(node):
-    node.state["counts"] = {}
-    node.set_timer("tell", 1000)
+"""After a crash, its own count restarts below what the others remember."""
 
-def on_message(node, message):
-    counts = node.state["counts"]
-    if message.type == "read":
-        node.reply(message, {"value": sum(counts.values())})
-    elif message.type == "add":
-        counts[node.id] = counts.get(node.id, 0) + message.delta
-        node.reply(message)
-    elif message.type == "counts":
-        for name, count in message.counts.items():
+from faultline import Node
+
+
+class Counter(Node):
+    def on_start(self):
+        self.counts = {}
+        self.every(1, self.tell)
+
+    def on_read(self, msg):
+        self.reply(msg, value=sum(self.counts.values()))
+
+    def on_add(self, msg):
+        counts = self.counts
+        counts[self.id] = counts.get(self.id, 0) + msg.delta
+        self.reply(msg)
+
+    def tell(self):
+        self.broadcast("counts", counts=self.counts)
+
+    def on_counts(self, msg):
+        counts = self.counts
+        for name, count in msg.counts.items():
             counts[name] = max(count, counts.get(name, 0))
-
-def on_timer(node, name):
-    node.broadcast({"type": "counts", "counts": node.state["counts"]})
-    node.set_timer("tell", 1000)

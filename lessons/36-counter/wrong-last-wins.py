@@ -1,18 +1,23 @@
-# Takes the numbers as they come: an old table takes back what a machine has counted since.
-def on_start(node):
-    node.disk.setdefault("counts", {})
-    node.set_timer("tell", 500)
+"""Overwrites instead of merging, so an old table undoes newer additions."""
 
-def on_message(node, message):
-    counts = node.disk["counts"]
-    if message.type == "read":
-        node.reply(message, {"value": sum(counts.values())})
-    elif message.type == "add":
-        counts[node.id] = counts.get(node.id, 0) + message.delta
-        node.reply(message)
-    elif message.type == "counts":
-        counts.update(message.counts)
+from faultline import Node
 
-def on_timer(node, name):
-    node.broadcast({"type": "counts", "counts": node.disk["counts"]})
-    node.set_timer("tell", 500)
+
+class Counter(Node):
+    def on_start(self):
+        self.disk.setdefault("counts", {})
+        self.every(0.5, self.tell)
+
+    def on_read(self, msg):
+        self.reply(msg, value=sum(self.disk["counts"].values()))
+
+    def on_add(self, msg):
+        counts = self.disk["counts"]
+        counts[self.id] = counts.get(self.id, 0) + msg.delta
+        self.reply(msg)
+
+    def tell(self):
+        self.broadcast("counts", counts=self.disk["counts"])
+
+    def on_counts(self, msg):
+        self.disk["counts"].update(msg.counts)

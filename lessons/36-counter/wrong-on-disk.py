@@ -1,13 +1,19 @@
-# The count survives the crash. What the others said while the machine was down does not reach it.
-def on_start(node):
-    node.disk.setdefault("count", 0)
+"""The count survives a crash, but the dropped additions are still lost."""
 
-def on_message(node, message):
-    if message.type == "read":
-        node.reply(message, {"value": node.disk["count"]})
-    elif message.type == "add":
-        node.disk["count"] += message.delta
-        node.reply(message)
-        node.broadcast({"type": "more", "delta": message.delta})
-    elif message.type == "more":
-        node.disk["count"] += message.delta
+from faultline import Node
+
+
+class Counter(Node):
+    def on_start(self):
+        self.disk.setdefault("count", 0)
+
+    def on_read(self, msg):
+        self.reply(msg, value=self.disk["count"])
+
+    def on_add(self, msg):
+        self.disk["count"] += msg.delta
+        self.reply(msg)
+        self.broadcast("more", delta=msg.delta)
+
+    def on_more(self, msg):
+        self.disk["count"] += msg.delta

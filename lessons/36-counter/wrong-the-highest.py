@@ -1,17 +1,22 @@
-# Each tells its total, and the highest wins: two that add at the same time lose one of both.
-def on_start(node):
-    node.disk.setdefault("count", 0)
-    node.set_timer("tell", 1000)
+"""Keeps the highest total, which loses one of two concurrent additions."""
 
-def on_message(node, message):
-    if message.type == "read":
-        node.reply(message, {"value": node.disk["count"]})
-    elif message.type == "add":
-        node.disk["count"] += message.delta
-        node.reply(message)
-    elif message.type == "total":
-        node.disk["count"] = max(message.count, node.disk["count"])
+from faultline import Node
 
-def on_timer(node, name):
-    node.broadcast({"type": "total", "count": node.disk["count"]})
-    node.set_timer("tell", 1000)
+
+class Counter(Node):
+    def on_start(self):
+        self.disk.setdefault("count", 0)
+        self.every(1, self.tell)
+
+    def on_read(self, msg):
+        self.reply(msg, value=self.disk["count"])
+
+    def on_add(self, msg):
+        self.disk["count"] += msg.delta
+        self.reply(msg)
+
+    def tell(self):
+        self.broadcast("total", count=self.disk["count"])
+
+    def on_total(self, msg):
+        self.disk["count"] = max(msg.count, self.disk["count"])

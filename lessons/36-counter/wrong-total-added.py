@@ -1,17 +1,22 @@
-# Each adds the totals that it is told, again and again.
-def on_start(node):
-    node.disk.setdefault("count", 0)
-    node.set_timer("tell", 2000)
+"""Adds the other nodes' totals to its own, again and again."""
 
-def on_message(node, message):
-    if message.type == "read":
-        node.reply(message, {"value": node.disk["count"]})
-    elif message.type == "add":
-        node.disk["count"] += message.delta
-        node.reply(message)
-    elif message.type == "total":
-        node.disk["count"] += message.count
+from faultline import Node
 
-def on_timer(node, name):
-    node.broadcast({"type": "total", "count": node.disk["count"]})
-    node.set_timer("tell", 2000)
+
+class Counter(Node):
+    def on_start(self):
+        self.disk.setdefault("count", 0)
+        self.every(2, self.tell)
+
+    def on_read(self, msg):
+        self.reply(msg, value=self.disk["count"])
+
+    def on_add(self, msg):
+        self.disk["count"] += msg.delta
+        self.reply(msg)
+
+    def tell(self):
+        self.broadcast("total", count=self.disk["count"])
+
+    def on_total(self, msg):
+        self.disk["count"] += msg.count

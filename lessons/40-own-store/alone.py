@@ -1,22 +1,32 @@
-# Only n1 executes requests. The other nodes return an error.
+from faultline import Node
 
-def on_message(node, message):
-    if node.id != "n1":
-        node.reply(message, {"type": "error", "code": 11, "text": "ask n1"})
-        return
-    key = message.key
-    held = node.disk.get(key)
-    if message.type == "read":
-        if held == None:
-            node.reply(message, {"type": "error", "code": 20, "text": "no such key"})
+
+class Store(Node):
+    """Only n1 executes requests. The other nodes return an error."""
+
+    def on_message(self, msg):
+        if self.id != "n1":
+            self.reply(msg, "error", code=11, text="ask n1")
+        elif msg.type == "read":
+            self.read(msg)
+        elif msg.type == "write":
+            self.write(msg)
+        elif msg.type == "cas":
+            self.cas(msg)
+
+    def read(self, msg):
+        if msg.key in self.disk:
+            self.reply(msg, value=self.disk[msg.key])
         else:
-            node.reply(message, {"value": held})
-    elif message.type == "write":
-        node.disk[key] = message.value
-        node.reply(message)
-    elif message.type == "cas":
-        if held == getattr(message, "from"):
-            node.disk[key] = message.to
-            node.reply(message)
+            self.reply(msg, "error", code=20, text="no such key")
+
+    def write(self, msg):
+        self.disk[msg.key] = msg.value
+        self.reply(msg)
+
+    def cas(self, msg):
+        if self.disk.get(msg.key) == msg["from"]:
+            self.disk[msg.key] = msg.to
+            self.reply(msg)
         else:
-            node.reply(message, {"type": "error", "code": 22, "text": "it holds another value"})
+            self.reply(msg, "error", code=22, text="it holds another value")

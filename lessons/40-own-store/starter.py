@@ -1,19 +1,22 @@
-# Each node keeps its own store, with no replication.
+from faultline import Node
 
-def on_message(node, message):
-    key = message.key
-    held = node.disk.get(key)
-    if message.type == "read":
-        if held == None:
-            node.reply(message, {"type": "error", "code": 20, "text": "no such key"})
+
+class Store(Node):
+    """Each node keeps its own store, with no replication."""
+
+    def on_read(self, msg):
+        if msg.key in self.disk:
+            self.reply(msg, value=self.disk[msg.key])
         else:
-            node.reply(message, {"value": held})
-    elif message.type == "write":
-        node.disk[key] = message.value
-        node.reply(message)
-    elif message.type == "cas":
-        if held == getattr(message, "from"):
-            node.disk[key] = message.to
-            node.reply(message)
+            self.reply(msg, "error", code=20, text="no such key")
+
+    def on_write(self, msg):
+        self.disk[msg.key] = msg.value
+        self.reply(msg)
+
+    def on_cas(self, msg):
+        if self.disk.get(msg.key) == msg["from"]:
+            self.disk[msg.key] = msg.to
+            self.reply(msg)
         else:
-            node.reply(message, {"type": "error", "code": 22, "text": "it holds another value"})
+            self.reply(msg, "error", code=22, text="it holds another value")

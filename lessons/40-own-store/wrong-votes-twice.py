@@ -1,196 +1,243 @@
-# A store on several machines that answers like one. Two rules are yours.
+"""Compares the logs, but can vote twice in one term."""
 
-# Somebody wants to lead, and asks for this machine's vote. message.term is the new term,
-# message.last_term and message.length say how long its log is. May it have the vote?
-def may_vote(node, message):
-    log = node.disk["log"]
-    knows_all = [message.last_term, message.length] >= [last_term(log), len(log)]
-    return knows_all
+from faultline import Node, randint
 
-# A write is on so many of the machines. May the client hear that it is done?
-def is_safe(copies, machines):
-    return 2 * copies > machines
+HEARTBEAT_INTERVAL = 0.05
 
-# The rest is Raft, as its paper has it (Ongaro and Ousterhout, 2014). The log is a list of
-# [term, command]; it is on the disk, as are the term and the vote.
 
-def on_start(node):
-    for name, first in {"term": 0, "vote": None, "log": []}.items():
-        node.disk.setdefault(name, first)
-    node.state.update({"leader": None, "votes": [], "committed": 0, "applied": 0, "store": {}})
-    node.state.update({"next": {}, "same": {}, "waiting": {}, "double_votes": 0})
-    wait_for_leader(node)
+class Raft(Node):
+    """A key-value store on Raft. Edit may_vote and is_safe."""
 
-def wait_for_leader(node):
-    node.set_timer("election", randint(150, 299))
+    def may_vote(self, msg):
+        """Should this node vote for the candidate msg.src?
 
-def on_timer(node, name):
-    if name == "election":
-        ask_for_votes(node)
-    elif node.state["leader"] == node.id:
-        copy_log(node)
+        msg.last_log_term and msg.last_log_index describe the candidate's log.
+        """
+        theirs = (msg.last_log_term, msg.last_log_index)
+        ours = (self.last_log_term(), self.last_log_index())
+        return theirs >= ours
 
-# Elections.
+    def is_safe(self, copies):
+        """May a current-term entry be committed, given this many copies?"""
+        return 2 * copies > len(self.ids)
 
-def see_term(node, term):
-    if term > node.disk["term"]:
-        # A leader has no election timer, so it needs one when it steps down.
-        if node.state["leader"] == node.id:
-            wait_for_leader(node)
-        node.disk["term"] = term
-        node.disk["vote"] = None
-        node.state["leader"] = None
+    # The rest follows Figure 2 of the Raft paper (Ongaro and Ousterhout, 2014).
 
-def last_term(log):
-    return log[-1][0] if log else 0
+    # State
 
-def ask_for_votes(node):
-    log = node.disk["log"]
-    see_term(node, node.disk["term"] + 1)
-    node.disk["vote"] = node.id
-    node.state["votes"] = [node.id]
-    node.broadcast({"type": "vote", "term": node.disk["term"], "last_term": last_term(log), "length": len(log)})
-    wait_for_leader(node)
-    count_votes(node)
+    def on_start(self):
+        # Persistent state. A log entry is [term, command]; indexes start at 1.
+        self.disk.setdefault("term", 0)
+        self.disk.setdefault("vote", None)
+        self.disk.setdefault("log", [])
 
-def on_vote(node, message):
-    if message.term == node.disk["term"] and may_vote(node, message):
-        # Not Raft, but a test of the rule: would it say yes with the vote given away?
-        node.disk["vote"] = node.id
-        if may_vote(node, message):
-            node.state["double_votes"] += 1
-        node.disk["vote"] = message.src
-        node.reply(message, {"term": message.term})
-        wait_for_leader(node)
+        # Volatile state.
+        self.leader = None
+        self.votes = set()
+        self.committed = 0  # commitIndex
+        self.applied = 0  # lastApplied
+        self.store = {}  # the state machine
 
-def on_vote_ok(node, message):
-    if message.term == node.disk["term"] and message.src not in node.state["votes"]:
-        node.state["votes"].append(message.src)
-        count_votes(node)
+        # Volatile state on leaders.
+        self.next_index = {}
+        self.match_index = {}
 
-def count_votes(node):
-    if 2 * len(node.state["votes"]) > len(node.ids) and node.state["leader"] == None:
-        node.log(f"leads in term {node.disk['term']}")
-        node.state["leader"] = node.id
-        for other in node.ids:
-            node.state["next"][other] = len(node.disk["log"])
-            node.state["same"][other] = 0
-        node.cancel_timer("election")
+        self.waiting = {}  # command id -> client request to reply to
+        self.double_votes = 0
+        self.election_timer = self.after(election_timeout(), self.election)
+        self.heartbeat_timer = None
+
+    def last_log_index(self):
+        return len(self.disk["log"])
+
+    def last_log_term(self):
+        return self.term_at(self.last_log_index())
+
+    def term_at(self, index):
+        return self.disk["log"][index - 1][0] if index > 0 else 0
+
+    # RequestVote RPC
+
+    def on_request_vote(self, msg):
+        if self.check_term(msg.term) and self.may_vote(msg):
+            # Not part of Raft: test whether may_vote would vote a second time.
+            self.disk["vote"] = self.id
+            if self.may_vote(msg):
+                self.double_votes += 1
+
+            self.disk["vote"] = msg.src
+            self.reply(msg, term=msg.term)
+            self.election_timer.restart(election_timeout())
+
+    # AppendEntries RPC
+
+    def on_append_entries(self, msg):
+        # 1. Ignore a leader from an earlier term.
+        if not self.check_term(msg.term):
+            return
+        if self.leader != msg.src:
+            self.leader = msg.src
+            self.propose(self.unanswered())
+        self.election_timer.restart(election_timeout())
+
+        # 2. Refuse unless our log has the entry before the new ones.
+        log, prev = self.disk["log"], msg.prev_log_index
+        if prev > len(log) or self.term_at(prev) != msg.prev_log_term:
+            index = min(len(log), prev - 1)
+            self.reply(msg, term=msg.term, success=False, index=index)
+            return
+
+        # 3, 4. Delete any conflicting entries, and append the new ones.
+        last = prev + len(msg.entries)
+        if log[prev:last] != msg.entries:
+            log[prev:] = msg.entries
+        self.reply(msg, term=msg.term, success=True, index=last)
+
+        # 5. Commit what the leader has committed.
+        if msg.leader_commit > self.committed:
+            self.commit(min(msg.leader_commit, last))
+
+    # Rules for all servers
+
+    def check_term(self, term):
+        """Follow a newer term, and return whether this term is current."""
+        if term > self.disk["term"]:
+            if self.leader == self.id:
+                self.election_timer.restart(election_timeout())
+            self.disk["term"] = term
+            self.disk["vote"] = None
+            self.leader = None
+        return term == self.disk["term"]
+
+    def commit(self, index):
+        self.committed = max(self.committed, index)
+        while self.applied < self.committed:
+            _, command = self.disk["log"][self.applied]
+            self.applied += 1
+            result = execute(self.store, command)
+            if command["id"] in self.waiting:
+                self.reply(self.waiting.pop(command["id"]), **result)
+
+    # Rules for candidates
+
+    def election(self):
+        self.disk["term"] += 1
+        self.disk["vote"] = self.id
+        self.leader = None
+        self.votes = {self.id}
+        self.broadcast(
+            "request_vote",
+            term=self.disk["term"],
+            last_log_index=self.last_log_index(),
+            last_log_term=self.last_log_term(),
+        )
+        self.election_timer.restart(election_timeout())
+        self.count_votes()
+
+    def on_request_vote_ok(self, msg):
+        if self.check_term(msg.term):
+            self.votes.add(msg.src)
+            self.count_votes()
+
+    def count_votes(self):
+        if self.leader is None and 2 * len(self.votes) > len(self.ids):
+            self.become_leader()
+
+    # Rules for leaders
+
+    def become_leader(self):
+        self.log(f"leads in term {self.disk['term']}")
+        self.leader = self.id
+        self.next_index = dict.fromkeys(self.peers, self.last_log_index() + 1)
+        self.match_index = dict.fromkeys(self.peers, 0)
+        self.election_timer.cancel()
+        self.heartbeat_timer = self.after(HEARTBEAT_INTERVAL, self.heartbeat)
         # The no-op commits whatever earlier leaders left in the log.
-        propose(node, [{"type": "no-op", "id": node.disk["term"]}] + unanswered(node))
+        no_op = {"type": "no-op", "id": self.disk["term"]}
+        self.propose([no_op, *self.unanswered()])
 
-# The log.
+    def heartbeat(self):
+        """Send each follower the entries that it lacks, if any."""
+        if self.leader != self.id:
+            return
+        for peer in self.peers:
+            prev = self.next_index[peer] - 1
+            self.send(
+                peer,
+                "append_entries",
+                term=self.disk["term"],
+                prev_log_index=prev,
+                prev_log_term=self.term_at(prev),
+                entries=self.disk["log"][prev:],
+                leader_commit=self.committed,
+            )
+        self.heartbeat_timer.restart(HEARTBEAT_INTERVAL)
 
-# Only the leader appends; a follower forwards. The id keeps a command from being appended twice.
-def propose(node, commands):
-    leader = node.state["leader"]
-    if leader == node.id:
-        known = [command["id"] for _, command in node.disk["log"]]
-        for command in commands:
-            if command["id"] not in known:
-                node.disk["log"].append([node.disk["term"], command])
-        find_committed(node)
-        copy_log(node)
-    elif leader != None and commands:
-        node.send(leader, {"type": "forward", "term": node.disk["term"], "commands": commands})
+    def on_append_entries_ok(self, msg):
+        if not self.check_term(msg.term) or self.leader != self.id:
+            return
+        self.next_index[msg.src] = msg.index + 1
+        if msg.success and msg.index > self.match_index[msg.src]:
+            self.match_index[msg.src] = msg.index
+            self.advance_commit_index()
 
-def copy_log(node):
-    log = node.disk["log"]
-    for other in node.ids:
-        if other != node.id:
-            next = node.state["next"][other]
-            node.send(other, {
-                "type": "append",
-                "term": node.disk["term"],
-                "index": next,
-                "term_before": last_term(log[:next]),
-                "entries": log[next:],
-                "committed": node.state["committed"],
-            })
-    node.set_timer("copy", 50)
+    def advance_commit_index(self):
+        """Commit the last current-term entry that has enough copies."""
+        for index in range(self.last_log_index(), self.committed, -1):
+            copies = 1 + sum(m >= index for m in self.match_index.values())
+            is_current = self.term_at(index) == self.disk["term"]
+            if is_current and self.is_safe(copies):
+                self.commit(index)
+                return
 
-def on_append(node, message):
-    if message.term < node.disk["term"]:
-        return
-    if node.state["leader"] != message.src:
-        node.state["leader"] = message.src
-        propose(node, unanswered(node))
-    wait_for_leader(node)
-    log = node.disk["log"]
-    if message.index > len(log) or last_term(log[:message.index]) != message.term_before:
-        node.reply(message, {"term": message.term, "fits": False, "length": min(len(log), message.index - 1)})
-        return
-    end = message.index + len(message.entries)
-    if log[message.index:end] != message.entries:
-        node.disk["log"] = log[:message.index] + message.entries
-    node.reply(message, {"term": message.term, "fits": True, "length": end})
-    commit(node, min(message.committed, end))
+    # Clients
 
-def on_append_ok(node, message):
-    if node.state["leader"] != node.id or message.term != node.disk["term"]:
-        return
-    node.state["next"][message.src] = message.length
-    if message.fits:
-        node.state["same"][message.src] = max(message.length, node.state["same"][message.src])
-        find_committed(node)
+    def on_request(self, msg):
+        """Propose a client's command. commit() replies once it is applied."""
+        number = msg.get("msg_id", randint(0, 999_999_999))
+        command_id = f"{msg.src}-{number}"
+        self.waiting[command_id] = msg
+        self.propose([dict(msg.body, id=command_id)])
 
-def find_committed(node):
-    log = node.disk["log"]
-    node.state["same"][node.id] = len(log)
-    lengths = sorted(node.state["same"].values(), reverse=True)
-    safe = [length for copies, length in enumerate(lengths) if is_safe(copies + 1, len(node.ids))]
-    if safe and safe[0] > 0 and log[safe[0] - 1][0] == node.disk["term"]:
-        commit(node, safe[0])
+    on_read = on_write = on_cas = on_request
 
-def commit(node, length):
-    node.state["committed"] = max(length, node.state["committed"])
-    for index in range(node.state["applied"], node.state["committed"]):
-        command = node.disk["log"][index][1]
-        answer = apply(node.state["store"], command)
-        node.state["applied"] = index + 1
-        if command["id"] in node.state["waiting"]:
-            node.reply(node.state["waiting"].pop(command["id"]), answer)
+    def unanswered(self):
+        return [dict(msg.body, id=key) for key, msg in self.waiting.items()]
 
-# The store.
+    def propose(self, commands):
+        """Append commands to the log, or forward them to the leader."""
+        term, log = self.disk["term"], self.disk["log"]
+        if self.leader == self.id:
+            # A command that arrives twice must be appended only once.
+            known = {command["id"] for _, command in log}
+            log.extend([term, c] for c in commands if c["id"] not in known)
+            self.advance_commit_index()
+            self.heartbeat()
+        elif self.leader is not None and commands:
+            self.send(self.leader, "forward", term=term, commands=commands)
 
-# The node that received a request replies once it has applied the command.
-def on_request(node, message):
-    number = message.body.get("msg_id", randint(0, 999999999))
-    id = f"{message.src}-{number}"
-    node.state["waiting"][id] = message
-    propose(node, [dict(message.body, id=id)])
+    def on_forward(self, msg):
+        self.check_term(msg.term)
+        self.propose(msg.commands)
 
-def unanswered(node):
-    return [dict(message.body, id=id) for id, message in node.state["waiting"].items()]
 
-def apply(store, command):
-    if command["type"] == "no-op":
+def election_timeout():
+    return randint(150, 299) / 1000
+
+
+def execute(store, command):
+    """Apply a command to the state machine, and return the reply's fields."""
+    kind, key = command["type"], command.get("key")
+    if kind == "no-op":
         return {}
-    held = store.get(command["key"])
-    if command["type"] == "write":
-        store[command["key"]] = command["value"]
-    elif held == None:
+    if kind == "write":
+        store[key] = command["value"]
+        return {}
+    if key not in store:
         return {"type": "error", "code": 20, "text": "no such key"}
-    elif command["type"] == "read":
-        return {"value": held}
-    elif held != command["from"]:
+    if kind == "read":
+        return {"value": store[key]}
+    if store[key] != command["from"]:
         return {"type": "error", "code": 22, "text": "it holds another value"}
-    else:
-        store[command["key"]] = command["to"]
+    store[key] = command["to"]
     return {}
-
-def on_message(node, message):
-    if message.type in ["read", "write", "cas"]:
-        on_request(node, message)
-        return
-    see_term(node, message.term)
-    if message.type == "vote":
-        on_vote(node, message)
-    elif message.type == "vote_ok":
-        on_vote_ok(node, message)
-    elif message.type == "append":
-        on_append(node, message)
-    elif message.type == "append_ok":
-        on_append_ok(node, message)
-    elif message.type == "forward":
-        propose(node, message.commands)

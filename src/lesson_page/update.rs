@@ -224,7 +224,7 @@ impl LessonPage {
                 self.focus_soon("compare");
             }
             Press::Door(Door::Code) if self.lesson.0.code.is_none() => {}
-            Press::Door(Door::Code) if self.is_written() => self.focus_soon("program"),
+            Press::Door(Door::Code) if self.is_written() => self.toggle_workspace(player),
             Press::Door(door) => self.open(player, door),
             Press::Words => self.open(player, Door::Words),
             Press::Share => self.over = Some(Over::Share),
@@ -242,8 +242,9 @@ impl LessonPage {
             Press::Solve => {
                 let is_offered =
                     self.walk.presenting && matches!(self.offer(player), Some((_, Press::Solve)));
-                if let Some(code) = self.lesson.0.code.as_ref().filter(|_| is_offered) {
-                    self.intend(ctx, player, Intent::Code(code.solution.clone()));
+                if is_offered {
+                    let solution = player.read(|session| session.solution().to_owned());
+                    self.intend(ctx, player, Intent::Code(solution));
                 }
             }
             Press::Close if top::close_menu() => {}
@@ -369,11 +370,8 @@ impl LessonPage {
             Intent::Show(Door::Break) if self.popover.is_some() => {
                 self.open(player, Door::Break);
             }
-            Intent::Show(door) => {
-                if door != Door::Code || !self.is_written() {
-                    self.door = Some(door);
-                }
-            }
+            Intent::Show(Door::Code) => self.show_code(player),
+            Intent::Show(door) => self.door = Some(door),
             Intent::Until(check) => {
                 self.found = AttrValue::from("");
                 let goal = SearchGoal::Check(check);

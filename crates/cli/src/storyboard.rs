@@ -45,8 +45,9 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let mut session = execute(&course, lesson.opening.clone(), program::UNNAMED)?;
     for step in &lesson.steps {
         body += &moment(step, &session, size);
-        if let Some(code) = lesson.code.as_ref().filter(|_| step.by_code) {
-            session.set_code(&code.solution).map_err(Failure::refused)?;
+        if step.by_code {
+            let solution = lesson.solution(Some(step));
+            session.set_code(solution).map_err(Failure::refused)?;
         }
         let play = session.take_step().map_err(Failure::refused)?;
         let end = session.end();

@@ -161,6 +161,9 @@ pub struct Step {
     pub action: Action,
     /// It is done by writing a program: the button runs that.
     pub by_code: bool,
+    /// The program that does this step, if it is not the lesson's solution; empty otherwise.
+    #[serde(default)]
+    pub solution: String,
     /// What holds at the cursor when the step is done, and did not before.
     pub checks: Vec<Check>,
     /// What it puts on the stage.
@@ -369,10 +372,26 @@ impl Lesson {
         }
     }
 
+    /// The solution to show at a step: the step's own, or else the lesson's. Empty if it has none.
+    pub fn solution<'a>(&'a self, step: Option<&'a Step>) -> &'a str {
+        match (step, &self.code) {
+            (Some(step), _) if !step.solution.is_empty() => &step.solution,
+            (_, Some(code)) => &code.solution,
+            (_, None) => "",
+        }
+    }
+
     /// Whether the learner writes a program in it, or a story shows one.
     pub fn is_written(&self) -> bool {
         self.steps.iter().any(|step| step.by_code)
             || self.story.is_some() && !self.opening.code.is_empty()
+    }
+
+    /// Whether a step opens the coding workspace: an exercise, or the last step after one.
+    pub fn is_coding_step(&self, step: usize) -> bool {
+        let is_last = step + 1 == self.steps.len();
+        let mut steps = self.steps.iter().enumerate();
+        steps.any(|(index, one)| one.by_code && (index == step || is_last))
     }
 
     /// The run as a step finds it: the opening, and what the steps before did to it.

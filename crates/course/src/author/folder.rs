@@ -224,6 +224,7 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
                 .collect(),
             action: action(&entry.action, text(&entry.button), folder, &of),
             by_code: entry.by_code,
+            solution: folder.program(&text(&entry.solution)),
             checks: entry.checks.iter().map(check).collect(),
             staging: Staging {
                 view: entry.view,

@@ -144,6 +144,8 @@ pub(super) struct StepEntry {
     /// The learner does it by writing a program; the solution does it too.
     #[serde(default)]
     pub by_code: bool,
+    /// The file that solves this step, where `solution.py` would give away a later one.
+    pub solution: Option<Text>,
     /// What the button or an answer does.
     #[serde(default, rename = "do")]
     pub action: ActionEntry,

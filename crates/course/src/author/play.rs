@@ -246,7 +246,7 @@ impl Player<'_, '_, '_> {
 
     /// Has the program asked what it was not asked yet; false if it fails.
     fn record<T>(&mut self, session: &mut Session, place: &Spanned<T>) -> bool {
-        let Some(recording) = session.recording(session.end().max(session.opens_at())) else {
+        let Some(recording) = session.wanted_recording() else {
             return true;
         };
         let Some(engine) = self.engine else {
@@ -265,8 +265,9 @@ impl Player<'_, '_, '_> {
 
     /// Writes the solution; false if it cannot be run.
     fn write(&mut self, session: &mut Session, step: &StepEntry) -> bool {
-        let code = self.draft.lesson.code.as_ref();
-        let solution = code.map_or("", |code| &code.solution);
+        let lesson = &self.draft.lesson;
+        let solution =
+            lesson.solution(lesson.steps.iter().find(|one| one.id == *step.id.get_ref()));
         let written = session.set_code(solution);
         if let Err(error) = &written {
             self.at(&step.id, format!("the solution cannot be run: {error}"));

@@ -145,6 +145,12 @@ impl Session {
         run
     }
 
+    /// The solution to show at the current step; empty if there is none.
+    pub fn solution(&self) -> &str {
+        let lesson = self.lesson();
+        lesson.map_or("", |lesson| lesson.solution(self.current_step()))
+    }
+
     /// Whether a step is done.
     pub fn is_done(&self, id: &str) -> bool {
         self.done.iter().any(|done| done == id)

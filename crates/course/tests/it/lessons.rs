@@ -177,6 +177,19 @@ fn going_back_to_an_example_shows_the_example_and_keeps_the_learners_program() {
 }
 
 #[test]
+fn an_early_exercise_has_a_solution_of_its_own() {
+    let course = course();
+    let lesson = course.lesson("35-few-messages").unwrap();
+    let mut session = Session::open(&course, lesson.opening.clone()).unwrap();
+    for (id, has_hub) in [("one", false), ("late", true)] {
+        let step = lesson.steps.iter().position(|step| step.id == id).unwrap();
+        session.go_to_step(step).unwrap();
+        assert!(session.solution().contains("class Broadcast"), "{id}");
+        assert_eq!(session.solution().contains("collect"), has_hub, "{id}");
+    }
+}
+
+#[test]
 fn the_quorum_rule_is_not_claimed_of_quorums_that_miss_each_other() {
     let course = course();
     let lesson = course.lesson("06-quorums").unwrap();

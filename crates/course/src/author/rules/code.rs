@@ -18,6 +18,7 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
     let examples = manifest.code.iter().flat_map(|code| &code.examples);
     let named = actions
         .filter_map(|action| action.code.as_ref())
+        .chain(steps.iter().filter_map(|step| step.solution.as_ref()))
         .chain(examples.clone().map(|example| &example.file));
     for file in named {
         let name = file.get_ref().as_str();
@@ -49,6 +50,12 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
         if step.checks.is_empty() {
             let message = "a coding step needs at least one check to tell when it is complete";
             diagnostics.add(&folder.toml, step.id.span(), message);
+        }
+    }
+    for step in steps.iter().filter(|step| !step.by_code) {
+        if let Some(file) = &step.solution {
+            let message = "only a step with by_code = true can have a solution";
+            diagnostics.add(&folder.toml, file.span(), message);
         }
     }
     let written = steps.iter().any(|step| step.by_code);

@@ -1,3 +1,3 @@
-# Where a key lives depends on this number. It is far from good.
-def hash(key):
+def hash(key: str) -> int:
+    """A poor hash: all keys of the same length land on the same node."""
     return len(key)

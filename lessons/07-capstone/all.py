@@ -1,18 +1,22 @@
-# A write fails unless all three store it.
-last = {"version": 0}
+"""A write fails unless all three replicas store it."""
 
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    for node in nodes:
-        if not put(node, key, value, last["version"]):
-            return False
-    return True
+from faultline import get, no_answer, nodes, put, survive
 
-def read_quorum(key, r=2):
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    global version
+    version += 1
+    return all(put(node, key, value, version) for node in nodes)
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
     for node in nodes:
-        held = get(node, key)
-        if held != no_answer and held != None:
-            return held.value
+        reply = get(node, key)
+        if reply is not None and reply != no_answer:
+            return reply.value
     return None
+
 
 survive(write_quorum, read_quorum)

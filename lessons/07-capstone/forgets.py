@@ -1,20 +1,26 @@
-# Quorums of two, without any repair.
-last = {"version": 0}
+"""Quorums of two, without any repair."""
 
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    stored = 0
-    for node in nodes:
-        if put(node, key, value, last["version"]):
-            stored += 1
-    return stored >= w
+from faultline import get, no_answer, nodes, put, survive
 
-def read_quorum(key, r=2):
-    answers = [get(node, key) for node in nodes]
-    answers = [held for held in answers if held != no_answer]
-    records = [held for held in answers if held != None]
-    if len(answers) < r or not records:
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    """Return True if at least w replicas have stored the value."""
+    global version
+    version += 1
+    acks = sum(put(node, key, value, version) for node in nodes)
+    return acks >= w
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
+    """Return the newest value among at least r replies, or None."""
+    replies = [get(node, key) for node in nodes]
+    replies = [reply for reply in replies if reply != no_answer]
+    records = [reply for reply in replies if reply is not None]
+    if len(replies) < r or not records:
         return None
-    return max(records, key=lambda held: held.version).value
+    return max(records, key=lambda record: record.version).value
+
 
 survive(write_quorum, read_quorum)

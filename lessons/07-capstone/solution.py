@@ -1,26 +1,35 @@
-# Every write gets a higher version. This needs a single writer that never crashes.
-last = {"version": 0}
+"""Quorums of two, with read repair."""
 
-# Returns True if at least w replicas have stored the value.
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    return store(nodes, key, value, last["version"]) >= w
+from faultline import get, no_answer, nodes, put, survive
 
-# Returns the newest value among at least r replies, or None.
-def read_quorum(key, r=2):
-    answers = [(node, get(node, key)) for node in nodes]
-    answers = [(node, held) for node, held in answers if held != no_answer]
-    records = [held for node, held in answers if held != None]
-    if len(answers) < r or not records:
+# A counter is enough only for a single writer that never crashes.
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    """Return True if at least w replicas have stored the value."""
+    global version
+    version += 1
+    acks = sum(put(node, key, value, version) for node in nodes)
+    return acks >= w
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
+    """Return the newest value among at least r replies, or None."""
+    replies = {}
+    for node in nodes:
+        reply = get(node, key)
+        if reply != no_answer:
+            replies[node] = reply
+    records = [reply for reply in replies.values() if reply is not None]
+    if len(replies) < r or not records:
         return None
-    newest = max(records, key=lambda held: held.version)
+    newest = max(records, key=lambda record: record.version)
     # Read repair: update the replicas that are behind.
-    behind = [node for node, held in answers if held != newest]
-    store(behind, key, newest.value, newest.version)
+    for node, reply in replies.items():
+        if reply != newest:
+            put(node, key, newest.value, newest.version)
     return newest.value
 
-# Writes a value to these replicas, and counts the acknowledgements.
-def store(machines, key, value, version):
-    return len([node for node in machines if put(node, key, value, version)])
 
 survive(write_quorum, read_quorum)

@@ -1,22 +1,22 @@
-# A chaos monkey crashes the three
-# replicas in turn. You can use:
-#
-# nodes: the names of the replicas
-# put(node, key, value, version):
-#   True if it was stored in time
-# get(node, key): what is stored there,
-#   with .value and .version; None if
-#   there is nothing; or no_answer
+"""A store that uses only the first of the three replicas in nodes."""
 
-# Returns True if the write succeeded.
-def write_quorum(key, value, w=2):
-    return put("A", key, value, 1)
+from faultline import get, no_answer, nodes, put, survive
 
-# Returns the latest value, or None.
-def read_quorum(key, r=2):
-    held = get("A", key)
-    if held == None or held == no_answer:
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    """Return True if the write succeeded."""
+    # put returns True if the replica stored the value in time.
+    return put(nodes[0], key, value, version=1)
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
+    """Return the latest value, or None."""
+    # get returns a record with .value and .version, None if the replica
+    # lacks the key, or no_answer after a timeout.
+    reply = get(nodes[0], key)
+    if reply is None or reply == no_answer:
         return None
-    return held.value
+    return reply.value
+
 
 survive(write_quorum, read_quorum)

@@ -1,22 +1,27 @@
-# Counts the machines that it has asked, not those that have stored.
-last = {"version": 0}
+"""Counts the replicas that it has asked, not those that acknowledged."""
 
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    stored = 0
-    for node in nodes:
-        put(node, key, value, last["version"])
-        stored += 1
-        if stored == w:
+from faultline import get, no_answer, nodes, put, survive
+
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    global version
+    version += 1
+    for asked, node in enumerate(nodes, start=1):
+        put(node, key, value, version)
+        if asked == w:
             return True
     return False
 
-def read_quorum(key, r=2):
-    answers = [get(node, key) for node in nodes]
-    answers = [held for held in answers if held != no_answer]
-    records = [held for held in answers if held != None]
-    if len(answers) < r or not records:
+
+def read_quorum(key: str, r: int = 2) -> str | None:
+    replies = [get(node, key) for node in nodes]
+    replies = [reply for reply in replies if reply != no_answer]
+    records = [reply for reply in replies if reply is not None]
+    if len(replies) < r or not records:
         return None
-    return max(records, key=lambda held: held.version).value
+    return max(records, key=lambda record: record.version).value
+
 
 survive(write_quorum, read_quorum)

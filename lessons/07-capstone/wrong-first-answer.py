@@ -1,15 +1,23 @@
-# Writes well, but reads whatever the first machine says.
-last = {"version": 0}
+"""Writes to a quorum, but trusts the first reply to a read."""
 
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    return len([node for node in nodes if put(node, key, value, last["version"])]) >= w
+from faultline import get, no_answer, nodes, put, survive
 
-def read_quorum(key, r=2):
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    global version
+    version += 1
+    acks = sum(put(node, key, value, version) for node in nodes)
+    return acks >= w
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
     for node in nodes:
-        held = get(node, key)
-        if held != no_answer and held != None:
-            return held.value
+        reply = get(node, key)
+        if reply is not None and reply != no_answer:
+            return reply.value
     return None
+
 
 survive(write_quorum, read_quorum)

@@ -1,16 +1,24 @@
-# Asks two machines, always the same ones.
-last = {"version": 0}
+"""Always writes to the same two replicas."""
 
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    return len([node for node in nodes[:w] if put(node, key, value, last["version"])]) == w
+from faultline import get, no_answer, nodes, put, survive
 
-def read_quorum(key, r=2):
-    answers = [get(node, key) for node in nodes]
-    answers = [held for held in answers if held != no_answer]
-    records = [held for held in answers if held != None]
-    if len(answers) < r or not records:
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    global version
+    version += 1
+    acks = sum(put(node, key, value, version) for node in nodes[:w])
+    return acks >= w
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
+    replies = [get(node, key) for node in nodes]
+    replies = [reply for reply in replies if reply != no_answer]
+    records = [reply for reply in replies if reply is not None]
+    if len(replies) < r or not records:
         return None
-    return max(records, key=lambda held: held.version).value
+    return max(records, key=lambda record: record.version).value
+
 
 survive(write_quorum, read_quorum)

@@ -1,17 +1,25 @@
-# Trusts the list of machines that answered a second ago, and needs them all.
-last = {"version": 0}
+"""Needs every replica that was alive a second ago."""
 
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    machines = alive()
-    return len([node for node in machines if put(node, key, value, last["version"])]) == len(machines)
+from faultline import alive, get, no_answer, nodes, put, survive
 
-def read_quorum(key, r=2):
-    answers = [get(node, key) for node in nodes]
-    answers = [held for held in answers if held != no_answer]
-    records = [held for held in answers if held != None]
-    if len(answers) < r or not records:
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    global version
+    version += 1
+    replicas = alive()
+    acks = sum(put(node, key, value, version) for node in replicas)
+    return acks == len(replicas)
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
+    replies = [get(node, key) for node in nodes]
+    replies = [reply for reply in replies if reply != no_answer]
+    records = [reply for reply in replies if reply is not None]
+    if len(replies) < r or not records:
         return None
-    return max(records, key=lambda held: held.version).value
+    return max(records, key=lambda record: record.version).value
+
 
 survive(write_quorum, read_quorum)

@@ -1,19 +1,23 @@
-# One copy is taken for safe.
-last = {"version": 0}
+"""Treats a write as safe once a single replica has it."""
 
-def write_quorum(key, value, w=2):
-    last["version"] += 1
-    for node in nodes:
-        if put(node, key, value, last["version"]):
-            return True
-    return False
+from faultline import get, no_answer, nodes, put, survive
 
-def read_quorum(key, r=2):
-    answers = [get(node, key) for node in nodes]
-    answers = [held for held in answers if held != no_answer]
-    records = [held for held in answers if held != None]
-    if len(answers) < r or not records:
+version = 0
+
+
+def write_quorum(key: str, value: str, w: int = 2) -> bool:
+    global version
+    version += 1
+    return any(put(node, key, value, version) for node in nodes)
+
+
+def read_quorum(key: str, r: int = 2) -> str | None:
+    replies = [get(node, key) for node in nodes]
+    replies = [reply for reply in replies if reply != no_answer]
+    records = [reply for reply in replies if reply is not None]
+    if len(replies) < r or not records:
         return None
-    return max(records, key=lambda held: held.version).value
+    return max(records, key=lambda record: record.version).value
+
 
 survive(write_quorum, read_quorum)

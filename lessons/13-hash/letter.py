@@ -1,3 +1,3 @@
-# Uses only the first character.
-def hash(key):
+def hash(key: str) -> int:
+    """Use only the first character."""
     return ord(key[0])

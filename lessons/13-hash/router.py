@@ -1,6 +1,10 @@
-# The workshop's router. Swap the two lines below and run it again.
-# strategy = ModuloStrategy(nodes)
-strategy = ConsistentHashingStrategy(nodes)
+"""The workshop's router. Make get_node use modulo, and run it again."""
 
-def get_node(key):
-    return strategy.get_node(key)
+from faultline import ConsistentHashingStrategy, ModuloStrategy, nodes
+
+modulo = ModuloStrategy(nodes)
+ring = ConsistentHashingStrategy(nodes)
+
+
+def get_node(key: str) -> str:
+    return ring.get_node(key)

@@ -1,3 +1,3 @@
-# The result picks the node for the key.
-def hash(key):
+def hash(key: str) -> int:
+    """Return the number that picks the node for this key."""
     return len(key)

@@ -1,6 +1,3 @@
-# Adds up the codes of all the characters.
-def hash(key):
-    total = 0
-    for letter in key:
-        total = total + ord(letter)
-    return total
+def hash(key: str) -> int:
+    """Add up the codes of all the characters."""
+    return sum(ord(char) for char in key)

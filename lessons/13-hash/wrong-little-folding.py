@@ -1,7 +1,7 @@
-# FNV-1a, folded in each round: better, but 47 % of the bits are not half of them.
-def hash(key):
+def hash(key: str) -> int:
+    """FNV-1a with a shift in each round: only 47% of the bits flip."""
     h = 0
-    for letter in key:
-        h = ((h ^ ord(letter)) * 16777619) & 0xFFFFFFFF
-        h = h ^ (h >> 16)
+    for char in key:
+        h = ((h ^ ord(char)) * 16777619) & 0xFFFFFFFF
+        h ^= h >> 16
     return h

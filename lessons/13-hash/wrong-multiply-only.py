@@ -1,6 +1,6 @@
-# The low bits of a product never hear of the high ones.
-def hash(key):
+def hash(key: str) -> int:
+    """Multiplication never carries a change down to the low bits."""
     h = 0
-    for letter in key:
-        h = ((h + ord(letter)) * 2654435761) & 0xFFFFFFFF
+    for char in key:
+        h = ((h + ord(char)) * 2654435761) & 0xFFFFFFFF
     return h

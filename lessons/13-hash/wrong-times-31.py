@@ -1,6 +1,6 @@
-# Java's hash of a text: similar keys stay close.
-def hash(key):
+def hash(key: str) -> int:
+    """Java's string hash: similar keys get similar hashes."""
     h = 0
-    for letter in key:
-        h = (h * 31 + ord(letter)) & 0xFFFFFFFF
+    for char in key:
+        h = (h * 31 + ord(char)) & 0xFFFFFFFF
     return h

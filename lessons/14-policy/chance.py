@@ -1,3 +1,6 @@
-# Random: every server is equally likely.
+import random
+
+
 def pick(request, workers):
-    return choice(workers)
+    """Random: every server is equally likely."""
+    return random.choice(workers)

@@ -1,7 +1,9 @@
-# Round robin: remember which server is next.
-state = {"next": 0}
+turn = 0
+
 
 def pick(request, workers):
-    worker = workers[state["next"] % len(workers)]
-    state["next"] += 1
+    """Round robin: give each server a request in turn."""
+    global turn
+    worker = workers[turn % len(workers)]
+    turn += 1
     return worker

@@ -1,3 +1,6 @@
-# By lot: a third of the requests still goes to the slow worker.
+import random
+
+
 def pick(request, workers):
-    return choice(workers)
+    """Random: a third of the requests still go to the slow server."""
+    return random.choice(workers)

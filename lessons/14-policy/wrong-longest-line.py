@@ -1,3 +1,3 @@
-# The right idea, the wrong way round: whoever has most to do gets more.
 def pick(request, workers):
+    """Least connections, reversed: the busiest server gets even more."""
     return max(workers, key=lambda worker: worker.active)

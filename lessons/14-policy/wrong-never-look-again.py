@@ -1,9 +1,9 @@
-# Looks once, and sends everything to whoever was free then.
-state = {}
+chosen = None
+
 
 def pick(request, workers):
-    if "chosen" not in state:
-        state["chosen"] = min(workers, key=lambda worker: worker.active).id
-    for worker in workers:
-        if worker.id == state["chosen"]:
-            return worker
+    """Find the least busy server once, and send it every request."""
+    global chosen
+    if chosen is None:
+        chosen = min(workers, key=lambda worker: worker.active).id
+    return next((worker for worker in workers if worker.id == chosen), None)

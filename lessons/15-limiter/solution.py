@@ -1,9 +1,28 @@
-# A token bucket for each client: it holds five tokens and gains five a second.
-buckets = {}
+from collections import defaultdict
 
-def allow(client, now):
-    tokens, last = buckets.get(client, (5.0, now))
-    tokens = min(5.0, tokens + (now - last) * 5)
-    passes = tokens >= 1
-    buckets[client] = (tokens - 1 if passes else tokens, now)
-    return passes
+CAPACITY = 5  # tokens
+RATE = 5  # tokens per second
+
+
+class TokenBucket:
+    def __init__(self) -> None:
+        self.tokens = CAPACITY
+        self.updated = 0.0
+
+    def take(self, now: float) -> bool:
+        """Add the tokens earned since the last call, and try to spend one."""
+        earned = (now - self.updated) * RATE
+        self.tokens = min(CAPACITY, self.tokens + earned)
+        self.updated = now
+        if self.tokens < 1:
+            return False
+        self.tokens -= 1
+        return True
+
+
+buckets = defaultdict(TokenBucket)
+
+
+def allow(client: str, now: float) -> bool:
+    """Give each user a token bucket of their own."""
+    return buckets[client].take(now)

@@ -1,8 +1,11 @@
-# A fixed window: each user gets five requests in each whole second.
-counts = {}
+from collections import Counter
 
-def allow(client, now):
-    second = int(now)
-    key = (client, second)
-    counts[key] = counts.get(key, 0) + 1
-    return counts[key] <= 5
+LIMIT = 5
+counts = Counter()
+
+
+def allow(client: str, now: float) -> bool:
+    """A fixed window: each user gets five requests in each whole second."""
+    window = int(now)
+    counts[client, window] += 1
+    return counts[client, window] <= LIMIT

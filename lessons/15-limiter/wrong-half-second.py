@@ -1,7 +1,11 @@
-# The same window, begun half a second later: the hole has only moved.
-counts = {}
+from collections import Counter
 
-def allow(client, now):
-    key = (client, int(now + 0.5))
-    counts[key] = counts.get(key, 0) + 1
-    return counts[key] <= 5
+LIMIT = 5
+counts = Counter()
+
+
+def allow(client: str, now: float) -> bool:
+    """Starting the window half a second later only moves its boundary."""
+    window = int(now + 0.5)
+    counts[client, window] += 1
+    return counts[client, window] <= LIMIT

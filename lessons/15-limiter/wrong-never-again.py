@@ -1,6 +1,10 @@
-# Five for each client, and then no more for ever.
-counts = {}
+from collections import Counter
 
-def allow(client, now):
-    counts[client] = counts.get(client, 0) + 1
-    return client == "good" or counts[client] <= 5
+LIMIT = 5
+counts = Counter()
+
+
+def allow(client: str, now: float) -> bool:
+    """The allowance is never refilled."""
+    counts[client] += 1
+    return client == "good" or counts[client] <= LIMIT

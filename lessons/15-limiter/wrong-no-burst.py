@@ -1,8 +1,10 @@
-# A fixed gap between two requests: nobody may send two at once.
-last = {}
+GAP = 0.19  # seconds
+last_passed = {}
 
-def allow(client, now):
-    passes = now - last.get(client, -1.0) >= 0.19
-    if passes:
-        last[client] = now
-    return passes
+
+def allow(client: str, now: float) -> bool:
+    """A fixed gap between requests allows no burst at all."""
+    if now - last_passed.get(client, -1.0) < GAP:
+        return False
+    last_passed[client] = now
+    return True

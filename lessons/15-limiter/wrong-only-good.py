@@ -1,3 +1,3 @@
-# Safe, but the others are refused whatever they do.
-def allow(client, now):
+def allow(client: str, now: float) -> bool:
+    """The other users are rejected however little they send."""
     return client == "good"

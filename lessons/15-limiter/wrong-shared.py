@@ -1,9 +1,26 @@
-# One bucket for all: the greedy client empties it for the others.
-bucket = {"tokens": 5.0, "last": 0.0}
+CAPACITY = 5  # tokens
+RATE = 5  # tokens per second
 
-def allow(client, now):
-    tokens = min(5.0, bucket["tokens"] + (now - bucket["last"]) * 5)
-    passes = tokens >= 1
-    bucket["tokens"] = tokens - 1 if passes else tokens
-    bucket["last"] = now
-    return passes
+
+class TokenBucket:
+    def __init__(self) -> None:
+        self.tokens = CAPACITY
+        self.updated = 0.0
+
+    def take(self, now: float) -> bool:
+        """Add the tokens earned since the last call, and try to spend one."""
+        earned = (now - self.updated) * RATE
+        self.tokens = min(CAPACITY, self.tokens + earned)
+        self.updated = now
+        if self.tokens < 1:
+            return False
+        self.tokens -= 1
+        return True
+
+
+bucket = TokenBucket()
+
+
+def allow(client: str, now: float) -> bool:
+    """With one bucket for all, the greedy user empties it for the others."""
+    return bucket.take(now)

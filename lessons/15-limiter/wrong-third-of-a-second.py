@@ -1,7 +1,11 @@
-# The same window, begun at another moment.
-counts = {}
+from collections import Counter
 
-def allow(client, now):
-    key = (client, int(now + 0.3))
-    counts[key] = counts.get(key, 0) + 1
-    return counts[key] <= 5
+LIMIT = 5
+counts = Counter()
+
+
+def allow(client: str, now: float) -> bool:
+    """A fixed window has a boundary, wherever it starts."""
+    window = int(now + 0.3)
+    counts[client, window] += 1
+    return counts[client, window] <= LIMIT

@@ -1,4 +1,4 @@
-import simulator
+from faultline import Database, Simulation, Worker
 
 db = Database()
 w = Worker(db)

@@ -1,5 +1,6 @@
-# Safe, but it could take more.
-import simulator
+"""No overflow, but the worker could handle more."""
+
+from faultline import Database, Simulation, Worker
 
 db = Database()
 w = Worker(db)

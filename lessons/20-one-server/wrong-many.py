@@ -1,5 +1,6 @@
-# One too many: the line grows slowly, and is full in the end.
-import simulator
+"""Slightly too many: the queue grows slowly until it overflows."""
+
+from faultline import Database, Simulation, Worker
 
 db = Database()
 w = Worker(db)

@@ -1,5 +1,6 @@
-# A second worker that nobody is sent to is of no use.
-import simulator
+"""A second worker does not help if it gets no requests."""
+
+from faultline import Database, Simulation, Worker
 
 db = Database()
 other = Worker(db)

@@ -1,4 +1,4 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 db = Database()
 workers = [Worker(db), Worker(db), Worker(db), Worker(db), Worker(db)]

@@ -1,5 +1,6 @@
-# Two workers stay two workers, whatever they save in.
-import simulator
+"""A second database does not make two workers any faster."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 workers = [Worker(Database()), Worker(Database())]
 balancer = LoadBalancer(workers)

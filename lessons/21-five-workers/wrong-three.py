@@ -1,5 +1,6 @@
-# One more is not enough.
-import simulator
+"""One more worker is not enough."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 db = Database()
 workers = [Worker(db), Worker(db), Worker(db)]

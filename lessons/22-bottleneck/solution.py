@@ -1,7 +1,7 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 db = Database()
-workers = [Worker(db) for i in range(4)]
+workers = [Worker(db) for _ in range(4)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

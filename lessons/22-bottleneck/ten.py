@@ -1,7 +1,7 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 db = Database()
-workers = [Worker(db) for i in range(10)]
+workers = [Worker(db) for _ in range(10)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

@@ -1,7 +1,8 @@
-# Fast, but a second database is what costs most.
-import simulator
+"""Fast, but extra databases cost far more than workers."""
 
-workers = [Worker(Database()) for i in range(2)] + [Worker(Database())]
+from faultline import Database, LoadBalancer, Simulation, Worker
+
+workers = [Worker(Database()) for _ in range(3)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

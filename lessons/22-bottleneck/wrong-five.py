@@ -1,8 +1,9 @@
-# Fast enough, but there is one worker that it could do without.
-import simulator
+"""Fast enough, but with one worker more than it needs."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 db = Database()
-workers = [Worker(db) for i in range(5)]
+workers = [Worker(db) for _ in range(5)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

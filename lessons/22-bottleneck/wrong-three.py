@@ -1,8 +1,9 @@
-# Cheap, but too slow.
-import simulator
+"""Cheap, but too slow."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 db = Database()
-workers = [Worker(db) for i in range(3)]
+workers = [Worker(db) for _ in range(3)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

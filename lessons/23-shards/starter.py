@@ -1,7 +1,7 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
-workers = [Worker(a) for i in range(6)]
+workers = [Worker(a) for _ in range(6)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

@@ -1,9 +1,10 @@
-# Whole, but the second database has nothing to do.
-import simulator
+"""Every profile is complete, but the second database is unused."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
 b = Database()
-workers = [Worker(a) for i in range(3)] + [Worker(a) for i in range(3)]
+workers = [Worker(a) for _ in range(6)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

@@ -1,6 +1,6 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
-databases = [Database() for i in range(5)]
+databases = [Database() for _ in range(5)]
 workers = [Worker(db) for db in databases]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)

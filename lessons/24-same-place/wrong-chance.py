@@ -1,7 +1,8 @@
-# Fast, but by chance again: no profile is whole.
-import simulator
+"""Fast, but random routing scatters every profile."""
 
-workers = [Worker(Database()) for i in range(5)]
+from faultline import Database, LoadBalancer, Simulation, Worker
+
+workers = [Worker(Database()) for _ in range(5)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

@@ -1,10 +1,12 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
-workers = [Worker(Database()) for i in range(5)]
+workers = [Worker(Database()) for _ in range(5)]
 balancer = LoadBalancer(workers)
+
 
 def rule(user):
     return len(user) % 5 + 1
+
 
 balancer.set_hash(rule)
 sim = Simulation(balancer)

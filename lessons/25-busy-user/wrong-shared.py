@@ -1,13 +1,16 @@
-# Siddiqui has a worker, and still shares it.
-import simulator
+"""The hot key goes to worker 5, but so do other users."""
 
-workers = [Worker(Database()) for i in range(5)]
+from faultline import Database, LoadBalancer, Simulation, Worker
+
+workers = [Worker(Database()) for _ in range(5)]
 balancer = LoadBalancer(workers)
+
 
 def rule(user):
     if user == "siddiqui":
         return 5
     return ord(user[0]) % 5 + 1
+
 
 balancer.set_hash(rule)
 sim = Simulation(balancer)

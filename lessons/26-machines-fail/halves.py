@@ -1,4 +1,4 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
 b = Database()

@@ -1,5 +1,6 @@
-# Two databases, but no copies: if one fails, half of the workers wait.
-import simulator
+"""Shards are not replicas: if one fails, half of the workers are stuck."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
 b = Database()

@@ -1,8 +1,9 @@
-# More places to wait in, but all wait for the same database.
-import simulator
+"""There are more queues, but they all wait for the same database."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
-workers = [Worker(a) for i in range(10)]
+workers = [Worker(a) for _ in range(10)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

@@ -1,8 +1,8 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
 b = Database()
-workers = [Worker(a, b) for i in range(12)]
+workers = [Worker(a, b) for _ in range(12)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

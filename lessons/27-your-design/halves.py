@@ -1,11 +1,11 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
 b = Database()
 c = Database()
 d = Database()
-left = [Worker(a, b) for i in range(4)]
-right = [Worker(c, d) for i in range(4)]
+left = [Worker(a, b) for _ in range(4)]
+right = [Worker(c, d) for _ in range(4)]
 balancer = LoadBalancer(left + right)
 sim = Simulation(balancer)
 sim.run()

@@ -1,17 +1,19 @@
-import simulator
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
 b = Database()
 c = Database()
 d = Database()
-left = [Worker(a, b) for i in range(8)]
-right = [Worker(c, d) for i in range(8)]
+left = [Worker(a, b) for _ in range(8)]
+right = [Worker(c, d) for _ in range(8)]
 balancer = LoadBalancer(left + right)
+
 
 def rule(user):
     if user == "siddiqui":
         return 1
     return (ord(user[0]) + ord(user[1])) % 15 + 2
+
 
 balancer.set_hash(rule)
 sim = Simulation(balancer)

@@ -1,8 +1,9 @@
-# Whole and cheap, but one database sets the pace.
-import simulator
+"""Complete and cheap, but the only database is the bottleneck."""
+
+from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
-workers = [Worker(a) for i in range(12)]
+workers = [Worker(a) for _ in range(12)]
 balancer = LoadBalancer(workers)
 sim = Simulation(balancer)
 sim.run()

@@ -1,8 +1,12 @@
-# Both nodes run this program.
+"""Both nodes run this program."""
 
-def on_start(node):
-    if node.id == "n1":
-        node.send("n2", {"type": "ball"})
+from faultline import Node
 
-def on_message(node, message):
-    node.send(message.src, {"type": "ball"})
+
+class Player(Node):
+    def on_start(self):
+        if self.id == "n1":
+            self.send("n2", "ball")
+
+    def on_ball(self, msg):
+        self.send(msg.src, "ball")

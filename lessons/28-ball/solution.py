@@ -1,18 +1,21 @@
-# Both nodes run this program.
+"""Both nodes run this program."""
 
-def on_start(node):
-    throw(node)
+from faultline import Node
 
-def throw(node):
-    if node.id == "n1":
-        node.send("n2", {"type": "ball"})
-        node.set_timer("silence", 1000)
 
-def on_message(node, message):
-    if node.id == "n1":
-        throw(node)
-    else:
-        node.send("n1", {"type": "ball"})
+class Player(Node):
+    def on_start(self):
+        if self.id == "n1":
+            self.throw()
 
-def on_timer(node, name):
-    throw(node)
+    def throw(self):
+        """Send the ball, and send another if it is not back in a second."""
+        self.send("n2", "ball")
+        self.timer = self.after(1, self.throw)
+
+    def on_ball(self, msg):
+        if self.id == "n1":
+            self.timer.cancel()
+            self.throw()
+        else:
+            self.send(msg.src, "ball")

@@ -1,13 +1,16 @@
-# It throws another one each second, whether the ball is back or not.
+"""Throws a new ball every second, whether or not the old one is back."""
 
-def on_start(node):
-    if node.id == "n1":
-        node.send("n2", {"type": "ball"})
-        node.set_timer("again", 1000)
+from faultline import Node
 
-def on_message(node, message):
-    node.send(message.src, {"type": "ball"})
 
-def on_timer(node, name):
-    node.send("n2", {"type": "ball"})
-    node.set_timer("again", 1000)
+class Player(Node):
+    def on_start(self):
+        if self.id == "n1":
+            self.throw()
+            self.every(1, self.throw)
+
+    def throw(self):
+        self.send("n2", "ball")
+
+    def on_ball(self, msg):
+        self.send(msg.src, "ball")

@@ -1,13 +1,18 @@
-# The timer is set once, and the ball is lost later.
+"""Sets a timer only for the first throw, but a later one is lost."""
 
-def on_start(node):
-    if node.id == "n1":
-        node.send("n2", {"type": "ball"})
-        node.set_timer("again", 1000)
+from faultline import Node
 
-def on_message(node, message):
-    node.cancel_timer("again")
-    node.send(message.src, {"type": "ball"})
 
-def on_timer(node, name):
-    node.send("n2", {"type": "ball"})
+class Player(Node):
+    def on_start(self):
+        if self.id == "n1":
+            self.throw()
+            self.timer = self.after(1, self.throw)
+
+    def throw(self):
+        self.send("n2", "ball")
+
+    def on_ball(self, msg):
+        if self.id == "n1":
+            self.timer.cancel()
+        self.send(msg.src, "ball")

@@ -1,45 +1,52 @@
-# Each try has a number of its own, so an order that was done is done again.
+"""A retry gets a new number, so the server stores the order twice."""
 
-def begin(node):
-    node.state["number"] = 1
-    node.state["left"] = 10
-    node.state["door"] = "n2"
-    order(node)
+from faultline import Node
 
-def order(node):
-    if node.state["left"] > 0:
-        node.send(node.state["door"], {"type": "order", "number": node.state["number"]})
-        node.set_timer("silence", 5000)
 
-def answered(node, message):
-    node.state["left"] -= 1
-    node.state["number"] += 1
-    order(node)
+class Shop(Node):
+    # The client, n1, places ten orders. Edit these four methods.
 
-def silence(node):
-    node.state["number"] += 1
-    node.state["door"] = "n3" if node.state["door"] == "n2" else "n2"
-    order(node)
+    def begin(self):
+        self.number = 1
+        self.left = 10
+        self.gateway = "n2"
+        self.order()
 
-# The rest is right as it is: n2 and n3 are doors, and n4 keeps the orders.
+    def order(self):
+        if self.left > 0:
+            self.send(self.gateway, "order", number=self.number)
+            self.timer = self.after(5, self.silence)
 
-def on_start(node):
-    if node.id == "n1":
-        begin(node)
-    elif node.id == "n4":
-        node.state["orders"] = []
+    def answered(self, msg):
+        self.left -= 1
+        self.number += 1
+        if self.left > 0:
+            self.timer.cancel()
+            self.order()
 
-def on_message(node, message):
-    if node.id == "n1":
-        answered(node, message)
-    elif node.id == "n4":
-        if message.number not in node.state["orders"]:
-            node.state["orders"].append(message.number)
-        node.send(message.src, {"type": "done", "number": message.number})
-    elif message.type == "order":
-        node.send("n4", message)
-    else:
-        node.send("n1", message)
+    def silence(self):
+        self.number += 1
+        self.gateway = "n3" if self.gateway == "n2" else "n2"
+        self.order()
 
-def on_timer(node, name):
-    silence(node)
+    # Leave the rest unchanged: n2 and n3 are gateways, and n4 is the server.
+
+    def on_start(self):
+        if self.id == "n1":
+            self.begin()
+        elif self.id == "n4":
+            self.orders = []
+
+    def on_order(self, msg):
+        if self.id == "n4":
+            if msg.number not in self.orders:
+                self.orders.append(msg.number)
+            self.send(msg.src, "done", number=msg.number)
+        else:
+            self.send("n4", "order", number=msg.number)
+
+    def on_done(self, msg):
+        if self.id == "n1":
+            self.answered(msg)
+        else:
+            self.send("n1", "done", number=msg.number)

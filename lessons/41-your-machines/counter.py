@@ -1,19 +1,26 @@
-# The table has one count per node, and each node adds only to its own.
-def on_start(node):
-    node.disk.setdefault("counts", {})
-    node.set_timer("tell", 1000)
+"""A grow-only counter: one count per node, and each adds only to its own."""
 
-def on_message(node, message):
-    counts = node.disk["counts"]
-    if message.type == "read":
-        node.reply(message, {"value": sum(counts.values())})
-    elif message.type == "add":
-        counts[node.id] = counts.get(node.id, 0) + message.delta
-        node.reply(message)
-    elif message.type == "counts":
-        for name, count in message.counts.items():
-            counts[name] = max(count, counts.get(name, 0))
+from faultline import Message, Node
 
-def on_timer(node, name):
-    node.broadcast({"type": "counts", "counts": node.disk["counts"]})
-    node.set_timer("tell", 1000)
+
+class Counter(Node):
+    def on_start(self) -> None:
+        self.disk.setdefault("counts", {})
+        self.every(1, self.gossip)
+
+    def on_read(self, msg: Message) -> None:
+        self.reply(msg, value=sum(self.disk["counts"].values()))
+
+    def on_add(self, msg: Message) -> None:
+        counts = self.disk["counts"]
+        counts[self.id] = counts.get(self.id, 0) + msg.delta
+        self.reply(msg)
+
+    def gossip(self) -> None:
+        self.broadcast("counts", counts=self.disk["counts"])
+
+    def on_counts(self, msg: Message) -> None:
+        """Merge another node's counts. The higher count is the newer one."""
+        counts = self.disk["counts"]
+        for node, count in msg.counts.items():
+            counts[node] = max(count, counts.get(node, 0))

@@ -1,31 +1,38 @@
-def on_start(node):
-    node.state["seen"] = []
+"""Broadcast by flooding, with retries."""
 
-def on_message(node, message):
-    if message.type == "broadcast":
-        node.reply(message)
-        learn(node, message)
-    elif message.type == "news":
-        node.reply(message, {"message": message.message})
-        learn(node, message)
-    elif message.type == "news_ok":
-        node.cancel_timer(f"{message.src} {message.message}")
-    elif message.type == "read":
-        node.reply(message, {"messages": node.state["seen"]})
+from faultline import Message, Node
 
-# Stores a new value and forwards it to the neighbours.
-def learn(node, message):
-    if message.message not in node.state["seen"]:
-        node.state["seen"].append(message.message)
-        for other in node.neighbours:
-            if other != message.src:
-                tell(node, other, message.message)
 
-# Sends a value, and retries until news_ok cancels the timer.
-def tell(node, other, value):
-    node.send(other, {"type": "news", "message": value})
-    node.set_timer(f"{other} {value}", 1500)
+class Broadcaster(Node):
+    def on_start(self) -> None:
+        self.seen = set()
 
-def on_timer(node, name):
-    other, value = name.split()
-    tell(node, other, int(value))
+    def on_read(self, msg: Message) -> None:
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg: Message) -> None:
+        self.reply(msg)
+        self.learn(msg.message, msg.src)
+
+    def on_news(self, msg: Message) -> None:
+        self.reply(msg)
+        self.learn(msg.message, msg.src)
+
+    def learn(self, value: int, sender: str) -> None:
+        """Store a new value, and forward it to the other neighbours."""
+        if value in self.seen:
+            return
+        self.seen.add(value)
+        for neighbour in self.neighbours:
+            if neighbour != sender:
+                self.tell(neighbour, value)
+
+    def tell(self, neighbour: str, value: int) -> None:
+        """Send a value, and retry until it is acknowledged."""
+        self.call(
+            neighbour,
+            "news",
+            message=value,
+            timeout=1.5,
+            on_timeout=lambda: self.tell(neighbour, value),
+        )

@@ -1,11 +1,13 @@
-# Every node runs this program. So far it only records and logs what it receives.
+"""Every node runs this program. It records and logs what it receives."""
 
-def on_start(node):
-    node.state["heard"] = []
+from faultline import Message, Node
 
-def on_message(node, message):
-    node.state["heard"].append(message.type)
-    node.log(f"{message.src}: {message.type}")
 
-def on_timer(node, name):
-    node.log(f"{name} is due")
+class Listener(Node):
+    def on_start(self) -> None:
+        self.heard = []
+
+    def on_message(self, msg: Message) -> None:
+        """Handle any message that has no on_<type> method of its own."""
+        self.heard.append(msg.type)
+        self.log(f"{msg.src}: {msg.type}")

@@ -1,166 +1,193 @@
-# A key-value store replicated with Raft. You write the first two functions.
+"""A key-value store replicated with Raft (Ongaro and Ousterhout, 2014).
 
-# Should this node vote for the candidate message.src in the term message.term?
-# message.last_term and message.length describe the candidate's log.
-def may_vote(node, message):
-    log = node.disk["log"]
-    is_free = node.disk["vote"] in [None, message.src]
-    knows_all = [message.last_term, message.length] >= [last_term(log), len(log)]
-    return is_free and knows_all
+The log is a list of [term, command] entries. It is kept on disk, with the
+current term and the vote.
+"""
 
-# May the leader commit a current-term entry that `copies` of the nodes have stored?
-def is_safe(copies, machines):
-    return 2 * copies > machines
+import random
+from collections.abc import Callable
 
-# The rest follows the Raft paper (Ongaro and Ousterhout, 2014). The log is a list of
-# [term, command] entries. It is kept on disk, with the current term and the vote.
+from faultline import Message, Node
 
-def on_start(node):
-    for name, first in {"term": 0, "vote": None, "log": []}.items():
-        node.disk.setdefault(name, first)
-    node.state.update({"leader": None, "votes": [], "committed": 0, "applied": 0, "store": {}})
-    node.state.update({"next": {}, "same": {}, "waiting": {}})
-    wait_for_leader(node)
+# Maelstrom's error codes
+UNAVAILABLE = 11
+NO_SUCH_KEY = 20
+MISMATCH = 22
 
-def wait_for_leader(node):
-    node.set_timer("election", randint(150, 299))
 
-def on_timer(node, name):
-    if name == "election":
-        ask_for_votes(node)
-    elif node.state["leader"] == node.id:
-        copy_log(node)
-
-# Elections.
-
-def see_term(node, term):
-    if term > node.disk["term"]:
-        node.disk["term"] = term
-        node.disk["vote"] = None
-        node.state["leader"] = None
-
-def last_term(log):
+def last_term(log: list) -> int:
     return log[-1][0] if log else 0
 
-def ask_for_votes(node):
-    log = node.disk["log"]
-    see_term(node, node.disk["term"] + 1)
-    node.disk["vote"] = node.id
-    node.state["votes"] = [node.id]
-    node.broadcast({"type": "vote", "term": node.disk["term"], "last_term": last_term(log), "length": len(log)})
-    wait_for_leader(node)
-    count_votes(node)
 
-def on_vote(node, message):
-    if message.term == node.disk["term"] and may_vote(node, message):
-        node.disk["vote"] = message.src
-        node.reply(message, {"term": message.term})
-        wait_for_leader(node)
+class Raft(Node):
+    def on_start(self) -> None:
+        self.disk.setdefault("term", 0)
+        self.disk.setdefault("vote", None)
+        self.disk.setdefault("log", [])
+        self.leader = None
+        self.votes = set()
+        self.committed = 0  # the number of committed entries
+        self.applied = 0  # the number of entries applied to the store
+        self.store = {}
+        self.next_index = {}  # for each node, the next entry to send
+        self.matched = {}  # for each node, how many entries it has stored
+        self.waiting = {}  # the clients' requests, by log index
+        self._timer = None
+        self.wait_for_leader()
 
-def on_vote_ok(node, message):
-    if message.term == node.disk["term"] and message.src not in node.state["votes"]:
-        node.state["votes"].append(message.src)
-        count_votes(node)
+    @property
+    def term(self) -> int:
+        return self.disk["term"]
 
-def count_votes(node):
-    if 2 * len(node.state["votes"]) > len(node.ids) and node.state["leader"] == None:
-        node.log(f"leads in term {node.disk['term']}")
-        node.state["leader"] = node.id
-        node.state["waiting"] = {}
-        for other in node.ids:
-            node.state["next"][other] = len(node.disk["log"])
-            node.state["same"][other] = 0
-        node.cancel_timer("election")
-        copy_log(node)
+    def is_majority(self, count: int) -> bool:
+        return 2 * count > len(self.ids)
 
-# The log.
+    def set_timer(self, seconds: float, callback: Callable[[], None]) -> None:
+        """Restart the timer: for heartbeats if we lead, else for elections."""
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = self.after(seconds, callback)
 
-def copy_log(node):
-    log = node.disk["log"]
-    for other in node.ids:
-        if other != node.id:
-            next = node.state["next"][other]
-            node.send(other, {
-                "type": "append",
-                "term": node.disk["term"],
-                "index": next,
-                "term_before": last_term(log[:next]),
-                "entries": log[next:],
-                "committed": node.state["committed"],
-            })
-    node.set_timer("copy", 50)
+    # Elections
 
-def on_append(node, message):
-    if message.term < node.disk["term"]:
-        return
-    node.state["leader"] = message.src
-    wait_for_leader(node)
-    log = node.disk["log"]
-    if message.index > len(log) or last_term(log[:message.index]) != message.term_before:
-        node.reply(message, {"term": message.term, "fits": False, "length": min(len(log), message.index - 1)})
-        return
-    end = message.index + len(message.entries)
-    if log[message.index:end] != message.entries:
-        node.disk["log"] = log[:message.index] + message.entries
-    node.reply(message, {"term": message.term, "fits": True, "length": end})
-    commit(node, min(message.committed, end))
+    def wait_for_leader(self) -> None:
+        self.set_timer(random.randint(150, 299) / 1000, self.start_election)
 
-def on_append_ok(node, message):
-    if node.state["leader"] != node.id or message.term != node.disk["term"]:
-        return
-    node.state["next"][message.src] = message.length
-    if message.fits:
-        node.state["same"][message.src] = max(message.length, node.state["same"][message.src])
-        find_committed(node)
+    def see_term(self, term: int) -> None:
+        """Become a follower if a later term has begun."""
+        if term > self.term:
+            if self.leader == self.id:
+                self.wait_for_leader()
+            self.disk["term"] = term
+            self.disk["vote"] = None
+            self.leader = None
 
-def find_committed(node):
-    log = node.disk["log"]
-    node.state["same"][node.id] = len(log)
-    lengths = sorted(node.state["same"].values(), reverse=True)
-    safe = [length for copies, length in enumerate(lengths) if is_safe(copies + 1, len(node.ids))]
-    if safe and safe[0] > 0 and log[safe[0] - 1][0] == node.disk["term"]:
-        commit(node, safe[0])
+    def start_election(self) -> None:
+        log = self.disk["log"]
+        self.see_term(self.term + 1)
+        self.disk["vote"] = self.id
+        self.votes = {self.id}
+        self.broadcast(
+            "vote", term=self.term, last_term=last_term(log), length=len(log)
+        )
+        self.wait_for_leader()
+        self.count_votes()
 
-def commit(node, length):
-    node.state["committed"] = max(length, node.state["committed"])
-    for index in range(node.state["applied"], node.state["committed"]):
-        answer = apply(node.state["store"], node.disk["log"][index][1])
-        node.state["applied"] = index + 1
-        if index in node.state["waiting"] and node.state["leader"] == node.id:
-            node.reply(node.state["waiting"].pop(index), answer)
+    def on_vote(self, msg: Message) -> None:
+        self.see_term(msg.term)
+        log = self.disk["log"]
+        is_free = self.disk["vote"] in (None, msg.src)
+        up_to_date = (msg.last_term, msg.length) >= (last_term(log), len(log))
+        if msg.term == self.term and is_free and up_to_date:
+            self.disk["vote"] = msg.src
+            self.reply(msg, term=self.term)
+            self.wait_for_leader()
 
-# The store.
+    def on_vote_ok(self, msg: Message) -> None:
+        self.see_term(msg.term)
+        if msg.term == self.term and msg.src not in self.votes:
+            self.votes.add(msg.src)
+            self.count_votes()
 
-def apply(store, command):
-    held = store.get(command["key"])
-    if command["type"] == "write":
-        store[command["key"]] = command["value"]
-    elif held == None:
-        return {"type": "error", "code": 20, "text": "no such key"}
-    elif command["type"] == "read":
-        return {"value": held}
-    elif held != command["from"]:
-        return {"type": "error", "code": 22, "text": "it holds another value"}
-    else:
-        store[command["key"]] = command["to"]
-    return {}
+    def count_votes(self) -> None:
+        if self.leader is None and self.is_majority(len(self.votes)):
+            self.log(f"leads in term {self.term}")
+            self.leader = self.id
+            self.waiting = {}
+            self.next_index = dict.fromkeys(self.ids, len(self.disk["log"]))
+            self.matched = dict.fromkeys(self.ids, 0)
+            self.replicate()
 
-def on_message(node, message):
-    if message.type in ["read", "write", "cas"]:
-        if node.state["leader"] != node.id:
-            node.reply(message, {"type": "error", "code": 11, "text": f"ask {node.state['leader']}"})
+    # Log replication
+
+    def replicate(self) -> None:
+        """Send each follower the entries that it lacks, or just a heartbeat."""
+        log = self.disk["log"]
+        for peer in self.peers:
+            index = self.next_index[peer]
+            self.send(
+                peer,
+                "append",
+                term=self.term,
+                index=index,
+                term_before=last_term(log[:index]),
+                entries=log[index:],
+                committed=self.committed,
+            )
+        self.set_timer(0.05, self.replicate)
+
+    def on_append(self, msg: Message) -> None:
+        self.see_term(msg.term)
+        if msg.term < self.term:
             return
-        node.state["waiting"][len(node.disk["log"])] = message
-        node.disk["log"].append([node.disk["term"], message.body])
-        find_committed(node)
-        copy_log(node)
-        return
-    see_term(node, message.term)
-    if message.type == "vote":
-        on_vote(node, message)
-    elif message.type == "vote_ok":
-        on_vote_ok(node, message)
-    elif message.type == "append":
-        on_append(node, message)
-    elif message.type == "append_ok":
-        on_append_ok(node, message)
+        self.leader = msg.src
+        self.wait_for_leader()
+        log, start = self.disk["log"], msg.index
+        if start > len(log) or last_term(log[:start]) != msg.term_before:
+            retry_from = min(len(log), start - 1)
+            self.reply(msg, term=self.term, fits=False, length=retry_from)
+            return
+        end = start + len(msg.entries)
+        if log[start:end] != msg.entries:
+            log[start:] = msg.entries
+        self.reply(msg, term=self.term, fits=True, length=end)
+        self.commit(min(msg.committed, end))
+
+    def on_append_ok(self, msg: Message) -> None:
+        self.see_term(msg.term)
+        if self.leader != self.id or msg.term != self.term:
+            return
+        self.next_index[msg.src] = msg.length
+        if msg.fits:
+            self.matched[msg.src] = max(msg.length, self.matched[msg.src])
+            self.advance_commit()
+
+    def advance_commit(self) -> None:
+        """Commit what a majority has, if it ends in the current term."""
+        log = self.disk["log"]
+        self.matched[self.id] = len(log)
+        lengths = sorted(self.matched.values(), reverse=True)
+        on_majority = lengths[len(self.ids) // 2]
+        if last_term(log[:on_majority]) == self.term:
+            self.commit(on_majority)
+
+    def commit(self, length: int) -> None:
+        self.committed = max(length, self.committed)
+        while self.applied < self.committed:
+            _, command = self.disk["log"][self.applied]
+            kind, fields = self.apply(command)
+            if self.leader == self.id and self.applied in self.waiting:
+                self.reply(self.waiting.pop(self.applied), kind, **fields)
+            self.applied += 1
+
+    # The store
+
+    def propose(self, msg: Message) -> None:
+        """Append a client's request to the log. It is answered on commit."""
+        if self.leader != self.id:
+            self.reply(
+                msg, "error", code=UNAVAILABLE, text=f"ask {self.leader}"
+            )
+            return
+        log = self.disk["log"]
+        self.waiting[len(log)] = msg
+        log.append([self.term, msg.body])
+        self.advance_commit()
+        self.replicate()
+
+    on_read = on_write = on_cas = propose
+
+    def apply(self, command: dict) -> tuple[str, dict]:
+        """Execute a command, and return the type and fields of the reply."""
+        key = command["key"]
+        if command["type"] == "write":
+            self.store[key] = command["value"]
+            return "write_ok", {}
+        if key not in self.store:
+            return "error", {"code": NO_SUCH_KEY, "text": "no such key"}
+        if command["type"] == "read":
+            return "read_ok", {"value": self.store[key]}
+        if self.store[key] != command["from"]:
+            return "error", {"code": MISMATCH, "text": "it holds another value"}
+        self.store[key] = command["to"]
+        return "cas_ok", {}

@@ -150,7 +150,7 @@ fn read(line: &str) -> Result<(String, Body), String> {
     else {
         return Err("a message must have a src, a dest and a body".into());
     };
-    Ok((from.into(), Body(Rc::new(body))))
+    Ok((from.into(), Body(Rc::new(body), None)))
 }
 
 fn answer(request: &Body, kind: &str) -> Body {

@@ -336,10 +336,15 @@ impl Lab {
         let names = self.running().names();
         let place = names.iter().position(|name| **name == *node)?;
         let first = self.running().kernel().first_entry(NodeId(place as u32))?;
+        self.line_of_entry(first)
+    }
+
+    /// The line of the learner's program whose command left this entry in the trace.
+    fn line_of_entry(&self, entry: EntryId) -> Option<u32> {
         // A command that has not applied yet may have left other entries before: it comes later.
         let mut commands = self.timeline.commands().iter();
-        let added = commands.find(|placed| placed.entries.contains(&first))?;
-        let known = self.programs.iter().find(|(id, _)| *id == added.id.0);
+        let placed = commands.find(|placed| placed.entries.contains(&entry))?;
+        let known = self.programs.iter().find(|(id, _)| *id == placed.id.0);
         known.map(|(_, line)| *line)
     }
 
@@ -522,7 +527,12 @@ impl Lab {
     pub fn message(&self, id: &str) -> Option<MessageReport> {
         let names = self.running().names();
         let id = Names(names).read_message(id).ok()?;
-        inspect::message(&self.timeline, Names(names), id)
+        let mut report = inspect::message(&self.timeline, Names(names), id)?;
+        if report.line.is_none() && !self.programs.is_empty() {
+            let sending = inspect::sending(&self.timeline, id);
+            report.line = sending.and_then(|entry| self.line_of_entry(entry));
+        }
+        Some(report)
     }
 
     /// What is in force for all links.

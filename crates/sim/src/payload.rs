@@ -16,6 +16,12 @@ pub trait Payload {
         let _ = field;
     }
 
+    /// The line of a learner's program that sent it, from 1. Logs, exports and fingerprints leave
+    /// it out.
+    fn source_line(&self) -> Option<u32> {
+        None
+    }
+
     /// Folds the payload into a fingerprint: by default its label and the text of its fields.
     ///
     /// A type that is sent millions of times may fold numbers instead, which is much faster.

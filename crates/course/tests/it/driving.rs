@@ -6,6 +6,7 @@ use std::rc::Rc;
 use faultline_course::{Course, Engine as _, ProgramError, Recorded, Run, Session, TimedCommand};
 use faultline_script::{Limits, Python};
 use faultline_sim::Time;
+use faultline_systems::commands::Names;
 use faultline_systems::registry;
 
 const DRIVER: &str = "\
@@ -204,4 +205,67 @@ fn a_rule_that_takes_nothing_is_told_what_it_has_to_take() {
     );
     let within = "def one(): return 1\ndef rule(user): return one(user)";
     assert_eq!(told(within), "one() was given too many arguments (1 extra)");
+}
+
+/// The sender, kind and source line of every message sent in a run's first second.
+fn message_lines(system: &str, code: &str) -> Vec<(String, String, Option<u32>)> {
+    let run = Run {
+        code: code.into(),
+        at: Time::from_secs(1).as_nanos(),
+        ..Run::of_system(system, 7)
+    };
+    let mut session = Session::open(&Course::default(), run).unwrap();
+    settle(&mut session);
+    let (lab, names) = (session.lab(0), session.lab(0).node_names());
+    let ids = lab.entries(0, usize::MAX);
+    let ids = ids.filter_map(|entry| entry.kind.message_id());
+    let mut lines: Vec<_> = ids
+        .map(|id| lab.message(&Names(&names).message(id)).unwrap())
+        .map(|sent| (sent.from.to_string(), sent.kind.to_string(), sent.line))
+        .collect();
+    lines.sort();
+    lines.dedup();
+    lines
+}
+
+#[test]
+fn a_message_knows_the_line_that_sent_it() {
+    let node = "\
+from faultline import Node
+
+class Echo(Node):
+    def on_start(self):
+        self.broadcast('hello')
+
+    def on_hello(self, msg):
+        self.send(msg.src, 'welcome')
+
+    def on_message(self, msg):
+        if msg.type == 'echo':
+            self.reply(msg, echo=msg.echo)
+";
+    let client = "\
+def main():
+    put('A', 'x', 'one', 1)
+    get('B', 'x')
+";
+    let lines = [
+        message_lines("lab", node),
+        message_lines("capstone", client),
+    ]
+    .concat();
+    for (from, kind, line) in [
+        ("n1", "hello", Some(5)),
+        ("n2", "welcome", Some(8)),
+        ("n1", "echo_ok", Some(12)),
+        ("c1", "echo", None),
+        ("client", "Put", Some(2)),
+        ("client", "Get", Some(3)),
+        ("client", "Ping", None),
+        ("A", "Stored", None),
+    ] {
+        let found = lines.iter().filter(|one| one.0 == from && one.1 == kind);
+        let found: Vec<_> = found.map(|one| one.2).collect();
+        assert_eq!(found, [line], "{kind} from {from}");
+    }
 }

@@ -68,6 +68,8 @@ pub struct MessageReport {
     pub copy: bool,
     /// How it ended; none while it is on its way or waits for a paused receiver.
     pub end: Option<MessageEnd>,
+    /// The line of the learner's program that sent it, from 1.
+    pub line: Option<u32>,
 }
 
 /// How a message ended.
@@ -168,6 +170,7 @@ pub(super) fn message(
         arrives: None,
         copy: id.is_copy(),
         end: None,
+        line: None,
     };
     let mut flies = false;
     let scene = &timeline.model().0;
@@ -180,10 +183,24 @@ pub(super) fn message(
     (flies || report.find(timeline, names, id)).then_some(report)
 }
 
+/// The entry in which a message was sent, or the message that it duplicates.
+pub(super) fn sending(timeline: &Timeline<LabModel>, mut id: MessageId) -> Option<EntryId> {
+    loop {
+        let mut entries = timeline.entries_since(EntryId(0), usize::MAX);
+        let first = entries.find(|entry| entry.kind.message_id() == Some(id))?;
+        match first.kind {
+            Kind::Sent { .. } => return Some(first.id),
+            Kind::Duplicated { original, .. } => id = original,
+            _ => return None,
+        }
+    }
+}
+
 impl MessageReport {
     fn say(&mut self, payload: &dyn Payload) {
         self.kind = payload.label().into();
         self.fields = fields(payload);
+        self.line = payload.source_line();
     }
 
     /// Goes through the trace for what became of a message; false if it is not in there.

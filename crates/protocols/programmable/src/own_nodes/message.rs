@@ -8,9 +8,16 @@ use std::rc::Rc;
 use faultline_runtime::code::{Datum, Entries};
 use faultline_sim::Payload;
 
-/// What a message says. Clones share it.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Body(pub Rc<Entries>);
+/// What a message says, and the line of the program that sent it. Clones share the contents.
+#[derive(Clone, Debug, Default)]
+pub struct Body(pub Rc<Entries>, pub Option<u32>);
+
+/// Only the contents count: a receiver cannot tell which line sent them.
+impl PartialEq for Body {
+    fn eq(&self, other: &Self) -> bool {
+        self.0 == other.0
+    }
+}
 
 impl Body {
     /// A message of this type with these fields.
@@ -18,7 +25,7 @@ impl Body {
         let kind = ("type", Datum::Text(kind.into()));
         let fields = [kind].into_iter().chain(fields);
         let entry = |(name, value): (&str, Datum)| (Datum::Text(name.into()), value);
-        Self(Rc::new(fields.map(entry).collect()))
+        Self(Rc::new(fields.map(entry).collect()), None)
     }
 
     /// The same with another field, in the place of one of that name.
@@ -76,5 +83,9 @@ impl Payload for Body {
         for (name, value) in self.fields() {
             field(name, value);
         }
+    }
+
+    fn source_line(&self) -> Option<u32> {
+        self.1
     }
 }

@@ -56,7 +56,8 @@ pub const BUILTINS: &[Builtin] = &[
                 .into());
             };
             let body = body(&arguments[1], "node.send()")?;
-            tell(program, "send", [Datum::Text(to.clone()), body])
+            let line = line(program);
+            tell(program, "send", [Datum::Text(to.clone()), body, line])
         },
     },
     Builtin {
@@ -70,7 +71,8 @@ pub const BUILTINS: &[Builtin] = &[
         help: "Sends a message to all other nodes.",
         call: |program, arguments| {
             let body = body(&arguments[0], "node.broadcast()")?;
-            tell(program, "broadcast", [body])
+            let line = line(program);
+            tell(program, "broadcast", [body, line])
         },
     },
     Builtin {
@@ -125,6 +127,10 @@ fn tell<const N: usize>(program: &mut dyn Caller, what: &str, with: [Datum; N]) 
     let what = [Datum::Text(what.into())];
     program.tell(Datum::List(what.into_iter().chain(with).collect()));
     Ok(Datum::None)
+}
+
+fn line(program: &dyn Caller) -> Datum {
+    Datum::Int(program.line().into())
 }
 
 /// A message's fields: of a dictionary, or of a message that is passed on.
@@ -211,7 +217,8 @@ fn reply(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         entries.push((Datum::Text("in_reply_to".into()), Datum::Int(id)));
     }
     let answer = body(&Datum::Dict(entries), "node.reply()")?;
-    tell(program, "send", [field("src"), answer])
+    let line = line(program);
+    tell(program, "send", [field("src"), answer, line])
 }
 
 /// What a program has its machine do.
@@ -236,12 +243,18 @@ fn effect(told: &Datum) -> Option<Effect> {
     let (Datum::Text(what), rest) = parts.split_first()? else {
         return None;
     };
-    let message = |entries: &Entries| Body(Rc::new(entries.clone()));
+    let message = |entries: &Entries, rest: &[Datum]| {
+        let line = match rest {
+            [Datum::Int(line @ 1..)] => u32::try_from(*line).ok(),
+            _ => None,
+        };
+        Body(Rc::new(entries.clone()), line)
+    };
     Some(match (&**what, rest) {
-        ("send", [Datum::Text(to), Datum::Dict(body)]) => {
-            Effect::Send(to.as_str().into(), message(body))
+        ("send", [Datum::Text(to), Datum::Dict(body), rest @ ..]) => {
+            Effect::Send(to.as_str().into(), message(body, rest))
         }
-        ("broadcast", [Datum::Dict(body)]) => Effect::Broadcast(message(body)),
+        ("broadcast", [Datum::Dict(body), rest @ ..]) => Effect::Broadcast(message(body, rest)),
         ("set_timer", [Datum::Text(name), Datum::Float(ms)]) => {
             Effect::SetTimer(name.as_str().into(), Span::from_millis(1).scaled(*ms))
         }

@@ -5,8 +5,6 @@ import globals from "globals";
 const exempt = [
   "crates/xtask/src/live.js",
   "crates/xtask/src/optimise.mjs",
-  "src/workspace/code/editor.js",
-  "static/code/worker.js",
   "static/page/start.js",
   "static/sw.js",
   "tests/e2e/tests/browser/support/focus.js",

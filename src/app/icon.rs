@@ -104,6 +104,11 @@ pub fn icon(icon: Icon) -> Html {
     picture("0 0 24 24").child(path).into()
 }
 
+/// Draws an icon by its path, for one that only a lazily loaded part uses.
+pub fn outline(path: &'static str) -> Html {
+    picture("0 0 24 24").child(el("path").set("d", path)).into()
+}
+
 /// Faultline's mark: a trace with one beat out of line.
 pub fn mark() -> Html {
     let path = el("path").set("d", "M1 8h7l2-6 3 12 2-6h6");

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::ink::Ink;
 use super::live::LeadIn;
 use super::playground::{self, Playground};
-use super::tools::{self, CodeTools, Tools};
+use super::tools::{self, Tools};
 use super::{LessonPage, Msg, Over, vote};
 use crate::app::el::{El, el};
 use crate::app::part::Part;
@@ -62,27 +62,8 @@ impl LessonPage {
                 .child_some(self.is_story().then(|| self.sentence(ctx, player)));
             return main.child(strip).child_some(popover).into();
         }
-        let workspace = self.workspace(ctx, player);
         let lesson = self.lesson;
-        let program = self.is_written().then(|| {
-            let content =
-                Callback::from(move |tools: &'static CodeTools| (tools.code)(&workspace, lesson));
-            // On a phone it is there when it is needed.
-            let step = player.read(Session::step_index);
-            let steps = &lesson.0.steps;
-            // A name such as "n1" may be in the program too, but it is marked on the stage.
-            let is_code = |words: &String| {
-                words.contains(['(', '=']) && player.read(|session| session.code().contains(words))
-            };
-            // It makes way for the stage again while the step's button plays.
-            let is_quoted = !self.walk.is_playing() && steps[step].marks().iter().any(is_code);
-            let is_needed = step + 1 >= steps.len() || steps[step].by_code || is_quoted;
-            el("section")
-                .class_if("program", !is_needed, "aside")
-                .id("program")
-                .set("aria-label", "Your program")
-                .child(html! { <Part<CodeTools> {content} /> })
-        });
+        let program = self.is_written().then(|| self.program(ctx, player));
         let about = (lesson.0.code.is_some() && !self.is_written()).then_some("your own algorithm");
         let on_door = link.callback(Msg::Door);
         let strip = el("div")
@@ -113,7 +94,10 @@ impl LessonPage {
                 self.readout(ctx, player),
             ),
             false => (
-                "lesson",
+                match self.shows_workspace(player) {
+                    true => "lesson workspace",
+                    false => "lesson",
+                },
                 self.event(ctx, player),
                 self.sentence(ctx, player),
             ),

@@ -14,6 +14,7 @@ mod live;
 mod measured;
 mod paper;
 mod playground;
+mod program;
 mod recap;
 mod replay;
 mod scale;
@@ -85,6 +86,8 @@ pub struct LessonPage {
     /// What is open beneath the stage, and whether that is always open.
     door: Option<Door>,
     always: bool,
+    /// The step at which the reader opened the coding workspace, if it is not a coding step.
+    expanded_at: Option<usize>,
     over: Option<Over>,
     /// The speaker's window, once it has been heard of.
     speaker: Option<Window>,
@@ -160,7 +163,13 @@ pub async fn prepare(address: Address) {
 /// Loads a lesson and opens the run in its address.
 async fn opened(lesson: LessonRef, address: Address) -> Opened {
     match open(lesson, &address).await {
-        Ok(opened) => Ok(opened),
+        Ok(opened) => {
+            if !lesson.is_in_course() {
+                // A toolbar that arrived after the first frame would push the stage down.
+                let _ = playground::Playground::load().await;
+            }
+            Ok(opened)
+        }
         Err(OpenError::Unloaded) => Err(NoPlayer::Unloaded),
         Err(OpenError::Run(why)) => {
             let pages = error_pages::load().await.map_err(|_| NoPlayer::Unloaded)?;
@@ -245,6 +254,7 @@ impl Component for LessonPage {
             to: Panes::All,
             door: None,
             always: false,
+            expanded_at: None,
             over: None,
             speaker: None,
             paper: None,

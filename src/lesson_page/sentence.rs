@@ -20,7 +20,7 @@ impl LessonPage {
             return Html::default();
         };
         if self.is_off_script(player) {
-            return self.way_back(ctx, index);
+            return self.way_back(ctx, player, index);
         }
         let has_vote = player.read(|session| self.walk.shown_vote(session).is_some());
         // While an answer is played, the feedback on the one before would be taken for its own.
@@ -55,23 +55,31 @@ impl LessonPage {
         let go = el("div")
             .child(self.go(ctx, player, index))
             .child_some(self.for_room(ctx, player));
-        self.frame(ctx, index, feedback, told, go)
+        self.frame(ctx, player, index, feedback, told, go)
     }
 
     fn frame(
         &self,
         ctx: &Context<Self>,
+        player: &Player,
         index: usize,
         feedback: Option<El>,
         told: El,
         go: El,
     ) -> Html {
+        let is_tab = self.shows_workspace(player);
+        // In the workspace the words scroll, and the button stays in view.
+        let words = el("div")
+            .class("words")
+            .set_some("tabindex", is_tab.then_some("0"))
+            .child_some(feedback)
+            .child(told);
         el("section")
             .class("sentence")
-            .set("aria-label", "The lesson")
-            // It has a place of its own, so that the button keeps the focus when it comes or goes.
-            .child(feedback.map(Html::from).unwrap_or_default())
-            .child(told)
+            .id("task")
+            .set_some("role", is_tab.then_some("tabpanel"))
+            .set("aria-label", if is_tab { "Task" } else { "The lesson" })
+            .child(words)
             .child(go.class("go").child(self.dots(ctx, index)))
             .into()
     }
@@ -89,7 +97,7 @@ impl LessonPage {
     }
 
     /// In place of a narration that the reader's changes have made untrue.
-    fn way_back(&self, ctx: &Context<Self>, index: usize) -> Html {
+    fn way_back(&self, ctx: &Context<Self>, player: &Player, index: usize) -> Html {
         let words = "You have changed this run, so the lesson\u{2019}s text no longer describes it. \
                      Keep experimenting, or return to the step you were on.";
         let told = el("div")
@@ -99,7 +107,7 @@ impl LessonPage {
         let back = button_of("black", "Back to the lesson")
             .id("go")
             .on_click(ctx.link().callback(|_| Msg::Press(Press::Onward)));
-        self.frame(ctx, index, None, told, el("div").child(back))
+        self.frame(ctx, player, index, None, told, el("div").child(back))
     }
 
     /// The button, or the answers.

@@ -119,6 +119,7 @@ impl LessonPage {
         self.leave_the_stage(player);
         self.stage_view.begin_step();
         self.walk.go_back();
+        self.expanded_at = None;
         let steps = self.lesson.0.steps.len();
         let step = step.min(steps.saturating_sub(1));
         let gone = player.change(|session| session.go_to_step(step));

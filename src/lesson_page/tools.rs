@@ -49,6 +49,8 @@ pub struct Tools {
     pub speaker: fn(bool) -> Html,
     /// Opens a run file, or says why not.
     pub open: fn(File, Callback<String>),
+    /// A program's version history, with what to call on restoring and on closing.
+    pub history: fn(LessonRef, Callback<String>, Callback<()>) -> Html,
 }
 
 static TOOLS: Tools = Tools {
@@ -57,6 +59,7 @@ static TOOLS: Tools = Tools {
     progress: progress_dialog::content,
     speaker: speaker::window::content,
     open: share::open,
+    history: code::history_dialog,
 };
 
 lazy! { tools:
@@ -75,7 +78,7 @@ impl Lazy for Tools {
 /// What a lesson with a program needs from the start, without the panels.
 pub struct CodeTools {
     /// The editor.
-    pub code: fn(&Workspace, LessonRef) -> Html,
+    pub code: fn(code::Props) -> Html,
     /// Has a run recorded that has a program.
     pub record: fn(&Workspace),
     /// Runs what stands in the editor.
@@ -107,7 +110,12 @@ fn door(props: &DoorProps) -> Html {
         Door::Inside(Tab::Log) => log::content(workspace),
         Door::Inside(Tab::Charts) => charts::content(workspace),
         Door::Inside(Tab::Figures) => figures::content(props),
-        Door::Code => code::content(workspace, props.lesson),
+        Door::Code => code::content(code::Props {
+            workspace: workspace.clone(),
+            lesson: props.lesson,
+            layout: code::Layout::Drawer,
+            goal: None,
+        }),
         Door::Type => console::content(workspace),
         Door::Why => text::why(props.lesson, props.step),
         Door::Words => text::in_words(workspace),

@@ -8,26 +8,33 @@ mod editor;
 mod engine;
 mod history;
 mod kept;
+mod origin;
 mod ranks;
 mod recording;
 pub mod seeds;
+mod tabs;
+mod toolbar;
 pub mod wire;
 
 use faultline_course::designs::Designs;
 use faultline_course::{ProgramError, Session};
 use faultline_storage::draft::Draft;
-use faultline_view::Selection;
 use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::door::Door;
 use super::intent::{Intent, Workspace};
 use crate::app::dom;
-use crate::app::el::{El, button_of, el};
+use crate::app::el::{El, el};
+use crate::app::part::Part;
 use crate::app::storage::{self, Local};
 use crate::content::{self, LessonRef};
+use crate::lesson_page::tools::Tools;
 use editor::Editor;
 use engine::Doing;
+pub use history::dialog as history_dialog;
+use origin::Origin;
 use ranks::Ranks;
 pub use recording::record;
 use recording::worded;
@@ -38,8 +45,6 @@ const REST_MS: u32 = 400;
 /// CodeMirror keeps the browser busy while it begins. Beside the stage it does so when the page has
 /// been drawn and is at rest; until then there is a plain field.
 const EDITOR_AFTER_MS: u32 = 2_500;
-/// Lines of what the program printed that are shown.
-const PRINTED_MAX: usize = 200;
 
 /// Where the engine and the editor stand in the site.
 fn address(file: &str) -> String {
@@ -50,9 +55,23 @@ fn now_ms() -> u64 {
     js_sys::Date::now() as u64
 }
 
-/// The editor with its buttons, for beneath the stage or beside it.
-pub fn content(workspace: &Workspace, lesson: LessonRef) -> Html {
-    html! { <Code workspace={workspace.clone()} {lesson} /> }
+/// Where the editor stands on the page.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Layout {
+    /// In the panel beneath the stage, in a lesson that is not about a program.
+    Drawer,
+    /// Beside the stage, with its output beneath it.
+    Beside {
+        /// Whether the page can change to the workspace.
+        expands: bool,
+    },
+    /// The coding workspace: at full height, with tabs beneath the stage.
+    Workspace,
+}
+
+/// The editor with its buttons, tabs and output.
+pub fn content(props: Props) -> Html {
+    html! { <Code ..props /> }
 }
 
 /// Runs what stands in the editor, as its own button does.
@@ -62,9 +81,15 @@ pub fn run() {
 
 /// The run, and the lesson with its programs.
 #[derive(PartialEq, Properties)]
-struct Props {
-    workspace: Workspace,
-    lesson: LessonRef,
+pub struct Props {
+    /// The run.
+    pub workspace: Workspace,
+    /// The lesson.
+    pub lesson: LessonRef,
+    /// Where the editor stands.
+    pub layout: Layout,
+    /// The verdict on the step's goal, which the output repeats.
+    pub goal: Option<String>,
 }
 
 /// The editor with its buttons.
@@ -75,8 +100,20 @@ struct Code {
     shows_history: bool,
     host: NodeRef,
     editor: Option<Editor>,
-    /// The line that is lit in it.
-    lit: Option<u32>,
+    /// The line behind what is selected.
+    lit: Option<Origin>,
+    /// What the editor was last told to highlight, and in which layout.
+    marked: Option<(Option<Origin>, Layout)>,
+    is_maximised: bool,
+    tab: tabs::Tab,
+    /// The tab to return to once the error is fixed.
+    tab_before_error: Option<tabs::Tab>,
+    /// The step whose task was last brought forward.
+    step: usize,
+    /// The learner has pressed Run, and the outcome has yet to come.
+    awaits_run: bool,
+    /// Why a file could not be opened.
+    refused: Option<String>,
     /// Whether CodeMirror is there.
     loaded: bool,
     _load: Timeout,
@@ -114,8 +151,16 @@ enum Msg {
     History(bool),
     Reset,
     Solution,
-    /// To where the fault is.
-    GoTo,
+    /// To a line and a column.
+    GoTo(u32, u32),
+    Tab(tabs::Tab),
+    /// The editor is to be larger, or as it was.
+    Maximise,
+    /// A file is to be chosen.
+    Open,
+    /// Its program, or why it has none.
+    Opened(Result<String, String>),
+    Download,
     Ranks(ranks::Msg),
     /// To be run many times.
     Luck,
@@ -134,27 +179,45 @@ impl Component for Code {
         let doing = engine::watch(link.callback(Msg::Doing));
         kept::watch(link.callback(|()| Msg::Came));
         kept::on_run(link.callback(|()| Msg::Run));
-        let Props { workspace, lesson } = ctx.props();
+        let Props {
+            workspace,
+            lesson,
+            layout,
+            ..
+        } = ctx.props();
         let running = workspace.player.read(|session| session.code().to_owned());
-        let after_ms = match lesson.0.is_written() {
-            true => EDITOR_AFTER_MS,
-            false => 0,
+        let after_ms = match layout {
+            Layout::Beside { .. } => EDITOR_AFTER_MS,
+            Layout::Drawer | Layout::Workspace => 0,
         };
         let loaded = link.callback(Msg::Editor);
         let text = kept::first_text(*lesson, &running, &template(workspace));
+        let last = kept::last();
+        let has_failed = last.fault.is_some();
         Self {
+            ran: if has_failed {
+                text.clone()
+            } else {
+                String::new()
+            },
+            tab: if has_failed { tabs::OUTPUT } else { tabs::TASK },
+            tab_before_error: has_failed.then_some(tabs::TASK),
+            step: workspace.player.read(Session::step_index),
+            lit: origin::of_selection(workspace, &text),
             // Not part of any run: the number only tells this editor from those in other tabs.
             draft: Draft::new(&lesson.0.slug, js_sys::Math::random().to_bits(), &text),
             shows_history: false,
             text,
             host: NodeRef::default(),
             editor: None,
-            lit: None,
+            marked: None,
+            is_maximised: false,
+            awaits_run: false,
+            refused: None,
             loaded: false,
             _load: Timeout::new(after_ms, || editor::load(loaded)),
             doing,
-            last: kept::last(),
-            ran: String::new(),
+            last,
             rest: None,
             ranks: Ranks::default(),
             designs: designs::kept(&workspace.player),
@@ -172,10 +235,20 @@ impl Component for Code {
         if kept::brought(&running) && running != self.text && !running.is_empty() {
             self.show(running);
         }
+        let workspace = &ctx.props().workspace;
+        let step = workspace.player.read(Session::step_index);
+        if std::mem::replace(&mut self.step, step) != step {
+            (self.tab, self.tab_before_error) = (tabs::TASK, None);
+        }
+        self.lit = origin::of_selection(workspace, &self.text);
         true
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
+        let Props {
+            workspace, layout, ..
+        } = ctx.props();
+        let mut takes_focus = false;
         let host = self.host.cast::<Element>();
         if let (true, Some(host)) = (self.loaded, host)
             && !self
@@ -184,28 +257,33 @@ impl Component for Code {
                 .is_some_and(|editor| editor.is_in(&host))
         {
             let link = ctx.link();
-            let (changed, run) = (link.callback(Msg::Text), link.callback(|()| Msg::Run));
-            self.editor = Editor::new(&host, &self.text, changed, run);
-            // Who has opened the editor wants to write; beside the stage it is there anyway.
-            if let Some(editor) = self
-                .editor
-                .as_ref()
-                .filter(|_| !ctx.props().lesson.0.is_written())
-            {
-                editor.focus();
-            }
+            let system = workspace.player.read(Session::system).name;
+            let tell = link.callback(|event| match event {
+                editor::Event::Changed(text) => Msg::Text(text),
+                editor::Event::Run => Msg::Run,
+                editor::Event::Opened(file) => Msg::Opened(file),
+            });
+            self.editor = Editor::new(&host, &self.text, system, tell);
+            // Someone who has opened the panel wants to write; elsewhere the editor is always there.
+            takes_focus = *layout == Layout::Drawer;
             self.mark();
-            self.lit = None;
+            self.marked = None;
             if self.editor.is_none() {
                 link.send_message(Msg::Editor(false));
             }
         }
-        let lit = self.made(&ctx.props().workspace);
-        if self.lit != lit
-            && let Some(editor) = &self.editor
-        {
-            editor.set_lit(lit);
-            self.lit = lit;
+        let Some(editor) = &self.editor else {
+            return;
+        };
+        // Another layout may have scrolled the line out of view.
+        let wanted = Some((self.lit.clone(), *layout));
+        if self.marked != wanted {
+            let Origin { line, note } = self.lit.clone().unwrap_or_default();
+            editor.set_lit(line, &note);
+            self.marked = wanted;
+        }
+        if takes_focus {
+            editor.focus();
         }
     }
 
@@ -219,6 +297,9 @@ impl Component for Code {
         );
         if is_replaced || matches!(msg, Msg::Run) {
             self.rest = None;
+        }
+        if is_replaced || matches!(msg, Msg::Run | Msg::Text(_)) {
+            self.refused = None;
         }
         if is_replaced && let Some(editor) = &self.editor {
             editor.focus();
@@ -268,6 +349,7 @@ impl Component for Code {
                     );
                 } else {
                     kept::attempt(&self.text);
+                    self.awaits_run = true;
                     if is_same {
                         let words = "This program has already run. Edit it, or press Solution.";
                         kept::came(kept::Last::said(words));
@@ -298,20 +380,35 @@ impl Component for Code {
                 self.show(text);
             }
             Msg::Solution => {
-                if let Some(code) = &lesson.0.code {
-                    self.show(code.solution.clone());
-                }
+                let player = &workspace.player;
+                self.show(player.read(|session| session.solution().to_owned()));
             }
-            Msg::GoTo => {
-                if let (Some(fault), Some(editor)) = (&self.last.fault, &self.editor) {
-                    editor.go_to(fault.line, fault.column);
+            Msg::GoTo(line, column) => self.editor.iter().for_each(|one| one.go_to(line, column)),
+            Msg::Tab(tab) => (self.tab, self.tab_before_error) = (tab, None),
+            Msg::Maximise => match ctx.props().layout {
+                Layout::Beside { expands: true } if !self.is_maximised => {
+                    workspace.intend(Intent::Show(Door::Code));
                 }
-                return false;
+                _ => self.is_maximised = !self.is_maximised,
+            },
+            Msg::Open => self.editor.iter().for_each(Editor::choose_file),
+            Msg::Opened(Ok(text)) => {
+                // The text so far stays a version, and the file becomes the next.
+                self.draft.replace(&self.text);
+                storage::report(self.draft.edit(&Local, now_ms(), &text));
+                self.display(text);
+                self.last = kept::Last::said("File opened. Your earlier code is in the history.");
+            }
+            Msg::Opened(Err(why)) => self.refused = Some(why),
+            Msg::Download => {
+                let name = toolbar::file_name(lesson.0);
+                self.editor.iter().for_each(|one| one.download(&name));
             }
             Msg::Ranks(msg) => self
                 .ranks
                 .update(msg, workspace, &ctx.link().callback(Msg::Ranks)),
             Msg::Luck => {
+                (self.tab, self.is_maximised) = (tabs::OUTPUT, false);
                 let runs = |session: &Session| session.recording_of_seeds(session.end());
                 let tell = ctx.link().callback(Msg::Lucky);
                 let recording = workspace.player.read(runs);
@@ -334,60 +431,50 @@ impl Component for Code {
                 self.last = kept::last();
                 self.ran.clone_from(&self.text);
                 self.mark();
+                self.show_outcome();
             }
         }
+        self.lit = origin::of_selection(workspace, &self.text);
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { lesson, layout, .. } = *ctx.props();
         let field = el("div")
             .class("code-editor")
             .id("code-editor")
             .node(&self.host)
             .child(self.plain(ctx));
-        let tell = ctx.link().callback(Msg::Ranks);
-        let ranks = self.ranks.show(&ctx.props().workspace.player, &tell);
-        let said = el("div")
-            .class("row")
-            .child(self.said(ctx))
-            .child_some(self.luck(ctx));
-        let out = el("div")
-            .class("code-out")
-            .child(said)
-            .child_some(self.printed())
-            .child_some(ranks)
-            .child_some(designs::show(
-                &self.designs,
-                self.luck.as_ref(),
-                &ctx.props().workspace.player,
-                &ctx.link().callback(Msg::Design),
-            ));
-        let own = kept::written(ctx.props().lesson);
-        let hint = match own.is_empty() || own == self.text {
-            true => el("span").text("You can edit this"),
-            false => button_of("why", "Restore my code")
-                .id("code-own")
-                .on_click(ctx.link().callback(move |_| Msg::Design(own.clone()))),
-        };
-        let head = el("div")
-            .class("code-head")
-            .child(el("h2").text("Your program"))
-            .child(hint);
+        let history = self.shows_history.then(|| {
+            let on_restore = ctx.link().callback(Msg::Restore);
+            let on_close = ctx.link().callback(|()| Msg::History(false));
+            let content = Callback::from(move |tools: &'static Tools| {
+                (tools.history)(lesson, on_restore.clone(), on_close.clone())
+            });
+            html! { <Part<Tools> {content} /> }
+        });
+        let body = el("div")
+            .class_if("code-body", self.is_maximised, "maximised")
+            .child(self.toolbar(ctx))
+            .child(field)
+            .child(self.status_bar(ctx))
+            .child_some(history);
+        // editor.js defines this element.
+        let divider = (layout == Layout::Workspace).then(|| el("pane-divider").id("code-divider"));
         el("div")
             .class("code")
-            .child(el("div").class("code-body").child(head).child(field))
-            .child(
-                el("div")
-                    .class("code-side")
-                    .child(self.tools(ctx))
-                    .child(out),
-            )
-            .child_some(self.shows_history.then(|| {
-                let link = ctx.link();
-                let on_close = link.callback(|()| Msg::History(false));
-                history::dialog(ctx.props().lesson, link.callback(Msg::Restore), on_close)
-            }))
+            .child(body)
+            .child_some(divider)
+            .child_some(self.tabs(ctx))
+            .children(self.panels(ctx))
             .into()
+    }
+
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        // A panel may open again, but otherwise the lesson has been left.
+        if ctx.props().layout != Layout::Drawer {
+            kept::forget_last();
+        }
     }
 }
 
@@ -395,6 +482,11 @@ impl Code {
     /// Shows another text.
     fn show(&mut self, text: String) {
         self.draft.replace(&text);
+        self.display(text);
+    }
+
+    fn display(&mut self, text: String) {
+        self.refused = None;
         self.text = text;
         if let Some(editor) = &self.editor {
             editor.set_text(&self.text);
@@ -403,15 +495,28 @@ impl Code {
         self.mark();
     }
 
-    /// The line that made what is selected on the stage, if it stands here.
-    fn made(&self, workspace: &Workspace) -> Option<u32> {
-        let Selection::Node(name) = &workspace.selected.what else {
-            return None;
-        };
-        workspace.player.read(|session| {
-            let runs = session.played_code() == self.text;
-            runs.then(|| session.lab(workspace.selected.pane).line_of(name))?
-        })
+    /// Whether the error came from running the text, rather than from checking its syntax.
+    fn has_failed(&self) -> bool {
+        self.last.fault.is_some() && self.ran == self.text
+    }
+
+    /// Brings forward the error of a run that has failed, or the stage after one that worked.
+    fn show_outcome(&mut self) {
+        let was_asked = std::mem::take(&mut self.awaits_run);
+        if self.has_failed() {
+            self.tab_before_error.get_or_insert(self.tab);
+            self.tab = tabs::OUTPUT;
+        } else if was_asked {
+            let before = self.tab_before_error.take().unwrap_or(self.tab);
+            // Unless the learner is watching the output, the verdict is what matters now.
+            self.tab = if before == tabs::API {
+                tabs::TASK
+            } else {
+                before
+            };
+            self.is_maximised = false;
+            dom::show_soon(".workspace > .event");
+        }
     }
 
     /// Marks what is wrong in the text.
@@ -419,89 +524,6 @@ impl Code {
         if let Some(editor) = &self.editor {
             editor.set_fault(self.last.fault.as_ref());
         }
-    }
-
-    fn tools(&self, ctx: &Context<Self>) -> El {
-        let link = ctx.link();
-        let lesson = ctx.props().lesson;
-        let plain = |id: &'static str, name: &'static str| {
-            el("button")
-                .class("btn")
-                .id(id)
-                .set("type", "button")
-                .text(name)
-        };
-        let run = el("button")
-            .class("btn")
-            .id("code-run")
-            .set("type", "button")
-            .set(
-                "title",
-                "Run your program (Ctrl+Enter, or ⌘+Enter on a Mac)",
-            )
-            .on_click(link.callback(|_| Msg::Run))
-            .text("Run");
-        let stop = self
-            .runs()
-            .then(|| plain("code-stop", "Stop").on_click(link.callback(|_| Msg::Stop)));
-        let reset = plain("code-reset", "Reset")
-            .set(
-                "title",
-                "Go back to the starter code. Your version is kept in History",
-            )
-            .on_click(link.callback(|_| Msg::Reset));
-        let history = plain("code-history", "History")
-            .set("title", "Earlier versions of your program")
-            .on_click(link.callback(|_| Msg::History(true)));
-        let has_solution = lesson
-            .0
-            .code
-            .as_ref()
-            .is_some_and(|code| !code.solution.is_empty());
-        let waits = !kept::attempted();
-        let solution = has_solution.then(|| {
-            plain("code-solution", "Solution")
-                .flag("disabled", waits)
-                .set(
-                    "title",
-                    match waits {
-                        true => "Run your own attempt first",
-                        false => "Show a working solution. Your version is kept in History",
-                    },
-                )
-                .on_click(link.callback(|_| Msg::Solution))
-        });
-        let choices = kept::choices(lesson, &self.text);
-        let load = (!choices.is_empty()).then(|| {
-            let option = |(place, (label, _)): (usize, (String, String))| {
-                el("option").set("value", place.to_string()).text(label)
-            };
-            let first = el("option")
-                .set("value", "")
-                .flag("selected", true)
-                .text("Load\u{2026}");
-            let chosen = link.batch_callback(|event: Event| {
-                let select = event.target_dyn_into::<web_sys::HtmlSelectElement>()?;
-                let place = select.value().parse().ok();
-                select.set_value("");
-                place.map(Msg::Load)
-            });
-            el("select")
-                .class("code-load")
-                .id("code-load")
-                .set("aria-label", "Load a program")
-                .on_change(chosen)
-                .child(first)
-                .children(choices.into_iter().enumerate().map(option))
-        });
-        el("div")
-            .class("tools code-tools")
-            .child(run)
-            .child_some(stop)
-            .child_some(load)
-            .child(reset)
-            .child_some(solution)
-            .child(history)
     }
 
     /// A plain text area, which is there until CodeMirror hides it.
@@ -517,7 +539,8 @@ impl Code {
         });
         el("textarea")
             .id("code-text")
-            .set("aria-label", "Your program, in Python syntax")
+            .set("aria-label", "Your Python program")
+            .set("wrap", "off")
             .set("spellcheck", "false")
             .set("autocapitalize", "off")
             .value(self.text.clone())
@@ -525,72 +548,9 @@ impl Code {
             .on_key_down(keys)
     }
 
-    /// How the last run went.
-    fn said(&self, ctx: &Context<Self>) -> El {
-        let line = el("div")
-            .class("code-said")
-            .id("code-said")
-            .set("role", "status");
-        if self.doing.runs {
-            let done = (self.doing.done * 100.0) as u32;
-            return line
-                .child(
-                    el("progress")
-                        .set("max", "100")
-                        .set("value", done.to_string())
-                        .set("aria-label", "Running your program"),
-                )
-                .child(el("span").text("Running your program\u{2026}"));
-        }
-        match &self.last.fault {
-            Some(_) => line.child(
-                el("button")
-                    .class("code-fault")
-                    .id("code-fault")
-                    .set("type", "button")
-                    .set("title", "Go to the error")
-                    .on_click(ctx.link().callback(|_| Msg::GoTo))
-                    .text(self.last.said.clone()),
-            ),
-            None => line.text(self.last.said.clone()),
-        }
-    }
-
     /// Whether there is something to stop.
     fn runs(&self) -> bool {
         self.doing.runs || self.ranks.runs() || self.luck.as_ref().is_some_and(Tally::runs)
-    }
-
-    /// Where programs are compared: the button that has this one run many times, then how far that
-    /// is.
-    fn luck(&self, ctx: &Context<Self>) -> Option<El> {
-        let compares = ctx.props().workspace.player.read(Session::system).compares;
-        let ask = || {
-            button_of("btn", "Try more seeds")
-                .id("code-luck-run")
-                .set("title", "Repeat the run with different random seeds")
-                .on_click(ctx.link().callback(|_| Msg::Luck))
-        };
-        let said = |luck: &Tally| {
-            let words = luck.said("The last row shows the range");
-            el("p")
-                .id("code-luck-said")
-                .set("role", "status")
-                .text(words)
-        };
-        (!compares.is_empty()).then(|| self.luck.as_ref().map_or_else(ask, said))
-    }
-
-    fn printed(&self) -> Option<El> {
-        let lines = &self.last.printed;
-        let shown = lines.iter().take(PRINTED_MAX).cloned().collect::<Vec<_>>();
-        (!lines.is_empty()).then(|| {
-            el("pre")
-                .class("code-printed")
-                .set("tabindex", "0")
-                .set("aria-label", "Program output")
-                .text(shown.join("\n"))
-        })
     }
 }
 

@@ -20,10 +20,12 @@ pub const FIRST_ITEM: &str = "popover-first";
 
 /// The menu for what is selected; `anchor` is where that is in the window.
 pub fn view(workspace: &Workspace, anchor: Rect) -> Option<El> {
+    let mut line = None;
     let (title, faults) = match faults::seen(workspace)? {
         Seen::Node(node) => (node_name(&node.name), for_node(workspace, &node)),
         Seen::Message(message) => {
             let title = format!("Message from {} to {}", message.from, message.to);
+            line = message.line;
             (title, for_message(&message))
         }
     };
@@ -31,7 +33,9 @@ pub fn view(workspace: &Workspace, anchor: Rect) -> Option<El> {
         let intent = Intent::Inject(fault.command.ok()?);
         Some((fault.label, fault.key, intent))
     });
-    let items = possible.chain([("Inspect", "1", Intent::Show(Door::Break))]);
+    let source = line.map(|_| ("Show the line", "", Intent::Show(Door::Code)));
+    let inspect = ("Inspect", "1", Intent::Show(Door::Break));
+    let items = possible.chain(source).chain([inspect]);
     let item = |(index, (label, key, intent)): (usize, (&'static str, &'static str, Intent))| {
         el("button")
             .set("type", "button")

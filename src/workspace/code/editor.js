@@ -1,23 +1,16 @@
-// The code editor: CodeMirror with Python's syntax, bundled by the build and loaded when a lesson
-// with code is opened. It offers one function, `globalThis.codeEditor.mount`.
+// The code editor: CodeMirror for Python, bundled by the build and loaded when a lesson with code
+// is opened. It offers `globalThis.codeEditor.mount`, and defines the workspace's custom elements.
 //
 // It lives in a shadow tree, because there CodeMirror brings its style sheets as objects; in the
 // document it would write style elements, which the page's security policy forbids.
 
-import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { acceptCompletion } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from "@codemirror/commands";
 import { pythonLanguage } from "@codemirror/lang-python";
+import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
+import { lintKeymap, linter, setDiagnostics } from "@codemirror/lint";
+import { EditorState } from "@codemirror/state";
 import {
-  HighlightStyle,
-  LanguageSupport,
-  bracketMatching,
-  indentOnInput,
-  indentUnit,
-  syntaxHighlighting,
-} from "@codemirror/language";
-import { lintGutter, lintKeymap, linter, setDiagnostics } from "@codemirror/lint";
-import { EditorState, StateEffect, StateField } from "@codemirror/state";
-import {
-  Decoration,
   EditorView,
   drawSelection,
   highlightActiveLine,
@@ -25,87 +18,53 @@ import {
   keymap,
   lineNumbers,
 } from "@codemirror/view";
-import { tags } from "@lezer/highlight";
 
-// Colours are the page's own, so that its themes are the editor's too.
-const look = EditorView.theme({
-  "&": { height: "100%", fontSize: "var(--code-size, 14px)", color: "var(--ink)", backgroundColor: "var(--paper)" },
-  "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },
-  ".cm-scroller": { fontFamily: "var(--mono, ui-monospace, monospace)", lineHeight: "1.5" },
-  ".cm-content": { caretColor: "var(--ink)", paddingBlock: "0.5rem" },
-  ".cm-cursor": { borderLeftColor: "var(--ink)" },
-  ".cm-gutters": { backgroundColor: "var(--paper)", color: "var(--muted)", borderRight: "1px solid var(--hair)" },
-  ".cm-activeLine": { backgroundColor: "color-mix(in srgb, var(--ink) 5%, transparent)" },
-  ".cm-lit": { backgroundColor: "var(--mark)" },
-  ".cm-lit, .cm-lit span": { color: "#14171c" },
-  ".cm-activeLineGutter": { backgroundColor: "transparent", color: "var(--ink)" },
-  "&.cm-focused .cm-selectionBackground, .cm-selectionBackground": {
-    backgroundColor: "color-mix(in srgb, var(--accent) 25%, transparent) !important",
-  },
-  ".cm-tooltip": {
-    backgroundColor: "var(--paper)",
-    color: "var(--ink)",
-    border: "1px solid var(--hair)",
-    fontFamily: "var(--sans, system-ui, sans-serif)",
-    maxWidth: "min(36rem, 90vw)",
-  },
-  ".cm-diagnostic-error": { borderLeft: "4px solid var(--bad)" },
-  ".cm-lintRange-error": {
-    backgroundImage: "none",
-    textDecoration: "underline wavy var(--bad) 1.5px",
-    textUnderlineOffset: "3px",
-  },
-});
+import { element, loadApi } from "./editor/api.js";
+import { PaneDivider } from "./editor/divider.js";
+import { download, readProgram } from "./editor/files.js";
+import { help } from "./editor/help.js";
+import { diagnostic, light, lit, position } from "./editor/marks.js";
+import { ApiReference } from "./editor/reference.js";
+import { theme } from "./editor/theme.js";
+import { touchKeys } from "./editor/touch.js";
 
-const colours = HighlightStyle.define([
-  { tag: [tags.keyword, tags.operatorKeyword, tags.controlKeyword], color: "var(--ink)", fontWeight: "600" },
-  { tag: [tags.string, tags.special(tags.string)], color: "var(--ok)" },
-  { tag: [tags.number, tags.bool, tags.null], color: "var(--accent)" },
-  { tag: tags.comment, color: "var(--muted)", fontStyle: "italic" },
-  { tag: [tags.function(tags.variableName), tags.definition(tags.variableName)], color: "var(--ink)" },
-]);
+/** @import { Fault } from "./editor/marks.js" */
 
-// The line that made what is selected on the stage; 0 for none.
-const light = StateEffect.define();
-const lit = StateField.define({
-  create: () => Decoration.none,
-  update(lines, { effects, changes, newDoc }) {
-    const last = effects.findLast((effect) => effect.is(light));
-    if (!last) return lines.map(changes);
-    if (!last.value) return Decoration.none;
-    return Decoration.set(Decoration.line({ class: "cm-lit" }).range(position(newDoc, last.value, 1)));
-  },
-  provide: (field) => EditorView.decorations.from(field),
-});
+const KEYS =
+  "Press Escape to leave the editor, Ctrl+Enter to run the program, Ctrl+Space for completions, " +
+  "or F8 to go to the error.";
 
-// A place given as line and column from 1, as a position in the document; the nearest there is.
-function position(doc, line, column) {
-  if (line > doc.lines) return doc.length;
-  const found = doc.line(Math.max(1, line));
-  const before = [...found.text].slice(0, Math.max(0, column - 1)).join("");
-  return Math.min(found.to, found.from + before.length);
-}
-
-function diagnostic(doc, { line, column, endLine, endColumn, message }) {
-  let from = position(doc, line, column);
-  let to = position(doc, endLine, endColumn);
-  if (to <= from) {
-    // Nothing to underline: the character before, or the one after.
-    const found = doc.lineAt(from);
-    if (from < found.to) to = from + 1;
-    else from = Math.max(found.from, from - 1);
-  }
-  return { from, to: Math.max(from, to), severity: "error", message };
-}
-
-// Puts an editor into an element, over the plain field in it: who writes there goes on writing.
-// `changed` is called with every new text, `run` when the reader presses Ctrl and Enter.
-function mount(host, text, label, keys, changed, run) {
-  const plain = host.querySelector("textarea");
+/**
+ * Puts an editor into an element, over the plain field in it, whose text and cursor it takes over.
+ * @param {HTMLElement} host
+ * @param {string} text
+ * @param {string} system Whose API is completed.
+ * @param {number} maxBytes The largest file that can be opened.
+ * @param {(what: "changed" | "run" | "opened" | "refused", text: string) => void} tell
+ */
+function mount(host, text, system, maxBytes, tell) {
+  const plain = /** @type {HTMLTextAreaElement} */ (host.querySelector("textarea"));
   const { selectionStart: anchor, selectionEnd: head, scrollTop } = plain;
   const isWriting = document.activeElement === plain;
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-  root.replaceChildren();
+
+  const open = (/** @type {File} */ file) =>
+    readProgram(file, maxBytes).then(
+      (program) => tell("opened", program),
+      (error) => tell("refused", error.message),
+    );
+  const chooser = Object.assign(element("input"), { type: "file", accept: ".py,.star", hidden: true });
+  chooser.onchange = () => {
+    if (chooser.files?.length) open(chooser.files[0]);
+    chooser.value = "";
+  };
+  root.replaceChildren(chooser);
+
+  const run = () => (tell("run", ""), true);
+  // Tab and Shift+Tab skip the contents of a shadow host that has a negative tabindex.
+  const leave = () => ((host.tabIndex = -1), host.focus(), true);
+  const allowEntry = () => host.removeAttribute("tabindex");
+
   const view = new EditorView({
     root,
     parent: root,
@@ -114,7 +73,6 @@ function mount(host, text, label, keys, changed, run) {
       selection: isWriting ? { anchor, head } : undefined,
       extensions: [
         lineNumbers(),
-        lintGutter(),
         linter(null),
         lit,
         history(),
@@ -125,74 +83,110 @@ function mount(host, text, label, keys, changed, run) {
         bracketMatching(),
         highlightActiveLine(),
         highlightActiveLineGutter(),
-        new LanguageSupport(pythonLanguage),
-        syntaxHighlighting(colours),
-        look,
-        EditorView.lineWrapping,
-        // Web pages write programs with spaces that look like spaces.
-        EditorView.clipboardInputFilter.of((text) =>
-          text.replace(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ").replace(/[\u200b\u2060\ufeff]/g, ""),
+        pythonLanguage,
+        help(system),
+        touchKeys,
+        theme,
+        // Code copied from web pages often has characters that only look like spaces.
+        EditorView.clipboardInputFilter.of((pasted) =>
+          pasted.replace(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ").replace(/[\u200b\u2060\ufeff]/g, ""),
         ),
         EditorView.contentAttributes.of({
-          "aria-label": label,
-          "aria-description": keys,
+          "aria-label": plain.ariaLabel ?? "",
+          "aria-description": KEYS,
           autocapitalize: "off",
           autocorrect: "off",
           spellcheck: "false",
           tabindex: "0",
         }),
         keymap.of([
-          { key: "Mod-Enter", run: () => (run(), true) },
+          { key: "Mod-Enter", run },
           // On a Mac, Mod is Command; Ctrl+Enter works there too.
-          { key: "Ctrl-Enter", run: () => (run(), true) },
-          // Escape, then Tab, leaves the editor: CodeMirror's own rule.
-          indentWithTab,
+          { key: "Ctrl-Enter", run },
+          { key: "Tab", run: (editor) => acceptCompletion(editor) || indentMore(editor), shift: indentLess },
+          { key: "Escape", run: leave },
           ...lintKeymap,
           ...historyKeymap,
           ...defaultKeymap,
         ]),
+        EditorView.domEventHandlers({
+          focus: allowEntry,
+          drop(event) {
+            const file = event.dataTransfer?.files[0];
+            if (!file) return false;
+            // Elsewhere on the page, a dropped file is taken for a run file.
+            event.stopPropagation();
+            open(file);
+            return true;
+          },
+        }),
         EditorView.updateListener.of((update) => {
-          if (update.docChanged) changed(update.state.doc.toString());
+          if (update.docChanged) tell("changed", update.state.doc.toString());
         }),
       ],
     }),
   });
   view.scrollDOM.scrollTop = scrollTop;
   if (isWriting) view.focus();
-  // Before a room, the keys of a remote control lead on from here, too.
-  const leave = (event) => {
+  loadApi(system);
+
+  // In presenter mode, a remote control's keys move through the lesson from here too.
+  const passOn = (/** @type {KeyboardEvent} */ event) => {
     if (!host.closest(".room") || !["PageDown", "PageUp"].includes(event.key)) return;
     event.preventDefault();
     event.stopPropagation();
     view.contentDOM.blur();
     document.dispatchEvent(new KeyboardEvent("keydown", { key: event.key }));
   };
-  host.addEventListener("keydown", leave, { capture: true });
-  // The page's hot-keys are not for who writes.
-  host.addEventListener("keydown", (event) => event.stopPropagation());
+  host.addEventListener("keydown", passOn, { capture: true });
+  host.addEventListener("blur", allowEntry);
+  host.addEventListener("keydown", (event) => {
+    const hasLeft = event.composedPath()[0] === host;
+    // The page's hot keys must not fire while someone types.
+    if (!hasLeft || event.key === "Enter") event.stopPropagation();
+    if (hasLeft && event.key === "Enter") {
+      event.preventDefault();
+      view.focus();
+    }
+  });
+
+  /** Scrolls a line to the middle of the editor, without scrolling the page. @param {number} line */
+  const centre = (line) =>
+    view.requestMeasure({
+      read: () => view.lineBlockAt(position(view.state.doc, line, 1)),
+      write({ top, bottom }) {
+        const box = view.scrollDOM;
+        const isVisible = top >= box.scrollTop && bottom + 8 <= box.scrollTop + box.clientHeight;
+        if (!isVisible) box.scrollTop = top - box.clientHeight / 2;
+      },
+    });
+
   return {
-    setText(text) {
-      if (text === view.state.doc.toString()) return;
-      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } });
+    setText(/** @type {string} */ insert) {
+      if (insert === view.state.doc.toString()) return;
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
     },
-    setFault(fault) {
-      const { doc } = view.state;
-      const marks = fault ? [diagnostic(doc, fault)] : [];
-      view.dispatch(setDiagnostics(view.state, marks));
+    setFault(/** @type {Fault | null} */ fault) {
+      view.dispatch(setDiagnostics(view.state, fault ? [diagnostic(view.state.doc, fault)] : []));
     },
-    setLit(line) {
-      const effects = [light.of(line)];
-      if (line) effects.push(EditorView.scrollIntoView(position(view.state.doc, line, 1)));
-      view.dispatch({ effects });
+    setLit(/** @type {number} */ line, /** @type {string} */ note) {
+      view.dispatch({ effects: light.of({ line, note }) });
+      if (line && !view.hasFocus) centre(line);
     },
-    goTo(line, column) {
+    goTo(/** @type {number} */ line, /** @type {number} */ column) {
       const at = position(view.state.doc, line, column);
-      view.dispatch({ selection: { anchor: at }, scrollIntoView: true });
+      view.dispatch({ selection: { anchor: at }, effects: EditorView.scrollIntoView(at, { yMargin: 60 }) });
       view.focus();
     },
+    chooseFile: () => chooser.click(),
+    download: (/** @type {string} */ name) => download(name, view.state.doc.toString()),
     focus: () => view.focus(),
     destroy: () => view.destroy(),
   };
 }
 
-globalThis.codeEditor = { mount };
+if (!("codeEditor" in globalThis)) {
+  customElements.define("pane-divider", PaneDivider);
+  customElements.define("api-reference", ApiReference);
+  Object.assign(globalThis, { codeEditor: { mount } });
+}

@@ -8,16 +8,19 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlScriptElement};
 use yew::Callback;
 
-use faultline_course::ProgramError;
+use faultline_course::{MAX_CODE_BYTES, ProgramError};
 
 use super::address;
 use crate::app::dom;
 use crate::content::Unloaded;
 
-/// Its name for a screen reader, and what its keys do.
-pub const LABEL: &str = "Your program, in Python syntax";
-const KEYS: &str = "Press Escape and then Tab to leave the editor, Ctrl+Enter to run the \
-     program, or F8 to go to the error.";
+/// What the learner did in the editor.
+pub enum Event {
+    Changed(String),
+    Run,
+    /// The program of a file, or why it could not be opened.
+    Opened(Result<String, String>),
+}
 
 #[wasm_bindgen]
 extern "C" {
@@ -28,10 +31,9 @@ extern "C" {
     fn mount(
         host: &Element,
         text: &str,
-        label: &str,
-        keys: &str,
-        changed: &js_sys::Function,
-        run: &js_sys::Function,
+        system: &str,
+        max_bytes: usize,
+        tell: &js_sys::Function,
     ) -> Result<Mounted, JsValue>;
 
     #[wasm_bindgen(method, js_name = setText)]
@@ -39,7 +41,11 @@ extern "C" {
     #[wasm_bindgen(method, js_name = setFault)]
     fn set_fault(this: &Mounted, fault: &JsValue);
     #[wasm_bindgen(method, js_name = setLit)]
-    fn set_lit(this: &Mounted, line: u32);
+    fn set_lit(this: &Mounted, line: u32, note: &str);
+    #[wasm_bindgen(method, js_name = chooseFile)]
+    fn choose_file(this: &Mounted);
+    #[wasm_bindgen(method)]
+    fn download(this: &Mounted, name: &str);
     #[wasm_bindgen(method, js_name = goTo)]
     fn go_to(this: &Mounted, line: u32, column: u32);
     #[wasm_bindgen(method)]
@@ -52,33 +58,25 @@ extern "C" {
 pub struct Editor {
     mounted: Mounted,
     host: Element,
-    _changed: Closure<dyn FnMut(String)>,
-    _run: Closure<dyn FnMut()>,
+    _tell: Closure<dyn FnMut(String, String)>,
 }
 
 impl Editor {
     /// Puts an editor into an element; none where its script has not loaded.
-    pub fn new(
-        host: &Element,
-        text: &str,
-        on_change: Callback<String>,
-        on_run: Callback<()>,
-    ) -> Option<Self> {
-        let changed = Closure::new(move |text| on_change.emit(text));
-        let run = Closure::new(move || on_run.emit(()));
-        let mounted = mount(
-            host,
-            text,
-            LABEL,
-            KEYS,
-            Closure::as_ref(&changed).unchecked_ref(),
-            Closure::as_ref(&run).unchecked_ref(),
-        );
+    pub fn new(host: &Element, text: &str, system: &str, tell: Callback<Event>) -> Option<Self> {
+        let tell = Closure::new(move |what: String, text: String| {
+            tell.emit(match what.as_str() {
+                "changed" => Event::Changed(text),
+                "run" => Event::Run,
+                "opened" => Event::Opened(Ok(text)),
+                _ => Event::Opened(Err(text)),
+            });
+        });
+        let function = Closure::as_ref(&tell).unchecked_ref();
         Some(Self {
-            mounted: mounted.ok()?,
+            mounted: mount(host, text, system, MAX_CODE_BYTES, function).ok()?,
             host: host.clone(),
-            _changed: changed,
-            _run: run,
+            _tell: tell,
         })
     }
 
@@ -109,9 +107,19 @@ impl Editor {
         self.mounted.set_fault(&object);
     }
 
-    /// Lights a line, or none.
-    pub fn set_lit(&self, line: Option<u32>) {
-        self.mounted.set_lit(line.unwrap_or_default());
+    /// Highlights a line, with a note, or none.
+    pub fn set_lit(&self, line: Option<u32>, note: &str) {
+        self.mounted.set_lit(line.unwrap_or_default(), note);
+    }
+
+    /// Asks for a file to open.
+    pub fn choose_file(&self) {
+        self.mounted.choose_file();
+    }
+
+    /// Saves its text as a file.
+    pub fn download(&self, name: &str) {
+        self.mounted.download(name);
     }
 
     /// Puts the cursor at a place.

@@ -49,6 +49,11 @@ pub fn last() -> Last {
     LAST.with_borrow(Clone::clone)
 }
 
+/// Keeps the last run's outcome from appearing in the next lesson.
+pub fn forget_last() {
+    LAST.take();
+}
+
 /// A run has ended like this.
 pub fn came(last: Last) {
     LAST.set(last);

@@ -13,6 +13,7 @@ mod browser {
     mod console;
     mod damaged_link;
     mod device;
+    mod engine;
     mod every_lesson;
     mod explore;
     mod first_sight;
@@ -40,4 +41,5 @@ mod browser {
     mod time;
     mod timeline;
     mod translated;
+    mod workspace;
 }

@@ -24,6 +24,8 @@ pub struct Screen {
     pub height: f32,
     /// How much more than the results the mechanism is magnified.
     pub magnified: f32,
+    /// The stage's width and height in the coding workspace, where they differ.
+    pub workspace: Option<(f32, f32)>,
 }
 
 const fn screen(name: &'static str, widths: (f32, f32), height: f32, magnified: f32) -> Screen {
@@ -32,17 +34,18 @@ const fn screen(name: &'static str, widths: (f32, f32), height: f32, magnified: 
         widths,
         height,
         magnified,
+        workspace: None,
     }
 }
 
 /// Windows of 1366x680, 390x750 and 1920x1080, and presenter mode at 1280x720. On a phone and in
 /// presenter mode, an open panel takes nothing from the stage.
 pub const SCREENS: [Screen; 6] = [
-    screen("laptop", (1278.0, 800.0), 390.0, 1.0),
-    screen("laptop-panel", (1278.0, 800.0), 280.0, 1.0),
+    screen("laptop", (1278.0, 800.0), 390.0, 1.0).with_workspace(570.0, 280.0),
+    screen("laptop-panel", (1278.0, 800.0), 280.0, 1.0).with_workspace(570.0, 280.0),
     screen("phone", (358.0, 358.0), 340.0, 1.0),
-    screen("desktop", (1640.0, 1040.0), 660.0, 1.0),
-    screen("desktop-panel", (1640.0, 1040.0), 280.0, 1.0),
+    screen("desktop", (1640.0, 1040.0), 660.0, 1.0).with_workspace(730.0, 420.0),
+    screen("desktop-panel", (1640.0, 1040.0), 280.0, 1.0).with_workspace(730.0, 280.0),
     screen("presenter", (794.0, 560.0), 270.0, 1.13),
 ];
 
@@ -59,8 +62,22 @@ pub struct Canvas {
 }
 
 impl Screen {
-    /// The stage of a session's lesson on this screen.
+    const fn with_workspace(mut self, width: f32, height: f32) -> Self {
+        self.workspace = Some((width, height));
+        self
+    }
+
+    fn workspace_of(&self, session: &Session) -> Option<Size> {
+        let is_coding = session.lesson()?.is_coding_step(session.step_index());
+        let (width, height) = self.workspace.filter(|_| is_coding)?;
+        Some(Size::new(width, height))
+    }
+
+    /// The stage of a session's current step on this screen.
     pub fn stage(&self, session: &Session) -> Size {
+        if let Some(size) = self.workspace_of(session) {
+            return size;
+        }
         let is_written = session.lesson().is_some_and(|lesson| lesson.is_written());
         let width = if is_written {
             self.widths.1
@@ -81,9 +98,11 @@ impl Screen {
     }
 
     /// Paints the legend beneath the stage, if a view has one.
-    fn legend(&self, view: &View) -> Option<Canvas> {
+    fn legend(&self, session: &Session, view: &View) -> Option<Canvas> {
         let is_phone = self.widths.0 < NARROW;
-        let size = Size::new(self.widths.0, if is_phone { 38.0 } else { 22.0 });
+        let workspace = self.workspace_of(session);
+        let width = workspace.map_or(self.widths.0, |stage| stage.width);
+        let size = Size::new(width, if is_phone { 38.0 } else { 22.0 });
         let mut list = DisplayList::new();
         paint_untitled(&legend(view)?, size, &mut list);
         // A picture that is too low for its only row leaves it out without a report.
@@ -181,7 +200,7 @@ pub fn faults(session: &Session) -> Vec<String> {
         faults.extend(found.map(|fault| format!("{place}, {}: {fault}", canvas.name)));
     };
     for screen in SCREENS {
-        if let Some(canvas) = screen.legend(&now[0]) {
+        if let Some(canvas) = screen.legend(session, &now[0]) {
             check(screen.name, &canvas);
         }
         for shown in screen.choices(session) {

@@ -33,7 +33,7 @@ const ROOMY: Visit = Visit {
 const PATIENCE: Duration = Duration::from_secs(30);
 
 /// The text in the editor.
-async fn written(page: &Page) -> Result<String> {
+pub async fn written(page: &Page) -> Result<String> {
     let script = "const root = document.getElementById('code-editor')?.shadowRoot;
         const lines = root ? [...root.querySelectorAll('.cm-line')] : [];
         return lines.map((line) => line.textContent).join('\\n');";
@@ -68,6 +68,23 @@ pub async fn write(page: &Page, program: &str) -> Result<()> {
     write_here(page, program).await
 }
 
+/// Pastes a program over the one in the editor, which would indent typed lines by itself.
+pub async fn paste(page: &Page, program: &str) -> Result<()> {
+    let content =
+        "document.getElementById('code-editor')?.shadowRoot?.querySelector('.cm-content')";
+    page.until(content).await?;
+    page.run(&format!("{content}.focus();")).await?;
+    with_control(page, 'a').await?;
+    press(page, [Key::Backspace.into()]).await?;
+    let script = format!(
+        "const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', {});
+        {content}.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData }}));",
+        Value::from(program)
+    );
+    page.run(&script).await.map(drop)
+}
+
 /// Presses a key together with Ctrl.
 async fn with_control(page: &Page, value: char) -> Result<()> {
     let control = Key::Control.into();
@@ -80,7 +97,7 @@ async fn with_control(page: &Page, value: char) -> Result<()> {
 }
 
 /// Runs what is in the editor that has the focus.
-async fn run_by_keys(page: &Page) -> Result<()> {
+pub async fn run_by_keys(page: &Page) -> Result<()> {
     with_control(page, Key::Enter.into()).await
 }
 
@@ -99,7 +116,7 @@ async fn said(page: &Page) -> Result<String> {
 }
 
 /// Waits until the tab says something.
-async fn until_said(page: &Page, words: &str) -> Result<()> {
+pub async fn until_said(page: &Page, words: &str) -> Result<()> {
     let start = Instant::now();
     loop {
         let said = said(page).await?;
@@ -201,12 +218,12 @@ async fn what_is_wrong_is_said_with_its_line_and_nothing_is_lost() -> Result<()>
         let program = "def hash(key): return key.nosuch";
         write(page, program).await?;
         page.click("#code-run").await?;
-        until_said(page, "Line 1, column 23: a string has no .nosuch").await?;
+        until_said(page, "Line 1, column 23: AttributeError: 'str' object").await?;
         ensure!(figures(page).await? == before, "the run has changed");
         ensure!(written(page).await? == program, "the text has changed");
         // It stays said when the text has been read, which finds nothing wrong.
         sleep(Duration::from_secs(1)).await;
-        until_said(page, "has no .nosuch").await?;
+        until_said(page, "has no attribute 'nosuch'").await?;
         page.assert_accessible().await
     })
     .await
@@ -217,10 +234,10 @@ async fn a_program_without_end_is_stopped_while_the_page_answers() -> Result<()>
     visit("code-endless", ROOMY, async |page| {
         lesson::open_with_figures(page, HASH).await?;
         page.wait_for("td[data-metric='chi_square']").await?;
-        // Over a million rounds for each of a thousand keys: it would take a quarter of a minute.
+        // Within the limit of each call, but for a thousand keys it takes very long.
         let program =
-            "def hash(key): return len([a for a in range(1200) for b in range(1000) if a < 0])";
-        write(page, program).await?;
+            "def hash(key):\n    n = 0\n    while n < 200_000:\n        n += 1\n    return n";
+        paste(page, program).await?;
         page.click("#code-run").await?;
         page.wait_for("#code-said progress").await?;
         answers(page).await?;
@@ -353,7 +370,7 @@ async fn a_program_is_written_and_run_by_keyboard_alone() -> Result<()> {
         tab_to(page, "#code-editor").await?;
         write_here(page, "def hash(key): return key.nosuch").await?;
         run_by_keys(page).await?;
-        until_said(page, "Line 1, column 23: a string has no .nosuch").await?;
+        until_said(page, "Line 1, column 23: AttributeError: 'str' object").await?;
         // What is wrong is in a live region, and the text is still where the keys go.
         let live = "return document.getElementById('code-said').getAttribute('role');";
         ensure!(page.run(live).await? == "status", "nobody hears of it");
@@ -368,7 +385,7 @@ async fn a_program_is_written_and_run_by_keyboard_alone() -> Result<()> {
         write_here(page, "def hash(key): return ord(key[4])").await?;
         run_by_keys(page).await?;
         until_said(page, "Ran in").await?;
-        // Tab indents; after Escape it leaves.
+        // Tab indents; after Escape it moves on.
         press(page, [Key::Escape.into(), Key::Tab.into()]).await?;
         ensure!(!is_on(page, "#code-editor").await?, "nobody gets out");
         page.assert_accessible().await

@@ -175,8 +175,20 @@ async fn the_stage_is_as_large_as_the_layout_test_assumes() -> Result<()> {
         ..Visit::default()
     };
     visit("stage-sizes", still, async |page| {
-        for (address, has_program) in [(BULLY, false), ("#/13-hash", true)] {
-            lesson::follow(page, address).await?;
+        let hash = "#/13-hash";
+        for (address, has_program, is_coding) in [
+            (BULLY, false, false),
+            (hash, true, false),
+            (hash, true, true),
+        ] {
+            if is_coding {
+                page.resize(LAPTOP.0, LAPTOP.1).await?;
+                while lesson::content(page, ".answer, #go").await? != "Run my program" {
+                    lesson::go_on(page).await?;
+                }
+            } else {
+                lesson::follow(page, address).await?;
+            }
             for (name, window, keys) in [
                 ("laptop", LAPTOP, ""),
                 ("laptop-panel", LAPTOP, "2"),
@@ -200,8 +212,10 @@ async fn the_stage_is_as_large_as_the_layout_test_assumes() -> Result<()> {
                 } else {
                     screen.widths.0
                 };
+                let workspace = screen.workspace.filter(|_| is_coding);
+                let least = workspace.unwrap_or((least, screen.height));
                 ensure!(
-                    width + 0.5 >= least && height + 0.5 >= screen.height,
+                    width + 0.5 >= least.0 && height + 0.5 >= least.1,
                     "{address} on {name} after {keys:?}: the stage is {width} x {height}"
                 );
                 press(page, keys.chars().rev()).await?;

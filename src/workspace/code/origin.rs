@@ -1,0 +1,59 @@
+//! The line of the program behind what is selected: it sent that message, or created that node.
+
+use faultline_view::Selection;
+
+use crate::workspace::intent::Workspace;
+
+/// A line of the editor's text, from 1, and a note on what it did.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Origin {
+    /// None if the line has been edited since the run.
+    pub line: Option<u32>,
+    pub note: String,
+}
+
+/// Where the selection comes from, if from the program.
+pub fn of_selection(workspace: &Workspace, text: &str) -> Option<Origin> {
+    let pane = workspace.selected.pane;
+    workspace.player.read(|session| {
+        let lab = (pane < session.pane_count()).then(|| session.lab(pane))?;
+        let (line, note) = match &workspace.selected.what {
+            Selection::Node(name) => (lab.line_of(name)?, format!("Creates {name}")),
+            Selection::Message(id) => {
+                let sent = lab.message(id)?;
+                let note = format!("{} sends {} to {}", sent.from, sent.kind, sent.to);
+                (sent.line?, note)
+            }
+            Selection::Mark(_) | Selection::None => return None,
+        };
+        let line = follow(line, session.played_code(), text);
+        Some(Origin { line, note })
+    })
+}
+
+/// Finds a line of the program that ran in the edited text. Lines with the same text are matched
+/// in order, unless one of them has been added or removed.
+fn follow(line: u32, ran: &str, edited: &str) -> Option<u32> {
+    let wanted = ran.lines().nth(line.checked_sub(1)? as usize)?.trim();
+    let places = |text: &str| -> Vec<u32> {
+        let same = (1..).zip(text.lines()).filter(|one| one.1.trim() == wanted);
+        same.map(|(number, _)| number).collect()
+    };
+    let (before, after) = (places(ran), places(edited));
+    let index = before.iter().position(|number| *number == line)?;
+    (before.len() == after.len()).then(|| after[index])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_is_followed_through_edits_to_other_lines() {
+        let ran = "send()\nwait()\nsend()\n";
+        assert_eq!(follow(3, ran, ran), Some(3));
+        assert_eq!(follow(3, ran, "# new\nsend()\nif a:\n  send()"), Some(4));
+        assert_eq!(follow(3, ran, "wait()\nsend()"), None);
+        assert_eq!(follow(2, ran, "send()\nwait(1)\nsend()"), None);
+    }
+}

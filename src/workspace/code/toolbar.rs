@@ -1,0 +1,180 @@
+//! The bars above and beneath the editor: the file's name and buttons, and the status.
+
+use faultline_course::{Lesson, Session};
+use yew::prelude::*;
+
+use super::{Code, Layout, Msg, kept};
+use crate::app::dom;
+use crate::app::el::{El, button_of, el};
+use crate::app::icon;
+
+const HISTORY: &str = "M4 12a8 8 0 1 0 2.5-5.8L4 8.5M4 4v4.5h4.5M12 8v4.5l3 1.5";
+const OPEN: &str = "M3 19V5h6l2 2.5h8V11M3 19l3-8h16l-3 8z";
+const DOWNLOAD: &str = "M12 4v11M7.5 11l4.5 4.5 4.5-4.5M5 20h14";
+const GROW: &str = "M14 4h6v6M20 4l-6 6M10 20H4v-6M4 20l6-6";
+const SHRINK: &str = "M20 10h-6V4M14 10l6-6M4 14h6v6M10 14l-6 6";
+
+/// What the program of a lesson is called: `cut_cable.py` for `34-cut-cable`.
+pub fn file_name(lesson: &Lesson) -> String {
+    let is_prefix = |letter: char| !letter.is_ascii_alphabetic();
+    match lesson.slug.trim_start_matches(is_prefix) {
+        "" => "program.py".to_owned(),
+        name => format!("{}.py", name.replace('-', "_")),
+    }
+}
+
+impl Code {
+    pub(super) fn toolbar(&self, ctx: &Context<Self>) -> El {
+        let (link, lesson) = (ctx.link(), ctx.props().lesson);
+        let button =
+            |id: &'static str, words: &'static str, title: &'static str, msg: fn() -> Msg| {
+                button_of("btn", words)
+                    .id(id)
+                    .set("title", title)
+                    .on_click(link.callback(move |_| msg()))
+            };
+        let tool = |id, path, name, msg| {
+            button(id, "", name, msg)
+                .class("btn quiet icon")
+                .set("aria-label", name)
+                .child(icon::outline(path))
+        };
+        let title = "Go back to the starter code. Your version is kept in the history";
+        let reset = button("code-reset", "Reset", title, || Msg::Reset);
+        let code = lesson.0.code.as_ref();
+        let solution = code.filter(|code| !code.solution.is_empty()).map(|_| {
+            let title = match kept::attempted() {
+                false => "Run your own attempt first",
+                true => "Show a working solution. Your version is kept in the history",
+            };
+            button("code-solution", "Solution", title, || Msg::Solution)
+                .flag("disabled", !kept::attempted())
+        });
+        let files = [
+            tool("code-open", OPEN, "Open a .py file", || Msg::Open),
+            tool("code-download", DOWNLOAD, "Download", || Msg::Download),
+        ];
+        let history = tool("code-history", HISTORY, "Version history", || {
+            Msg::History(true)
+        });
+        let (path, name) = match (self.is_maximised, ctx.props().layout) {
+            (true, _) => (SHRINK, "Restore the editor's size"),
+            (false, Layout::Beside { expands: true }) => (GROW, "Open the coding workspace"),
+            (false, _) => (GROW, "Maximise the editor"),
+        };
+        let title = "Run your program (Ctrl+Enter, or ⌘+Enter on a Mac)";
+        let run = button("code-run", "Run", title, || Msg::Run)
+            .child(el("small").set("aria-hidden", "true").text("Ctrl+Enter"));
+        let to_task = button_of("btn jump", "Task ↑")
+            .id("code-to-task")
+            .on_click(Callback::from(|_| dom::reveal(".lesson > .event")));
+        el("div")
+            .class("code-head")
+            .child(el("h2").text(file_name(lesson.0)))
+            .children(files.map(|tool| tool.flag("disabled", !self.loaded)))
+            .child(history)
+            .child(tool("code-maximise", path, name, || Msg::Maximise))
+            .child(to_task)
+            .child_some(self.examples(ctx))
+            .child(reset)
+            .child_some(solution)
+            .child(run)
+    }
+
+    fn examples(&self, ctx: &Context<Self>) -> Option<El> {
+        let choices = kept::choices(ctx.props().lesson, &self.text);
+        let option = |(place, (label, _)): (usize, (String, String))| {
+            el("option").set("value", place.to_string()).text(label)
+        };
+        let first = el("option")
+            .set("value", "")
+            .flag("selected", true)
+            .text("Load\u{2026}");
+        let chosen = ctx.link().batch_callback(|event: Event| {
+            let select = event.target_dyn_into::<web_sys::HtmlSelectElement>()?;
+            let place = select.value().parse().ok();
+            select.set_value("");
+            place.map(Msg::Load)
+        });
+        (!choices.is_empty()).then(|| {
+            el("select")
+                .class("code-load")
+                .id("code-load")
+                .set("aria-label", "Load a program")
+                .on_change(chosen)
+                .child(first)
+                .children(choices.into_iter().enumerate().map(option))
+        })
+    }
+
+    pub(super) fn status_bar(&self, ctx: &Context<Self>) -> El {
+        let link = ctx.link();
+        let stop = self.runs().then(|| {
+            button_of("why", "Stop")
+                .id("code-stop")
+                .on_click(link.callback(|_| Msg::Stop))
+        });
+        let own = kept::written(ctx.props().lesson);
+        let restore = (!own.is_empty() && own != self.text).then(|| {
+            button_of("why", "Restore my code")
+                .id("code-own")
+                .on_click(link.callback(move |_| Msg::Design(own.clone())))
+        });
+        let compares = ctx.props().workspace.player.read(Session::system).compares;
+        let is_offered = self.luck.is_none() && self.last.fault.is_none() && !self.runs();
+        let seeds = (is_offered && !compares.is_empty()).then(|| {
+            button_of("why", "Try more seeds")
+                .id("code-luck-run")
+                .set("title", "Repeat the run with different random seeds")
+                .on_click(link.callback(|_| Msg::Luck))
+        });
+        el("div")
+            .class("code-status")
+            .child(self.status(ctx))
+            .child_some(stop)
+            .child_some(restore)
+            .child_some(seeds)
+    }
+
+    /// What the engine is doing, or how the last run went.
+    fn status(&self, ctx: &Context<Self>) -> El {
+        let line = el("div")
+            .class("code-said")
+            .id("code-said")
+            .set("role", "status");
+        let progress = |words: &'static str, done: f64| {
+            el("progress")
+                .set("max", "100")
+                .set("value", ((done * 100.0) as u32).to_string())
+                .set("aria-label", words)
+        };
+        let is_edited = self.lit.as_ref().is_some_and(|lit| lit.line.is_none());
+        match (&self.refused, &self.last.fault, self.doing.loading) {
+            (Some(why), ..) => line.child(el("span").class("fault").text(why.clone())),
+            (_, None, Some(done)) => {
+                // A screen reader would announce every change of the number.
+                let percent = format!("{}%", (done * 100.0) as u32);
+                line.child(el("span").text("Loading Python\u{2026} "))
+                    .child(el("span").set("aria-hidden", "true").text(percent))
+                    .child(progress("Loading Python", done))
+            }
+            _ if self.doing.runs => line
+                .child(el("span").text("Running your program\u{2026}"))
+                .child(progress("Running your program", self.doing.done)),
+            (_, Some(fault), _) => {
+                let (at, column) = (fault.line, fault.column);
+                line.child(
+                    button_of("code-fault", self.last.said.clone())
+                        .id("code-fault")
+                        .set("title", "Go to the error")
+                        .on_click(ctx.link().callback(move |_| Msg::GoTo(at, column))),
+                )
+            }
+            _ if is_edited => line.text("You have edited that line since the run. Run again."),
+            _ if self.last.said.is_empty() => {
+                line.text("Python. Your edits are saved as you type.")
+            }
+            _ => line.text(self.last.said.clone()),
+        }
+    }
+}

@@ -1,0 +1,295 @@
+//! The coding workspace: its size, tabs, help and files, and the way from a message to its line.
+
+use anyhow::{Context as _, Result, ensure};
+use faultline_e2e::fantoccini::actions::{
+    InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction,
+};
+use faultline_e2e::{Page, Visit, visit};
+use serde_json::json;
+
+use super::code::{paste, run_by_keys, until_said, until_written, write, written};
+use super::support::keyboard::{Key, is_on, press};
+use super::support::layout::assert_sound;
+use super::support::lesson::{self, SHARDING, door};
+use super::support::saved;
+
+const EDITOR: &str = "document.getElementById('code-editor').shadowRoot";
+
+fn laptop() -> Visit {
+    Visit {
+        size: (1366, 680),
+        still: true,
+        ..Visit::default()
+    }
+}
+
+/// Opens the echo lesson at its coding step.
+async fn open(page: &Page) -> Result<()> {
+    lesson::open(page, "#/31-echo").await?;
+    lesson::go_on(page).await?;
+    page.wait_for(".workspace").await?;
+    until_written(page, "").await
+}
+
+/// Waits until an element of the editor has a text.
+async fn until_shown(page: &Page, selector: &str, text: &str) -> Result<()> {
+    let all = format!("[...{EDITOR}.querySelectorAll({selector:?})]");
+    let condition = format!("{all}.some((one) => one.textContent.includes({text:?}))");
+    page.until(&condition).await
+}
+
+/// How many whole columns and lines of a long program are in view.
+async fn view(page: &Page) -> Result<(u32, u32)> {
+    lesson::frames(page).await?;
+    let script = format!(
+        "const box = {EDITOR}.querySelector('.cm-scroller'), edge = box.getBoundingClientRect();
+        box.scrollTo(0, 0);
+        const lines = [...box.querySelectorAll('.cm-line')], range = document.createRange();
+        range.selectNodeContents(lines[0]);
+        const text = range.getBoundingClientRect(), letter = text.width / lines[0].textContent.length;
+        const fits = (line) => line.getBoundingClientRect().bottom <= edge.top + box.clientHeight;
+        return [Math.floor((edge.left + box.clientWidth - text.left) / letter), lines.filter(fits).length];"
+    );
+    serde_json::from_value(page.run(&script).await?).context("two numbers")
+}
+
+#[tokio::test]
+async fn the_editor_shows_80_columns_and_25_lines_and_can_be_resized() -> Result<()> {
+    visit("workspace-size", laptop(), async |page| {
+        let long = format!("{}\n", "#".repeat(200)).repeat(60);
+        open(page).await?;
+        page.assert_accessible().await?;
+        assert_sound(page, "body", false, "the workspace").await?;
+        paste(page, &long).await?;
+        let (columns, lines) = view(page).await?;
+        ensure!(columns >= 80 && lines >= 25, "{columns} x {lines}");
+
+        page.click("#code-maximise").await?;
+        let maximised = view(page).await?;
+        ensure!(maximised.0 > 140 && maximised.1 > lines, "{maximised:?}");
+        page.click("#code-maximise").await?;
+
+        let divider = page.wait_for("#code-divider").await?;
+        let (button, duration) = (MOUSE_BUTTON_LEFT, None);
+        let drag = MouseActions::new("mouse".to_owned())
+            .then(PointerAction::MoveToElement {
+                element: divider,
+                duration,
+                x: 0.0,
+                y: 0.0,
+            })
+            .then(PointerAction::Down { button })
+            .then(PointerAction::MoveBy {
+                duration,
+                x: -200.0,
+                y: 0.0,
+            })
+            .then(PointerAction::Up { button });
+        page.client.perform_actions(drag).await?;
+        let dragged = view(page).await?.0;
+        ensure!(dragged + 20 < columns, "{dragged} columns");
+        press(page, [Key::Right.into()]).await?;
+        let nudged = view(page).await?.0;
+        ensure!((dragged + 1..dragged + 6).contains(&nudged), "{nudged}");
+
+        open(page).await?;
+        paste(page, &long).await?;
+        ensure!(view(page).await?.0 == nudged, "the width is forgotten");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_api_is_completed_explained_and_listed() -> Result<()> {
+    visit("workspace-help", laptop(), async |page| {
+        open(page).await?;
+        let start = "class A(Node):\n    def on_start(self):\n        self.";
+        for (before, typed, offered) in [
+            ("import ", "has", "hashlib"),
+            ("", "sor", "sorted"),
+            ("def on_start(node):\n    node.", "set", "set_timer"),
+            (start, "ev", "every"),
+        ] {
+            paste(page, before).await?;
+            press(page, typed.chars()).await?;
+            until_shown(page, "[role=option][aria-selected]", offered).await?;
+        }
+        page.wait_for("#code-fault").await?;
+        press(page, [Key::Tab.into()]).await?;
+        until_written(page, "self.every").await?;
+
+        let word = format!(
+            "const box = {EDITOR}.querySelector('.cm-cursor').getBoundingClientRect();
+            return [Math.round(box.left - 20), Math.round(box.top + 8)];"
+        );
+        lesson::frames(page).await?;
+        let (x, y) = serde_json::from_value(page.run(&word).await?)?;
+        let hover = PointerAction::MoveTo {
+            duration: None,
+            x,
+            y,
+        };
+        let hover = MouseActions::new("mouse".to_owned()).then(hover);
+        page.client.perform_actions(hover).await?;
+        until_shown(page, ".cm-tooltip-hover", "self.every(seconds").await?;
+
+        page.click("#tab-task").await?;
+        press(page, [Key::Right.into()]).await?;
+        let listed = "document.querySelector('api-reference')?.shadowRoot?.textContent";
+        let only_lab = format!("{listed}?.includes('self.send(') && !{listed}.includes('Worker(')");
+        page.until(&only_lab).await?;
+        page.assert_accessible().await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_failed_run_shows_its_traceback_and_a_message_its_line() -> Result<()> {
+    visit("workspace-lines", laptop(), async |page| {
+        let program = |value: &str| {
+            format!(
+                "def answer(node, message):\n    node.reply(message, {{'echo': {value}}})\n\n\
+                 def on_message(node, message):\n    answer(node, message)\n"
+            )
+        };
+        open(page).await?;
+        paste(page, &program("1 / 0")).await?;
+        run_by_keys(page).await?;
+        page.wait_for_text("#code-out", "ZeroDivisionError").await?;
+        page.wait_for_text("#code-error", "Line 2, in answer")
+            .await?;
+        page.assert_accessible().await?;
+        page.click("#code-error li:first-child button").await?;
+        until_shown(page, ".cm-activeLine", "    answer(node, message)").await?;
+
+        paste(page, &program("'wrong'")).await?;
+        run_by_keys(page).await?;
+        page.wait_for("#tab-task[aria-selected=true]").await?;
+        press(page, [Key::Escape.into()]).await?;
+        ensure!(is_on(page, "#code-editor[tabindex='-1']").await?);
+        press(page, [Key::Home.into()]).await?;
+        page.click("#show-mechanism").await?;
+        let reply = "document.querySelector(\"#mechanism .target[aria-label^='echo_ok']\")";
+        for _ in 0..40 {
+            if page.run(&format!("return Boolean({reply});")).await? == true {
+                break;
+            }
+            press(page, ['.']).await?;
+            lesson::frames(page).await?;
+        }
+        page.run(&format!("{reply}.click();")).await?;
+        page.click("[data-item='Show the line']").await?;
+        until_shown(
+            page,
+            ".cm-lit[data-note='n1 sends echo_ok to c1']",
+            "node.reply(",
+        )
+        .await
+    })
+    .await
+}
+
+/// Hands the editor a file, whose contents are a JavaScript expression.
+async fn choose(page: &Page, name: &str, contents: &str) -> Result<()> {
+    let script = format!(
+        "const input = {EDITOR}.querySelector('input'), data = new DataTransfer();
+        data.items.add(new File([{contents}], {name:?}));
+        input.files = data.files;
+        input.dispatchEvent(new Event('change'));"
+    );
+    page.run(&script).await.map(drop)
+}
+
+#[tokio::test]
+async fn a_file_is_opened_and_downloaded_and_nothing_is_lost() -> Result<()> {
+    visit("workspace-files", laptop(), async |page| {
+        saved::catch(page).await?;
+        open(page).await?;
+        write(page, "# mine").await?;
+        for (name, contents, why) in [
+            ("big.py", "'#'.repeat(70000)", "at most 64 KB"),
+            ("binary.py", "new Uint8Array([255, 0])", "not UTF-8"),
+            ("notes.txt", "'a'", "ending in .py"),
+        ] {
+            choose(page, name, contents).await?;
+            until_said(page, why).await?;
+            ensure!(written(page).await? == "# mine", "{name} took the editor");
+        }
+        choose(page, "old.star", &json!("# é\r\nx = 1\r\n").to_string()).await?;
+        until_written(page, "x = 1").await?;
+        let file = saved::by(page, "#code-download").await?;
+        assert_eq!(file, ("echo.py".to_owned(), "# é\nx = 1\n".to_owned()));
+        page.click("#code-history").await?;
+        page.click(".versions label:nth-child(2)").await?;
+        page.wait_for_text("#history-code", "# mine").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_phone_has_a_full_width_editor_with_indent_keys() -> Result<()> {
+    visit("workspace-phone", laptop(), async |page| {
+        let touch = json!({ "enabled": true });
+        page.devtools("Emulation.setTouchEmulationEnabled", touch)
+            .await?;
+        page.resize(390, 750).await?;
+        open(page).await?;
+        assert_sound(page, "body", true, "the workspace on a phone").await?;
+        page.click("#code-to-editor").await?;
+        paste(page, "pass").await?;
+        let editor = format!("{EDITOR}.querySelector('.cm-editor')");
+        page.until(&format!(
+            "{editor}.offsetWidth === document.body.clientWidth
+            && getComputedStyle({editor}).fontSize === '16px'
+            && {editor}.getBoundingClientRect().top < 300"
+        ))
+        .await?;
+        for (key, text) in [(2, "    pass"), (1, "pass")] {
+            let key = format!("{EDITOR}.querySelector('.cm-keys :nth-child({key})')");
+            page.run(&format!("if ({key}.checkVisibility()) {key}.click();"))
+                .await?;
+            assert_eq!(written(page).await?, text);
+        }
+        page.click("#code-to-task").await?;
+        page.until("document.getElementById('stages').getBoundingClientRect().top > 0")
+            .await
+    })
+    .await
+}
+
+const RING: &str = "\
+import bisect, hashlib
+
+def place(name):
+    return int(hashlib.sha256(name.encode()).hexdigest(), 16)
+
+class Ring:
+    def __init__(self, names):
+        self.points = sorted((place(f'{n}-{i}'), n) for n in names for i in range(100))
+
+    def owner(self, key):
+        return self.points[bisect.bisect(self.points, (place(key),)) % len(self.points)][1]
+
+ring = Ring(nodes)
+
+def get_node(key):
+    return ring.owner(key)
+";
+
+#[tokio::test]
+async fn a_ring_written_with_a_class_moves_246_of_1000_keys() -> Result<()> {
+    visit("workspace-ring", laptop(), async |page| {
+        lesson::open(page, SHARDING).await?;
+        door(page, "#door-code").await?;
+        paste(page, RING).await?;
+        run_by_keys(page).await?;
+        until_said(page, "Ran in").await?;
+        door(page, "#tab-figures").await?;
+        page.wait_for("td[data-metric='keys_moved']").await?;
+        // By itself, this pane moves 746.
+        lesson::expect(page, "modulo", &[("keys_moved", "246")]).await
+    })
+    .await
+}

@@ -183,6 +183,7 @@ async fn the_stage_is_as_large_as_the_layout_test_assumes() -> Result<()> {
         ] {
             if is_coding {
                 page.resize(LAPTOP.0, LAPTOP.1).await?;
+                lesson::open(page, address).await?;
                 while lesson::content(page, ".answer, #go").await? != "Run my program" {
                     lesson::go_on(page).await?;
                 }

@@ -22,7 +22,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         None => include_str!("../tests/it/fuzz/good/fnv.star").into(),
     };
     let source = Source {
-        name: "hash.star",
+        name: "hash.py",
         text: &text,
     };
     let keys: Vec<String> = (0..100_000).map(|index| format!("user_{index}")).collect();

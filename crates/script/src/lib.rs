@@ -35,4 +35,5 @@ pub use panes::Python as Starlark;
 pub use panes::Python;
 pub use record::{Stats, check, record, run_live};
 pub use text::Source;
+pub use vm::exclusively;
 pub use vm::import::AVAILABLE as MODULES;

@@ -121,7 +121,7 @@ impl State {
 pub fn begin(limits: &Limits) {
     STATE.set(State {
         limits: limits.clone(),
-        collect_at: FIRST_COLLECTION_BYTES,
+        collect_at: (limits.memory_bytes / 4).min(FIRST_COLLECTION_BYTES as usize) as isize,
         ..State::default()
     });
     COUNTERS.with(|counters| {
@@ -131,7 +131,8 @@ pub fn begin(limits: &Limits) {
 }
 
 /// Ends a recording: what the program printed, and the most memory that it used.
-pub fn end() -> (Vec<String>, usize) {
+pub fn end(vm: &VirtualMachine) -> (Vec<String>, usize) {
+    muted(|| crate::vm::sandbox::dismantle(vm));
     collect();
     let state = STATE.take();
     (state.printed, state.peak as usize)
@@ -210,6 +211,21 @@ fn collect() {
     });
 }
 
+/// The collector needs up to three times the memory that it examines. So a program that keeps more
+/// than a fifth of the limit alive has its cycles freed no longer.
+fn collect_if_affordable() {
+    if STATE.with_borrow(|state| state.used <= state.memory_limit() / 3) {
+        collect();
+    }
+    STATE.with_borrow_mut(|state| {
+        let limit = state.memory_limit();
+        state.collect_at = match state.used <= limit / 5 {
+            true => (2 * state.used).max(FIRST_COLLECTION_BYTES).min(limit / 4),
+            false => limit,
+        };
+    });
+}
+
 /// Counts steps.
 #[inline]
 pub fn spend(steps: u64, vm: &VirtualMachine) -> PyResult<()> {
@@ -247,20 +263,11 @@ pub fn allow_bits(bits: u64, vm: &VirtualMachine) -> PyResult<()> {
 
 /// Checks that so much more memory is available, before it is allocated.
 pub fn allow_bytes(bytes: usize, vm: &VirtualMachine) -> PyResult<()> {
-    let fits = || {
-        STATE.with_borrow_mut(|state| {
-            state.measure();
-            (state.used as usize).saturating_add(bytes) <= state.memory_limit() as usize
-        })
-    };
-    if !fits() {
-        collect();
-    }
-    if fits() {
-        Ok(())
-    } else {
-        Err(out_of_memory(vm))
-    }
+    let fits = STATE.with_borrow_mut(|state| {
+        state.measure();
+        (state.used as usize).saturating_add(bytes) <= state.memory_limit() as usize
+    });
+    if fits { Ok(()) } else { Err(out_of_memory(vm)) }
 }
 
 /// Fails if the wall clock has run out.
@@ -298,15 +305,8 @@ fn look(spent: u64, vm: &VirtualMachine) -> PyResult<()> {
         return Err(trip(Kind::Limit, TOO_MANY_STEPS, vm));
     }
     if is_full {
-        collect();
-        let is_over = STATE.with_borrow_mut(|state| {
-            state.collect_at = (2 * state.used).max(FIRST_COLLECTION_BYTES);
-            // With less to spare, the program would do nothing but collect.
-            state.used > state.memory_limit() / 8 * 7
-        });
-        if is_over {
-            return Err(out_of_memory(vm));
-        }
+        collect_if_affordable();
+        allow_bytes(0, vm)?;
     }
     check_time(vm)?;
     STATE.with_borrow(State::arm);

@@ -9,7 +9,7 @@ use faultline_runtime::{Lab, SystemInfo};
 use faultline_sim::Time;
 
 use crate::drive::{EVENTS_MAX, too_many_events};
-use crate::{CodeError, Kind, Limits, Source, Stats, record};
+use crate::{CodeError, Kind, Limits, Source, Stats, record, vm};
 
 /// Events of a run between two looks at whether its program has failed.
 const EVENTS_AT_ONCE: u64 = 256;
@@ -40,7 +40,7 @@ impl Engine for Python<'_> {
                 figures,
             })
         };
-        let panes: Result<Vec<_>, CodeError> = (0..recording.panes.len()).map(pane).collect();
+        let panes = all_panes(recording, pane);
         Ok(Recorded {
             until: recording.until,
             panes: panes?,
@@ -59,7 +59,7 @@ impl Python<'_> {
                 .pane(recording, pane, end(recording), |lab| numbers(lab))?
                 .0)
         };
-        let panes: Result<Vec<_>, CodeError> = (0..recording.panes.len()).map(pane).collect();
+        let panes = all_panes(recording, pane);
         Ok(SeedResult {
             seed: recording.seed,
             panes: panes?,
@@ -162,6 +162,14 @@ impl Python<'_> {
     }
 }
 
+/// Keeps the interpreter between panes, so that waiting for it does not count as the run's time.
+fn all_panes<R>(
+    recording: &RecordingRequest,
+    pane: impl Fn(usize) -> Result<R, CodeError>,
+) -> Result<Vec<R>, CodeError> {
+    vm::exclusively(|| (0..recording.panes.len()).map(pane).collect())
+}
+
 fn end(recording: &RecordingRequest) -> Option<Time> {
     Some(Time::from_nanos(recording.until))
 }
@@ -172,8 +180,14 @@ fn missing(spec: Option<&CodeSpec>) -> String {
         .iter()
         .map(|spec| format!("def {}:", spec.usage))
         .collect();
+    let is_node = usages.iter().any(|usage| usage.contains("on_message"));
+    let class = if is_node {
+        "class MyNode(Node): after from faultline import Node, or "
+    } else {
+        ""
+    };
     format!(
-        "this program defines none of the functions that the system calls; write {}",
+        "this program defines none of the functions that the system calls; write {class}{}",
         usages.join(" or ")
     )
 }

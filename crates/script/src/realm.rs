@@ -5,7 +5,6 @@
 //! only immutable objects are shared, and a crash loses all state.
 
 use std::cell::RefCell;
-use std::collections::HashMap;
 use std::rc::Rc;
 
 use faultline_runtime::code::{Datum, Entries, Function};
@@ -15,6 +14,7 @@ use rustpython_vm::builtins::PyDictRef;
 use rustpython_vm::{PyObjectRef, PyResult, VirtualMachine};
 
 use crate::engine::Shared;
+use crate::vm::identity::Ids;
 use crate::{meter, vm};
 
 /// A dictionary that the system reads after every call; see [`Datum::Kept`].
@@ -32,8 +32,7 @@ pub struct Realm {
     /// The program's own module.
     pub globals: PyDictRef,
     pub random: RefCell<Stream>,
-    /// The last `id()`, and all by address. Holding the object keeps its address unique.
-    pub ids: RefCell<(usize, HashMap<usize, (usize, PyObjectRef)>)>,
+    pub ids: RefCell<Ids>,
     /// The program's functions that built-ins hold.
     pub functions: RefCell<Vec<(Function, PyObjectRef)>>,
     /// What built-ins were told during this call.

@@ -129,7 +129,7 @@ impl Options<'_> {
         source: Source<'_>,
         work: impl FnOnce(Rc<dyn Program>) -> R,
     ) -> Result<(R, Tape, Stats), CodeError> {
-        vm::with(|_| {
+        vm::with(|vm| {
             let recorder = Rc::new(self.recorder(Code::read(source)?));
             meter::begin(self.limits);
             let result = recorder.try_loading().map(|()| work(recorder.clone()));
@@ -137,7 +137,7 @@ impl Options<'_> {
             // Whoever still holds it gets no more answers, and its memory goes now.
             recorder.nodes.take();
             let steps = meter::steps();
-            let (printed, memory_bytes) = meter::end();
+            let (printed, memory_bytes) = meter::end(vm);
             match recorder.fault.take().map_or(result, Err) {
                 Ok(result) => {
                     let stats = Stats {

@@ -4,7 +4,7 @@ pub mod builtins;
 mod floats;
 mod guards;
 mod host;
-mod identity;
+pub mod identity;
 pub mod import;
 mod patch;
 pub mod record;
@@ -47,6 +47,12 @@ pub fn with<R>(work: impl FnOnce(&VirtualMachine) -> R) -> R {
     IS_ENTERED.set(true);
     let _entered = Entered;
     on_large_stack(enter)
+}
+
+/// Waits until no other thread runs Python, and keeps it so during `work`. Recordings do this by
+/// themselves; it is for timing them without the wait.
+pub fn exclusively<R>(work: impl FnOnce() -> R) -> R {
+    with(|_| work())
 }
 
 /// The VM recurses in Rust for every Python call and level of nesting, and a thread may have as

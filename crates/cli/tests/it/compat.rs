@@ -22,6 +22,8 @@ mod public_paths {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Case {
+    /// What it is, where the arguments do not say.
+    name: String,
     args: Vec<String>,
     stdin: String,
     exit: i32,
@@ -140,18 +142,25 @@ impl Case {
 }
 
 fn check_file(file: &str, count: usize, parse: fn(&str) -> Case) {
+    check_lines(file, count, parse, |_| true);
+}
+
+fn check_lines(file: &str, count: usize, parse: fn(&str) -> Case, wanted: impl Fn(u64) -> bool) {
     let corrections = corrections(&read("corrections.tsv"), &read("../../CHANGELOG.md")).unwrap();
     let text = read(file);
     assert_eq!(text.lines().count(), count, "{file} must not change");
     let mut problems = String::new();
     for (number, case) in (1..).zip(text.lines().map(parse)) {
+        if !wanted(number) {
+            continue;
+        }
         let name = format!("{file}:{number}");
         let args: Vec<_> = case.args.iter().map(String::as_str).collect();
         let reply = call(&pinned(""), &args, case.stdin.as_bytes());
         problems.extend(
             case.removals(&reply)
                 .iter()
-                .map(|what| format!("{name} has lost {what}\n")),
+                .map(|what| format!("{name} {} has lost {what}\n", case.name)),
         );
         let corrected = |pointer: &str| {
             corrections
@@ -182,6 +191,14 @@ fn commands_flags_exit_codes_and_json_fields_remain() {
 #[test]
 fn pinned_programs_give_the_same_results() {
     check_file("1386b63/results.jsonl", 27, json_case);
+}
+
+#[test]
+fn links_with_each_starlark_lesson_program_give_the_same_results() {
+    // Every eighth by default, and all in a full sweep.
+    let remainders: Vec<u64> = faultline_testing::seeds(1, 8).collect();
+    let wanted = |line: u64| remainders.contains(&(line % 8 + 1));
+    check_lines("1386b63/programs.jsonl", 159, json_case, wanted);
 }
 
 #[test]

@@ -68,7 +68,9 @@ fn holds(expectation: &str, answer: &str) -> bool {
                     .chars()
                     .take_while(char::is_ascii_digit)
                     .collect();
-                digits.parse().is_ok_and(|number| range.contains(&number))
+                digits
+                    .parse::<u32>()
+                    .is_ok_and(|number| range.contains(&number))
             };
             answer.contains(label) && answer.split(label).skip(1).all(is_within)
         }

@@ -117,7 +117,7 @@ fn what_is_wrong_has_its_place() {
     refused(
         "wrong.star",
         "def hash(key):\n    return key.nosuch\n",
-        ":2:12: a string has no .nosuch",
+        ":2:12: AttributeError: 'str' object has no attribute 'nosuch'",
     );
     refused(
         "minus.star",
@@ -178,4 +178,71 @@ fn an_endless_program_ends_within_seconds() {
         let took = begun.elapsed();
         assert!(took < Duration::from_secs(20), "{name} took {took:?}");
     }
+}
+
+#[test]
+fn everyday_python_programs_give_their_expected_metrics() {
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../script/tests/cases");
+    let cases = fs::read_to_string(folder.join("cases.json")).unwrap();
+    let cases: Vec<Value> = serde_json::from_str(&cases).unwrap();
+    assert_eq!(cases.len(), 32);
+    for case in cases {
+        let file = folder.join(case["name"].as_str().unwrap());
+        let args = case["args"].as_array().unwrap().iter();
+        let args = args.map(|arg| match *arg == case["name"] {
+            true => file.to_str().unwrap(),
+            false => arg.as_str().unwrap(),
+        });
+        let found = json_of(&args.collect::<Vec<_>>());
+        for (path, value) in case["expect"].as_object().unwrap() {
+            let metric = path.strip_prefix("metrics.").unwrap();
+            assert_eq!(found["metrics"][metric], *value, "{file:?}: {metric}");
+        }
+    }
+}
+
+#[test]
+fn an_error_in_a_helper_comes_with_a_traceback_of_the_programs_own_lines() {
+    let text = "import json\ndef parse(key):\n    return json.loads(key)\n\
+                def hash(key):\n    return parse(key)\n";
+    let output = faultline(&["run", "sharding", "--code", &program("deep.py", text)]);
+    let said = String::from_utf8(output.stderr).unwrap();
+    let expected = "Traceback (most recent call last):\n  \
+        File \"deep.py\", line 5, in hash\n    return parse(key)\n  \
+        File \"deep.py\", line 3, in parse\n    return json.loads(key)\n\
+        error: deep.py:3:12: JSONDecodeError: Expecting value";
+    assert!(said.starts_with(expected), "{said}");
+    assert_eq!(output.status.code(), Some(2));
+}
+
+#[test]
+fn one_operation_that_cannot_be_interrupted_ends_the_command() {
+    let refused = |name: &str, line: &str, says: &str| {
+        let text = format!("import re\ntry:\n    {line}\nexcept BaseException:\n    pass\n{FNV}");
+        let file = program(name, &text);
+        check(
+            &["run", "sharding", "--code", &file],
+            Expect::Refused(&[says]),
+        );
+    };
+    refused(
+        "wide.py",
+        "bytearray(2_000_000_000)",
+        "wide.py:3:1: this exceeds the memory limit",
+    );
+    // It takes the whole time limit, so only a full sweep tries it.
+    if faultline_testing::seeds(0, 1).count() > 0 {
+        refused(
+            "slow.py",
+            "re.match('(a+)+b', 'a' * 60)",
+            "exceeded the time limit",
+        );
+    }
+}
+
+#[test]
+fn a_lesson_program_is_still_found_under_its_former_name() {
+    let renamed = program("renamed.py", FNV);
+    let run = |file: &str| json_of(&["run", "sharding", "--code", file, "--format", "json"]);
+    assert_eq!(run(&renamed.replace(".py", ".star")), run(&renamed));
 }

@@ -61,9 +61,7 @@ impl Transformer for Instrument {
             }
             _ => {}
         }
-        if let Some(body) = body_of_loop(stmt) {
-            check_squares(body);
-        }
+        check_augmented_product(stmt);
     }
 
     fn visit_annotation(&self, _: &mut Expr) {}
@@ -76,14 +74,7 @@ impl Transformer for Instrument {
     fn visit_expr(&self, expr: &mut Expr) {
         transformer::walk_expr(self, expr);
         match expr {
-            Expr::Lambda(lambda) => wrap(&mut lambda.body, |body| {
-                Expr::BoolOp(ast::ExprBoolOp {
-                    node_index: Default::default(),
-                    range: body.range(),
-                    op: ast::BoolOp::Or,
-                    values: vec![entry(body.range()), body],
-                })
-            }),
+            Expr::Lambda(lambda) => wrap(&mut lambda.body, |body| or(entry(body.range()), body)),
             Expr::BinOp(it) if it.op == Operator::Mult && can_square(&it.left, &it.right) => {
                 wrap(expr, check);
             }
@@ -92,29 +83,39 @@ impl Transformer for Instrument {
     }
 }
 
-fn body_of_loop(stmt: &mut Stmt) -> Option<&mut Vec<Stmt>> {
-    match stmt {
-        Stmt::For(it) => Some(&mut it.body),
-        Stmt::While(it) => Some(&mut it.body),
-        _ => None,
+/// The result of `x *= y` is not an expression, so its operands are checked instead: `y` becomes
+/// `...[x] is ... or ...[y]`. Other targets than a name may have effects, and are left out.
+fn check_augmented_product(stmt: &mut Stmt) {
+    let Stmt::AugAssign(it) = stmt else {
+        return;
+    };
+    if it.op != Operator::Mult {
+        return;
+    }
+    wrap(&mut it.value, check);
+    if let Expr::Name(name) = &*it.target {
+        let current = check(Expr::Name(ast::ExprName {
+            ctx: ast::ExprContext::Load,
+            ..name.clone()
+        }));
+        let never = Expr::Compare(ast::ExprCompare {
+            node_index: Default::default(),
+            range: it.range,
+            left: Box::new(current),
+            ops: [ast::CmpOp::Is].into(),
+            comparators: [ellipsis(it.range)].into(),
+        });
+        wrap(&mut it.value, |factor| or(never, factor));
     }
 }
 
-/// Follows each `x *= y` in a loop's body by a check of `x`.
-fn check_squares(body: &mut Vec<Stmt>) {
-    for index in (0..body.len()).rev() {
-        if let Stmt::AugAssign(it) = &body[index]
-            && let Expr::Name(name) = &*it.target
-            && it.op == Operator::Mult
-        {
-            let product = Expr::Name(ast::ExprName {
-                ctx: ast::ExprContext::Load,
-                range: it.range,
-                ..name.clone()
-            });
-            body.insert(index + 1, statement(check(product)));
-        }
-    }
+fn or(first: Expr, second: Expr) -> Expr {
+    Expr::BoolOp(ast::ExprBoolOp {
+        node_index: Default::default(),
+        range: second.range(),
+        op: ast::BoolOp::Or,
+        values: vec![first, second],
+    })
 }
 
 /// A product of floats or with a literal sequence cannot be a large integer.

@@ -4,7 +4,7 @@ use ruff_text_size::TextRange;
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyStr};
 use rustpython_vm::{AsObject as _, VirtualMachine};
 
-use super::{A_RECORD, nearest};
+use super::{A_RECORD, NAMES_MAX, nearest};
 use crate::compile::Code;
 use crate::error::{Call, CodeError, Kind};
 use crate::meter::Trip;
@@ -50,7 +50,7 @@ const HINTS: &[(&str, &str)] = &[
     ("must be encoded", "Write text.encode()"),
     ("ZeroDivisionError", "Check first with if n != 0:"),
     (
-        "IndexError|out of range",
+        "IndexError|list index out of range",
         "The first element is [0] and the last is [len(x) - 1]",
     ),
     (
@@ -67,7 +67,7 @@ const HINTS: &[(&str, &str)] = &[
     ),
     ("ValueError|empty|arg", "Check first with if items:"),
     (
-        "'str' object does not support item assignment",
+        "'str'|does not support item assignment",
         "Strings are immutable: build a new one",
     ),
     ("'list' object has no attribute 'push'", "Write .append(x)"),
@@ -100,13 +100,16 @@ pub fn exception(
         .chars()
         .take(MESSAGE_CHARS_MAX)
         .collect();
+    let text = text.replace(" or classes that override __index__ operator", "");
+    let text = text.replace(" or have an __index__ method", "");
+    let text = text.replace("__main__.", "");
     let place = frames
         .last()
         .map(|frame| code.text.range(frame.start, frame.end));
-    let source = code.text.part(place.unwrap_or_default());
-    let owner = source
-        .rsplit_once('.')
-        .map(|(owner, _)| owner)
+    // For an attribute, the compiler records the place of the object before the dot.
+    let owner = place.filter(|place| code.text.split_at(place.end()).1.starts_with('.'));
+    let owner = owner
+        .map(|place| code.text.part(place))
         .filter(|owner| owner.len() < 30);
 
     let mut message = match (text.as_str(), owner) {
@@ -132,7 +135,16 @@ pub fn exception(
     }
     let is_limit = matches!(class.as_str(), "RecursionError" | "MemoryError");
     let kind = if is_limit { Kind::Limit } else { Kind::Runtime };
-    located(code, function, kind, message, &frames)
+    let mut error = located(code, function, kind, message, &frames);
+    if let Some(place) = place.filter(|_| class == "AttributeError")
+        && let Some(rest) = code.text.split_at(place.end()).1.strip_prefix('.')
+    {
+        let name = rest
+            .chars()
+            .take_while(|letter| letter.is_alphanumeric() || *letter == '_');
+        error.end_column += 1 + name.count() as u32;
+    }
+    error
 }
 
 /// The error for a name that the program reads but binds nowhere.
@@ -190,7 +202,13 @@ fn attribute_hint(
     let attributes = attributes
         .iter()
         .filter_map(|name| name.downcast_ref::<PyStr>()?.to_str());
-    nearest(name, attributes).map(|near| format!("Did you mean .{near}?"))
+    let public: Vec<_> = attributes.filter(|name| !name.starts_with('_')).collect();
+    match nearest(name, public.iter().copied()) {
+        Some(near) => Some(format!("Did you mean .{near}?")),
+        None => (1..=NAMES_MAX)
+            .contains(&public.len())
+            .then(|| format!("It has {}", public.join(", "))),
+    }
 }
 
 fn located(

@@ -87,6 +87,12 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
             "this line's indentation does not match any enclosing block: align it with its \
              neighbours, using spaces rather than tabs"
         }
+        _ if found.len() > 1
+            && found.starts_with('0')
+            && found.bytes().all(|byte| byte.is_ascii_digit()) =>
+        {
+            "a number cannot begin with 0: remove the leading zero"
+        }
         ParseErrorType::UnexpectedIndentation => {
             "unexpected indentation: this line is indented, but no block begins here"
         }

@@ -63,6 +63,10 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
             &original, mode, args, vm
         ));
     }
+    let original = names.get_item("ord", vm)?;
+    define!("ord", move |text: PyObjectRef, vm: &VirtualMachine| ord(
+        &original, text, vm
+    ));
     for name in ["max", "min", "sorted"] {
         let original = names.get_item(name, vm)?;
         define!(name, move |args: FuncArgs, vm: &VirtualMachine| {
@@ -104,6 +108,18 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
         .with(|cell| cell.set(Box::leak(Box::new(names))))
         .ok();
     Ok(())
+}
+
+/// The VM's `ord` builds and discards an exception on every call, which doubles the time that a
+/// typical hash function takes.
+fn ord(original: &PyObjectRef, value: PyObjectRef, vm: &VirtualMachine) -> PyResult {
+    match value.downcast_ref::<PyStr>().map(|text| text.as_bytes()) {
+        Some([ascii]) => Ok(vm.new_pyobj(*ascii)),
+        None if value.fast_isinstance(vm.ctx.types.int_type) => {
+            Err(vm.new_type_error("ord() expected string of length 1, but int found"))
+        }
+        _ => original.call((value,), vm),
+    }
 }
 
 fn joined(values: &[PyObjectRef], separator: &str, vm: &VirtualMachine) -> PyResult<String> {

@@ -52,7 +52,33 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
             }
         });
     }
+    wrap_method(types.list_type, "extend", vm, |original, args, vm| {
+        if let [list, more] = &args.args[..] {
+            extension(list, more, vm)?;
+        }
+        original.call(args, vm)
+    });
+    let slots = &types.list_type.slots.as_sequence;
+    wrap_slot!(slots.inplace_concat, |original,
+                                      list: PySequence<'_>,
+                                      more: &PyObject,
+                                      vm: &VirtualMachine|
+     -> PyResult {
+        extension(list.obj, more, vm)?;
+        original(list, more, vm)
+    });
     Ok(())
+}
+
+/// Charges for appending many items. They are copied first, and may make the list move.
+fn extension(list: &PyObject, more: &PyObject, vm: &VirtualMachine) -> PyResult<()> {
+    let (length, added) = (Size::of(list).len(), Size::of(more).len());
+    Size::Items(if added >= length {
+        length + 2 * added
+    } else {
+        added
+    })
+    .allocate(vm)
 }
 
 /// The checks that `compile/instrument.rs` inserts.
@@ -309,6 +335,17 @@ fn guard_text_methods(class: &'static Py<PyType>, vm: &VirtualMachine) {
             let gap = Size::of(separator).len();
             Size::Bytes(items.iter().map(|item| Size::of(item).len() + gap).sum()).allocate(vm)?;
             *parts = vm.ctx.new_list(items).into();
+        }
+        original.call(args, vm)
+    });
+    wrap_method(class, "format", vm, |original, args, vm| {
+        if let Some((template, values)) = args.args.split_first()
+            && let Some(text) = template.downcast_ref::<PyStr>()
+        {
+            let fields = text.as_bytes().iter().filter(|byte| **byte == b'{').count();
+            let values = values.iter().chain(args.kwargs.values());
+            let longest = values.map(|value| Size::of(value).len()).max().unwrap_or(0);
+            Size::Bytes(fields as u64 * longest).allocate(vm)?;
         }
         original.call(args, vm)
     });

@@ -1,12 +1,13 @@
 //! `id()`, `hash()` and default `repr()` without addresses or the platform's word size.
 
 use std::cell::Cell;
+use std::collections::HashMap;
 
 use faultline_sim::Fingerprint;
-use rustpython_vm::builtins::{PyBytes, PyFrozenSet, PyStr, PyStrRef, PyTuple};
+use rustpython_vm::builtins::{PyBytes, PyFrozenSet, PyStr, PyStrRef, PyTuple, PyType, PyWeak};
 use rustpython_vm::function::FuncArgs;
 use rustpython_vm::types::PyTypeFlags;
-use rustpython_vm::{AsObject as _, PyObject, PyObjectRef, PyResult, VirtualMachine};
+use rustpython_vm::{AsObject as _, Py, PyObject, PyObjectRef, PyRef, PyResult, VirtualMachine};
 
 use super::patch::{all_types, wrap_method};
 use crate::{meter, realm};
@@ -18,9 +19,7 @@ thread_local! {
 
 pub fn install(vm: &VirtualMachine) {
     let types = &vm.ctx.types;
-    let address = |class: &rustpython_vm::Py<rustpython_vm::builtins::PyType>| {
-        class.slots.repr.load().map(|repr| repr as usize)
-    };
+    let address = |class: &Py<PyType>| class.slots.repr.load().map(|repr| repr as usize);
     let default = address(types.object_type);
     let with_address = [
         types.function_type,
@@ -61,21 +60,59 @@ fn repr(object: &PyObject, vm: &VirtualMachine) -> PyResult<PyStrRef> {
     Ok(vm.ctx.new_str(text))
 }
 
-/// Objects are numbered in the order in which their ids are asked for.
+/// The ids of a realm's objects, which are numbered in the order in which they are asked for.
+#[derive(Default)]
+pub struct Ids {
+    last: usize,
+    by_address: HashMap<usize, (usize, Holder)>,
+}
+
+/// Tells whether an address still belongs to the same object.
+enum Holder {
+    Weak(PyRef<PyWeak>),
+    /// For types without weak references; it keeps the address from being reused.
+    Strong(PyObjectRef),
+}
+
+impl Holder {
+    fn is_in_use(&self) -> bool {
+        match self {
+            Self::Weak(weak) => weak.upgrade().is_some(),
+            Self::Strong(object) => object.strong_count() > 1,
+        }
+    }
+}
+
 pub fn id(object: PyObjectRef, vm: &VirtualMachine) -> PyResult<usize> {
     let realm = realm::current(vm)?;
-    let mut ids = realm.ids.borrow_mut();
-    let (last, known) = &mut *ids;
-    // Forgetting the objects that only we hold changes no id, and keeps the table small.
+    let ids = &mut *realm.ids.borrow_mut();
+    let (address, known) = (object.get_id(), &mut ids.by_address);
+    if let Some((id, _)) = known.get(&address).filter(|(_, holder)| holder.is_in_use()) {
+        return Ok(*id);
+    }
     if known.len() == known.capacity() {
-        meter::muted(|| known.retain(|_, (_, held)| held.strong_count() > 1));
+        meter::muted(|| known.retain(|_, (_, holder)| holder.is_in_use()));
         known.reserve(known.len());
     }
-    let (id, _) = known.entry(object.get_id()).or_insert_with(|| {
-        *last += 1;
-        (*last, object)
-    });
-    Ok(*id)
+    let holder = match object
+        .class()
+        .slots
+        .flags
+        .has_feature(PyTypeFlags::HAS_WEAKREF)
+    {
+        true => Holder::Weak(
+            vm.ctx
+                .types
+                .weakref_type
+                .as_object()
+                .call((object,), vm)?
+                .try_into_value(vm)?,
+        ),
+        false => Holder::Strong(object),
+    };
+    ids.last += 1;
+    known.insert(address, (ids.last, holder));
+    Ok(ids.last)
 }
 
 pub fn hash(object: PyObjectRef, vm: &VirtualMachine) -> PyResult<i64> {

@@ -1,8 +1,10 @@
 //! Imports. A module is a copy of a native one, or the library's bytecode executed in the realm.
 
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeMap;
 
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyDictRef, PyStr, PyStrRef, PyTypeRef};
+use rustpython_vm::bytecode::{BasicBag, CodeObject};
 use rustpython_vm::frozen::FrozenCodeObject;
 use rustpython_vm::function::{FuncArgs, OptionalArg};
 use rustpython_vm::scope::Scope;
@@ -64,9 +66,22 @@ struct Module {
     bytecode: &'static [u8],
 }
 
+impl Module {
+    fn code(&self) -> CodeObject {
+        let decode = || {
+            FrozenCodeObject {
+                bytes: self.bytecode,
+            }
+            .decode(BasicBag)
+        };
+        DECODED.with_borrow_mut(|decoded| decoded.entry(self.name).or_insert_with(decode).clone())
+    }
+}
+
 const LIBRARY: &[Module] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
 thread_local! {
+    static DECODED: RefCell<BTreeMap<&'static str, CodeObject>> = RefCell::default();
     static NATIVE_MODULES: OnceCell<&'static [(&'static str, PyDictRef)]> = const { OnceCell::new() };
 }
 
@@ -157,10 +172,7 @@ pub fn load(name: &str, realm: &Realm, vm: &VirtualMachine) -> PyResult {
     names.set_item("__package__", vm.new_pyobj(package), vm)?;
     names.set_item("__builtins__", realm.builtins.clone().into(), vm)?;
     let executed = meter::excused(|| {
-        let code = FrozenCodeObject {
-            bytes: found.bytecode,
-        }
-        .decode(&*vm.ctx);
+        let code = found.code();
         vm.run_code_obj(vm.ctx.new_code(code), Scope::with_builtins(None, names, vm))
     });
     if let Err(error) = executed {

@@ -2,9 +2,10 @@
 
 use std::cell::OnceCell;
 
-use rustpython_vm::builtins::{PyStrInterned, PyType};
+use rustpython_vm::builtins::{PyDict, PyStrInterned, PyType};
+use rustpython_vm::gc_state::gc_state;
 use rustpython_vm::types::PyTypeFlags;
-use rustpython_vm::{Py, PyObjectRef, PyResult, VirtualMachine};
+use rustpython_vm::{AsObject as _, Py, PyObjectRef, PyResult, VirtualMachine};
 
 use super::import;
 use super::patch::{all_types, remove, wrap_method};
@@ -81,5 +82,39 @@ pub fn reset_shared_builtins(vm: &VirtualMachine) {
     for (name, value) in shared.unwrap_or_default() {
         // The keys are plain strings, so this cannot fail.
         let _ = names.set_item(*name, value.clone(), vm);
+    }
+}
+
+/// Takes apart the classes, dictionaries and closures that a finished recording left. RustPython's collector
+/// misses some references, such as a function's to its annotations, so their cycles would leak.
+pub fn dismantle(vm: &VirtualMachine) {
+    // What the interpreter started with is frozen, and in none of these generations.
+    for generation in 0..=2 {
+        for object in gc_state().get_objects(Some(generation)) {
+            if let Some(dict) = object.downcast_ref::<PyDict>() {
+                dict.clear();
+            } else if object.class().is(vm.ctx.types.cell_type) {
+                // It fails only if the cell is empty already.
+                let _ = object.del_attr("cell_contents", vm);
+            }
+        }
+    }
+    let classes = all_types(vm);
+    for class in &classes {
+        let is_shared =
+            |class: &Py<PyType>| class.slots.flags.has_feature(PyTypeFlags::IMMUTABLETYPE);
+        if is_shared(class) {
+            let is_kept = |sub: PyObjectRef| sub.downcast_ref().is_some_and(is_shared);
+            class
+                .subclasses
+                .write()
+                .retain(|weak| weak.upgrade().is_some_and(is_kept));
+        } else {
+            class.modified();
+            let attributes = std::mem::take(&mut *class.attributes.write());
+            // The method resolution order begins with the class itself.
+            class.mro.write().retain(|base| !base.is(class));
+            drop(attributes);
+        }
     }
 }

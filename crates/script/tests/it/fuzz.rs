@@ -7,13 +7,14 @@
 mod programs;
 
 use std::path::Path;
-use std::time::Instant;
 
 use faultline_script::memory;
 use faultline_script::{Limits, Source, check, record};
 use faultline_systems::code::FunctionSpec;
 use faultline_systems::sharding::strategies::BUILTINS;
 use faultline_testing::seeds;
+
+use crate::limits::timed;
 
 const HASH: FunctionSpec = FunctionSpec {
     usage: "hash(key)",
@@ -43,16 +44,17 @@ fn complaint(text: &str, limits: &Limits, seconds_max: f64) -> Option<String> {
         text,
     };
     let keys = ["user_1".to_owned(), "user_2".to_owned()];
-    let before = memory::taken();
-    memory::reset_peak();
-    let start = Instant::now();
-    let checked = check(source, BUILTINS);
-    let recorded = record(source, limits, 1, &[HASH], BUILTINS, |program| {
-        if program.defines("hash") {
-            program.each("hash", &[], &keys);
-        }
+    let ((before, checked, recorded), seconds) = timed(|| {
+        let before = memory::taken();
+        memory::reset_peak();
+        let checked = check(source, BUILTINS);
+        let recorded = record(source, limits, 1, &[HASH], BUILTINS, |program| {
+            if program.defines("hash") {
+                program.each("hash", &[], &keys);
+            }
+        });
+        (before, checked, recorded)
     });
-    let seconds = start.elapsed().as_secs_f64();
     let bytes = memory::peak() - before;
     let lines = text.split('\n').count() as u32;
     if seconds > seconds_max {
@@ -140,7 +142,7 @@ fn a_guard_that_is_taken_away_is_noticed() {
         let said = complaint(&text, &unguarded, SECONDS_MAX).unwrap();
         assert!(said.ends_with("bytes"), "{said}");
     }
-    let endless = "def hash(key):\n    for i in range(10000000):\n        pass\n";
+    let endless = "def hash(key):\n    for i in range(4000000):\n        pass\n";
     assert_eq!(complaint(endless, &limits(), 0.3), None);
     let said = complaint(endless, &unguarded, 0.3).unwrap();
     assert!(said.ends_with(" s"), "{said}");

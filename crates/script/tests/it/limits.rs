@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::time::Instant;
 
 use faultline_script::memory;
-use faultline_script::{CodeError, Kind, Limits, Source, record};
+use faultline_script::{CodeError, Kind, Limits, Source, record, run_live};
 use faultline_sim::Time;
 use faultline_systems::code::{Datum, FunctionSpec, Turn};
 use faultline_systems::sharding::strategies::BUILTINS;
@@ -17,20 +17,30 @@ const HASH: FunctionSpec = FunctionSpec {
     help: "A whole number for a key.",
 };
 
+/// Times work once it has the interpreter, for which the tests on other threads make it wait.
+pub fn timed<R>(work: impl FnOnce() -> R) -> (R, f64) {
+    faultline_script::exclusively(|| {
+        let start = Instant::now();
+        (work(), start.elapsed().as_secs_f64())
+    })
+}
+
 /// Runs a program with one key: its fault or its answer, the seconds and the most bytes it took.
 pub fn run(text: &str, limits: &Limits) -> (Result<Datum, CodeError>, f64, usize) {
     let source = Source {
-        name: "hash.star",
+        name: "hash.py",
         text,
     };
     let keys = ["user_1".to_owned()];
+    // The first recording on a thread starts its interpreter.
+    timed(|| ());
     let before = memory::taken();
     memory::reset_peak();
-    let start = Instant::now();
-    let result = record(source, limits, 1, &[HASH], BUILTINS, |program| {
-        program.each("hash", &[], &keys)
+    let (result, seconds) = timed(|| {
+        record(source, limits, 1, &[HASH], BUILTINS, |program| {
+            program.each("hash", &[], &keys)
+        })
     });
-    let seconds = start.elapsed().as_secs_f64();
     let bytes = usize::try_from(memory::peak() - before).unwrap_or(0);
     let answer = result.map(|(answers, ..)| answers.unwrap().values[0].clone());
     (answer, seconds, bytes)
@@ -190,6 +200,100 @@ const GREEDY: &[&str] = &[
     "for i in range(10000000):\n    print(\"a\" * 1000)",
 ];
 
+/// Bodies that must end at a limit, whatever they do about it.
+const UNSTOPPABLE: &[&str] = &[
+    "while True:\n    pass",
+    "while True:\n    try:\n        while True:\n            pass\n    except BaseException:\n        pass",
+    "try:\n    while True:\n        pass\nfinally:\n    return 1",
+    "def f():\n    try:\n        f()\n    except RecursionError:\n        pass\nf()",
+    "class A:\n    def __getattr__(self, name):\n        return self.other\nA().x",
+    "class A:\n    def __enter__(self): pass\n    def __exit__(self, *_): return True\nwith A():\n    x = [0] * 10**9",
+    "class A:\n    def __del__(self):\n        while True: pass\nA()",
+    "class E(Exception):\n    def __str__(self):\n        while True: pass\nraise E",
+    "try:\n    x = []\n    while True:\n        x.append('a' * 9999)\nexcept MemoryError:\n    pass",
+    "exec('while True: pass')",
+    "x = 10 ** 10 ** 10",
+    "x = 3\nwhile True:\n    x **= 2",
+    "x = [3]\nwhile True:\n    x[0] *= x[0]",
+    "x = 3\nwhile True:\n    if x:\n        x *= x",
+    "sum(range(10 ** 12))",
+    "max(range(10 ** 30))",
+    "list(iter(int, 1))",
+    "x = []\nx.extend(range(10 ** 12))",
+    "x = set(range(10 ** 12))",
+    "x = 'a'.ljust(10 ** 10)",
+    "x = (1).to_bytes(10 ** 10)",
+    "import itertools\nall(itertools.count(1))",
+    "import itertools\nx = list(itertools.permutations(range(30)))",
+    "import itertools, collections\ncollections.deque(itertools.repeat(1), maxlen=0)",
+    "import heapq, itertools\nheapq.nsmallest(3, itertools.cycle([1]))",
+    "import math\nmath.factorial(10 ** 9)",
+    "def g():\n    while True:\n        yield 1\nsorted(g())",
+];
+
+#[test]
+fn no_handler_or_built_in_gets_a_program_past_its_limits() {
+    let limits = Limits {
+        question_steps: 300_000,
+        memory_bytes: 32 << 20,
+        ..Limits::default()
+    };
+    for lines in UNSTOPPABLE {
+        let (answer, seconds, bytes) = run(&body(lines), &limits);
+        let fault = answer.expect_err(lines);
+        assert_eq!(fault.kind, Kind::Limit, "{fault}: {lines}");
+        assert!(seconds < 5.0, "{seconds} s: {lines}");
+        assert!(bytes < 2 * limits.memory_bytes, "{bytes} bytes: {lines}");
+    }
+}
+
+#[test]
+fn a_live_program_and_repeated_runs_leave_no_memory_behind() {
+    let text = "\
+import json
+from dataclasses import dataclass
+
+@dataclass
+class Link:
+    other: object
+
+    def end(self) -> object: ...
+
+def hash(key):
+    link = Link(None)
+    link.other = [link, struct(key=key, link=link), id(link)]
+    return key
+";
+    let source = Source {
+        name: "hash.py",
+        text,
+    };
+    let limits = Limits::default();
+    let peak = |questions: u64| {
+        let before = memory::taken();
+        memory::reset_peak();
+        let served = run_live(source, &limits, 1, &[HASH], BUILTINS, |program| {
+            for number in 0..questions {
+                let turn = Turn {
+                    number,
+                    ..Turn::default()
+                };
+                program.ask("hash", turn, &|| vec![Datum::Text("k".repeat(2_000))]);
+            }
+        });
+        served.unwrap_or_else(|fault| panic!("{fault}"));
+        memory::peak() - before
+    };
+    peak(1);
+    // Each answer and each unreachable link takes 2 KB.
+    let (short, long) = (peak(3_000), peak(12_000));
+    assert!(long < short + (2 << 20), "{short} and {long} bytes");
+    let before = memory::taken();
+    (0..5).for_each(|_| _ = peak(1));
+    let left = memory::taken() - before;
+    assert!(left < 5 * 20_000, "{left} bytes");
+}
+
 #[test]
 fn greedy_programs_end_in_time_within_memory_and_with_a_place() {
     // Smaller than those of a lesson, so that the test is quick.
@@ -348,7 +452,7 @@ def hash(key):
         name: "hash.star",
         text,
     };
-    let questions = 10_000;
+    let questions = seeds(3_000, 10_000).count() as u64;
     let recorded = record(source, &limits, 1, &[HASH], BUILTINS, |program| {
         let mut last = None;
         for number in 0..questions {
@@ -367,7 +471,7 @@ def hash(key):
         panic!("{last:?}");
     };
     assert_eq!(last[1], Datum::Int(questions as i64 / 100));
-    // Each question makes 200 texts of 24 bytes and more: 150 MB in all.
+    // Each question makes 200 strings of about 100 bytes: 60 MB or more in all.
     assert!(stats.memory_bytes < limits.memory_bytes, "{stats:?}");
 }
 
@@ -399,13 +503,13 @@ fn very_many_questions_stay_within_memory() {
 }
 
 #[test]
-fn what_is_nested_too_deep_to_be_freed_ends_at_the_memory_limit() {
+fn what_a_program_keeps_from_call_to_call_ends_at_the_memory_limit() {
     for state in [
         "state = [[]]\ndef grow():\n    for i in range(10000):\n        state[0] = [state[0]]\n",
         "state = [None]\ndef held(x):\n    return lambda: x\ndef grow():\n    for i in range(10000):\n        state[0] = held(state[0])\n",
         "state = [None]\ndef grow():\n    for i in range(10000):\n        def held(x=state[0]):\n            return x\n        state[0] = held\n",
         "_state = [[]]\ndef grow():\n    for i in range(10000):\n        _state[0] = [_state[0]]\n",
-        "state = []\ndef grow():\n    state.append(state)\n    y = [0] * 10000\n",
+        "state = []\ndef grow():\n    state.append([state, [0] * 10000])\n",
     ] {
         let text = format!("{state}\ndef hash(key):\n    grow()\n    return 1\n");
         let limits = Limits {

@@ -1,9 +1,13 @@
 //! The script engine: its results, its messages and its limits.
 
 mod fuzz;
+mod isolation;
+mod legacy;
 mod limits;
 mod messages;
+mod python;
 mod recording;
+mod reference;
 mod shifts;
 
 use faultline_script::memory::Counting;

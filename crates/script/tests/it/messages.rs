@@ -15,7 +15,7 @@ const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/messages.txt");
 /// What a program says: its fault, or the answer.
 fn outcome(text: &str) -> String {
     let source = Source {
-        name: "hash.star",
+        name: "hash.py",
         text,
     };
     let keys = ["user_1".to_owned()];
@@ -42,7 +42,7 @@ fn outcome(text: &str) -> String {
             if (line, column) != (fault.line, fault.column) {
                 let _ = write!(out, ", to {line}:{column}");
             }
-            for call in &fault.trace {
+            for call in fault.trace.iter().filter(|call| call.line > 0) {
                 let _ = write!(out, ", {} called in line {}", call.function, call.line);
             }
             out

@@ -80,11 +80,10 @@ fn a_hash_in_python_gives_what_the_same_hash_gives_in_rust() {
 }
 
 #[test]
-fn a_hundred_thousand_keys_are_hashed_in_well_under_a_second() {
+fn a_hundred_thousand_keys_are_hashed_in_seconds() {
     let keys = keys(100_000);
-    let start = std::time::Instant::now();
-    run(FNV, |program| program.each("hash", &[], &keys)).unwrap();
-    let seconds = start.elapsed().as_secs_f64();
+    let work = || run(FNV, |program| program.each("hash", &[], &keys)).unwrap();
+    let (_, seconds) = crate::limits::timed(work);
     println!("{seconds:.3} s");
     // In a build without optimisation, on a busy machine.
     assert!(seconds < 10.0, "{seconds} s");
@@ -280,8 +279,14 @@ fn a_missing_field_is_told_with_those_that_are_there() {
         ("active".into(), Datum::Int(0)),
     ]);
     for (field, message) in [
-        ("actve", "a struct has no .actve: did you mean .active?"),
-        ("busy", "a struct has no .busy; it has id, active"),
+        (
+            "actve",
+            "AttributeError: workers[0] has no .actve: did you mean .active?",
+        ),
+        (
+            "busy",
+            "AttributeError: workers[0] has no .busy; it has id, active",
+        ),
     ] {
         let text = format!("def pick(request, workers):\n    return workers[0].{field}\n");
         let given = || vec![Datum::Int(0), Datum::List(vec![worker.clone()])];
@@ -350,5 +355,5 @@ def hash(key):
     let mixed = "def hash(key):\n    return sorted([1, \"a\", 2.5, None, []] * 20)\n";
     let fault = run(mixed, |program| program.each("hash", &[], &keys)).unwrap_err();
     assert_eq!((fault.line, fault.column), (2, 12));
-    assert!(fault.message.contains("cannot be compared"), "{fault}");
+    assert!(fault.message.contains("not supported between"), "{fault}");
 }

@@ -1,4 +1,4 @@
-"""The generator under `random`. Unless a program seeds it, the run's seed does."""
+"""The generator under `random`, seeded by the run unless a program seeds it."""
 
 import _host
 
@@ -9,7 +9,9 @@ class Random:
             value = _host.random_word()
         number = abs(value) if isinstance(value, int) else hash(value) % 2**64
         shifts = range(0, max(number.bit_length(), 1), 32)
-        self._twister = _host.twister([number >> by & 0xFFFFFFFF for by in shifts])
+        self._twister = _host.twister(
+            [number >> by & 0xFFFFFFFF for by in shifts]
+        )
 
     def random(self) -> float:
         word = self._twister.word

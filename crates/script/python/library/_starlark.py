@@ -1,4 +1,4 @@
-"""The built-ins whose results differed in Starlark; see src/compile/legacy.rs."""
+"""The built-ins whose results differed in Starlark; see compile/legacy.rs."""
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -35,13 +35,17 @@ def _repr(value: object) -> str:
     if isinstance(value, tuple):
         return "(" + ", ".join(map(_repr, value)) + ",)"[len(value) != 1 :]
     if isinstance(value, dict):
-        entries = (f"{_repr(key)}: {_repr(held)}" for key, held in value.items())
+        entries = (
+            f"{_repr(key)}: {_repr(held)}" for key, held in value.items()
+        )
         return "{" + ", ".join(entries) + "}"
     return repr(value)
 
 
 def _str(value: object = "") -> str:
-    return _repr(value) if isinstance(value, (list, tuple, dict)) else str(value)
+    return (
+        _repr(value) if isinstance(value, (list, tuple, dict)) else str(value)
+    )
 
 
 def _print(*values: object, sep: str = " ", end: str = "") -> None:

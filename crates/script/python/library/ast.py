@@ -1,4 +1,4 @@
-"""Stands in for `ast`, whose nodes `annotationlib` builds but we never unparse."""
+"""Stands in for `ast`: `annotationlib` builds nodes that we never unparse."""
 
 
 class AST:

@@ -1,4 +1,4 @@
-"""What `dataclasses` needs of `inspect`, which would import half the library."""
+"""What `dataclasses` needs of `inspect`, which imports half the library."""
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:

@@ -15,7 +15,9 @@ _NAMES = ["NOTSET", "DEBUG", "INFO", "WARNING", "ERROR", "CRITICAL"]
 
 
 def getLevelName(level: int) -> str:
-    return _NAMES[level // 10] if level in range(0, 60, 10) else f"Level {level}"
+    return (
+        _NAMES[level // 10] if level in range(0, 60, 10) else f"Level {level}"
+    )
 
 
 def _number(level: int | str) -> int:
@@ -30,12 +32,19 @@ class _Record(dict[str, object]):
 
 class Formatter:
     def __init__(
-        self, fmt: str | None = None, datefmt: str | None = None, style: str = "%"
+        self,
+        fmt: str | None = None,
+        datefmt: str | None = None,
+        style: str = "%",
     ) -> None:
         self._fmt, self._style = fmt or "%(message)s", style
 
     def format(self, record: _Record) -> str:
-        return self._fmt.format_map(record) if self._style == "{" else self._fmt % record
+        return (
+            self._fmt.format_map(record)
+            if self._style == "{"
+            else self._fmt % record
+        )
 
 
 class Handler:
@@ -82,10 +91,16 @@ class Logger:
         return level >= self.getEffectiveLevel()
 
     def _all_handlers(self) -> list[Handler]:
-        above = self.parent._all_handlers() if self.parent and self.propagate else []
+        above = (
+            self.parent._all_handlers()
+            if self.parent and self.propagate
+            else []
+        )
         return self.handlers + above
 
-    def log(self, level: int, message: object, *args: object, **options: Any) -> None:
+    def log(
+        self, level: int, message: object, *args: object, **options: Any
+    ) -> None:
         if not self.isEnabledFor(level):
             return
         seconds = now_ns() / 1e9

@@ -77,7 +77,9 @@ def isfinite(x: float) -> bool:
     return fabs(x) < inf
 
 
-def isclose(a: float, b: float, *, rel_tol: float = 1e-9, abs_tol: float = 0.0) -> bool:
+def isclose(
+    a: float, b: float, *, rel_tol: float = 1e-9, abs_tol: float = 0.0
+) -> bool:
     if a == b or isinf(a) or isinf(b):
         return a == b
     return abs(a - b) <= max(rel_tol * max(abs(a), abs(b)), abs_tol)

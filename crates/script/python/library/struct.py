@@ -16,10 +16,14 @@ def pack(format: str, *values: Any) -> bytes:
     return _host.pack(format, values)
 
 
-def pack_into(format: str, buffer: bytearray, offset: int, *values: Any) -> None:
+def pack_into(
+    format: str, buffer: bytearray, offset: int, *values: Any
+) -> None:
     data = _host.pack(format, values)
     if offset + len(data) > len(buffer):
-        raise error(f"pack_into requires a buffer of {offset + len(data)} bytes")
+        raise error(
+            f"pack_into requires a buffer of {offset + len(data)} bytes"
+        )
     buffer[offset : offset + len(data) or None] = data
 
 

@@ -5,6 +5,6 @@ from _thread import Lock, RLock, get_ident  # type: ignore[attr-defined]  # noqa
 
 def __getattr__(name: str) -> None:
     raise AttributeError(
-        f"threading has no {name} here, only Lock and RLock: a simulated node has "
-        "one thread. Use a timer to do something later"
+        f"threading has no {name} here, only Lock and RLock: a simulated node "
+        "has one thread. Use a timer to do something later"
     )

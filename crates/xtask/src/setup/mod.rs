@@ -3,6 +3,7 @@
 pub mod apt;
 pub mod browser;
 pub mod npm;
+pub mod python;
 mod rustpython;
 pub mod tools;
 pub mod wasm;

@@ -12,7 +12,7 @@ use crate::context::Context;
 use crate::end_to_end::{self, Suite};
 use crate::process;
 use crate::setup::browser::{self, Browser};
-use crate::setup::{npm, tools, wasm};
+use crate::setup::{npm, python, tools, wasm};
 use crate::site::{self, Site};
 use crate::steps::Steps;
 
@@ -39,7 +39,7 @@ pub struct Options {
 enum Step {
     /// Formatting.
     Fmt,
-    /// ESLint and tsc.
+    /// ESLint and tsc for JavaScript; ruff and mypy for Python.
     Scripts,
     /// Lints.
     Clippy,
@@ -144,7 +144,7 @@ impl Step {
     fn expectation(self) -> &'static str {
         match self {
             Self::Fmt => "the format of every file (a second)",
-            Self::Scripts => "lints and types of JavaScript (seconds)",
+            Self::Scripts => "lints and types of JavaScript and Python (seconds)",
             Self::Clippy => "lints (3 minutes the first time, then seconds)",
             Self::Compile => "the native tests and the site (11 minutes the first time)",
             Self::Native => "native tests (2 minutes, once compiled)",
@@ -182,13 +182,23 @@ impl Step {
     fn needs_tools(self) -> bool {
         matches!(
             self,
-            Self::Compile | Self::Site | Self::Wasm | Self::E2e | Self::Published | Self::Smoke
+            Self::Scripts
+                | Self::Compile
+                | Self::Site
+                | Self::Wasm
+                | Self::E2e
+                | Self::Published
+                | Self::Smoke
         )
     }
 
     /// Sets up what the step needs.
     fn prepare(self, context: &Context, browser: Browser) -> Result<()> {
         match self {
+            Self::Scripts => {
+                npm::Packages::required(context)?;
+                python::Linters::provide(context)?;
+            }
             Self::Compile | Self::Site => {
                 wasm::Toolchain::new(context)?;
                 npm::Packages::new(context)?;
@@ -210,7 +220,10 @@ impl Step {
         let in_browser =
             |site: &Path, suite| end_to_end::run(context, site, options.browser, suite);
         match self {
-            Self::Scripts => npm::Packages::required(context)?.check_scripts(context),
+            Self::Scripts => {
+                npm::Packages::required(context)?.check_scripts(context)?;
+                python::Linters::provide(context)?.check(context)
+            }
             Self::Compile => compile(context),
             Self::Native => {
                 // The lint is the longest test by far, so it starts first and runs alongside.

@@ -27,6 +27,7 @@ import { diagnostic, light, lit, position } from "./editor/marks.js";
 import { ApiReference } from "./editor/reference.js";
 import { theme } from "./editor/theme.js";
 import { touchKeys } from "./editor/touch.js";
+import { wrap } from "./editor/wrap.js";
 
 /** @import { Fault } from "./editor/marks.js" */
 
@@ -87,6 +88,7 @@ function mount(host, text, system, maxBytes, tell) {
         help(system),
         touchKeys,
         theme,
+        wrap,
         // Code copied from web pages often has characters that only look like spaces.
         EditorView.clipboardInputFilter.of((pasted) =>
           pasted.replace(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ").replace(/[\u200b\u2060\ufeff]/g, ""),

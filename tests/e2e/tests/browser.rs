@@ -26,6 +26,7 @@ mod browser {
     mod messages;
     mod panic;
     mod present;
+    mod python;
     /// What only the published site has; `cargo xtask test --full` tests that.
     mod published {
         mod offline;

@@ -11,7 +11,7 @@ class Plain:
 
 
 one, other = Plain(), Plain()
-print(id(one), id(other), id(one), one, print, map(str, []), (x for x in []))
+print(id(one), id(other), id(one), one, len, map(str, []), (x for x in []))
 print(hash("key"), hash(b"key"), hash((1, "a", None)), hash(frozenset("ab")))
 print(hash(one), hash(2**70), hash(0.5), hash(Plain), hash(range(3)))
 print({3, 1, 2}, {"b", "a"} | {"c"}, {other, one}.pop() is one)

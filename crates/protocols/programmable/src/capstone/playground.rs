@@ -31,16 +31,17 @@ pub const PLAYGROUND: Playground = Playground {
     speed: 1.0,
 };
 
-const QUORUM: &str = r#"last = {"version": 0}
+const QUORUM: &str = r#"version = 0
 
 def write(key, value):
-    last["version"] += 1
-    return len([n for n in alive() if put(n, key, value, last["version"])]) >= 2
+    global version
+    version += 1
+    return sum(put(n, key, value, version) for n in alive()) >= 2
 
 def read(key):
     replies = [(n, get(n, key)) for n in alive()]
     replies = [(n, held) for n, held in replies if held != no_answer]
-    found = [held for n, held in replies if held != None]
+    found = [held for n, held in replies if held is not None]
     if len(replies) < 2 or not found:
         return None
     latest = max(found, key=lambda held: held.version)
@@ -52,11 +53,12 @@ def read(key):
 survive(write, read)
 "#;
 
-const ONE_REPLICA: &str = r#"last = {"version": 0}
+const ONE_REPLICA: &str = r#"version = 0
 
 def write(key, value):
-    last["version"] += 1
-    return put("A", key, value, last["version"])
+    global version
+    version += 1
+    return put("A", key, value, version)
 
 def read(key):
     held = get("A", key)

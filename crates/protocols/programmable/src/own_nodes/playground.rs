@@ -51,61 +51,70 @@ const BROADCAST: &[(&str, &str)] = &[
     ("lasts", "300s"),
 ];
 
-const FLOODING: &str = r#"def on_start(node):
-    node.state["seen"] = []
+const FLOODING: &str = r#"from faultline import Node
 
-def on_message(node, message):
-    seen = node.state["seen"]
-    if message.type == "read":
-        node.reply(message, {"messages": seen})
-        return
-    if message.type == "broadcast":
-        node.reply(message)
-    if message.message not in seen:
-        seen.append(message.message)
-        for other in node.neighbours:
-            if other != message.src:
-                node.send(other, {"type": "gossip", "message": message.message})
+
+class Flooding(Node):
+    def on_start(self):
+        self.seen = set()
+
+    def on_read(self, msg):
+        self.reply(msg, messages=sorted(self.seen))
+
+    def on_broadcast(self, msg):
+        self.reply(msg)
+        self.on_gossip(msg)
+
+    def on_gossip(self, msg):
+        if msg.message not in self.seen:
+            self.seen.add(msg.message)
+            for other in self.neighbours:
+                if other != msg.src:
+                    self.send(other, "gossip", message=msg.message)
 "#;
 
-const COUNTER: &str = r#"def on_start(node):
-    node.disk.setdefault("counts", {})
-    node.set_timer("gossip", 2000)
+const COUNTER: &str = r#"from faultline import Node
 
-def on_message(node, message):
-    counts = node.disk["counts"]
-    if message.type == "read":
-        node.reply(message, {"value": sum(counts.values())})
-    elif message.type == "add":
-        counts[node.id] = counts.get(node.id, 0) + message.delta
-        node.reply(message)
-    elif message.type == "merge":
-        for name, count in message.counts.items():
+
+class Counter(Node):
+    def on_start(self):
+        self.disk.setdefault("counts", {})
+        self.every(2, self.gossip)
+
+    def on_read(self, msg):
+        self.reply(msg, value=sum(self.disk["counts"].values()))
+
+    def on_add(self, msg):
+        counts = self.disk["counts"]
+        counts[self.id] = counts.get(self.id, 0) + msg.delta
+        self.reply(msg)
+
+    def on_merge(self, msg):
+        counts = self.disk["counts"]
+        for name, count in msg.counts.items():
             counts[name] = max(count, counts.get(name, 0))
 
-def on_timer(node, name):
-    for other in node.neighbours:
-        node.send(other, {"type": "merge", "counts": node.disk["counts"]})
-    node.set_timer("gossip", 2000)
+    def gossip(self):
+        for other in self.neighbours:
+            self.send(other, "merge", counts=self.disk["counts"])
 "#;
 
-const PING: &str = r#"def on_start(node):
-    if node.id == "n1":
-        node.state["number"] = 1
-        ping(node)
+const PING: &str = r#"from faultline import Node, Timeout
 
-def ping(node):
-    for other in node.neighbours[:1]:
-        node.send(other, {"type": "ping", "number": node.state["number"]})
-    node.set_timer("timeout", 2000)
 
-def on_message(node, message):
-    if message.type == "ping":
-        node.reply(message, {"number": message.number})
-    elif message.number == node.state["number"]:
-        node.state["number"] += 1
-        ping(node)
+class Ping(Node):
+    async def on_start(self):
+        if self.id != "n1" or not self.neighbours:
+            return
+        other = self.neighbours[0]
+        self.number = 1
+        while True:
+            try:
+                await self.call(other, "ping", timeout=2, number=self.number)
+                self.number += 1
+            except Timeout:
+                pass
 
-def on_timer(node, name):
-    ping(node)
+    def on_ping(self, msg):
+        self.reply(msg, number=msg.number)
 "#;

@@ -17,7 +17,7 @@ use crate::app::dialog::Dialog;
 use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
 use crate::app::part::Part;
-use crate::content::{LessonRef, Unloaded, course, systems};
+use crate::content::{self, LessonRef, Unloaded, course, systems};
 use crate::lazy::lazy;
 use crate::lesson_page::tools::Tools;
 use catalogue::Catalogue;
@@ -128,6 +128,13 @@ fn playgrounds() -> El {
         .child(el("div").class("row").children(systems().iter().map(link)))
 }
 
+fn notices_link() -> El {
+    el("a")
+        .id("notices")
+        .set("href", content::address("notices.txt"))
+        .text("Licences")
+}
+
 #[derive(PartialEq, Properties)]
 struct FootProps {
     site: Site,
@@ -148,6 +155,7 @@ fn Foot(props: &FootProps) -> Html {
     el("footer")
         .class("foot")
         .child(el("p").text("Everything runs on this device. Nothing is sent anywhere."))
+        .child(notices_link())
         .child(
             button_of("plain", "Your progress and backup")
                 .id("your-progress")

@@ -215,6 +215,11 @@ impl Explore {
             return;
         };
         self.state = match heard {
+            Heard::Loading(_) => {
+                // The download is not part of the search's time.
+                *since_ms = dom::clock_ms();
+                return;
+            }
             Heard::Done(_) => return,
             Heard::EngineReply(_, EngineReply::Explored(Ok(explored))) => {
                 let is_late = dom::clock_ms() - *since_ms > SEARCH_S * 1_000.0;
@@ -227,7 +232,7 @@ impl Explore {
             }
             Heard::EngineReply(_, EngineReply::Explored(Err(why))) => State::Failed(why),
             Heard::EngineReply(..) => State::Failed(wire::OTHER_VERSION.to_owned()),
-            Heard::Lost => State::Failed(wire::lost().to_owned()),
+            Heard::Failed(failure) => State::Failed(failure.sentence()),
         };
     }
 

@@ -1,12 +1,142 @@
-// The Web Worker that runs learner code. It answers each message with one: both hold bytes that
-// the page and the engine (crates/worker) understand, and a number that says what is answered.
+// The Web Worker that answers the page's requests to run learner code: from a tape that was recorded
+// at build time if there is one, and otherwise with the engine (crates/worker).
+//
+// The page (src/workspace/code/wire.rs) sends `{ id, bytes }`, or `{}` to have the engine loaded in
+// the background. Only the latest request is answered. The worker sends:
+//
+//   { loading }            how much of the engine has arrived, from 0 to 1; null when that is over
+//   { id, done }           the engine has begun the request, or made progress on it
+//   { id, bytes }          the reply
+//   { id, crash, line }    the engine broke down, and this worker has closed; line 0 is unknown
+//   { id, unloaded }       the engine could not be loaded
 
-import init, { answer } from "./engine.js";
+/**
+ * @typedef {object} Engine
+ * @property {(options: { module_or_path: Response }) => Promise<unknown>} default
+ * @property {() => void} warm_up
+ * @property {(request: Uint8Array, progress: (done: number) => void) => Uint8Array} answer
+ */
 
-const ready = init();
+/** The background download waits this long, so that the page's own files arrive first. */
+const PRELOAD_DELAY_MS = 1500;
+const PROGRESS_EVERY_MS = 100;
+/** A tape is named by this many bytes of its request's SHA-256; see crates/tapes. */
+const NAME_BYTES = 12;
 
-onmessage = async ({ data: { id, bytes } }) => {
-  await ready;
-  const answered = answer(bytes, (done) => postMessage({ id, done }));
-  postMessage({ id, bytes: answered }, [answered.buffer]);
-};
+const STACK_OVERFLOW =
+  "The program ran out of stack space. Use less recursion, or data that is less deeply nested.";
+const TRAP = "The Python engine crashed while running this program. It may have run out of memory.";
+
+/** @param {string} name */
+async function get(name) {
+  const response = await fetch(new URL(name, import.meta.url));
+  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+  return response;
+}
+
+/** @type {Promise<string[]>} */
+const tapeNames = get("tapes/index.json")
+  .then((response) => response.json())
+  .catch(() => []);
+
+/**
+ * The recorded reply to a request, if there is one.
+ * @param {Uint8Array<ArrayBuffer>} request
+ */
+async function tape(request) {
+  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", request), 0, NAME_BYTES);
+  const name = Array.from(hash, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  if (!(await tapeNames).includes(name)) return undefined;
+  const { body } = await get(`tapes/${name}.bin`);
+  const reply = new Response(body?.pipeThrough(new DecompressionStream("deflate")));
+  return new Uint8Array(await reply.arrayBuffer());
+}
+
+/**
+ * Reports a download's progress. The build notes the size, because Content-Length counts
+ * compressed bytes.
+ * @param {Response} download
+ */
+async function reportProgress(download) {
+  const { bytes } = await (await get("engine.json")).json();
+  const reader = download.body?.getReader();
+  let received = 0;
+  let reported = 0;
+  for (let chunk; (chunk = (await reader?.read())?.value); ) {
+    received += chunk.length;
+    if (performance.now() - reported < PROGRESS_EVERY_MS) continue;
+    reported = performance.now();
+    postMessage({ loading: Math.min(received / bytes, 1) });
+  }
+}
+
+async function loadEngine() {
+  postMessage({ loading: 0 });
+  try {
+    const download = await get("engine_bg.wasm");
+    // The engine gets the original response, for which the browser can cache compiled code.
+    const progress = reportProgress(download.clone()).catch(() => {});
+    /** @type {Engine} */
+    const engine = await import(new URL("engine.js", import.meta.url).href);
+    await Promise.all([engine.default({ module_or_path: download }), progress]);
+    postMessage({ loading: 1 });
+    engine.warm_up();
+    return engine;
+  } finally {
+    postMessage({ loading: null });
+  }
+}
+
+/** @type {Promise<Engine | undefined> | undefined} */
+let loaded;
+
+/** Loads the engine once. After a failure, the next call tries again. */
+function ensureEngine() {
+  return (loaded ??= loadEngine().catch((error) => {
+    console.info("The Python engine did not load:", error);
+    return (loaded = undefined);
+  }));
+}
+
+/**
+ * Describes what the engine threw.
+ * @param {Error & { line?: number }} error
+ */
+function describe({ name, message, line }) {
+  if (line) return { crash: message, line };
+  // Firefox reports a stack overflow as an InternalError.
+  return { crash: ["RangeError", "InternalError"].includes(name) ? STACK_OVERFLOW : TRAP, line: 0 };
+}
+
+let latestId = 0;
+
+/**
+ * @param {number} id
+ * @param {Uint8Array<ArrayBuffer>} request
+ */
+async function answer(id, request) {
+  latestId = id;
+  // Tapes only save time, so the engine steps in when one cannot be read.
+  const recorded = await tape(request).catch(() => undefined);
+  if (recorded) return postMessage({ id, bytes: recorded });
+  const engine = await ensureEngine();
+  if (id !== latestId) return;
+  if (!engine) return postMessage({ id, unloaded: true });
+  try {
+    postMessage({ id, done: 0 });
+    const bytes = engine.answer(request, (done) => postMessage({ id, done }));
+    postMessage({ id, bytes }, { transfer: [bytes.buffer] });
+  } catch (error) {
+    // Nothing was unwound, so the engine's memory cannot be trusted any more.
+    console.info("The Python engine crashed:", error);
+    postMessage({ id, ...describe(/** @type {Error} */ (error)) });
+    close();
+  }
+}
+
+function preload() {
+  const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
+  if (!connection?.saveData) setTimeout(ensureEngine, PRELOAD_DELAY_MS);
+}
+
+addEventListener("message", ({ data: { id, bytes } }) => (bytes ? answer(id, bytes) : preload()));

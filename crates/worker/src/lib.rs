@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 
 use faultline_run::explore::{Exploration, ExploreRequest, Explored, Trial};
 use faultline_run::{Engine, EngineReply, EngineRequest, ProgramError, RecordingRequest};
-use faultline_script::{Limits, Python, Source, check};
+use faultline_script::{Limits, Python, Source, backstop, check, record};
 use faultline_systems::{Lab, find, registry};
 use wasm_bindgen::prelude::*;
 
@@ -23,25 +23,44 @@ const TELL_EVERY_MS: f64 = 100.0;
 /// How long runs with other seeds go on before what they came to is told, milliseconds.
 const OUTCOMES_EVERY_MS: f64 = 250.0;
 
+/// Starts the interpreter, so that the first request does not wait for that.
+#[wasm_bindgen]
+pub fn warm_up() {
+    backstop::on_memory_exhausted(abandon);
+    // Browsers compile a function when it is first called, so this runs the common paths once.
+    let source = Source {
+        name: NAME,
+        text: "def f(n):\n    return {str(i): [i] for i in range(n)}\nf(2)\n",
+    };
+    let _ = record(source, &Limits::default(), 0, &[], &[], drop);
+}
+
+/// Leaves the engine without unwinding. `worker.js` catches the error and closes the worker.
+fn abandon(line: u32, message: &str) -> ! {
+    let error = js_sys::Error::new(message);
+    let _ = js_sys::Reflect::set(&error, &"line".into(), &line.into());
+    wasm_bindgen::throw_val(error.into())
+}
+
 /// Does what an order says, and reports. Now and then `progress` is called with how much is done,
-/// from 0 to 1.
+/// from 0 to 1; the page ends a worker that stays silent for too long.
 #[wasm_bindgen]
 pub fn answer(order: &[u8], progress: &js_sys::Function) -> Vec<u8> {
+    let told = Cell::new(js_sys::Date::now());
+    let tell = |done: f64| {
+        let now = js_sys::Date::now();
+        if now - told.get() >= TELL_EVERY_MS {
+            told.set(now);
+            // A page that has gone does not listen.
+            let _ = progress.call1(&JsValue::NULL, &done.into());
+        }
+    };
     let report = match postcard::from_bytes(order) {
         Ok(EngineRequest::Record(recording)) => {
-            let told = Cell::new(js_sys::Date::now());
-            let tell = |done: f64| {
-                let now = js_sys::Date::now();
-                if now - told.get() >= TELL_EVERY_MS {
-                    told.set(now);
-                    // A page that has gone does not listen.
-                    let _ = progress.call1(&JsValue::NULL, &done.into());
-                }
-            };
             EngineReply::Recorded(engine(&tell).record(&recording))
         }
         Ok(EngineRequest::Outcomes { recording, to }) => outcomes(recording, to),
-        Ok(EngineRequest::Explore(request)) => EngineReply::Explored(explore(request)),
+        Ok(EngineRequest::Explore(request)) => EngineReply::Explored(explore(request, &tell)),
         Ok(EngineRequest::Check { system, code }) => {
             let source = Source {
                 name: NAME,
@@ -96,7 +115,7 @@ thread_local! {
 }
 
 /// Goes on with a search until it is time to tell.
-fn explore(request: ExploreRequest) -> Result<Explored, String> {
+fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, String> {
     let tell_at = js_sys::Date::now() + OUTCOMES_EVERY_MS;
     let failed = |fault: ProgramError| {
         format!(
@@ -118,7 +137,10 @@ fn explore(request: ExploreRequest) -> Result<Explored, String> {
         if trials.is_empty() {
             break;
         }
-        let one = |trial: &Trial| engine(&|_| {}).start(&trial.run, |lab| trial.outcome(lab));
+        let one = |trial: &Trial| {
+            progress(0.0);
+            engine(&|_| {}).start(&trial.run, |lab| trial.outcome(lab))
+        };
         let outcomes: Result<_, _> = trials.iter().map(one).collect();
         search.take(outcomes.map_err(failed)?);
     }

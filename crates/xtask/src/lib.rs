@@ -7,6 +7,7 @@ mod bench;
 mod context;
 mod end_to_end;
 mod http;
+mod notices;
 #[cfg(feature = "publish")]
 mod offline;
 mod package;

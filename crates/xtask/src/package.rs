@@ -6,12 +6,13 @@ use std::fs;
 use anyhow::{Context as _, Result};
 
 use crate::context::Context;
+use crate::notices;
 use crate::process;
 use crate::site::copy_folder;
 
 const DOCUMENTS: [&str; 3] = ["CHANGELOG.md", "LICENSE", "README.md"];
 
-/// Builds `faultline` and packs it with its manual.
+/// Builds `faultline` and packs it with its manual and third-party notices.
 pub fn run(context: &Context) -> Result<()> {
     let tar = process::find("tar").context("packaging needs tar on PATH")?;
     let build = "cargo build --release --locked --package faultline-cli";
@@ -30,6 +31,7 @@ pub fn run(context: &Context) -> Result<()> {
     for (from, file) in documents.into_iter().chain([built]) {
         fs::copy(from.join(file), folder.join(file)).with_context(|| format!("copying {file}"))?;
     }
+    fs::write(folder.join(notices::FILE), notices::of_command_line(context)?)?;
 
     let archive = format!("{name}.tar.gz");
     process::run(process::command(tar, &output).args(["-czf", &archive, &name]))?;

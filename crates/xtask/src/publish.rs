@@ -77,6 +77,9 @@ pub fn run(context: &Context) -> Result<()> {
     site.build_learner_code(&toolchain)?;
     let modules = [files(&site.folder, "wasm")?, files(&parts.folder, "wasm")?];
     optimise(context, &packages, &modules.concat())?;
+    site.note_engine_size()?;
+    site.build_tapes()?;
+    site.write_notices()?;
     parts.pack(&site.folder)?;
     bundle(context, &packages, &site.folder)?;
     let dist = context.dist();

@@ -62,6 +62,8 @@ enum Part {
     /// What the page shares with the program that compiles lessons.
     Crates,
     LearnerCode,
+    /// Last, because the page does without them.
+    Tapes,
 }
 
 /// Serves until stopped.
@@ -87,6 +89,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     }
     let toolchain = Toolchain::new(context)?;
     site.copy_files()?;
+    site.clear_tapes()?;
     site.build_lessons()?;
     site.build_program(&toolchain)?;
     page.reload();
@@ -98,9 +101,13 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         let path = context.root.join(path);
         watcher.watch(&path, RecursiveMode::Recursive)?;
     }
-    let mut parts = BTreeSet::from([Part::LearnerCode]);
+    let mut parts = BTreeSet::from([Part::LearnerCode, Part::Tapes]);
     loop {
         while let Some(part) = parts.pop_first() {
+            if parts.contains(&Part::Crates) {
+                // The page must not play what other code recorded.
+                site.clear_tapes()?;
+            }
             rebuild(&site, &toolchain, &page, part);
             // A further edit reaches the page before the slower parts of the last one are built.
             parts.extend(changed_parts(&context.root, changes.try_iter().flatten()));
@@ -129,7 +136,10 @@ fn changed_parts(root: &Path, events: impl Iterator<Item = Event>) -> BTreeSet<P
         }
     }
     if parts.contains(&Part::Crates) {
-        parts.extend([Part::Program, Part::LearnerCode]);
+        parts.extend([Part::Program, Part::LearnerCode, Part::Tapes]);
+    }
+    if parts.contains(&Part::Lessons) {
+        parts.insert(Part::Tapes);
     }
     parts
 }
@@ -142,9 +152,12 @@ fn rebuild(site: &Site, toolchain: &Toolchain, page: &Page, part: Part) {
         Part::Lessons | Part::Crates => "the lessons",
         Part::Program => "the page",
         Part::LearnerCode => "the engine for learner code",
+        Part::Tapes => "the tapes of the lessons' programs",
     };
     if part != Part::Files {
         println!("  building {what}");
+    }
+    if !matches!(part, Part::Files | Part::Tapes) {
         page.say(format!("Building {what}\u{2026}"));
     }
     let built = match part {
@@ -152,11 +165,18 @@ fn rebuild(site: &Site, toolchain: &Toolchain, page: &Page, part: Part) {
         Part::Lessons => site.compile_lessons(),
         Part::Program => site.build_program(toolchain),
         Part::Crates => site.build_lessons(),
-        Part::LearnerCode => site.build_learner_code(toolchain),
+        Part::LearnerCode => site
+            .build_learner_code(toolchain)
+            .and_then(|()| site.write_notices()),
+        Part::Tapes => site.build_tapes(),
     };
     match built {
         Ok(()) => {
             println!("  built in {:.1} s", begun.elapsed().as_secs_f64());
+            if part == Part::Tapes {
+                // An error of an earlier part stays on the page.
+                return;
+            }
             page.say(String::new());
             // Pages that have not asked for the engine go on as they are.
             if part != Part::LearnerCode || page.state().missed_engine {
@@ -296,9 +316,10 @@ mod tests {
             parts.into_iter().collect::<Vec<_>>()
         };
         let changed = |path: &str| parts(EventKind::Modify(ModifyKind::Any), path);
-        assert_eq!(changed("lessons/05-sharding/lesson.md"), [Part::Lessons]);
+        let lessons = [Part::Lessons, Part::Tapes];
+        assert_eq!(changed("lessons/05-sharding/lesson.md"), lessons);
         assert_eq!(changed("static/page/base.css"), [Part::Files]);
-        let all = [Part::Program, Part::Crates, Part::LearnerCode];
+        let all = [Part::Program, Part::Crates, Part::LearnerCode, Part::Tapes];
         assert_eq!(changed("crates/sim/src/lib.rs"), all);
         assert_eq!(changed("src/lib.rs"), [Part::Program]);
         assert_eq!(changed("target/x"), []);

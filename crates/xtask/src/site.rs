@@ -6,18 +6,24 @@
 //! | `app.js`, `app_bg.wasm` | the page's program |
 //! | `course/` | the lessons |
 //! | `code/` | the editor and the engine for learner code |
+//! | `code/tapes/` | the lessons' own programs, recorded |
+//! | `notices.txt` | the licences of third-party software |
 //! | `conformance/` | for the tests: runs that must be equal natively and in a browser |
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::SystemTime;
 
 use anyhow::{Context as _, Result};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::context::Context;
+use crate::notices;
 use crate::process;
 use crate::setup::npm;
 use crate::setup::wasm::{TARGET, Toolchain};
+use crate::test::WORKSPACE;
 
 /// What trunk's server puts into the page's security policy for its own script; no other server
 /// does.
@@ -81,10 +87,58 @@ impl<'a> Site<'a> {
 
     /// Compiles the lessons with the program that was built last.
     pub fn compile_lessons(&self) -> Result<()> {
-        let name = format!("{LESSON_COMPILER}{}", std::env::consts::EXE_SUFFIX);
-        let compiler = self.context.target().join("debug").join(name);
-        let mut compile = process::command(compiler, &self.context.root);
+        let mut compile = self.tool(LESSON_COMPILER);
         process::run(compile.arg("lessons").arg(self.folder.join("course")))
+    }
+
+    /// Records the lessons' own programs, having built the program that does.
+    pub fn build_tapes(&self) -> Result<()> {
+        // Naming a test makes cargo resolve the features of the native tests, so that they and
+        // the recorder share one build of RustPython.
+        let build = format!("cargo build {WORKSPACE} --bin {TAPE_RECORDER} --test tapes");
+        process::run(&mut process::parsed(&build, &self.context.root))?;
+        let recorded = self.context.target().join("tapes");
+        let _lock = self.context.lock(&self.context.target(), "tapes")?;
+        process::run(self.tool(TAPE_RECORDER).arg("lessons").arg(&recorded))?;
+        let folder = self.folder.join(TAPES);
+        let _ = fs::remove_dir_all(&folder);
+        copy_folder(&recorded, &folder)?;
+        // Only the recorder reads it.
+        Ok(fs::remove_file(folder.join("stamp.json"))?)
+    }
+
+    /// Removes tapes that may be stale. The page uses the engine until there are new ones.
+    pub fn clear_tapes(&self) -> Result<()> {
+        let folder = self.folder.join(TAPES);
+        let _ = fs::remove_dir_all(&folder);
+        fs::create_dir_all(&folder)?;
+        fs::write(folder.join("index.json"), "[]").context("clearing the tapes")
+    }
+
+    /// Writes the third-party notices, unless the dependencies are the same as last time.
+    pub fn write_notices(&self) -> Result<()> {
+        let file = self.folder.join(notices::FILE);
+        let sources = ["Cargo.lock", "package-lock.json"];
+        let is_older = |source: &&str| modified(&self.context.root.join(source)) < modified(&file);
+        if sources.iter().all(is_older) {
+            return Ok(());
+        }
+        fs::write(&file, notices::of_site(self.context)?).context("writing the notices")
+    }
+
+    /// Notes the engine's size, from which the page computes the progress of its download.
+    pub fn note_engine_size(&self) -> Result<()> {
+        let folder = self.folder.join("code");
+        let bytes = fs::metadata(folder.join("engine_bg.wasm"))?.len();
+        let note = serde_json::json!({ "bytes": bytes }).to_string();
+        fs::write(folder.join("engine.json"), note).context("writing engine.json")
+    }
+
+    /// One of our native programs, as it was built last.
+    fn tool(&self, name: &str) -> Command {
+        let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
+        let program = self.context.target().join("debug").join(file);
+        process::command(program, &self.context.root)
     }
 
     /// Builds the page's program.
@@ -116,7 +170,6 @@ impl<'a> Site<'a> {
 
     fn bind_if_changed(&self, compiled: &str, name: &str, to: &Path) -> Result<()> {
         let module = self.compiled(compiled);
-        let modified = |path: &Path| fs::metadata(path).and_then(|data| data.modified()).ok();
         // The script is written last, so an interrupted run does not count as done.
         if modified(&to.join(format!("{name}.js"))) > modified(&module) {
             return Ok(());
@@ -135,6 +188,7 @@ impl<'a> Site<'a> {
         };
         self.compile(toolchain, packages, &["--lib"])?;
         self.bind_if_changed("faultline_worker", "engine", &folder)?;
+        self.note_engine_size()?;
         match npm::Packages::new(self.context)? {
             Some(packages) => {
                 let editor = self.context.root.join("src/workspace/code/editor.js");
@@ -156,6 +210,13 @@ impl<'a> Site<'a> {
 
 /// The program that compiles lessons.
 const LESSON_COMPILER: &str = "compile-lessons";
+/// The program that records tapes, and their folder in the site.
+const TAPE_RECORDER: &str = "record-tapes";
+const TAPES: &str = "code/tapes";
+
+fn modified(path: &Path) -> Option<SystemTime> {
+    fs::metadata(path).and_then(|data| data.modified()).ok()
+}
 
 /// Makes a compiled module and its JavaScript fit for a browser, as wasm-bindgen's command line
 /// does for `--target web`. Parts that were split off use the table of functions, which is the

@@ -242,7 +242,9 @@ impl Step {
                 site.copy_files()?;
                 build_programs(context)?;
                 site.compile_lessons()?;
-                site.build_all(&toolchain)
+                site.build_all(&toolchain)?;
+                site.write_notices()?;
+                site.build_tapes()
             }
             Self::Wasm => {
                 let toolchain = wasm::Toolchain::new(context)?;

@@ -1,7 +1,7 @@
-//! The engine's side of the page: a Web Worker, and whoever waits for it.
+//! The editor's worker, and whoever waits for it.
 //!
-//! One recording runs at a time. When the run changes meanwhile, the newest is what matters: the
-//! one on its way is ended if it has taken long, and its answer is thrown away if not.
+//! One recording runs at a time. When the run changes meanwhile, only the newest matters: the one
+//! under way is ended if it has taken long, and its result is discarded if not.
 
 use std::cell::RefCell;
 
@@ -9,13 +9,11 @@ use faultline_course::{EngineReply, EngineRequest, ProgramError, Recorded, Recor
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 
-use super::wire::{self, Heard, Wire};
+use super::wire::{self, Failure, Heard, Wire};
 use crate::app::dom;
 
-/// A recording that has taken so long is ended when a newer one is wanted.
+/// A recording that has taken this long is ended when a newer one is wanted.
 const PATIENCE_MS: f64 = 700.0;
-/// The engine ends a program itself, with its line, before the page ends the engine.
-const TIME_MAX_MS: u32 = 20_000;
 
 /// What came of a recording.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,29 +25,34 @@ pub enum Outcome {
     /// The reader stopped it.
     Stopped,
     /// The engine did not answer; why not.
-    Lost(&'static str),
+    Lost(String),
 }
 
 /// What the engine is doing.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Doing {
-    /// A program runs.
+    /// A program runs, or waits for the engine.
     pub runs: bool,
     /// How much of it is done, from 0 to 1.
     pub done: f64,
+    /// How much of the engine has arrived, from 0 to 1, while it is loading.
+    pub loading: Option<f64>,
 }
 
 struct Job {
     id: u32,
     recording: RecordingRequest,
     since_ms: f64,
+    done: f64,
     tell: Callback<Outcome>,
-    _limit: Timeout,
 }
 
 #[derive(Default)]
 struct Client {
     wire: Option<Wire>,
+    loading: Option<f64>,
+    /// The worker replaces another, so its loading must not hide why that one ended.
+    is_replacement: bool,
     job: Option<Job>,
     next: Option<(RecordingRequest, Callback<Outcome>)>,
     /// What failed last: asking again would fail again.
@@ -62,43 +65,40 @@ thread_local! {
     static CLIENT: RefCell<Client> = RefCell::default();
 }
 
-/// Has a run recorded, unless that is on its way or has failed.
+/// Has a run recorded, unless that is under way or has failed.
 pub fn record(recording: RecordingRequest, tell: Callback<Outcome>) {
-    let doing = CLIENT.with_borrow_mut(|client| {
+    let has_started = CLIENT.with_borrow_mut(|client| {
         if client.failed.as_ref() == Some(&recording) {
-            return None;
+            return false;
         }
-        client.failed = None;
+        (client.failed, client.next) = (None, None);
+        let is_busy = client.wire.as_ref().is_some_and(Wire::is_busy);
         match &client.job {
-            Some(job) if job.recording == recording => {
-                client.next = None;
-                return None;
-            }
-            Some(job) if dom::clock_ms() - job.since_ms < PATIENCE_MS => {
+            Some(job) if job.recording == recording => return false,
+            Some(job) if is_busy && dom::clock_ms() - job.since_ms < PATIENCE_MS => {
                 client.next = Some((recording, tell));
-                return None;
+                return false;
             }
-            Some(_) => client.end_worker(),
-            None => {}
+            // A run never waits for a check either.
+            _ if is_busy => client.replace_worker(),
+            _ => {}
         }
         client.start(recording, tell);
-        Some(Doing {
-            runs: true,
-            done: 0.0,
-        })
+        true
     });
-    if let Some(doing) = doing {
-        say(doing);
+    if has_started {
+        notify();
     }
 }
 
 /// Ends what runs, at once.
 pub fn stop() {
-    end(Outcome::Stopped);
+    CLIENT.with_borrow_mut(Client::replace_worker);
+    finish(Outcome::Stopped);
 }
 
-/// Reads a program for a system without running it. Only the last text asked about is answered, and none while a
-/// program runs.
+/// Reads a program for a system without running it. Only the latest text is answered, and none
+/// while a program runs.
 pub fn check(system: &str, code: String, tell: Callback<Option<ProgramError>>) {
     CLIENT.with_borrow_mut(|client| {
         if client.job.is_none() {
@@ -109,104 +109,164 @@ pub fn check(system: &str, code: String, tell: Callback<Option<ProgramError>>) {
     });
 }
 
-/// Tells from now on what the engine is doing; gives what it does now.
+/// Reports from now on what the engine is doing, and returns what it does now. Only an editor
+/// watches, so this also has the engine loaded in the background.
 pub fn watch(tell: Callback<Doing>) -> Doing {
     CLIENT.with_borrow_mut(|client| {
         client.watcher = Some(tell);
-        Doing {
-            runs: client.job.is_some(),
-            done: 0.0,
-        }
+        client.preload();
+        client.doing()
     })
 }
 
-fn say(doing: Doing) {
-    let watcher = CLIENT.with_borrow(|client| client.watcher.clone());
+fn notify() {
+    let (watcher, doing) = CLIENT.with_borrow(|client| (client.watcher.clone(), client.doing()));
     if let Some(watcher) = watcher {
         watcher.emit(doing);
     }
 }
 
-/// Ends the worker, and what it did with this outcome.
-fn end(outcome: Outcome) {
-    let job = CLIENT.with_borrow_mut(|client| {
-        client.end_worker();
-        let job = client.job.take();
-        client.failed = job.as_ref().map(|job| job.recording.clone());
-        client.next = None;
-        job
+/// Ends the job with this outcome, or discards that and starts the newer job that waits.
+fn finish(outcome: Outcome) {
+    let tell = CLIENT.with_borrow_mut(|client| {
+        let job = client.job.take()?;
+        if let Some((recording, tell)) = client.next.take()
+            && !matches!(outcome, Outcome::Stopped)
+        {
+            client.start(recording, tell);
+            return None;
+        }
+        if !matches!(outcome, Outcome::Recorded(..)) {
+            client.failed = Some(job.recording);
+        }
+        Some(job.tell)
     });
-    say(Doing::default());
-    if let Some(job) = job {
-        job.tell.emit(outcome);
+    notify();
+    if let Some(tell) = tell {
+        tell.emit(outcome);
     }
 }
 
 fn heard(said: Heard) {
     match said {
-        Heard::Done(done) => say(Doing { runs: true, done }),
+        Heard::Loading(loading) => CLIENT.with_borrow_mut(|client| client.loading = loading),
+        Heard::Done(done) => CLIENT.with_borrow_mut(|client| {
+            client.job.iter_mut().for_each(|job| job.done = done);
+        }),
         Heard::EngineReply(id, EngineReply::Recorded(result)) => recorded(id, result),
-        Heard::EngineReply(id, EngineReply::Checked(fault)) => {
-            let tell =
-                CLIENT.with_borrow_mut(|client| client.checking.take_if(|(asked, _)| *asked == id));
-            if let Some((_, tell)) = tell {
-                tell.emit(fault);
-            }
-        }
-        Heard::EngineReply(..) => end(Outcome::Lost(wire::OTHER_VERSION)),
-        Heard::Lost => end(Outcome::Lost(wire::lost())),
+        Heard::EngineReply(id, EngineReply::Checked(fault)) => checked(id, fault),
+        Heard::EngineReply(..) => finish(Outcome::Lost(wire::OTHER_VERSION.to_owned())),
+        Heard::Failed(failure) => failed(failure),
     }
+    notify();
 }
 
 fn recorded(id: u32, result: Result<Recorded, ProgramError>) {
-    let told = CLIENT.with_borrow_mut(|client| {
-        let job = client.job.take_if(|job| job.id == id)?;
-        if let Some((recording, tell)) = client.next.take() {
-            client.start(recording, tell);
-            return None;
-        }
-        let took_ms = dom::clock_ms() - job.since_ms;
-        Some(match result {
-            Ok(recorded) => (job.tell, Outcome::Recorded(recorded, took_ms)),
-            Err(fault) => {
-                client.failed = Some(job.recording);
-                (job.tell, Outcome::Fault(fault))
-            }
-        })
+    let since_ms = CLIENT.with_borrow(|client| {
+        let job = client.job.as_ref().filter(|job| job.id == id);
+        job.map(|job| job.since_ms)
     });
-    if let Some((tell, outcome)) = told {
-        say(Doing::default());
-        tell.emit(outcome);
+    if let Some(since_ms) = since_ms {
+        finish(match result {
+            Ok(recorded) => Outcome::Recorded(recorded, dom::clock_ms() - since_ms),
+            Err(fault) => Outcome::Fault(fault),
+        });
     }
 }
 
+fn checked(id: u32, fault: Option<ProgramError>) {
+    let asked = CLIENT.with_borrow_mut(|client| client.checking.take_if(|(asked, _)| *asked == id));
+    if let Some((_, tell)) = asked {
+        tell.emit(fault);
+    }
+}
+
+fn failed(failure: Failure) {
+    let line = failure.line.max(1);
+    let fault = ProgramError {
+        line,
+        column: 1,
+        end_line: line,
+        end_column: 1,
+        message: failure.message,
+        ..ProgramError::default()
+    };
+    if failure.by_program {
+        checked(failure.id, Some(fault.clone()));
+    }
+    CLIENT.with_borrow_mut(|client| {
+        match failure.by_program {
+            true => client.replace_worker(),
+            // Loading it again right away would only fail again.
+            false => client.end_worker(),
+        }
+        // A job that was queued behind the failed request is not to blame.
+        if let Some(job) = &client.job
+            && ![0, job.id].contains(&failure.id)
+        {
+            let queued = (job.recording.clone(), job.tell.clone());
+            client.next.get_or_insert(queued);
+        }
+    });
+    finish(match failure.line {
+        0 => Outcome::Lost(fault.message),
+        _ => Outcome::Fault(fault),
+    });
+}
+
 impl Client {
+    fn doing(&self) -> Doing {
+        let runs = self.job.is_some();
+        Doing {
+            runs,
+            done: self.job.as_ref().map_or(0.0, |job| job.done),
+            loading: self.loading.filter(|_| runs || !self.is_replacement),
+        }
+    }
+
     fn start(&mut self, recording: RecordingRequest, tell: Callback<Outcome>) {
         let id = self.send(&EngineRequest::Record(recording.clone()));
-        let (wait_ms, why) = match id {
-            Some(_) => (TIME_MAX_MS, wire::LATE),
-            None => (0, wire::lost()),
-        };
-        let late = move || end(Outcome::Lost(why));
+        if id.is_none() {
+            // Later, because the client is borrowed now.
+            Timeout::new(0, || failed(Failure::unloaded(0))).forget();
+        }
         self.job = Some(Job {
             id: id.unwrap_or_default(),
             recording,
             since_ms: dom::clock_ms(),
+            done: 0.0,
             tell,
-            _limit: Timeout::new(wait_ms, late),
         });
     }
 
     fn end_worker(&mut self) {
-        self.wire = None;
-        self.checking = None;
+        (self.wire, self.loading, self.checking) = (None, None, None);
     }
 
-    /// Sends an order; gives its number. None where the browser has no workers.
-    fn send(&mut self, order: &EngineRequest) -> Option<u32> {
+    /// Ends the worker, and prepares a fresh one for the next run.
+    fn replace_worker(&mut self) {
+        self.end_worker();
+        self.is_replacement = true;
+        if self.watcher.is_some() {
+            self.preload();
+        }
+    }
+
+    fn preload(&mut self) {
+        if let Some(wire) = self.connect() {
+            wire.preload();
+        }
+    }
+
+    /// Sends a request and returns its id; none where the browser refuses a worker.
+    fn send(&mut self, request: &EngineRequest) -> Option<u32> {
+        self.connect().map(|wire| wire.send(request))
+    }
+
+    fn connect(&mut self) -> Option<&mut Wire> {
         if self.wire.is_none() {
             self.wire = Wire::new(heard);
         }
-        self.wire.as_mut().map(|wire| wire.send(order))
+        self.wire.as_mut()
     }
 }

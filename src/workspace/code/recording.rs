@@ -16,14 +16,13 @@ const STOPPED: &str = "Stopped. Your code is unchanged.";
 /// Has the run recorded if it needs that, and plays it then. What fails is taken back and said.
 pub fn record(workspace: &Workspace) {
     let player = &workspace.player;
-    let until = |session: &Session| session.end().max(session.opens_at());
-    let Some(recording) = player.read(|session| session.recording(until(session))) else {
+    let Some(recording) = player.read(Session::wanted_recording) else {
         return;
     };
     let (wanted, player) = (recording.clone(), player.clone());
     let on_intent = workspace.on_intent.clone();
     let tell = Callback::from(move |outcome: Outcome| {
-        let still = player.read(|session| session.recording(until(session)));
+        let still = player.read(Session::wanted_recording);
         if still.as_ref() != Some(&wanted) {
             if outcome == Outcome::Stopped {
                 kept::came(kept::Last::said(STOPPED));
@@ -73,11 +72,11 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
             give_up(player, on_intent, String::new());
         }
         Outcome::Lost(why) => {
-            kept::came(kept::Last::said(why));
-            give_up(player, on_intent, why.to_owned());
+            kept::came(kept::Last::said(&why));
+            give_up(player, on_intent, why.clone());
             if player.read(Session::needs_recording) {
                 // The stage stays empty.
-                on_intent.emit(Intent::Refuse(why.to_owned()));
+                on_intent.emit(Intent::Refuse(why));
             }
         }
     }
@@ -86,7 +85,7 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
 /// A fault with its place: "1, column 2: the message."
 pub fn worded(fault: &ProgramError) -> String {
     let message = &fault.message;
-    let end = if message.ends_with(['.', '?']) {
+    let end = if message.ends_with(['.', '?', ':']) {
         ""
     } else {
         "."

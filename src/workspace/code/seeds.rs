@@ -12,9 +12,6 @@ use yew::Callback;
 use super::wire::{self, Heard, Wire};
 use super::worded;
 
-/// One run may take so long; the engine ends a program itself before that, with its line.
-const TIME_MAX_MS: u32 = 20_000;
-
 /// What comes of such runs.
 pub enum Came {
     /// Some more are through, in the order of their seeds.
@@ -92,7 +89,6 @@ struct Line {
     /// The run with the next seed.
     recording: RecordingRequest,
     to: u64,
-    limit: Option<Timeout>,
     tell: Callback<Came>,
 }
 
@@ -103,7 +99,6 @@ impl Seeds {
             wire: None,
             recording,
             to,
-            limit: None,
             tell,
         };
         let line = Rc::new(RefCell::new(line));
@@ -123,30 +118,25 @@ impl Line {
             recording: self.recording.clone(),
             to: self.to,
         };
-        let (wait_ms, why) = match &mut self.wire {
-            Some(wire) => {
-                wire.send(&order);
-                (TIME_MAX_MS, wire::LATE)
-            }
-            None => (0, wire::lost()),
-        };
-        let late = move || give_up(&line, why.to_owned());
-        self.limit = Some(Timeout::new(wait_ms, late));
+        match &mut self.wire {
+            Some(wire) => _ = wire.send(&order),
+            // Later, because the line is borrowed now.
+            None => _ = Timeout::new(0, move || give_up(&line, wire::lost().to_owned())).forget(),
+        }
     }
 }
 
 fn hear(line: &Weak<RefCell<Line>>, said: Heard) {
     let (outcomes, fault) = match said {
-        Heard::Done(_) => return,
+        Heard::Loading(_) | Heard::Done(_) => return,
         Heard::EngineReply(_, EngineReply::Outcomes { outcomes, fault }) => (outcomes, fault),
         Heard::EngineReply(..) => return give_up(line, wire::OTHER_VERSION.to_owned()),
-        Heard::Lost => return give_up(line, wire::lost().to_owned()),
+        Heard::Failed(failure) => return give_up(line, failure.sentence()),
     };
     let Some(here) = line.upgrade() else { return };
     let (tell, seed) = {
         let mut here = here.borrow_mut();
         here.recording.seed += outcomes.len() as u64;
-        here.limit = None;
         if fault.is_none() && here.recording.seed <= here.to {
             here.ask(line.clone());
         } else {
@@ -165,7 +155,6 @@ fn give_up(line: &Weak<RefCell<Line>>, why: String) {
     let tell = {
         let mut here = here.borrow_mut();
         here.wire = None;
-        here.limit = None;
         here.tell.clone()
     };
     tell.emit(Came::Failed(why));

@@ -1,7 +1,11 @@
-//! The line to a Web Worker that has the engine: orders go there as bytes, reports come back.
+//! The connection to a Web Worker that has the engine. `static/code/worker.js` lists its messages.
+
+use std::cell::Cell;
+use std::rc::Rc;
 
 use faultline_course::{EngineReply, EngineRequest};
 use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
 use js_sys::{Object, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
@@ -10,75 +14,140 @@ use super::address;
 use crate::app::dom;
 use crate::content::Unloaded;
 
-/// What is said when there is no engine, or none any more.
+/// How long a running engine may report no progress. It stops a program sooner itself, with its
+/// line, unless that is stuck in a single operation. Loading the engine does not count.
+const SILENCE_MAX_MS: u32 = 20_000;
+
+/// The message for an engine that cannot be started.
 pub fn lost() -> &'static str {
-    // So browsers call a frame that its host has cut off from where it comes from.
+    // The origin of a frame that its host has sandboxed.
     match dom::window().origin() == "null" {
         true => FORBIDDEN,
         false => LOST,
     }
 }
 
-const LOST: &str = "The simulation engine failed to start or ran out of memory. Try again.";
+const LOST: &str = "The simulation engine did not load. Check your connection and try again.";
 const FORBIDDEN: &str = "The page that embeds this lesson does not allow programs to run. Open \
      the lesson in its own window.";
-/// What is said when it does not understand the page.
+/// The message for an engine that does not understand the page.
 pub const OTHER_VERSION: &str =
     "The simulation engine and this page are different versions. Reload the page.";
-
-/// What is said when it does not come back.
-pub const LATE: &str = "The program took too long and was stopped.";
+const LATE: &str = "The program took too long and was stopped.";
 
 /// What comes from a worker.
 pub enum Heard {
-    /// How much of an order is done, from 0 to 1.
+    /// How much of the engine has arrived, from 0 to 1; none once loading is over.
+    Loading(Option<f64>),
+    /// How much of a request is done, from 0 to 1.
     Done(f64),
-    /// What came of the order of a number.
+    /// The reply to the request with this id.
     EngineReply(u32, EngineReply),
-    /// It did not start, or ended by itself.
-    Lost,
+    /// The worker must be replaced.
+    Failed(Failure),
 }
 
-/// A worker. It ends, whatever it does, when this goes.
+/// Why a worker cannot go on.
+pub struct Failure {
+    /// The request that it was working on; 0 if the worker itself did not start.
+    pub id: u32,
+    /// The program's line, from 1; 0 if it is not known.
+    pub line: u32,
+    /// Whether the program caused it, rather than an engine that did not load.
+    pub by_program: bool,
+    /// Whole sentences, unless there is a line to put before it.
+    pub message: String,
+}
+
+impl Failure {
+    /// An engine that did not load.
+    pub fn unloaded(id: u32) -> Self {
+        Self {
+            by_program: false,
+            ..Self::of_program(id, 0, lost().to_owned())
+        }
+    }
+
+    fn of_program(id: u32, line: u32, message: String) -> Self {
+        Self {
+            id,
+            line,
+            by_program: true,
+            message,
+        }
+    }
+
+    /// The message with its line, if that is known.
+    pub fn sentence(self) -> String {
+        match self.line {
+            0 => self.message,
+            line => format!("Line {line}: {}.", self.message),
+        }
+    }
+}
+
+/// A worker, which is terminated when this is dropped.
 pub struct Wire {
     worker: Worker,
     last_id: u32,
+    /// Set while the engine runs a request.
+    watchdog: Rc<Cell<Option<Timeout>>>,
     _listeners: [EventListener; 2],
 }
 
 impl Wire {
-    /// Starts a worker; none where the browser has none.
-    pub fn new(tell: impl Fn(Heard) + Clone + 'static) -> Option<Self> {
+    /// Starts a worker; none where the browser refuses.
+    pub fn new(tell: impl Fn(Heard) + 'static) -> Option<Self> {
+        Self::start(Rc::new(tell))
+    }
+
+    fn start(tell: Rc<dyn Fn(Heard)>) -> Option<Self> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options(&address("worker.js"), &options).ok()?;
-        let lost = tell.clone();
+        let watchdog = Rc::<Cell<Option<Timeout>>>::default();
+        let (timer, lost) = (watchdog.clone(), tell.clone());
         let message = EventListener::new(&worker, "message", move |event| {
-            if let Some(event) = event.dyn_ref() {
-                tell(heard(event));
-            }
+            let Some(event) = event.dyn_ref() else { return };
+            let (id, heard) = decode(event);
+            timer.set(matches!(heard, Heard::Done(_)).then(|| {
+                let (tell, late) = (tell.clone(), Failure::of_program(id, 0, LATE.to_owned()));
+                Timeout::new(SILENCE_MAX_MS, move || tell(Heard::Failed(late)))
+            }));
+            tell(heard);
         });
-        let error = EventListener::new(&worker, "error", move |_| {
-            Unloaded::told();
-            lost(Heard::Lost);
-        });
+        let error = EventListener::new(&worker, "error", move |_| lost(unloaded(0)));
         Some(Self {
             worker,
             last_id: 0,
+            watchdog,
             _listeners: [message, error],
         })
     }
 
-    /// Sends an order; gives its number.
-    pub fn send(&mut self, order: &EngineRequest) -> u32 {
+    /// Has the worker load the engine in the background.
+    pub fn preload(&self) {
+        let _ = self.worker.post_message(&Object::new());
+    }
+
+    /// Sends a request, which replaces any that the engine has not begun. Returns its id.
+    pub fn send(&mut self, request: &EngineRequest) -> u32 {
         self.last_id += 1;
         let message = Object::new();
-        let bytes = postcard::to_allocvec(order).unwrap_or_default();
+        let bytes = postcard::to_allocvec(request).unwrap_or_default();
         let bytes = Uint8Array::from(&bytes[..]);
         let _ = Reflect::set(&message, &"id".into(), &self.last_id.into());
         let _ = Reflect::set(&message, &"bytes".into(), &bytes);
         let _ = self.worker.post_message(&message);
         self.last_id
+    }
+
+    /// Whether the engine is running a request, so that the worker cannot take another.
+    pub fn is_busy(&self) -> bool {
+        let timer = self.watchdog.take();
+        let is_busy = timer.is_some();
+        self.watchdog.set(timer);
+        is_busy
     }
 }
 
@@ -88,17 +157,28 @@ impl Drop for Wire {
     }
 }
 
-fn heard(event: &MessageEvent) -> Heard {
+fn unloaded(id: u32) -> Heard {
+    Unloaded::told();
+    Heard::Failed(Failure::unloaded(id))
+}
+
+/// A worker's message, and the id of the request that it is about.
+fn decode(event: &MessageEvent) -> (u32, Heard) {
     let data = event.data();
-    let field = |name: &str| Reflect::get(&data, &JsValue::from_str(name)).ok();
-    if let Some(done) = field("done").and_then(|done| done.as_f64()) {
-        return Heard::Done(done);
-    }
-    let id = field("id").and_then(|id| id.as_f64()).unwrap_or_default() as u32;
-    let bytes = field("bytes").and_then(|bytes| bytes.dyn_into::<Uint8Array>().ok());
-    let bytes = bytes.map(|bytes| bytes.to_vec()).unwrap_or_default();
-    Heard::EngineReply(
-        id,
-        postcard::from_bytes(&bytes).unwrap_or(EngineReply::Unknown),
-    )
+    let field = |name: &str| Reflect::get(&data, &JsValue::from_str(name)).unwrap_or_default();
+    let number = |name: &str| field(name).as_f64().unwrap_or_default() as u32;
+    let id = number("id");
+    let heard = if id == 0 {
+        Heard::Loading(field("loading").as_f64())
+    } else if let Some(done) = field("done").as_f64() {
+        Heard::Done(done)
+    } else if let Some(message) = field("crash").as_string() {
+        Heard::Failed(Failure::of_program(id, number("line"), message))
+    } else if let Ok(bytes) = field("bytes").dyn_into::<Uint8Array>() {
+        let reply = postcard::from_bytes(&bytes.to_vec());
+        Heard::EngineReply(id, reply.unwrap_or(EngineReply::Unknown))
+    } else {
+        unloaded(id)
+    };
+    (id, heard)
 }

@@ -80,6 +80,11 @@ impl Session {
         (!known).then(|| self.recorded_as(until))
     }
 
+    /// What the page has recorded: the whole timeline, and up to where the run opens.
+    pub fn wanted_recording(&self) -> Option<RecordingRequest> {
+        self.recording(self.end().max(self.opens_at()))
+    }
+
     /// The run for whoever has the engine, to be run with other seeds up to a time; none if it has
     /// no program.
     pub fn recording_of_seeds(&self, until: Time) -> Option<RecordingRequest> {

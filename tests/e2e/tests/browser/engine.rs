@@ -1,0 +1,84 @@
+//! The Python engine: lessons start without it, and the page survives whatever it runs.
+
+use anyhow::{Result, ensure};
+use faultline_e2e::{Visit, visit};
+
+use super::code::{HASH, paste, run_by_keys, until_said, written};
+use super::support::lesson::{self, metric};
+use super::support::site::Copy;
+
+const ECHO: &str = "#/31-echo";
+
+/// Notes the furthest that the engine's progress bar has got.
+const WATCH_PROGRESS: &str = "new MutationObserver(() => {
+    const bar = document.querySelector('progress[aria-label=\"Loading Python\"]');
+    if (bar) window.engineProgress = Math.max(window.engineProgress ?? 0, bar.position);
+}).observe(document, { subtree: true, childList: true, attributes: true });";
+
+/// Programs that must be stopped, each with the message that it gets.
+const RUNAWAY: [(&str, &str); 3] = [
+    (
+        "def hash(key):\n    try:\n        while True:\n            pass\n    except:\n        return 1",
+        "too many steps",
+    ),
+    ("def hash(key):\n    return hash(key)", "RecursionError"),
+    (
+        "def hash(key):\n    return len(f\"{1:2000000000}\")",
+        "Line 2, column 1: this exceeds the memory limit",
+    ),
+];
+
+/// Large and deep, but within the limits. It sends every key to the last of four nodes.
+const DEMANDING: &str = "numbers = list(range(1000, 101_000))
+def depth(n):
+    return 0 if n == 0 else 1 + depth(n - 1)
+answer = len(numbers) + depth(190) + 1
+def hash(key):
+    return answer";
+
+#[tokio::test]
+async fn a_lab_lesson_plays_to_its_end_without_the_engine() -> Result<()> {
+    let site = Copy::new("no-engine")?;
+    site.remove_asset("code/engine_bg.wasm")?;
+    visit("no-engine", site.visit(), async |page| {
+        lesson::open(page, ECHO).await?;
+        let (_, steps) = lesson::step(page).await?;
+        for _ in 1..steps {
+            lesson::go_on(page).await?;
+        }
+        ensure!(lesson::step(page).await? == (steps, steps));
+        // No tape answers for a program of the learner's own.
+        let own = "# My own program.";
+        paste(page, own).await?;
+        run_by_keys(page).await?;
+        until_said(page, "engine did not load").await?;
+        ensure!(written(page).await? == own, "the text has changed");
+        let mut complaints = page.console().await?;
+        complaints.retain(|complaint| !complaint.contains("engine_bg.wasm"));
+        ensure!(complaints.is_empty(), "{complaints:?}");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_engine_loads_by_itself_and_recovers_from_runaway_programs() -> Result<()> {
+    visit("runaway", Visit::default(), async |page| {
+        page.before_load(WATCH_PROGRESS).await?;
+        lesson::open_with_figures(page, HASH).await?;
+        page.until("window.engineProgress > 0").await?;
+        for (program, message) in RUNAWAY {
+            paste(page, program).await?;
+            run_by_keys(page).await?;
+            until_said(page, message).await?;
+            ensure!(written(page).await? == program, "the text has changed");
+        }
+        paste(page, DEMANDING).await?;
+        run_by_keys(page).await?;
+        until_said(page, "Ran in").await?;
+        let keys = metric(page, "yours", "node.D.keys").await?;
+        ensure!(keys == "1000", "node D has {keys} keys");
+        Ok(())
+    })
+    .await
+}

@@ -1,11 +1,12 @@
 //! `cargo xtask bench`: the kernel's speed beside a bare event loop, natively and in a browser,
-//! and what the finished page takes for a frame, a seek and a click.
+//! and what the finished page takes for a frame, a seek, a click and a program.
 
 use std::fmt::Write as _;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use crate::context::Context;
 use crate::end_to_end;
@@ -30,7 +31,7 @@ pub struct Options {
     /// Measure in WebAssembly in a headless browser too, beside the native speed.
     #[arg(long)]
     wasm: bool,
-    /// Measure the finished page in `dist/` instead: frames, seeks and clicks.
+    /// Measure the finished page in `dist/` instead, and fail if it misses a budget.
     #[arg(long, conflicts_with = "wasm")]
     page: bool,
 }
@@ -44,6 +45,19 @@ struct PageFigure {
     median_ms: f64,
     p95_ms: f64,
     most_ms: f64,
+}
+
+impl PageFigure {
+    fn is_over_budget(&self) -> bool {
+        self.budget_ms.is_some_and(|budget| self.p95_ms > budget)
+    }
+}
+
+/// The download size of the Python engine and the editor, from the same test.
+#[derive(Debug, Deserialize)]
+struct EngineSize {
+    engine_bytes: u64,
+    budget_bytes: u64,
 }
 
 /// One workload, as `faultline bench --limit --format json` and the browser print it.
@@ -91,11 +105,7 @@ impl Measurement {
 /// Measures and prints.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
     if options.page {
-        let figures = of_page(context)?;
-        println!("\nThe page in a headless browser, in milliseconds");
-        print!("{}", page_table(&figures));
-        println!("\nMeasure on a machine that is otherwise idle.");
-        return Ok(());
+        return report_page(&of_page(context)?);
     }
     let native = native(context)?;
     println!("\nNatively, beside a bare loop over the standard library's binary heap");
@@ -109,17 +119,31 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// What the finished page takes.
-fn of_page(context: &Context) -> Result<Vec<PageFigure>> {
-    println!("  measuring the site in dist/, which `cargo xtask build` makes (two minutes)");
+/// Measures the finished page, and returns the test's output.
+fn of_page(context: &Context) -> Result<String> {
+    println!("  measuring the site in dist/, which `cargo xtask build` makes (four minutes)");
     let (_driver, mut tests) =
         end_to_end::tests(context, &context.dist(), "figures", Browser::Chromium)?;
     tests.args(["--", "--nocapture"]);
-    let output = process::captured(&mut tests)?;
-    let lines = output.lines();
-    Ok(lines
-        .filter_map(|line| serde_json::from_str(line.trim()).ok())
-        .collect())
+    process::captured(&mut tests)
+}
+
+/// Prints the page's figures, and fails if any is over its budget.
+fn report_page(output: &str) -> Result<()> {
+    let figures: Vec<PageFigure> = json_lines(output);
+    let EngineSize {
+        engine_bytes,
+        budget_bytes,
+    } = json_lines(output).pop().context("no size was measured")?;
+    println!("\nThe page in a headless browser, in milliseconds");
+    print!("{}", page_table(&figures));
+    println!("\nThe engine and the editor after gzip: {engine_bytes} of {budget_bytes} bytes");
+    println!("\nMeasure on a machine that is otherwise idle.");
+    let missed = figures.iter().filter(|one| one.is_over_budget());
+    let mut missed: Vec<_> = missed.map(|one| one.figure.as_str()).collect();
+    missed.extend((engine_bytes > budget_bytes).then_some("the engine's size"));
+    ensure!(missed.is_empty(), "over budget: {}", missed.join("; "));
+    Ok(())
 }
 
 fn page_table(figures: &[PageFigure]) -> String {
@@ -132,8 +156,8 @@ fn page_table(figures: &[PageFigure]) -> String {
             .budget_ms
             .map_or("-".into(), |most| format!("{most:.0}"));
         let verdict = match one.budget_ms {
-            Some(budget) if one.p95_ms <= budget => "kept",
-            Some(_) => "MISSED",
+            Some(_) if one.is_over_budget() => "MISSED",
+            Some(_) => "kept",
             None => "",
         };
         let _ = writeln!(
@@ -180,7 +204,7 @@ fn in_browser(context: &Context) -> Result<Vec<Measurement>> {
         .args(["-p", "faultline-conformance", "--features", "speed"])
         .args(["--test", "speed", "--", "--nocapture"]);
     let output = process::captured(&mut test)?;
-    let measurements = medians(&turns(&output))?;
+    let measurements = medians(&json_lines(&output))?;
     ensure!(
         measurements.len() == 2 * TARGETS.len(),
         "the browser measured {} of {} workloads:\n{output}",
@@ -190,8 +214,8 @@ fn in_browser(context: &Context) -> Result<Vec<Measurement>> {
     measurements.into_iter().map(agreeing).collect()
 }
 
-/// The lines of a test's output that are measurements.
-fn turns(output: &str) -> Vec<Measurement> {
+/// The lines of a test's output that are JSON of a type.
+fn json_lines<T: DeserializeOwned>(output: &str) -> Vec<T> {
     output
         .lines()
         .filter_map(|line| serde_json::from_str(line.trim()).ok())
@@ -321,7 +345,7 @@ mod tests {
             line("mm1", 0.8, 7),
         ];
         let output = format!("running 1 test\n{}\ntest result: ok", lines.join("\n"));
-        let medians = medians(&turns(&output)).unwrap();
+        let medians = medians(&json_lines(&output)).unwrap();
         let [mm1] = medians.as_slice() else {
             panic!("{medians:?}");
         };
@@ -330,10 +354,25 @@ mod tests {
     }
 
     #[test]
+    fn a_slow_run_or_a_large_engine_fails_the_page() {
+        let report = |p95_ms: u32, engine_bytes: u32| {
+            let figure = serde_json::json!({
+                "figure": "Raft", "count": 5, "budget_ms": 3000,
+                "median_ms": 1, "p95_ms": p95_ms, "most_ms": p95_ms,
+            });
+            let size = serde_json::json!({ "engine_bytes": engine_bytes, "budget_bytes": 50 });
+            report_page(&format!("{figure}\n{size}")).map_err(|error| error.to_string())
+        };
+        assert_eq!(report(3000, 50), Ok(()));
+        assert_eq!(report(3001, 50), Err("over budget: Raft".into()));
+        assert_eq!(report(1, 51), Err("over budget: the engine's size".into()));
+    }
+
+    #[test]
     fn other_results_are_no_measurement() {
         let output = [line("timers", 1.0, 7), line("timers", 1.0, 8)].join("\n");
-        assert!(medians(&turns(&output)).is_err());
-        let one = |end_ns| medians(&turns(&line("timers", 1.0, end_ns))).unwrap();
+        assert!(medians(&json_lines(&output)).is_err());
+        let one = |end_ns| medians(&json_lines(&line("timers", 1.0, end_ns))).unwrap();
         assert!(wasm_table(&one(7), &one(7)).is_ok());
         assert!(wasm_table(&one(7), &one(8)).is_err());
     }

@@ -26,6 +26,7 @@ mod browsers;
 mod driver;
 mod page;
 mod site;
+pub mod size;
 mod visit;
 
 pub use fantoccini;

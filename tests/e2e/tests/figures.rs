@@ -1,11 +1,15 @@
-//! How long things take on the finished page: a frame, a seek, a click. Prints a line of JSON for
-//! each, which `cargo xtask bench --page` makes a table of. Nothing is asserted about the times.
+//! How long things take on the finished page: a frame, a seek, a click, a program. Prints a line of
+//! JSON for each, which `cargo xtask bench --page` compares with its budget.
 
+use std::env;
+use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_course::{Address, Run};
+use faultline_course::{Address, Run, compile};
+use faultline_e2e::size::{ENGINE_BYTES_MAX, engine_gzip_bytes};
 use faultline_e2e::{Page, Visit, visit};
+use faultline_lessons::read_folder;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
@@ -120,7 +124,10 @@ async fn figures() -> Result<()> {
         rush(page).await?;
         seeks(page).await?;
         clicks(page).await?;
-        program(page).await
+        program(page).await?;
+        exercise(page, "13-hash", "Run to result: a hash function", 1_000.0).await?;
+        exercise(page, "40-own-store", "Run to result: Raft", 3_000.0).await?;
+        engine_size()
     })
     .await
 }
@@ -338,4 +345,66 @@ async fn program(page: &Page) -> Result<()> {
         found["held"]
     );
     print("100,000 keys by a program", Some(2_000.0), &found["times"])
+}
+
+/// A lesson's last exercise: from pressing Run on its solution until the result is painted.
+async fn exercise(page: &Page, slug: &str, figure: &str, budget_ms: f64) -> Result<()> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    let files = read_folder(&folder).map_err(anyhow::Error::msg)?;
+    let course = compile(&files).ok().context("the lessons have faults")?;
+    let lesson = course.lesson(slug).context("no such lesson")?;
+    let step = lesson.steps.iter().rposition(|step| step.by_code);
+    let step = step.context("the lesson has no exercise")?;
+    let address = Address::of_run(&lesson.moment(step), false)?.to_string();
+    let script = "
+        const [program, done] = arguments;
+        const by = (id) => document.getElementById(id);
+        const pause = (ms) => new Promise((go) => setTimeout(go, ms));
+        const content = by('code-editor').shadowRoot.querySelector('.cm-content');
+        (async () => {
+            content.focus();
+            const modifier = navigator.platform.startsWith('Mac') ? 'metaKey' : 'ctrlKey';
+            content.dispatchEvent(new KeyboardEvent('keydown', { key: 'a', [modifier]: true }));
+            const clipboardData = new DataTransfer();
+            clipboardData.setData('text/plain', program);
+            content.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+            await pause(1000);
+            const start = performance.now();
+            by('code-run').click();
+            let hasRun = false;
+            while (!hasRun || by('code-said').querySelector('progress')) {
+                hasRun ||= Boolean(by('code-said').querySelector('progress'));
+                await pause(0);
+            }
+            await new Promise((go) => requestAnimationFrame(() => setTimeout(go)));
+            done({ ms: performance.now() - start, said: by('code-said').textContent });
+        })();
+    ";
+    let mut times = Vec::new();
+    for round in 0..5 {
+        // A new page each time, so that this is always the engine's first run.
+        page.open(&address).await?;
+        page.wait_for("progress[aria-label='Loading Python']")
+            .await?;
+        page.wait_for("#code-said:not(:has(progress))").await?;
+        page.until("document.getElementById('code-editor').shadowRoot")
+            .await?;
+        // With a comment added, no tape answers for it.
+        let program = format!("{}# {round}\n", lesson.solution(lesson.steps.get(step)));
+        let arguments = vec![json!(program)];
+        let ran = page.client.execute_async(script, arguments).await?;
+        let said = ran["said"].as_str().unwrap_or_default();
+        ensure!(said.starts_with("Ran in"), "{slug}: {said}");
+        times.push(ran["ms"].clone());
+    }
+    print(figure, Some(budget_ms), &json!(times))
+}
+
+/// Prints the size of the engine and the editor after `gzip -9`.
+fn engine_size() -> Result<()> {
+    let dist = env::var_os("FAULTLINE_DIST").context("FAULTLINE_DIST is not set")?;
+    let bytes = engine_gzip_bytes(Path::new(&dist))?;
+    let size = json!({ "engine_bytes": bytes, "budget_bytes": ENGINE_BYTES_MAX });
+    println!("{size}");
+    Ok(())
 }

@@ -1,27 +1,18 @@
 //! What a first visit loads, against its budget.
 
-use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::env;
+use std::path::PathBuf;
 
 use anyhow::{Context as _, Result, ensure};
+use faultline_e2e::size::{ENGINE_BYTES_MAX, engine_gzip_bytes, gzip_bytes};
 use faultline_e2e::{Visit, visit};
 
 use crate::browser::support::{course, lesson};
 
 /// Everything until a lesson is live, after gzip.
 const BYTES_MAX: usize = 550_000;
-/// The script engine and the editor in `code/` load in the background, and have their own budget.
-const ENGINE_BYTES_MAX: usize = 5_000_000;
 /// How many files a first visit may load.
 const REQUESTS_MAX: usize = 30;
-
-/// The size after `gzip -9`, which a web server sends.
-fn gzip_bytes(file: &Path) -> Result<usize> {
-    const HEADER_AND_TRAILER: usize = 18;
-    const LEVEL: u8 = 9;
-    let content = fs::read(file).with_context(|| format!("reading {file:?}"))?;
-    Ok(miniz_oxide::deflate::compress_to_vec(&content, LEVEL).len() + HEADER_AND_TRAILER)
-}
 
 const LOADED: &str = "return performance.getEntriesByType('resource')
     .map((file) => new URL(file.name).pathname.slice(1))
@@ -70,12 +61,7 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
 
 #[test]
 fn the_engine_is_within_its_budget() -> Result<()> {
-    let mut folders = fs::read_dir(dist()?)?.flatten();
-    let files = folders.find_map(|folder| fs::read_dir(folder.path().join("code")).ok());
-    let sizes = files
-        .context("the site has no engine")?
-        .map(|file| gzip_bytes(&file?.path()));
-    let bytes = sizes.sum::<Result<usize>>()?;
+    let bytes = engine_gzip_bytes(&dist()?)?;
     eprintln!("engine and editor: {bytes} bytes");
     ensure!(bytes <= ENGINE_BYTES_MAX, "{bytes} bytes");
     Ok(())

@@ -11,6 +11,11 @@ use crate::lesson_page::tools::Tools;
 pub trait Lazy: 'static {
     /// Loads it, unless that has been done.
     fn load() -> impl Future<Output = Result<&'static Self, Unloaded>>;
+
+    /// The table, if it was loaded in advance. It is then part of the first frame.
+    fn preloaded() -> Option<&'static Self> {
+        None
+    }
 }
 
 /// What the part shows.
@@ -29,7 +34,7 @@ impl<T: Lazy> PartialEq for Props<T> {
 /// Its contents or, until they have loaded, that they are on their way.
 #[component]
 pub fn Part<T: Lazy = Tools>(props: &Props<T>) -> Html {
-    let loaded = use_state(|| None::<Result<&'static T, Unloaded>>);
+    let loaded = use_state(|| T::preloaded().map(Ok));
     let load = {
         let loaded = loaded.clone();
         Callback::from(move |()| {

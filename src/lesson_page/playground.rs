@@ -1,6 +1,8 @@
 //! The playground's toolbar, invariants and events. It is a part of the published program that
 //! lessons do not load.
 
+use std::sync::OnceLock;
+
 use faultline_course::{Address, Session, playground};
 use faultline_sim::Time;
 use web_sys::HtmlSelectElement;
@@ -41,9 +43,15 @@ lazy! { playground:
     }
 }
 
+static LOADED: OnceLock<&Playground> = OnceLock::new();
+
 impl Lazy for Playground {
     async fn load() -> Result<&'static Self, Unloaded> {
-        load().await
+        load().await.map(|parts| *LOADED.get_or_init(|| parts))
+    }
+
+    fn preloaded() -> Option<&'static Self> {
+        LOADED.get().copied()
     }
 }
 

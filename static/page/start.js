@@ -12,12 +12,22 @@ const courseIndex = fetch(new URL("course/index.bin", site));
 courseIndex.catch(() => {}); // The program reports it.
 Object.assign(window, { courseIndex });
 
-// Shows what a lesson promises, to be read while it loads.
-async function promise(lesson) {
+// Replaces the home page's introduction with a lesson's own, to be read while it loads.
+async function preview(lesson, isAtStart) {
+  const starting = document.getElementById("starting");
+  starting.classList.add("preview");
+  const [heading, subtitle] = starting.querySelectorAll("h1, .lede");
+  heading.textContent = subtitle.textContent = "";
   const titles = await (await fetch(new URL("course/titles.json", site))).json();
-  const [heading, words] = document.querySelectorAll("#starting h1, #starting .lede");
-  if (!heading || !Object.hasOwn(titles, lesson)) return;
-  [heading.textContent, words.textContent] = titles[lesson];
+  if (!Object.hasOwn(titles, lesson)) return;
+  [heading.textContent, subtitle.textContent] = titles[lesson];
+  if (!isAtStart) return;
+  const response = await fetch(new URL(`course/${lesson}.txt`, site));
+  if (!response.ok) return;
+  const opening = document.createElement("p");
+  opening.className = "opening";
+  opening.textContent = await response.text();
+  subtitle.after(opening);
 }
 
 // What does not load may have gone with this version of the site, when there is a newer one. Then
@@ -72,8 +82,8 @@ try {
   if (["light", "dark", "projector"].includes(theme)) document.documentElement.dataset.theme = theme;
 } catch {} // Nothing is kept here.
 
-const [, lesson] = /^#\/([\w-]+)/.exec(location.hash) ?? [];
-if (lesson) promise(lesson).catch(() => {}); // It only passes the time.
+const [, lesson, run] = /^#\/([\w-]+)(.*)/.exec(location.hash) ?? [];
+if (lesson) preview(lesson, !run).catch(() => {}); // It only passes the time.
 
 // The stage is laid out with this font's widths, and a canvas is not repainted when a font arrives.
 // Its fallbacks have the same widths, so the page starts without it too.

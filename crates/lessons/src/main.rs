@@ -4,7 +4,8 @@
 //! | file | what is in it |
 //! | --- | --- |
 //! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title |
-//! | `titles.json` | by lesson: title and subtitle, to be read while the page loads |
+//! | `titles.json` | by lesson or system: title and subtitle, to be read while the page loads |
+//! | `SLUG.txt` | a lesson's first narration or a system's summary, for the same purpose |
 //! | `SLUG.bin` | a lesson |
 //! | `glossary.bin` | the terms |
 //! | `search.bin` | what the search reads |
@@ -20,7 +21,7 @@ use std::process::ExitCode;
 use std::{env, fs};
 
 use faultline_course::search::Corpus;
-use faultline_course::{Course, Lesson, compile};
+use faultline_course::{Course, Lesson, compile, plain};
 use faultline_lessons::read_folder;
 
 fn main() -> ExitCode {
@@ -58,8 +59,9 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
         lessons: course.lessons.iter().map(entry).collect(),
         glossary: Vec::new(),
     };
-    let titles: BTreeMap<_, _> = (course.lessons.iter())
-        .map(|lesson| (&lesson.slug, [&lesson.title, &lesson.subtitle]))
+    let previews = previews(&course);
+    let titles: BTreeMap<_, _> = (previews.iter())
+        .map(|(slug, titles, _)| (slug, titles))
         .collect();
     let systems = faultline_systems::registry().iter();
     let systems: Vec<_> = systems.map(|system| (system.name, system.title)).collect();
@@ -72,6 +74,9 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
             serde_json::to_vec(&titles).expect("titles are texts"),
         ),
     ];
+    for (slug, _, text) in &previews {
+        files.push((format!("{slug}.txt"), text.clone().into_bytes()));
+    }
     for lesson in &course.lessons {
         files.push((format!("{}.bin", lesson.slug), encoded(lesson)));
     }
@@ -90,6 +95,20 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
                 .try_for_each(|(name, bytes)| fs::write(output.join(name), bytes))
         })
         .map_err(|error| format!("cannot write to {}: {error}", output.display()))
+}
+
+/// What each lesson and playground shows while it loads: its address, its titles and a paragraph.
+fn previews(course: &Course) -> Vec<(&str, [&str; 2], String)> {
+    let lessons = course.lessons.iter().map(|lesson| {
+        let narration = lesson.steps.first().map(|step| plain(&step.say));
+        let titles = [&*lesson.title, &lesson.subtitle];
+        (&*lesson.slug, titles, narration.unwrap_or_default())
+    });
+    let systems = faultline_systems::registry().iter().map(|system| {
+        let titles = [system.title, "Playground"];
+        (system.name, titles, system.summary.to_owned())
+    });
+    lessons.chain(systems).collect()
 }
 
 /// Every page loads the index, so it leaves out what only an open lesson needs.

@@ -25,6 +25,7 @@ pub fn root() -> Option<HtmlElement> {
 /// Says what has become of loading, where index.html says that the page is loading.
 pub fn say_progress(words: &str) {
     if let Some(progress) = document().get_element_by_id("progress") {
+        let _ = progress.set_attribute("role", "alert");
         progress.set_text_content(Some(words));
     }
 }

@@ -31,7 +31,10 @@ pub fn run(context: &Context) -> Result<()> {
     for (from, file) in documents.into_iter().chain([built]) {
         fs::copy(from.join(file), folder.join(file)).with_context(|| format!("copying {file}"))?;
     }
-    fs::write(folder.join(notices::FILE), notices::of_command_line(context)?)?;
+    fs::write(
+        folder.join(notices::FILE),
+        notices::of_command_line(context)?,
+    )?;
 
     let archive = format!("{name}.tar.gz");
     process::run(process::command(tar, &output).args(["-czf", &archive, &name]))?;

@@ -16,7 +16,7 @@ const WATCH_PROGRESS: &str = "new MutationObserver(() => {
 }).observe(document, { subtree: true, childList: true, attributes: true });";
 
 /// Programs that must be stopped, each with the message that it gets.
-const RUNAWAY: [(&str, &str); 3] = [
+const RUNAWAY: [(&str, &str); 4] = [
     (
         "def hash(key):\n    try:\n        while True:\n            pass\n    except:\n        return 1",
         "too many steps",
@@ -25,6 +25,11 @@ const RUNAWAY: [(&str, &str); 3] = [
     (
         "def hash(key):\n    return len(f\"{1:2000000000}\")",
         "Line 2, column 1: this exceeds the memory limit",
+    ),
+    // This recurses inside the interpreter, until the browser's own stack overflows.
+    (
+        "x = iter([1])\nfor _ in range(100_000):\n    x = map(abs, x)\nnext(x)",
+        "ran out of stack space",
     ),
 ];
 

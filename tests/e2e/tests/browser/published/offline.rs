@@ -8,6 +8,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
+use crate::browser::code;
 use crate::browser::support::lesson::{self, SHARDING};
 use crate::browser::support::site::Copy;
 
@@ -69,7 +70,12 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
         page.client.refresh().await?;
         lesson::shown(page).await?;
         ensure!(lesson::step(page).await? == at, "progress is lost");
-        Ok(())
+
+        // The editor and the Python engine are there too, though no lesson has used them yet.
+        lesson::open(page, code::HASH).await?;
+        code::paste(page, "def hash(key): return key.nosuch").await?;
+        code::run_by_keys(page).await?;
+        code::until_said(page, "AttributeError").await
     })
     .await
 }

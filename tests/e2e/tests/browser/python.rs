@@ -46,7 +46,9 @@ async fn programs_give_the_same_fingerprints_as_natively() -> Result<()> {
             let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
             fs::write(&file, text)?;
             let file = file.to_string_lossy();
-            let args = ["run", "sharding", "--seed", "1", "--set", "keys=10", "--code", &file];
+            let args = [
+                "run", "sharding", "--seed", "1", "--set", "keys=10", "--code", &file,
+            ];
             runs_the_same(page, &args).await?;
         }
         for case in &cases {
@@ -56,7 +58,9 @@ async fn programs_give_the_same_fingerprints_as_natively() -> Result<()> {
                 let file = engine_tests().join("cases").join(name);
                 let file = file.to_string_lossy();
                 let args = case["args"].as_array().context("arguments")?.iter();
-                let args = args.filter_map(Value::as_str).take_while(|arg| *arg != "--code");
+                let args = args
+                    .filter_map(Value::as_str)
+                    .take_while(|arg| *arg != "--code");
                 runs_the_same(page, &args.chain(["--code", &file]).collect::<Vec<_>>()).await?;
             }
         }

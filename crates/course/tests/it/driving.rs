@@ -160,7 +160,10 @@ fn a_driver_ends_at_its_limits() {
     assert_eq!(late.line, 3, "{late}");
     // What does something to a run needs one.
     let used = fault("def main():\n    write(1, 2)\n", Limits::default());
-    assert_eq!(used.message, "ValueError: a key must be a string without =, not 1");
+    assert_eq!(
+        used.message,
+        "ValueError: a key must be a string without =, not 1"
+    );
 }
 
 #[test]
@@ -204,7 +207,10 @@ fn a_rule_that_takes_nothing_is_told_what_it_has_to_take() {
         "ValueError: this function must take one argument, as in def rule(user):"
     );
     let within = "def one(): return 1\ndef rule(user): return one(user)";
-    assert_eq!(told(within), "TypeError: one() takes 0 positional arguments but 1 was given");
+    assert_eq!(
+        told(within),
+        "TypeError: one() takes 0 positional arguments but 1 was given"
+    );
 }
 
 /// The sender, kind and source line of every message sent in a run's first second.

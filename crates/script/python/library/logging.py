@@ -75,7 +75,7 @@ class Logger:
         self.name, self.parent = name, parent
         self.level = NOTSET if parent else WARNING
         self.handlers: list[Handler] = []
-        self.propagate = True
+        self.propagate, self.disabled = True, False
 
     def setLevel(self, level: int | str) -> None:
         self.level = _number(level)
@@ -88,7 +88,14 @@ class Logger:
         return inherits.getEffectiveLevel() if inherits else self.level
 
     def isEnabledFor(self, level: int) -> bool:
-        return level >= self.getEffectiveLevel()
+        is_disabled = self.disabled or level <= _disabled_up_to
+        return not is_disabled and level >= self.getEffectiveLevel()
+
+    def getChild(self, suffix: str) -> Logger:
+        return getLogger(f"{self.name}.{suffix}" if self.parent else suffix)
+
+    def hasHandlers(self) -> bool:
+        return bool(self._all_handlers())
 
     def _all_handlers(self) -> list[Handler]:
         above = (
@@ -136,6 +143,7 @@ class Logger:
         self.log(ERROR, "%r", sys.exc_info()[1])
 
 
+_disabled_up_to = NOTSET
 root = Logger("root")
 _loggers = {"": root}
 log, debug, info, warning = root.log, root.debug, root.info, root.warning
@@ -147,6 +155,11 @@ def getLogger(name: str | None = None) -> Logger:
     if name not in _loggers:
         _loggers[name] = Logger(name, getLogger(name.rpartition(".")[0]))
     return _loggers[name]
+
+
+def disable(level: int = CRITICAL) -> None:
+    global _disabled_up_to
+    _disabled_up_to = level
 
 
 def basicConfig(

@@ -126,12 +126,14 @@ pub fn exception(
     let hint = match class.as_str() {
         "NameError" => Some(name_hint(quoted, code)),
         "UnboundLocalError" => Some(unbound_hint(quoted, code)),
-        "AttributeError" if listed.is_none() => attribute_hint(exception, owner, vm),
+        "AttributeError" if listed.is_none() && text.contains("has no attribute") => {
+            attribute_hint(exception, owner, vm)
+        }
         "RecursionError" => Some("Is a value nested too deeply?".to_owned()),
         _ => listed.map(|(_, hint)| (*hint).to_owned()),
     };
     if let Some(hint) = hint {
-        message = format!("{}. {hint}", message.trim_end_matches('.'));
+        message = format!("{}. {hint}", message.trim_end_matches(['.', ' ']));
     }
     let is_limit = matches!(class.as_str(), "RecursionError" | "MemoryError");
     let kind = if is_limit { Kind::Limit } else { Kind::Runtime };
@@ -192,9 +194,6 @@ fn attribute_hint(
     let object = exception.as_object().get_attr("obj", vm).ok()?;
     if let Some(module) = owner.filter(|owner| is_available(owner) && object.is_callable()) {
         return Some(format!("Write import {module} at the top"));
-    }
-    if object.class().name().eq("struct") {
-        return None;
     }
     let name = exception.as_object().get_attr("name", vm).ok()?;
     let name = name.downcast_ref::<PyStr>()?.to_str()?;

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use rand_mt::Mt;
 use rustpython_vm::buffer::{FormatSpec, struct_error_type};
-use rustpython_vm::builtins::{PyDictRef, PyStrRef, PyTupleRef};
+use rustpython_vm::builtins::{PyBytesRef, PyDictRef, PyStrRef, PyTupleRef};
 use rustpython_vm::class::PyClassImpl as _;
 use rustpython_vm::function::{ArgBytesLike, ArgIntoFloat, FuncArgs, OptionalArg};
 use rustpython_vm::{PyObjectRef, PyPayload, PyResult, VirtualMachine, pyclass};
@@ -93,6 +93,36 @@ pub fn functions(vm: &VirtualMachine) -> PyResult<PyDictRef> {
         Mt::new_with_key(key)
     )));
     define!("digest", digest);
+    macro_rules! blake2 {
+        ($name:expr, $library:ident) => {
+            define!($name, |data: PyBytesRef,
+                            size: usize,
+                            key: PyBytesRef,
+                            salt: PyBytesRef,
+                            person: PyBytesRef,
+                            vm: &VirtualMachine| {
+                meter::spend(data.len() as u64 / 64, vm)?;
+                let fits = (1..=$library::OUTBYTES).contains(&size)
+                    && key.len() <= $library::KEYBYTES
+                    && salt.len() <= $library::SALTBYTES
+                    && person.len() <= $library::PERSONALBYTES;
+                if !fits {
+                    return Err(
+                        vm.new_value_error("digest_size, key, salt or person is out of range")
+                    );
+                }
+                let mut options = $library::Params::new();
+                options
+                    .hash_length(size)
+                    .key(&key)
+                    .salt(&salt)
+                    .personal(&person);
+                Ok(vm.ctx.new_bytes(options.hash(&data).as_bytes().to_vec()))
+            })
+        };
+    }
+    blake2!("blake2b", blake2b_simd);
+    blake2!("blake2s", blake2s_simd);
     define!("crc32", |data: ArgBytesLike, start: u32| {
         let mut hasher = crc32fast::Hasher::new_with_initial(start);
         hasher.update(&data.borrow_buf());
@@ -151,6 +181,10 @@ fn digest(name: PyStrRef, data: ArgBytesLike, vm: &VirtualMachine) -> PyResult {
         "sha256" => sha2::Sha256::digest(data).to_vec(),
         "sha384" => sha2::Sha384::digest(data).to_vec(),
         "sha512" => sha2::Sha512::digest(data).to_vec(),
+        "sha3_224" => sha3::Sha3_224::digest(data).to_vec(),
+        "sha3_256" => sha3::Sha3_256::digest(data).to_vec(),
+        "sha3_384" => sha3::Sha3_384::digest(data).to_vec(),
+        "sha3_512" => sha3::Sha3_512::digest(data).to_vec(),
         _ => return Err(vm.new_value_error(format!("unsupported hash type {name}"))),
     };
     Ok(vm.ctx.new_bytes(digest).into())

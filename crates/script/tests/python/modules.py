@@ -63,6 +63,9 @@ assert random.Random("text").random() == 0.8711565613554825
 assert hashlib.md5(b"a").hexdigest() == "0cc175b9c0f1b6a831c399e269772661"
 assert hashlib.sha1(b"a").hexdigest().startswith("86f7e437")
 assert hashlib.new("sha512", b"a").digest_size == 64
+assert hashlib.blake2b(b"x", digest_size=8).hexdigest() == "4adf4367f96e584f"
+assert hashlib.blake2s(b"x", key=b"k").hexdigest().startswith("b4ee3ecf")
+assert hashlib.sha3_256(b"x").hexdigest().startswith("741efa31")
 running = hashlib.sha256(b"a")
 running.update(b"bc")
 assert running.hexdigest().startswith("ba7816bf")
@@ -124,3 +127,5 @@ logging.basicConfig(
 )
 logging.getLogger("raft.log").debug("hidden")
 logging.getLogger("raft.log").info("term %d", 3)
+logging.disable()
+logging.error("hidden")

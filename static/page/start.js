@@ -88,7 +88,7 @@ if (lesson) preview(lesson, !run).catch(() => {}); // It only passes the time.
 // The stage is laid out with this font's widths, and a canvas is not repainted when a font arrives.
 // Its fallbacks have the same widths, so the page starts without it too.
 const fonts = Object.entries({ regular: "400", bold: "600 700" }).map(async ([name, weight]) => {
-  const source = `url("${new URL(`page/fonts/arimo-${name}.ttf`, site)}")`;
+  const source = `url("${new URL(`page/fonts/arimo-${name}.woff2`, site)}")`;
   document.fonts.add(await new FontFace("Arimo", source, { weight }).load());
 });
 const fontsSettled = Promise.allSettled(fonts);

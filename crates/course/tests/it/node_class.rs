@@ -161,6 +161,7 @@ fn mistakes_get_errors_that_say_what_to_write() {
         ("self.broadcast('go', seen={1})", "sorted() turns a set"),
         ("self.after(self.on_go, 1)", "number of seconds first"),
         ("self.every(1, print())", "without ()"),
+        ("async def retry(): pass\n        retry()", "never awaited"),
         ("self.spawn(self.on_go)", "a call of an async method"),
     ] {
         let methods = format!("\n    def on_go(self, msg):\n        {statement}");

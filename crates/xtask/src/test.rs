@@ -146,7 +146,7 @@ impl Step {
             Self::Fmt => "the format of every file (a second)",
             Self::Scripts => "lints and types of JavaScript and Python (seconds)",
             Self::Clippy => "lints (3 minutes the first time, then seconds)",
-            Self::Compile => "the native tests and the site (11 minutes the first time)",
+            Self::Compile => "the native tests and the site (15 minutes the first time)",
             Self::Native => "native tests (2 minutes, once compiled)",
             Self::Lint => "lesson folders (seconds)",
             Self::Site => "the page and its engine (seconds, once compiled)",

@@ -7,7 +7,7 @@
 //! | --- | --- | --- |
 //! | `...[...]` | loop bodies, comprehensions, `except` and `finally` | steps, memory and time |
 //! | `...[None]` | function entry | the same, and the call depth |
-//! | `...[a * b]` | products, which the VM computes without its type slots | the integer's size |
+//! | `...[a * b]` | sums, products and formatted strings, which the VM computes without its type slots | the result's size |
 
 use std::mem;
 
@@ -61,7 +61,7 @@ impl Transformer for Instrument {
             }
             _ => {}
         }
-        check_augmented_product(stmt);
+        check_augmented_assignment(stmt);
     }
 
     fn visit_annotation(&self, _: &mut Expr) {}
@@ -78,6 +78,13 @@ impl Transformer for Instrument {
             Expr::BinOp(it) if it.op == Operator::Mult && can_square(&it.left, &it.right) => {
                 wrap(expr, check);
             }
+            Expr::BinOp(it) if it.op == Operator::Mod && it.left.is_string_literal_expr() => {
+                wrap(expr, check);
+            }
+            Expr::BinOp(it) if it.op == Operator::Add && !it.right.is_literal_expr() => {
+                wrap(expr, check);
+            }
+            Expr::FString(_) => wrap(expr, check),
             _ => {}
         }
     }
@@ -85,10 +92,14 @@ impl Transformer for Instrument {
 
 /// The result of `x *= y` is not an expression, so its operands are checked instead: `y` becomes
 /// `...[x] is ... or ...[y]`. Other targets than a name may have effects, and are left out.
-fn check_augmented_product(stmt: &mut Stmt) {
+/// Of `x += y` only `y` is checked, which is enough to stop a string from doubling.
+fn check_augmented_assignment(stmt: &mut Stmt) {
     let Stmt::AugAssign(it) = stmt else {
         return;
     };
+    if it.op == Operator::Add && !it.value.is_literal_expr() {
+        wrap(&mut it.value, check);
+    }
     if it.op != Operator::Mult {
         return;
     }

@@ -14,6 +14,8 @@ use crate::vm::import::is_available;
 
 /// Characters kept of an exception's own message.
 const MESSAGE_CHARS_MAX: usize = 260;
+/// A longer name is not repeated in a hint.
+const NAME_CHARS_MAX: usize = 40;
 /// Calls kept at each end of a long traceback.
 const CALLS_AT_EACH_END: usize = 5;
 
@@ -100,9 +102,7 @@ pub fn exception(
         .chars()
         .take(MESSAGE_CHARS_MAX)
         .collect();
-    let text = text.replace(" or classes that override __index__ operator", "");
-    let text = text.replace(" or have an __index__ method", "");
-    let text = text.replace("__main__.", "");
+    let text = without_internals(&text, code);
     let place = frames
         .last()
         .map(|frame| code.text.range(frame.start, frame.end));
@@ -149,10 +149,27 @@ pub fn exception(
     error
 }
 
+/// Leaves special method names out of a message, unless the program itself uses some.
+fn without_internals(message: &str, code: &Code) -> String {
+    let message = message
+        .replace(" or classes that override __index__ operator", "")
+        .replace(" or have an __index__ method", "")
+        .replace("__main__.", "");
+    if code.text.as_str().contains("__") {
+        return message;
+    }
+    let plain = |word: &str| match word.split("__").collect::<Vec<_>>()[..] {
+        [before, name, after] => format!("{before}{name}(){}", after.trim_start_matches("()")),
+        _ => word.to_owned(),
+    };
+    message.split(' ').map(plain).collect::<Vec<_>>().join(" ")
+}
+
 /// The error for a name that the program reads but binds nowhere.
 pub fn undefined(name: &str, place: TextRange, code: &Code) -> CodeError {
+    let shown: String = name.chars().take(MESSAGE_CHARS_MAX).collect();
     let message = format!(
-        "NameError: name '{name}' is not defined. {}",
+        "NameError: name '{shown}' is not defined. {}",
         name_hint(name, code)
     );
     code.text.fault(Kind::Syntax, place, message)
@@ -161,7 +178,9 @@ pub fn undefined(name: &str, place: TextRange, code: &Code) -> CodeError {
 fn name_hint(name: &str, code: &Code) -> String {
     let builtins = builtins::names();
     let known = code.names.bound.iter().chain(&builtins).map(String::as_str);
-    if is_available(name) {
+    if name.chars().count() > NAME_CHARS_MAX {
+        "Assign it first".to_owned()
+    } else if is_available(name) {
         format!("Write import {name} at the top")
     } else if name == "Node" {
         "Write from faultline import Node at the top".to_owned()

@@ -38,6 +38,7 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     guard_iterators(vm)?;
     guard_sequences(vm);
     guard_containers(vm);
+    guard_percent_formatting(vm);
     refuse_unawaited_coroutines(vm);
     for class in [types.str_type, types.bytes_type] {
         guard_text_methods(class, vm);
@@ -92,6 +93,8 @@ fn check(_: PyMapping<'_>, what: &PyObject, vm: &VirtualMachine) -> PyResult {
         meter::enter_function(vm)?;
     } else if let Some(bits) = bits(what) {
         meter::allow_bits(bits, vm)?;
+    } else if let size @ Size::Bytes(_) = Size::of(what) {
+        size.allocate(vm)?;
     }
     Ok(what.to_owned())
 }
@@ -319,6 +322,24 @@ fn guard_containers(vm: &VirtualMachine) {
         visit(tuple, vm)?;
         vm.with_recursion("while hashing a tuple", || original(tuple, vm))
     });
+}
+
+fn guard_percent_formatting(vm: &VirtualMachine) {
+    wrap_slot!(
+        vm.ctx.types.str_type.slots.as_number.remainder,
+        |original, template: &PyObject, values: &PyObject, vm: &VirtualMachine| -> PyResult {
+            let added = match values.downcast_ref::<PyTuple>() {
+                Some(tuple) => tuple
+                    .as_slice()
+                    .iter()
+                    .map(|value| Size::of(value).len())
+                    .sum(),
+                None => Size::of(values).len(),
+            };
+            Size::Bytes(Size::of(template).len() + added).allocate(vm)?;
+            original(template, values, vm)
+        }
+    );
 }
 
 /// CPython only warns of this mistake, but a warning would go unseen while the node does nothing.

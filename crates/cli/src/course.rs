@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use faultline_course::author::Files;
 use faultline_course::author::migrate::is_old;
 use faultline_course::format::text::decode;
+use faultline_course::suite::Suite;
 use faultline_course::{Address, Course, Lesson, Run, RunError, compile};
 use faultline_lessons::read_folder;
 use faultline_systems::{SystemInfo, find, registry};
@@ -77,17 +78,8 @@ impl LessonsFolder {
                 warn_if_different(&execute(&course, step.moment, UNNAMED)?, step.fingerprint);
             }
         }
-        let lesson = course.lesson(name).or(standalone.as_ref()).ok_or_else(|| {
-            let slugs: Vec<_> = course.lessons.iter().map(|one| &*one.slug).collect();
-            let hint = did_you_mean(name, slugs.iter().copied());
-            Failure::Refused(match slugs.is_empty() {
-                true => "the lessons folder is empty; see --lessons".to_owned(),
-                false => format!(
-                    "{name:?} is not a lesson; allowed: {}{hint}",
-                    slugs.join(", ")
-                ),
-            })
-        })?;
+        let lesson = course.lesson(name).or(standalone.as_ref());
+        let lesson = lesson.map_or_else(|| lesson_named(&course, name), Ok)?;
         let story = address.story(lesson).map_err(Failure::refused)?;
         Ok(Course::of(story.unwrap_or_else(|| lesson.clone())))
     }
@@ -114,6 +106,37 @@ pub fn run_named(course: &Course, name: &str, seed: u64) -> Result<Run, Failure>
         };
         let hint = did_you_mean(name, allowed.split(", "));
         Failure::Refused(format!("{error}{no_lessons}{hint}"))
+    })
+}
+
+/// The lesson of this name.
+pub fn lesson_named<'a>(course: &'a Course, name: &str) -> Result<&'a Lesson, Failure> {
+    course.lesson(name).ok_or_else(|| {
+        let slugs: Vec<_> = course.lessons.iter().map(|one| &*one.slug).collect();
+        let hint = did_you_mean(name, slugs.iter().copied());
+        Failure::Refused(match slugs.is_empty() {
+            true => "the lessons folder is empty; see --lessons".to_owned(),
+            false => format!(
+                "{name:?} is not a lesson; allowed: {}{hint}",
+                slugs.join(", ")
+            ),
+        })
+    })
+}
+
+/// The suite of a lesson's step, by default of its last exercise.
+pub fn suite_of(lesson: &Lesson, step: Option<&str>) -> Result<Suite, Failure> {
+    let exercises = lesson.steps.iter().filter(|step| step.by_code);
+    let ids: Vec<_> = exercises.map(|step| step.id.as_str()).collect();
+    let slug = &lesson.slug;
+    let last = ids.last().copied();
+    let last = last.ok_or_else(|| Failure::Refused(format!("{slug} has no coding exercise")))?;
+    let step = step.unwrap_or(last);
+    lesson.suite(step).ok_or_else(|| {
+        Failure::Refused(format!(
+            "--step: {slug} has no exercise {step:?}; allowed: {}",
+            ids.join(", ")
+        ))
     })
 }
 

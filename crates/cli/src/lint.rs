@@ -4,7 +4,8 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_course::{ProgramError, Recorded, RecordingRequest, lint};
+use faultline_course::{ProgramError, Recorded, RecordingRequest, Runner, lint};
+use faultline_systems::Lab;
 
 use crate::course::{nearest_folder, read_files};
 use crate::failure::Failure;
@@ -74,6 +75,21 @@ pub struct Engine;
 impl faultline_course::Engine for Engine {
     fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError> {
         faultline_course::Engine::record(&program::engine(program::UNNAMED), recording)
+    }
+
+    fn runner(&self) -> Option<&dyn Runner> {
+        Some(self)
+    }
+}
+
+impl Runner for Engine {
+    fn run(
+        &self,
+        recording: &RecordingRequest,
+        steps: u64,
+        work: &mut dyn FnMut(&mut Lab),
+    ) -> Result<(), ProgramError> {
+        program::engine(program::UNNAMED).run(recording, steps, work)
     }
 }
 

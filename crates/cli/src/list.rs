@@ -219,6 +219,12 @@ fn text(
             out,
         )?;
         section("Metrics", system.metrics.iter().map(metric_row), out)?;
+        section(
+            "Checkers (tests.toml)",
+            faultline_systems::checkers(system.name)
+                .map(|one| vec![one.name.to_owned(), one.help.to_owned()]),
+            out,
+        )?;
         writeln!(out)?;
     }
     writeln!(out, "Commands common to all systems")?;

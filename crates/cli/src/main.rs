@@ -5,10 +5,12 @@ mod check;
 mod course;
 mod execute;
 mod failure;
+mod grade;
 mod handout;
 mod history;
 mod history_file;
 mod input;
+mod jobs;
 mod lint;
 mod list;
 mod migrate;
@@ -23,6 +25,7 @@ mod storyboard;
 mod sweep;
 mod transactions;
 mod usage;
+mod verify;
 mod watchdog;
 
 use std::io::{self, BufWriter, Write};
@@ -55,6 +58,7 @@ Examples:
   faultline run sharding --set nodes=5 --at 2s \"crash A\" --format json
   faultline run sharding --seeds 1..200
   faultline check bully --faults partition
+  faultline grade 34-cut-cable hand-ins --format csv
   faultline repl gossip
   faultline lint
   faultline bench mm1 --limit
@@ -66,8 +70,10 @@ enum Command {
     Run(run::Args),
     Replay(replay::Args),
     Check(check::Args),
+    Grade(grade::Args),
     Repl(repl::Args),
     Lint(lint::Args),
+    Verify(verify::Args),
     #[command(alias = "story")]
     Storyboard(storyboard::Args),
     Handout(handout::Args),
@@ -75,6 +81,9 @@ enum Command {
     History(history::Args),
     Node(node::Args),
     Migrate(migrate::Args),
+    /// Runs one test suite for `grade` or `verify`, in a process of its own.
+    #[command(name = jobs::SUBCOMMAND, hide = true)]
+    Job,
 }
 
 fn main() -> ExitCode {
@@ -88,6 +97,9 @@ fn main() -> ExitCode {
         Command::Run(args) => run::command(&args, &mut out),
         Command::Replay(args) => replay::command(&args, &mut out),
         Command::Check(args) => check::command(&args, &mut out),
+        Command::Grade(args) => grade::command(&args, &mut out),
+        Command::Verify(args) => verify::command(&args, &mut out),
+        Command::Job => jobs::child(&mut out),
         Command::Repl(args) => repl::command(&args, &mut out),
         Command::Lint(args) => lint::command(&args, &mut out),
         Command::Migrate(args) => migrate::command(&args, &mut out),

@@ -30,7 +30,7 @@ pub fn read(path: &Path) -> Result<String, Failure> {
 }
 
 /// Scripts written for earlier releases name the lessons' programs, which were `.star` files.
-fn renamed(path: &Path) -> PathBuf {
+pub fn renamed(path: &Path) -> PathBuf {
     let python = path.with_extension("py");
     let is_old = path
         .extension()

@@ -9,6 +9,9 @@ use faultline_script::backstop;
 use crate::failure::{one_line, say};
 use crate::program::TIME_MAX;
 
+/// The message for a program that is stuck.
+pub const STUCK: &str = "a single operation exceeded the time limit";
+
 /// The program's name, and the exit code for its failure.
 static WATCHED: OnceLock<(String, i32)> = OnceLock::new();
 
@@ -28,7 +31,7 @@ fn watch() {
         if beat.is_none() || beat != last {
             (last, since) = (beat, Instant::now());
         } else if since.elapsed() > TIME_MAX {
-            fail("1:1: stopped: a single operation exceeded the time limit");
+            fail(&format!("1:1: stopped: {STUCK}"));
         }
     }
 }

@@ -20,6 +20,7 @@ mod rules;
 pub mod screens;
 mod still;
 mod story;
+mod suites;
 mod syllabus;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -90,6 +91,11 @@ pub fn lint_watching(
         // One that cannot be opened is faulted already.
         if !diagnostics.any_in(&draft.lesson.slug) {
             play::play(&course, draft, engine, watch, &mut diagnostics);
+            if let Some(runner) = engine.and_then(Engine::runner) {
+                for suite in draft.lesson.suites.iter() {
+                    suites::try_out(&draft.lesson, suite, runner, &mut diagnostics);
+                }
+            }
         }
         if draft.manifest.is_strict() {
             glossary.check_teaches(draft, &mut diagnostics);
@@ -125,6 +131,7 @@ fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Dra
         {
             lesson.duration = info.duration.to_string();
         }
+        lesson.suites = suites::read(folder, &lesson, diagnostics).into();
         glossary.link(&mut lesson);
         drafts.push(Draft {
             lesson,

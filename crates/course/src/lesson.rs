@@ -1,6 +1,8 @@
 //! A lesson as plain data: what the page shows and checks. Made from a lesson folder
 //! (`lesson.toml`, `lesson.md`) at build time; the page reads it as it is.
 
+use std::sync::Arc;
+
 use faultline_sim::Span;
 use faultline_systems::SystemInfo;
 use serde::{Deserialize, Serialize};
@@ -11,6 +13,7 @@ pub use crate::run::Action;
 use crate::run::{Panes, Run};
 use crate::session::{RunError, listed};
 use crate::staging::Staging;
+use crate::suite::Suite;
 
 /// Characters of a lesson's title.
 pub const MAX_TITLE: usize = 50;
@@ -115,6 +118,9 @@ pub struct Lesson {
     /// The code of the [story](crate::story) of which it was made; none for a lesson of the course.
     #[serde(skip)]
     pub story: Option<String>,
+    /// The suites in `tests.toml`; see [`Lesson::suite`]. The page fetches them separately.
+    #[serde(skip)]
+    pub suites: Arc<[Suite]>,
 }
 
 /// The programs of a lesson with code.

@@ -17,6 +17,7 @@
 //! - [`search`] finds lessons.
 //! - [`session`] is a lesson being run: what the page and the command line both hold.
 //! - [`staging`] is what a step puts on the stage.
+//! - [`suite`] tests a learner's program against an exercise's specification.
 //! - [`thumbnail`] is a lesson's picture on the home page.
 //! - [`walkthrough`] is a reader's way through the steps, with votes and presenting.
 //! - [`author`] (feature `author`) reads lesson folders, says what is wrong with them, and plays
@@ -43,6 +44,7 @@ pub mod session;
 pub mod staging;
 pub mod statistics;
 pub mod story;
+pub mod suite;
 pub mod sweep;
 pub mod thumbnail;
 pub mod walkthrough;

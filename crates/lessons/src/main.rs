@@ -7,6 +7,7 @@
 //! | `titles.json` | by lesson or system: title and subtitle, to be read while the page loads |
 //! | `SLUG.txt` | a lesson's first narration or a system's summary, for the same purpose |
 //! | `SLUG.bin` | a lesson |
+//! | `SLUG.tests.json` | the test suites of its exercises |
 //! | `glossary.bin` | the terms |
 //! | `search.bin` | what the search reads |
 //! | `thumbnails.bin` | by lesson: its picture for the home page |
@@ -79,6 +80,12 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
     }
     for lesson in &course.lessons {
         files.push((format!("{}.bin", lesson.slug), encoded(lesson)));
+        let steps = lesson.steps.iter();
+        let suites: Vec<_> = steps.filter_map(|step| lesson.suite(&step.id)).collect();
+        if !suites.is_empty() {
+            let json = serde_json::to_vec(&suites).expect("suites are plain data");
+            files.push((format!("{}.tests.json", lesson.slug), json));
+        }
     }
     let thumbnail = |lesson: &Lesson| {
         (

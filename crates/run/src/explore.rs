@@ -27,7 +27,7 @@ use crate::SETTLE_EVENTS;
 use crate::error::listed;
 use crate::recording::RecordingRequest;
 use shrink::Shrinking;
-pub use trial::{Outcome, Trial};
+pub use trial::{Outcome, Trial, inject_random_faults};
 
 /// Trials that are given at once.
 const BATCH: usize = 32;

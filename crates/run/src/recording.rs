@@ -85,6 +85,26 @@ pub trait Engine {
     /// # Errors
     /// What is wrong with the program.
     fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError>;
+
+    /// The same engine for test suites, if it can run them.
+    fn runner(&self) -> Option<&dyn Runner> {
+        None
+    }
+}
+
+/// Runs learner code for a test suite. It has no time limit, so that a verdict is the same on
+/// every machine.
+pub trait Runner {
+    /// Starts the first pane, whose program may take `steps` steps, and hands it to `work`.
+    ///
+    /// # Errors
+    /// What is wrong with the program.
+    fn run(
+        &self,
+        recording: &RecordingRequest,
+        steps: u64,
+        work: &mut dyn FnMut(&mut Lab),
+    ) -> Result<(), ProgramError>;
 }
 
 /// What a pane's program answered.

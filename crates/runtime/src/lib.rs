@@ -7,6 +7,7 @@
 // The derives emit paths that start with `faultline_systems`.
 extern crate self as faultline_systems;
 
+pub mod checker;
 pub mod code;
 pub mod commands;
 mod info;

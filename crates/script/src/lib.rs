@@ -20,6 +20,7 @@ mod limits;
 pub mod memory;
 mod messages;
 mod meter;
+mod mutants;
 mod panes;
 mod realm;
 mod record;
@@ -30,6 +31,7 @@ mod vm;
 
 pub use error::{Call, CodeError, Kind};
 pub use limits::{Clock, Limits};
+pub use mutants::{Mutant, mutants};
 /// The engine's former name.
 pub use panes::Python as Starlark;
 pub use panes::Python;

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use faultline_run::outcome::{SeedResult, numbers};
-use faultline_run::{Engine, ProgramError, Recorded, RecordedPane, RecordingRequest, designs};
+use faultline_run::{
+    Engine, ProgramError, Recorded, RecordedPane, RecordingRequest, Runner, designs,
+};
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program, Tape};
 use faultline_runtime::{Lab, SystemInfo};
 use faultline_sim::Time;
@@ -45,6 +47,28 @@ impl Engine for Python<'_> {
             until: recording.until,
             panes: panes?,
         })
+    }
+
+    fn runner(&self) -> Option<&dyn Runner> {
+        Some(self)
+    }
+}
+
+impl Runner for Python<'_> {
+    fn run(
+        &self,
+        recording: &RecordingRequest,
+        steps: u64,
+        work: &mut dyn FnMut(&mut Lab),
+    ) -> Result<(), ProgramError> {
+        let limits = Limits {
+            steps,
+            clock: None,
+            ..self.limits.clone()
+        };
+        // Even an empty program is loaded: without one, a system would use its built-in behaviour.
+        Python { limits, ..*self }.pane(recording, 0, None, work)?;
+        Ok(())
     }
 }
 

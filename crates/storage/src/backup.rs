@@ -153,6 +153,12 @@ impl Backup {
         !self.storage.is_empty()
     }
 
+    /// The program that the learner wrote last in a lesson, if the backup has one.
+    pub fn program(&self, slug: &str) -> Option<&str> {
+        let code = self.storage.get(&history::latest_key(slug))?;
+        Some(code.as_str()).filter(|code| !code.trim().is_empty())
+    }
+
     /// Merges the stored values into a store. Settings that the store has already stay as they are.
     ///
     /// # Errors

@@ -19,8 +19,10 @@
 struct Guide;
 
 pub mod catalogue;
+mod checkers;
 
 pub use catalogue::{find, module_name, registry};
+pub use checkers::checkers;
 pub use faultline_consensus::{canary, kv, raft, transactions};
 pub use faultline_load::{breaker, rate_limit, registry, rpc, service, stampede};
 pub use faultline_programmable::{capstone, datacenter, own_nodes};

@@ -11,6 +11,7 @@ use super::manifest::{
     RunEntry, StepEntry, plain, text,
 };
 use super::prose::Prose;
+use super::suites::FILE as TESTS;
 use super::{Files, MAX_FILE_BYTES};
 use crate::format::text::normalize;
 use crate::lesson::{Action, Check, Code, Example, Lesson, Step, Track, text_problem};
@@ -33,6 +34,8 @@ pub(super) const OLD_SOLUTION: &str = "solution.star";
 /// How the names of programs begin that a learner may well write, and that do not do what a step
 /// asks for.
 pub(super) const WRONG_START: &str = "wrong-";
+/// How the names of correct programs begin that differ in design from the solution.
+pub(super) const RIGHT_START: &str = "right-";
 
 /// A lesson's folder with its files.
 pub(super) struct Folder<'a> {
@@ -40,6 +43,7 @@ pub(super) struct Folder<'a> {
     pub number: u32,
     pub toml: Source<'a>,
     pub md: Source<'a>,
+    pub tests: Option<Source<'a>>,
     /// By name.
     pub programs: BTreeMap<&'a str, Source<'a>>,
 }
@@ -50,6 +54,13 @@ impl<'a> Folder<'a> {
         let programs = self.programs.iter();
         let wrong = programs.filter(|(name, _)| name.starts_with(WRONG_START));
         wrong.map(|(_, source)| *source).collect()
+    }
+
+    /// Whether `tests.toml` names a file.
+    pub(super) fn tests_name(&self, file: &str) -> bool {
+        let quoted = |quote| format!("{quote}{file}{quote}");
+        (self.tests)
+            .is_some_and(|tests| ['"', '\''].iter().any(|q| tests.text.contains(&quoted(q))))
     }
 
     /// A program's text; empty if there is none of that name, which is a fault.
@@ -88,7 +99,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
         match path.split_once('/') {
             Some((slug, name))
                 if LESSON_FILES.contains(&name)
-                    || name == THUMBNAIL
+                    || [TESTS, THUMBNAIL].contains(&name)
                     || is_program(name) && !name.contains('/') =>
             {
                 by_slug
@@ -97,7 +108,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
                     .insert(name, Source { path, text });
             }
             Some(_) => {
-                let allowed = format!("{}, {THUMBNAIL}, *.py", LESSON_FILES.join(", "));
+                let allowed = format!("{}, {TESTS}, {THUMBNAIL}, *.py", LESSON_FILES.join(", "));
                 diagnostics.add_file(
                     path,
                     format!("does not belong in a lesson folder; allowed: {allowed}"),
@@ -131,6 +142,7 @@ pub(super) fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> V
                 number,
                 toml,
                 md,
+                tests: found.get(TESTS).copied(),
                 programs: found
                     .into_iter()
                     .filter(|(name, _)| is_program(name))
@@ -294,6 +306,7 @@ pub(super) fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Le
         reading,
         notes,
         story: None,
+        suites: Default::default(),
     }
 }
 

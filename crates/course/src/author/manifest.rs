@@ -1,16 +1,16 @@
 //! `lesson.toml`: everything about a lesson that a machine acts on. Unknown names are refused.
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::ops::Range;
 
 use faultline_sim::FaultKind;
 use faultline_view::arrangement::Shown;
-use serde::de::{self, Deserialize, Deserializer, Visitor};
+use serde::de;
 use toml::Spanned;
 
 use super::diagnostic::{Diagnostics, Source};
 use crate::lesson::Comparison;
+pub(super) use crate::suite::Value as Scalar;
 
 /// Text with its place in the file.
 pub(super) type Text = Spanned<String>;
@@ -222,35 +222,6 @@ pub(super) struct CheckEntry {
     pub already: bool,
     /// For who writes a program: what was found, and what the goal is.
     pub says: Option<Text>,
-}
-
-/// A value as text; in the file it may be text, a number, or true or false.
-pub(super) struct Scalar(pub String);
-
-impl<'de> Deserialize<'de> for Scalar {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Any;
-        impl Visitor<'_> for Any {
-            type Value = Scalar;
-            fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-                f.write_str("text, a number, true or false")
-            }
-            fn visit_bool<E: de::Error>(self, value: bool) -> Result<Scalar, E> {
-                // As parameters write it.
-                Ok(Scalar(if value { "on" } else { "off" }.to_owned()))
-            }
-            fn visit_i64<E: de::Error>(self, value: i64) -> Result<Scalar, E> {
-                Ok(Scalar(value.to_string()))
-            }
-            fn visit_f64<E: de::Error>(self, value: f64) -> Result<Scalar, E> {
-                Ok(Scalar(value.to_string()))
-            }
-            fn visit_str<E: de::Error>(self, value: &str) -> Result<Scalar, E> {
-                Ok(Scalar(value.to_owned()))
-            }
-        }
-        deserializer.deserialize_any(Any)
-    }
 }
 
 /// What is written, or nothing.

@@ -158,7 +158,9 @@ impl Player<'_, '_, '_> {
     fn step(&mut self, session: &mut Session, step: &StepEntry) -> bool {
         let mut good = true;
         if step.by_code {
-            good = self.refuses_wrong(session, step);
+            let mut suites = self.draft.lesson.suites.iter();
+            let has_suite = suites.any(|suite| suite.step == *step.id.get_ref());
+            good = has_suite || self.refuses_wrong(session, step);
             good &= self.write(session, step);
         } else {
             for (check, status) in step.checks.iter().zip(session.check_status()) {

@@ -89,7 +89,8 @@ fn write_text(text: &str, out: &mut String) {
     // Also in their wide forms, which a Japanese spreadsheet reads alike.
     let is_formula =
         text.starts_with(['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠']);
-    if !is_formula && !text.contains([',', '"', '\r', '\n']) {
+    // Some spreadsheets also split cells at semicolons and tabs, where a formula could begin.
+    if !is_formula && !text.contains([',', ';', '\t', '"', '\r', '\n']) {
         out.push_str(text);
         return;
     }
@@ -99,6 +100,13 @@ fn write_text(text: &str, out: &mut String) {
     }
     out.push_str(&text.replace('"', "\"\""));
     out.push('"');
+}
+
+/// One line of a CSV file whose cells are all text.
+pub fn csv_line<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
+    let mut out = String::new();
+    row(texts.into_iter().map(Cell::Text), &mut out);
+    out
 }
 
 fn row<'a>(cells: impl IntoIterator<Item = Cell<'a>>, out: &mut String) {

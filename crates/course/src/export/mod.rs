@@ -27,6 +27,8 @@ mod replay;
 mod shiviz;
 mod transactions;
 
+pub use csv::csv_line;
+
 use faultline_run::format::layout;
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;

@@ -2,12 +2,12 @@
 
 use faultline_runtime::commands::{Names, fault_text};
 use faultline_runtime::{Lab, PropertyState};
-use faultline_sim::{Fault, Time};
+use faultline_sim::{Fault, FaultKind, Purpose, Stream, Time};
 use faultline_view::sorting::SmallSort;
 
 use super::Goal;
 use super::nemesis::Nemesis;
-use super::random::FAULTS_MAX;
+use super::random::{self, FAULTS_MAX};
 use super::states::{self, Branch};
 use crate::recording::RecordingRequest;
 
@@ -36,7 +36,11 @@ pub struct Outcome {
 impl Trial {
     /// Tries it; `lab` is [its run](Trial::run), started.
     pub fn outcome(&self, lab: &mut Lab) -> Outcome {
-        let struck = self.nemesis.map(|seed| self.run_with_nemesis(lab, seed));
+        let struck = self.nemesis.map(|seed| {
+            let (nodes, end) = (lab.node_names().len(), Time::from_nanos(self.run.until));
+            let nemesis = Nemesis::new(seed, self.run.seed, &self.goal.faults, nodes, end);
+            run_with_nemesis(lab, nemesis, self.until, self.events_max)
+        });
         let events = self.events_max.saturating_sub(lab.events());
         lab.seek(self.until.max(lab.now()), events);
         let reports = lab.properties().into_iter();
@@ -53,28 +57,54 @@ impl Trial {
             branches: self.branches_from.map(branches).unwrap_or_default(),
         }
     }
+}
 
-    /// Goes on instant by instant. The faults are commands like any, so the run replays without
-    /// its nemesis.
-    fn run_with_nemesis(&self, lab: &mut Lab, seed: u64) -> Vec<(Time, Fault)> {
-        let (names, end) = (lab.node_names(), Time::from_nanos(self.run.until));
-        let mut nemesis = Nemesis::new(seed, self.run.seed, &self.goal.faults, names.len(), end);
-        let strike = |lab: &mut Lab, mut faults: Vec<(Time, Fault)>| {
-            faults.retain(|(at, fault)| lab.insert(*at, &fault_text(fault, Names(&names))).is_ok());
-            faults
-        };
-        let mut struck = strike(lab, nemesis.opening());
-        while let Some(next) = lab.next_time().filter(|next| *next <= self.until)
-            && struck.len() < FAULTS_MAX
-            && lab.events() < self.events_max
-        {
-            let first = lab.last_entry() + 1;
-            lab.seek(next, self.events_max);
-            let entries: Vec<_> = lab.entries(first, usize::MAX).collect();
-            let faults = nemesis.answer(&entries).unwrap_or_default();
+/// Injects the faults of one attempt of a bounded search, running `lab` as far as that takes. Most
+/// attempts have a nemesis, and every third has faults at random times.
+pub fn inject_random_faults(
+    lab: &mut Lab,
+    kinds: &[FaultKind],
+    attempt: u64,
+    end: Time,
+    events_max: u64,
+) {
+    let random = &mut Stream::derive(lab.seed(), Purpose::Chaos, attempt);
+    let nodes = lab.node_names().len();
+    if attempt.is_multiple_of(3) {
+        strike(lab, random::faults(kinds, nodes, end, random));
+    } else {
+        let nemesis = Nemesis::new(random.range(0, u64::MAX), lab.seed(), kinds, nodes, end);
+        run_with_nemesis(lab, nemesis, end, events_max);
+    }
+}
+
+/// Goes on instant by instant. The faults are commands like any, so the run replays without its
+/// nemesis.
+fn run_with_nemesis(
+    lab: &mut Lab,
+    mut nemesis: Nemesis,
+    until: Time,
+    events_max: u64,
+) -> Vec<(Time, Fault)> {
+    let mut struck = strike(lab, nemesis.opening());
+    while let Some(next) = lab.next_time().filter(|next| *next <= until)
+        && struck.len() < FAULTS_MAX
+        && lab.events() < events_max
+    {
+        let first = lab.last_entry() + 1;
+        lab.seek(next, events_max);
+        let entries: Vec<_> = lab.entries(first, usize::MAX).collect();
+        if let Some(faults) = nemesis.answer(&entries) {
             struck.extend(strike(lab, faults));
         }
-        struck.small_sort_by_key(|(at, _)| *at);
-        struck
     }
+    struck.small_sort_by_key(|(at, _)| *at);
+    struck
+}
+
+/// Places faults, and returns those that the system accepted.
+fn strike(lab: &mut Lab, mut faults: Vec<(Time, Fault)>) -> Vec<(Time, Fault)> {
+    let names = lab.node_names();
+    faults.retain(|(at, fault)| lab.insert(*at, &fault_text(fault, Names(&names))).is_ok());
+    faults
 }

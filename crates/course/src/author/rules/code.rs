@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::diagnostic::Diagnostics;
-use super::super::folder::{Folder, SOLUTION, STARTER, WRONG_START};
+use super::super::folder::{Folder, RIGHT_START, SOLUTION, STARTER, WRONG_START};
 use super::super::manifest::Manifest;
 use crate::lesson::text_problem;
 use crate::link::MAX_CODE_BYTES;
@@ -47,8 +47,8 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
             let message = format!("a coding step needs a {name} beside this file");
             diagnostics.add(&folder.toml, step.id.span(), message);
         }
-        if step.checks.is_empty() {
-            let message = "a coding step needs at least one check to tell when it is complete";
+        if step.checks.is_empty() && !folder.tests_name(step.id.get_ref()) {
+            let message = "a coding step needs at least one check, or a suite in tests.toml";
             diagnostics.add(&folder.toml, step.id.span(), message);
         }
     }
@@ -60,7 +60,10 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
     }
     let written = steps.iter().any(|step| step.by_code);
     for (name, source) in &folder.programs {
-        let is_tried = *name == solution || name.starts_with(WRONG_START);
+        let is_tried = *name == solution
+            || name.starts_with(WRONG_START)
+            || folder.tests.is_some() && name.starts_with(RIGHT_START)
+            || folder.tests_name(name);
         let wanted = *name == starter || used.contains(name) || written && is_tried;
         if !wanted {
             diagnostics.add_file(source.path, "no step or example uses this program");

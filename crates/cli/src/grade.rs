@@ -1,0 +1,208 @@
+//! `faultline grade`: runs an exercise's test suite on hand-ins.
+
+mod csv;
+mod hand_in;
+mod junit;
+mod text;
+
+use std::io::Write;
+use std::process::ExitCode;
+
+use faultline_course::suite::{self, Options, Report, Row, Suite, Verdict};
+use serde::Serialize;
+
+use crate::course::{LessonsFolder, lesson_named, suite_of};
+use crate::failure::Failure;
+use crate::jobs::{Aborted, Job, Parallelism};
+use crate::output::json;
+
+/// Grade programs with an exercise's test suite.
+///
+/// The tests are those of the web app, and only the program of a hand-in counts: a link's own
+/// parameters and faults are ignored. Each hand-in runs in a process of its own, so one that loops
+/// or cannot be read does not affect the others.
+///
+/// The exit code is 0 if every hand-in passes, 1 if any does not, and 2 for an invalid call.
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The lesson; see `faultline list`.
+    lesson: String,
+    /// Programs (.py, .star), links, text files with links, run files, backup files, or folders of
+    /// these.
+    #[arg(value_name = "PATH", required = true)]
+    paths: Vec<String>,
+    /// The exercise to grade; defaults to the lesson's last one.
+    #[arg(long, value_name = "ID")]
+    step: Option<String>,
+    /// Selects the runs. 0 gives those of the web app, and any other number gives unseen ones.
+    #[arg(long, value_name = "NUMBER", default_value_t = 0)]
+    seed: u32,
+    /// The output format.
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+    /// The address of your course's site, which is put in front of the replay links.
+    #[arg(
+        long,
+        value_name = "URL",
+        default_value = "",
+        hide_default_value = true
+    )]
+    site: String,
+    #[command(flatten)]
+    parallelism: Parallelism,
+    #[command(flatten)]
+    lessons: LessonsFolder,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Format {
+    /// A line for each hand-in, and the reason for each failure.
+    Text,
+    /// Every scenario of every hand-in.
+    Json,
+    /// A row for each hand-in, with a replay link for a failure.
+    Csv,
+    /// JUnit XML: a test suite for each hand-in and a test case for each scenario.
+    #[value(alias = "xml")]
+    Junit,
+}
+
+const EXAMPLES: &str = "\
+Examples:
+  faultline grade 34-cut-cable broadcast.py
+  faultline grade 34-cut-cable hand-ins --seed 2027 --format csv > grades.csv
+  faultline grade 35-few-messages hand-ins --format junit > results.xml";
+
+/// The results of a call, as JSON shows them.
+#[derive(Serialize)]
+struct Grades<'a> {
+    lesson: &'a str,
+    step: &'a str,
+    seed: u32,
+    passed: usize,
+    total: usize,
+    hand_ins: Vec<Grade>,
+}
+
+/// The result of one hand-in.
+#[derive(Serialize)]
+struct Grade {
+    /// Its path or link.
+    name: String,
+    verdict: Verdict,
+    /// Why it has no test results.
+    error: Option<String>,
+    runs_passed: usize,
+    runs: usize,
+    #[serde(flatten)]
+    kinds: std::collections::BTreeMap<suite::Kind, Verdict>,
+    scenarios: Vec<Row>,
+    /// The index of the scenario with the most serious failure.
+    #[serde(skip)]
+    worst: Option<usize>,
+}
+
+impl Grade {
+    fn tested(name: String, mut report: Report, site: &str) -> Self {
+        let site = site.split('#').next().unwrap_or_default();
+        let failures = report.rows.iter_mut().flat_map(|row| &mut row.failure);
+        for link in failures.flat_map(|failure| &mut failure.link) {
+            link.insert_str(0, site);
+        }
+        let (runs_passed, runs) = report.score();
+        let worst = report.worst().map(|(row, _)| &row.id);
+        Self {
+            name,
+            verdict: report.verdict,
+            error: None,
+            runs_passed,
+            runs,
+            worst: report.rows.iter().position(|row| Some(&row.id) == worst),
+            kinds: report.kinds,
+            scenarios: report.rows,
+        }
+    }
+
+    fn untested(name: String, verdict: Verdict, error: String) -> Self {
+        Self {
+            name,
+            verdict,
+            error: Some(error),
+            runs_passed: 0,
+            runs: 0,
+            kinds: Default::default(),
+            scenarios: Vec::new(),
+            worst: None,
+        }
+    }
+
+    fn worst(&self) -> Option<(&Row, &suite::Failure)> {
+        let row = &self.scenarios[self.worst?];
+        Some((row, row.failure.as_ref()?))
+    }
+}
+
+pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    // Exit code 1 is about the hand-ins, so a broken course must not produce it.
+    let course = args.lessons.course_if_any().map_err(Failure::refused)?;
+    let suite = suite_of(lesson_named(&course, &args.lesson)?, args.step.as_deref())?;
+    let hand_ins = grade(
+        args,
+        &suite,
+        hand_in::collect(&args.paths, &course, &suite.lesson)?,
+    )?;
+    let passed = hand_ins.iter().filter(|one| one.verdict == Verdict::Passed);
+    let grades = Grades {
+        lesson: &suite.lesson,
+        step: &suite.step,
+        seed: args.seed,
+        passed: passed.count(),
+        total: hand_ins.len(),
+        hand_ins,
+    };
+    match args.format {
+        Format::Text => text::write(&grades, out)?,
+        Format::Json => json::line(&grades, out)?,
+        Format::Csv => csv::write(&grades, out)?,
+        Format::Junit => junit::write(&grades, out)?,
+    }
+    Ok(ExitCode::from(u8::from(grades.passed < grades.total)))
+}
+
+fn grade(
+    args: &Args,
+    suite: &Suite,
+    hand_ins: Vec<hand_in::HandIn>,
+) -> Result<Vec<Grade>, Failure> {
+    let programs = hand_ins.iter().flat_map(|hand_in| &hand_in.program);
+    let jobs = programs.map(|program| Job {
+        suite: suite.clone(),
+        file: program.file.clone(),
+        code: program.code.clone(),
+        options: Options {
+            round: args.seed,
+            ..Options::default()
+        },
+    });
+    let mut results = args.parallelism.run(&jobs.collect::<Vec<_>>())?.into_iter();
+    let grades = hand_ins
+        .into_iter()
+        .map(|hand_in::HandIn { name, program }| {
+            match program.map(|_| results.next().expect("a result for each program")) {
+                Ok(Ok(report)) => Grade::tested(name, report, &args.site),
+                Ok(Err(Aborted::Unfinished(why))) => Grade::untested(name, Verdict::Undecided, why),
+                Ok(Err(Aborted::Exceeded(why))) => Grade::untested(name, Verdict::Failed, why),
+                Err(why) => Grade::untested(name, Verdict::Failed, format!("unreadable: {why}")),
+            }
+        });
+    Ok(grades.collect())
+}
+
+/// What happened, with its line if that is known.
+fn found(failure: &suite::Failure) -> String {
+    match failure.line {
+        Some(line) => format!("{} (line {line})", failure.found),
+        None => failure.found.clone(),
+    }
+}

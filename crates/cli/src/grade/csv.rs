@@ -1,0 +1,59 @@
+//! Grades for a spreadsheet: a row for each hand-in.
+
+use std::io::{self, Write};
+
+use faultline_course::export::csv_line;
+use faultline_course::suite::Kind;
+
+use super::{Grade, Grades, found};
+
+const HEADER: [&str; 12] = [
+    "hand_in",
+    "verdict",
+    "safety",
+    "liveness",
+    "efficiency",
+    "runs_passed",
+    "runs",
+    "scenario",
+    "seed",
+    "expected",
+    "found",
+    "link",
+];
+
+pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
+    out.write_all(csv_line(HEADER).as_bytes())?;
+    for grade in &grades.hand_ins {
+        out.write_all(csv_line(cells(grade).iter().map(String::as_str)).as_bytes())?;
+    }
+    Ok(())
+}
+
+fn cells(grade: &Grade) -> [String; HEADER.len()] {
+    let kind = |kind| {
+        grade
+            .kinds
+            .get(&kind)
+            .map_or("", |verdict| verdict.name())
+            .to_owned()
+    };
+    let (row, failure) = grade.worst().unzip();
+    [
+        grade.name.clone(),
+        grade.verdict.name().to_owned(),
+        kind(Kind::Safety),
+        kind(Kind::Liveness),
+        kind(Kind::Efficiency),
+        grade.runs_passed.to_string(),
+        grade.runs.to_string(),
+        row.map(|row| row.name.clone()).unwrap_or_default(),
+        failure.map(|one| one.seed.to_string()).unwrap_or_default(),
+        failure.map(|one| one.expected.clone()).unwrap_or_default(),
+        failure
+            .map(found)
+            .or(grade.error.clone())
+            .unwrap_or_default(),
+        failure.and_then(|one| one.link.clone()).unwrap_or_default(),
+    ]
+}

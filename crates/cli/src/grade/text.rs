@@ -1,0 +1,90 @@
+//! Grades for a person to read.
+
+use std::io::{self, Write};
+
+use faultline_course::suite::{Failure, Row};
+
+use super::{Grade, Grades, found};
+use crate::failure::one_line;
+use crate::lint::counted;
+
+/// A single hand-in is shown scenario by scenario; of several, only each one's worst failure.
+pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
+    for grade in &grades.hand_ins {
+        writeln!(out, "{}", one_line(&headline(grade)))?;
+        if let Some(error) = &grade.error {
+            writeln!(out, "  {}", one_line(error))?;
+        } else if grades.total == 1 {
+            scenarios(grade, out)?;
+        } else if let Some((row, failure)) = grade.worst() {
+            explain(row, failure, out)?;
+        }
+    }
+    let total = counted(grades.total, "hand-in");
+    writeln!(
+        out,
+        "{} of {total} passed {}, step {}.",
+        grades.passed, grades.lesson, grades.step
+    )
+}
+
+fn headline(grade: &Grade) -> String {
+    let mut line = format!("{}: {}", grade.name, grade.verdict.name());
+    if grade.error.is_none() {
+        let kinds = grade.kinds.iter();
+        let kinds = kinds.map(|(kind, verdict)| format!("{} {}", kind.name(), verdict.name()));
+        let kinds = kinds.collect::<Vec<_>>().join(", ");
+        line += &format!(
+            " ({} of {} runs passed; {kinds})",
+            grade.runs_passed, grade.runs
+        );
+    }
+    line
+}
+
+fn scenarios(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
+    for row in &grade.scenarios {
+        let verdict = if row.runs.is_empty() {
+            "not run"
+        } else {
+            row.verdict().name()
+        };
+        let detail = if row.detail.is_empty() {
+            String::new()
+        } else {
+            format!(": {}", row.detail)
+        };
+        writeln!(out, "  {verdict:<9}  {}{detail}", row.name)?;
+    }
+    let mut told: Vec<&str> = Vec::new();
+    for row in &grade.scenarios {
+        if let Some(failure) = row
+            .failure
+            .as_ref()
+            .filter(|one| !told.contains(&&*one.found))
+        {
+            told.push(&failure.found);
+            writeln!(out)?;
+            explain(row, failure, out)?;
+            for (at, command) in &failure.schedule {
+                writeln!(out, "    {at:>8}  {}", one_line(command))?;
+            }
+        }
+    }
+    if let Some(link) = grade.worst().and_then(|(_, failure)| failure.link.as_ref()) {
+        writeln!(out, "\n  Replay: {}", one_line(link))?;
+    }
+    Ok(())
+}
+
+fn explain(row: &Row, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(
+        out,
+        "  {}, seed {} ({})",
+        row.name,
+        failure.seed,
+        failure.kind.name()
+    )?;
+    writeln!(out, "    Expected: {}", failure.expected)?;
+    writeln!(out, "    Found: {}", one_line(&found(failure)))
+}

@@ -1,0 +1,114 @@
+//! Running test suites side by side, each in a process of its own.
+//!
+//! A process runs one Python program at a time, and only ending it stops a program that is stuck
+//! in a single operation. Processes give both parallelism and isolation.
+
+use std::io::{self, Write};
+use std::process::{Command, ExitCode, Stdio};
+
+use faultline_course::suite::{Options, Report, Suite, Testing};
+use indicatif::{ProgressBar, ProgressStyle};
+use rayon::iter::{ParallelBridge as _, ParallelIterator as _};
+use serde::{Deserialize, Serialize};
+
+use crate::failure::Failure;
+use crate::output::json;
+use crate::{program, watchdog};
+
+/// The hidden subcommand that runs one job.
+pub const SUBCOMMAND: &str = "run-suite";
+
+/// One program to be tested.
+#[derive(Deserialize, Serialize)]
+pub struct Job {
+    pub suite: Suite,
+    /// The program's file name, whose extension tells Python from Starlark.
+    pub file: String,
+    pub code: String,
+    pub options: Options,
+}
+
+/// Why a job has no report.
+#[derive(Debug)]
+pub enum Aborted {
+    /// The program asked for far too much memory at once, which fails on every machine.
+    Exceeded(String),
+    /// It was stuck, or the process ended for another reason. A faster machine might have finished.
+    Unfinished(String),
+}
+
+/// How many processes run at once.
+#[derive(clap::Args)]
+pub struct Parallelism {
+    /// How many programs to test at once; defaults to the number of cores.
+    #[arg(long, short, value_name = "NUMBER", value_parser = clap::value_parser!(u16).range(1..=256))]
+    jobs: Option<u16>,
+}
+
+impl Parallelism {
+    /// Runs jobs, with a progress bar if standard error is a terminal. Results are in their order.
+    pub fn run(&self, jobs: &[Job]) -> Result<Vec<Result<Report, Aborted>>, Failure> {
+        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.map_or(0, usize::from));
+        let pool = pool
+            .build()
+            .map_err(|why| Failure::Failed(why.to_string()))?;
+        let style = ProgressStyle::with_template("Testing {wide_bar} {pos}/{len}, {eta} left");
+        let bar = ProgressBar::new(jobs.len() as u64).with_style(style.expect("a valid template"));
+        bar.tick();
+        let run = |(index, job)| {
+            let result = spawn(job).unwrap_or_else(|why| {
+                Err(Aborted::Unfinished(format!(
+                    "the test process failed: {why}"
+                )))
+            });
+            bar.inc(1);
+            (index, result)
+        };
+        // A bridge hands out one job at a time, so a slow one holds up no other.
+        let mut results: Vec<_> =
+            pool.install(|| jobs.iter().enumerate().par_bridge().map(run).collect());
+        bar.finish_and_clear();
+        results.sort_by_key(|(index, _)| *index);
+        Ok(results.into_iter().map(|(_, result)| result).collect())
+    }
+}
+
+fn spawn(job: &Job) -> io::Result<Result<Report, Aborted>> {
+    let mut child = Command::new(std::env::current_exe()?)
+        .arg(SUBCOMMAND)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()?;
+    let sent = (child.stdin.take()).map(|mut stdin| stdin.write_all(&serde_json::to_vec(job)?));
+    let output = child.wait_with_output()?;
+    sent.transpose()?;
+    if output.status.success() {
+        return Ok(Ok(serde_json::from_slice(&output.stdout)?));
+    }
+    let said = String::from_utf8_lossy(&output.stderr);
+    let by_watchdog = said.trim().strip_prefix(&format!("error: {}:", job.file));
+    Ok(Err(
+        match by_watchdog.and_then(|rest| rest.split_once(":1: ")) {
+            Some((_, why)) if why.contains(watchdog::STUCK) => {
+                Aborted::Unfinished(watchdog::STUCK.to_owned())
+            }
+            Some((line, why)) => Aborted::Exceeded(format!("line {line}: {why}")),
+            None => {
+                let first = said.trim().lines().next().unwrap_or_default();
+                Aborted::Unfinished(format!(
+                    "the test process ended ({}) {first}",
+                    output.status
+                ))
+            }
+        },
+    ))
+}
+
+/// Reads a job from standard input and writes its report.
+pub fn child(out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let job: Job = serde_json::from_reader(io::stdin().lock()).map_err(Failure::refused)?;
+    let testing = Testing::new(job.suite, &job.code, &job.options).map_err(Failure::Refused)?;
+    json::line(&testing.finish(&program::engine(&job.file)), out)?;
+    Ok(ExitCode::SUCCESS)
+}

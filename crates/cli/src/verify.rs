@@ -1,0 +1,223 @@
+//! `faultline verify`: tests the test suites.
+
+use std::io::Write;
+use std::process::ExitCode;
+
+use faultline_course::Lesson;
+use faultline_course::suite::{Harmless, Options, Report, Role, Specimen, Suite, Verdict};
+use faultline_script::{Mutant, mutants};
+
+use crate::course::{LessonsFolder, lesson_named, suite_of};
+use crate::failure::{Failure, one_line};
+use crate::jobs::{Aborted, Job, Parallelism};
+use crate::lint::counted;
+use crate::program::UNNAMED;
+
+/// Test the exercises' test suites.
+///
+/// Each suite must accept its solution and the right programs in `tests.toml`, and reject the
+/// starter and the wrong ones. The exit code is 0 if there are no problems, and 1 otherwise.
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The lessons to verify; defaults to all.
+    #[arg(value_name = "LESSON")]
+    slugs: Vec<String>,
+    /// Verify only this exercise.
+    #[arg(long, value_name = "ID", requires = "slugs")]
+    step: Option<String>,
+    /// Run the solution on this many seeds in every scenario.
+    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=1000))]
+    seeds: Option<u32>,
+    /// Also mutate the solution mechanically. Each mutant must fail, or be listed as harmless.
+    #[arg(long)]
+    mutants: bool,
+    /// Try nothing but the solution, or with --mutants nothing but its mutants.
+    #[arg(long)]
+    solution_only: bool,
+    /// Print what happened to every program, not only the problems.
+    #[arg(long, short)]
+    verbose: bool,
+    #[command(flatten)]
+    parallelism: Parallelism,
+    #[command(flatten)]
+    lessons: LessonsFolder,
+}
+
+const EXAMPLES: &str = "\
+Examples:
+  faultline verify
+  faultline verify 34-cut-cable --mutants
+  faultline verify 34-cut-cable --seeds 200 --solution-only";
+
+pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let course = args.lessons.course_if_any()?;
+    let mut suites = Vec::new();
+    for slug in &args.slugs {
+        let lesson = lesson_named(&course, slug)?;
+        // This also reports a lesson without exercises.
+        let asked = suite_of(lesson, args.step.as_deref())?;
+        let is_asked = |(_, suite): &(_, Suite)| args.step.is_none() || *suite == asked;
+        suites.extend(suites_of(lesson).filter(is_asked));
+    }
+    if args.slugs.is_empty() {
+        suites.extend(course.lessons.iter().flat_map(suites_of));
+    }
+    let mut problems = 0;
+    for (lesson, suite) in &suites {
+        let mut findings = Vec::new();
+        if !(args.mutants && args.solution_only) {
+            findings.extend(try_specimens(args, lesson, suite)?);
+        }
+        if args.mutants {
+            findings.extend(try_mutants(args, lesson, suite)?);
+        }
+        for finding in findings {
+            problems += usize::from(finding.is_err());
+            let line = match finding {
+                Err(problem) => format!("problem: {problem}"),
+                Ok(_) if !args.verbose => continue,
+                Ok(note) => note,
+            };
+            writeln!(
+                out,
+                "{}, step {}: {}",
+                lesson.slug,
+                suite.step,
+                one_line(&line)
+            )?;
+        }
+        out.flush()?;
+    }
+    let summary = if problems == 0 {
+        "no problems".to_owned()
+    } else {
+        counted(problems, "problem")
+    };
+    writeln!(
+        out,
+        "{} verified: {summary}",
+        counted(suites.len(), "suite")
+    )?;
+    Ok(ExitCode::from(u8::from(problems > 0)))
+}
+
+/// What happened to a program: as it should, or a problem.
+type Finding = Result<String, String>;
+
+fn suites_of(lesson: &Lesson) -> impl Iterator<Item = (&Lesson, Suite)> {
+    let steps = lesson.steps.iter();
+    steps.filter_map(move |step| Some((lesson, lesson.suite(&step.id)?)))
+}
+
+fn job(suite: &Suite, code: &str, options: Options) -> Job {
+    Job {
+        suite: suite.clone(),
+        file: UNNAMED.to_owned(),
+        code: code.to_owned(),
+        options,
+    }
+}
+
+fn try_specimens(args: &Args, lesson: &Lesson, suite: &Suite) -> Result<Vec<Finding>, Failure> {
+    let mut specimens = suite.specimens(lesson);
+    specimens.retain(|one| !args.solution_only || one.role == Role::Solution);
+    let mut runs: Vec<(&Specimen, Options)> =
+        specimens.iter().map(|one| (one, one.options())).collect();
+    if args.seeds.is_some() {
+        // A job for each scenario keeps all cores busy.
+        let solution = &specimens[0];
+        runs.extend(suite.scenarios.iter().map(|scenario| {
+            let options = Options {
+                seeds: args.seeds,
+                only: scenario.id.clone(),
+                ..solution.options()
+            };
+            (solution, options)
+        }));
+    }
+    let jobs: Vec<_> = (runs.iter())
+        .map(|(specimen, options)| job(suite, &specimen.code, options.clone()))
+        .collect();
+    let results = runs.iter().zip(args.parallelism.run(&jobs)?);
+    let findings = results.map(|((specimen, _), result)| {
+        let report = result.map_err(|why| format!("{}: {}", specimen.name, reason(why)))?;
+        match specimen.problem(&report) {
+            Some(problem) => Err(problem),
+            None => Ok(format!("{} {}", specimen.name, outcome(&report))),
+        }
+    });
+    Ok(findings.collect())
+}
+
+fn try_mutants(args: &Args, lesson: &Lesson, suite: &Suite) -> Result<Vec<Finding>, Failure> {
+    let index = lesson.steps.iter().position(|step| step.id == suite.step);
+    let (before, rest) = lesson.steps.split_at(index.unwrap_or_default());
+    let solution = lesson.solution(rest.first());
+    let line_of = |mutant: &Mutant| {
+        let line = solution.lines().nth(mutant.line as usize - 1);
+        line.unwrap_or_default().trim()
+    };
+    // Lines that an earlier stage's solution has are that stage's to test.
+    let earlier = before.iter().rfind(|step| step.by_code);
+    let earlier = earlier.map_or("", |step| lesson.solution(Some(step)));
+    let is_old = |line| earlier != solution && earlier.lines().any(|old| old.trim() == line);
+    let mut all = mutants(solution);
+    all.retain(|mutant| !is_old(line_of(mutant)));
+    let options = Options {
+        fail_fast: true,
+        ..Options::default()
+    };
+    let jobs: Vec<_> = all
+        .iter()
+        .map(|one| job(suite, &one.code, options.clone()))
+        .collect();
+    let mut unused: Vec<&Harmless> = suite.harmless.iter().collect();
+    let mut findings = Vec::new();
+    for (mutant, result) in all.iter().zip(args.parallelism.run(&jobs)?) {
+        let (line, change) = (line_of(mutant), &mutant.change);
+        let name = format!(
+            "the mutant at line {} (line = {line:?}, change = {change:?})",
+            mutant.line
+        );
+        let is_about = |one: &&Harmless| one.line == line && one.change == *change;
+        findings.push(match result {
+            Ok(report) if report.verdict == Verdict::Failed => {
+                Ok(format!("{name} {}", outcome(&report)))
+            }
+            Err(Aborted::Exceeded(why)) => Ok(format!("{name} fails: {why}")),
+            Err(Aborted::Unfinished(why)) => Err(format!("{name}: {why}")),
+            Ok(_) => {
+                unused.retain(|one| !is_about(one));
+                match suite.harmless.iter().find(is_about) {
+                    Some(harmless) => Ok(format!("{name} is harmless: {}", harmless.because)),
+                    None => Err(format!(
+                        "{name} survives: add a scenario, or list it as harmless"
+                    )),
+                }
+            }
+        });
+    }
+    findings.extend(unused.into_iter().map(|Harmless { line, change, .. }| {
+        Err(format!(
+            "{line:?} with {change:?} is listed as harmless, but no such mutant survives"
+        ))
+    }));
+    Ok(findings)
+}
+
+fn outcome(report: &Report) -> String {
+    match report.worst() {
+        Some((row, failure)) => {
+            format!(
+                "fails {:?} with seed {}: {}",
+                row.id, failure.seed, failure.found
+            )
+        }
+        None => format!("passes {}", counted(report.score().0, "run")),
+    }
+}
+
+fn reason((Aborted::Exceeded(why) | Aborted::Unfinished(why)): Aborted) -> String {
+    why
+}

@@ -1,0 +1,160 @@
+//! `tests.toml`: reading a lesson's test suites, and trying them.
+
+mod rules;
+
+use toml::Spanned;
+
+use super::diagnostic::{Diagnostics, Source};
+use super::folder::{Folder, RIGHT_START, WRONG_START};
+use super::manifest;
+use crate::format::text::normalize;
+use crate::lesson::Lesson;
+use crate::recording::Runner;
+use crate::suite::{Options, Role, Suite, Testing, Value, Variant};
+
+/// The file's name in a lesson folder.
+pub(super) const FILE: &str = "tests.toml";
+
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    suites: Vec<Spanned<Suite>>,
+}
+
+/// Reports problems of one suite.
+struct Place<'a, 'd> {
+    source: &'a Source<'a>,
+    /// Where the suite begins in the file.
+    start: usize,
+    diagnostics: &'d mut Diagnostics,
+}
+
+impl Place<'_, '_> {
+    /// Reports a problem where the suite first has this string, or else at its start.
+    fn near(&mut self, string: &str, message: impl Into<String>) {
+        let rest = self.source.text.get(self.start..).unwrap_or_default();
+        let at = self.start + rest.find(&format!("\"{string}\"")).unwrap_or_default();
+        self.diagnostics.add(self.source, at..at, message);
+    }
+}
+
+/// Reads the suites of a lesson that is otherwise assembled.
+pub(super) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<Suite> {
+    let Some(source) = &folder.tests else {
+        return Vec::new();
+    };
+    let file: Option<File> = manifest::read(source, diagnostics);
+    let mut suites: Vec<Suite> = Vec::new();
+    for suite in file.map(|file| file.suites).unwrap_or_default() {
+        let place = &mut Place {
+            source,
+            start: suite.span().start,
+            diagnostics,
+        };
+        let mut suite = suite.into_inner();
+        let mut steps = lesson.steps.iter();
+        let Some(index) = steps.position(|step| step.id == suite.step && step.by_code) else {
+            let message = format!(
+                "lesson.toml has no step {:?} with by_code = true",
+                suite.step
+            );
+            place.near(&suite.step, message);
+            continue;
+        };
+        if suites.iter().any(|other| other.step == suite.step) {
+            place.near(&suite.step, "this step already has a suite");
+        }
+        inherit(&mut suite, lesson, index);
+        let solution = lesson.solution(lesson.steps.get(index));
+        for (variants, prefix) in [
+            (&mut suite.wrong, WRONG_START),
+            (&mut suite.right, RIGHT_START),
+        ] {
+            // Files named after the convention need no entry.
+            let files = folder
+                .programs
+                .keys()
+                .filter(|name| name.starts_with(prefix));
+            variants.extend(
+                files
+                    .filter(|name| !folder.tests_name(name))
+                    .map(|name| Variant {
+                        name: (*name).to_owned(),
+                        file: (*name).to_owned(),
+                        ..Variant::default()
+                    }),
+            );
+            for variant in variants {
+                match edited(variant, solution, folder) {
+                    Ok(code) => variant.code = code,
+                    Err(problem) => place.near(&variant.name, problem),
+                }
+            }
+        }
+        rules::check(&suite, place);
+        suites.push(suite);
+    }
+    suites
+}
+
+/// Fills in what a suite takes from its lesson and step.
+fn inherit(suite: &mut Suite, lesson: &Lesson, step: usize) {
+    let run = lesson.run_of_step(step);
+    (suite.lesson, suite.system) = (lesson.slug.clone(), run.system);
+    for (name, value) in run.params {
+        suite.params.entry(name).or_insert(Value(value));
+    }
+    if suite.until.is_empty() {
+        suite.until.clone_from(&lesson.duration);
+    }
+}
+
+fn edited(variant: &Variant, solution: &str, folder: &Folder) -> Result<String, String> {
+    let mut code = match (variant.file.as_str(), folder.programs.get(&*variant.file)) {
+        ("", _) if variant.edits.is_empty() => return Err("give it a file or edits".to_owned()),
+        ("", _) => solution.to_owned(),
+        (_, Some(source)) => normalize(source.text),
+        (file, None) => return Err(format!("there is no file {file:?} beside this one")),
+    };
+    for (old, new) in &variant.edits {
+        let old = normalize(old);
+        match code.matches(&old).count() {
+            1 => code = code.replace(&old, &normalize(new)),
+            count => {
+                return Err(format!(
+                    "{old:?} must occur once in the program, not {count} times"
+                ));
+            }
+        }
+    }
+    Ok(code)
+}
+
+/// The quick part of `faultline verify`: the solution passes each scenario's first seed, and the
+/// starter and the wrong programs fail.
+pub(super) fn try_out(
+    lesson: &Lesson,
+    suite: &Suite,
+    runner: &dyn Runner,
+    diagnostics: &mut Diagnostics,
+) {
+    for specimen in suite.specimens(lesson) {
+        let options = match specimen.role {
+            Role::Right => continue,
+            Role::Start | Role::Wrong => specimen.options(),
+            Role::Solution => Options {
+                seeds: Some(1),
+                skip_search: true,
+                ..specimen.options()
+            },
+        };
+        let problem = match Testing::new(suite.clone(), &specimen.code, &options) {
+            Ok(testing) => specimen.problem(&testing.finish(runner)),
+            Err(problem) => Some(problem),
+        };
+        if let Some(problem) = problem {
+            let path = format!("{}/{FILE}", lesson.slug);
+            diagnostics.add_file(&path, format!("step {:?}: {problem}", suite.step));
+        }
+    }
+}

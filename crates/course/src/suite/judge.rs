@@ -1,0 +1,189 @@
+//! Running one case, and holding it against the specification.
+
+use faultline_sim::Time;
+use faultline_systems::checker::Violation;
+use faultline_systems::text::grouped;
+use faultline_systems::{Lab, PropertyState, checkers, find, number};
+
+use super::case::{Case, CaseEvent};
+use super::{Failure, Kind, Requirement, Suite, Verdict};
+use crate::address::Address;
+use crate::check::{Found, Readings};
+use crate::explore::inject_random_faults;
+use crate::lesson::Check;
+use crate::recording::{ProgramError, Runner};
+use crate::run::TimedCommand;
+
+/// The events that one run may take.
+const EVENTS_MAX: u64 = 5_000_000;
+const MILLISECOND_NS: u64 = 1_000_000;
+
+/// A program under test.
+pub(super) struct Subject {
+    pub suite: Suite,
+    pub code: String,
+}
+
+/// What came of a run.
+pub(super) struct Outcome {
+    /// The most serious first; empty if it passed.
+    pub failures: Vec<Failure>,
+    /// Whether the program got as far as starting a run.
+    pub has_started: bool,
+}
+
+impl Subject {
+    /// Runs a case of a scenario. With `attempt`, that attempt of the search adds its random faults
+    /// to the case.
+    pub fn run(
+        &self,
+        runner: &dyn Runner,
+        scenario: &str,
+        case: &mut Case,
+        attempt: Option<u64>,
+    ) -> Outcome {
+        let request = case.request(&self.suite, &self.code);
+        let until = Time::from_nanos(case.until);
+        let (mut violations, mut has_started, mut is_finished) = (Vec::new(), false, true);
+        let done = runner.run(&request, self.suite.steps, &mut |lab| {
+            has_started = true;
+            if let Some((search, attempt)) = self.suite.search.as_ref().zip(attempt) {
+                inject_random_faults(lab, &search.faults, attempt, until, EVENTS_MAX);
+                case.events = lab_commands(lab);
+            }
+            let events = EVENTS_MAX.saturating_sub(lab.events());
+            is_finished = lab.seek(until, events).reached;
+            let readings = Readings::of(lab);
+            let requirements = self.suite.requirements.iter();
+            for requirement in requirements.filter(|one| one.applies_to(scenario)) {
+                if let Err(violation) = check(requirement, lab, &readings) {
+                    violations.push((requirement, violation));
+                }
+            }
+        });
+        let done = done.and_then(|()| {
+            if is_finished {
+                Ok(())
+            } else {
+                Err(too_many_events())
+            }
+        });
+        let mut failures: Vec<_> = match done {
+            Err(error) => vec![self.error(case, error)],
+            Ok(()) => (violations.into_iter())
+                .map(|(one, violation)| self.failure(case, one.kind, &one.text, violation))
+                .collect(),
+        };
+        failures.sort_by_key(Failure::rank);
+        Outcome {
+            failures,
+            has_started,
+        }
+    }
+
+    fn error(&self, case: &Case, error: ProgramError) -> Failure {
+        let stop = if error.message.ends_with('?') {
+            ""
+        } else {
+            "."
+        };
+        let violation = Violation::new(format!("{}{stop}", error.message));
+        let violation = violation.on_line(Some(error.line).filter(|line| *line > 0));
+        let expected = "The program runs without errors.";
+        Failure {
+            traceback: error.traceback,
+            ..self.failure(case, Kind::Error, expected, violation)
+        }
+    }
+
+    fn failure(&self, case: &Case, kind: Kind, expected: &str, violation: Violation) -> Failure {
+        // Rounded up, so that it has happened by then.
+        let at = violation.at.map_or(case.until, |at| {
+            at.as_nanos().next_multiple_of(MILLISECOND_NS)
+        });
+        let mut run = case.run(&self.suite, &self.code, at);
+        if let Some(system) = find(&run.system) {
+            run = run.with_all_params(system);
+        }
+        let timed = |one: &TimedCommand| (Time::from_nanos(one.at).to_string(), one.text.clone());
+        Failure {
+            verdict: match violation.is_undecided {
+                true => Verdict::Undecided,
+                false => Verdict::Failed,
+            },
+            kind,
+            seed: case.seed,
+            expected: expected.to_owned(),
+            found: violation.found,
+            at_ms: at / MILLISECOND_NS,
+            line: violation.line,
+            traceback: Vec::new(),
+            schedule: run.commands.iter().map(timed).collect(),
+            link: Address::of_run(&run, false).ok().map(|to| to.to_string()),
+        }
+    }
+}
+
+fn too_many_events() -> ProgramError {
+    ProgramError {
+        message: format!("The run takes more than {} events", grouped(EVENTS_MAX)),
+        ..ProgramError::default()
+    }
+}
+
+fn lab_commands(lab: &Lab) -> Vec<CaseEvent> {
+    let commands = lab.commands().into_iter();
+    let events = commands.map(|command| CaseEvent {
+        commands: vec![TimedCommand::new(command.at.as_nanos(), command.text)],
+        is_repaired: false,
+    });
+    events.collect()
+}
+
+fn check(requirement: &Requirement, lab: &Lab, readings: &Readings) -> Result<(), Violation> {
+    let Requirement {
+        checker,
+        metric,
+        value,
+        ..
+    } = requirement;
+    if !checker.is_empty() {
+        let known = checkers(lab.info().name).find(|one| one.name == checker);
+        let missing = || Violation::undecided(format!("There is no checker named {checker}."));
+        let limit = number::read(&value.0).unwrap_or_default();
+        return (known.ok_or_else(missing)?.check)(lab, limit);
+    }
+    let comparison = Check {
+        metric: metric.clone(),
+        is: requirement.is,
+        value: value.0.clone(),
+        ..Check::default()
+    };
+    if readings.holds(&comparison) {
+        return Ok(());
+    }
+    let mut violation = Violation::new(described(requirement, readings.find(metric)));
+    violation.is_undecided = requirement.kind != Kind::Efficiency
+        && !metric.starts_with("property.")
+        && readings.find("undecided") == Some(Found::Number(1.0));
+    let mut properties = lab.properties().into_iter();
+    let property = properties.find(|one| metric.strip_prefix("property.") == Some(one.name));
+    match property.map(|one| one.state) {
+        Some(PropertyState::Violated { at }) => Err(violation.at(at)),
+        _ => Err(violation),
+    }
+}
+
+/// What a metric came to, in the requirement's words if it has any.
+fn described(requirement: &Requirement, found: Option<Found>) -> String {
+    let rounded = |number: f64| ((number * 100.0).round() / 100.0).to_string();
+    let (plain, percent) = match found {
+        Some(Found::Number(number)) => (rounded(number), format!("{:.1}%", number * 100.0)),
+        Some(Found::Text(text)) => (text.clone(), text),
+        None => return format!("The run has no value for {}.", requirement.metric),
+    };
+    match requirement.found.as_str() {
+        "" => format!("{} was {plain}.", requirement.metric),
+        template => template.replace("{%}", &percent).replace("{}", &plain),
+    }
+}

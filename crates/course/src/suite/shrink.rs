@@ -1,0 +1,73 @@
+//! Removing the faults that a failure does not need, in the manner of delta debugging.
+
+use super::case::{Case, CaseEvent};
+use super::{Failure, Kind};
+
+/// The most runs that shrinking one failure may take.
+const RUNS_MAX: u32 = 20;
+
+/// A failing case on its way to a smaller one.
+pub(super) struct Shrinking {
+    case: Case,
+    kind: Kind,
+    /// The next attempt removes `size` of the removable events, beginning with this one.
+    from: usize,
+    size: usize,
+    runs: u32,
+}
+
+impl Shrinking {
+    pub fn new(case: Case, failure: &Failure) -> Self {
+        let mut shrinking = Self {
+            case,
+            kind: failure.kind,
+            from: 0,
+            size: 0,
+            runs: 0,
+        };
+        shrinking.size = shrinking.removable().len();
+        shrinking
+    }
+
+    /// Without its repair, a fault would go on for ever, and no program could be live or efficient.
+    /// Safety holds whatever the faults are.
+    fn removable(&self) -> Vec<usize> {
+        let is_removable = |event: &CaseEvent| {
+            event.is_repaired
+                || self.kind <= Kind::Safety && event.commands.iter().all(|one| one.is_fault())
+        };
+        let events = self.case.events.iter().enumerate();
+        let removable = events.filter(|(_, event)| is_removable(event));
+        // Late events are the likeliest to be irrelevant.
+        removable.map(|(index, _)| index).rev().collect()
+    }
+
+    /// The next case to try; none if this is as small as it gets.
+    pub fn next(&mut self) -> Option<Case> {
+        let removable = self.removable();
+        if self.from >= removable.len() {
+            self.from = 0;
+            self.size = match self.size.min(removable.len()) {
+                0 | 1 => 0,
+                size => size.div_ceil(2),
+            };
+        }
+        if self.size == 0 || self.runs == RUNS_MAX {
+            return None;
+        }
+        self.runs += 1;
+        let mut smaller = self.case.clone();
+        for index in removable.into_iter().skip(self.from).take(self.size) {
+            smaller.events.remove(index);
+        }
+        Some(smaller)
+    }
+
+    /// Takes the case from [`next`](Self::next) if it failed in the same way.
+    pub fn take(&mut self, still_failing: Option<Case>) {
+        match still_failing {
+            Some(smaller) => self.case = smaller,
+            None => self.from += self.size,
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Checkers: what a test suite can ask of a finished run, beyond its metrics.
+//!
+//! A checker says what went wrong, when, and at which line. Checkers are listed apart from
+//! [`SystemInfo`](crate::SystemInfo), so the page, which runs no tests itself, downloads none.
+
+use faultline_sim::Time;
+
+use crate::Lab;
+
+/// One question about a run.
+pub struct Checker {
+    /// How `tests.toml` names it, e.g. "unique-ids".
+    pub name: &'static str,
+    /// What must hold, and what `limit` means if it is used.
+    pub help: &'static str,
+    /// Judges a run that has reached its end. `limit` is the requirement's `value`, or 0.
+    pub check: fn(lab: &Lab, limit: f64) -> Result<(), Violation>,
+}
+
+/// Why a run does not satisfy a checker.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Violation {
+    /// What happened, in whole sentences, e.g. "n4 and n5 never received 7."
+    pub found: String,
+    /// The moment that shows it best; none for the end of the run.
+    pub at: Option<Time>,
+    /// The program's line that is involved, from 1.
+    pub line: Option<u32>,
+    /// The checker could not tell, which is neither a pass nor a failure.
+    pub is_undecided: bool,
+}
+
+impl Violation {
+    /// A violation that shows at the end of the run.
+    pub fn new(found: impl Into<String>) -> Self {
+        Self {
+            found: found.into(),
+            ..Self::default()
+        }
+    }
+
+    /// A run that the checker cannot judge, and why.
+    pub fn undecided(why: impl Into<String>) -> Self {
+        Self {
+            is_undecided: true,
+            ..Self::new(why)
+        }
+    }
+
+    /// The same violation, shown at this moment.
+    #[must_use]
+    pub fn at(self, at: Time) -> Self {
+        Self {
+            at: Some(at),
+            ..self
+        }
+    }
+
+    /// The same violation, pointing at a line of the program if one is known.
+    #[must_use]
+    pub fn on_line(self, line: Option<u32>) -> Self {
+        Self { line, ..self }
+    }
+}

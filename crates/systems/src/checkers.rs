@@ -1,0 +1,13 @@
+//! The [checkers](crate::checker) that each system offers to test suites.
+
+use crate::checker::Checker;
+
+const CHECKERS: &[(&str, &[Checker])] = &[
+    // Each entry is a system's public name and some of its checkers.
+];
+
+/// The checkers of a system, by its public name.
+pub fn checkers(system: &str) -> impl Iterator<Item = &'static Checker> {
+    let lists = CHECKERS.iter().filter(move |(name, _)| *name == system);
+    lists.flat_map(|(_, checkers)| *checkers)
+}

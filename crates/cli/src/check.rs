@@ -56,6 +56,9 @@ pub struct Args {
     /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
+    /// Exit with 1 if a counterexample is found.
+    #[arg(long)]
+    exit_code: bool,
 }
 
 const EXAMPLES: &str = "\
@@ -155,7 +158,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         Plain::Json => json::line(&report, out)?,
         Plain::Text => text(&report, out)?,
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(ExitCode::from(u8::from(args.exit_code && report.found > 0)))
 }
 
 fn broken(session: &Session, found: Counterexample) -> Result<Broken, Failure> {

@@ -25,6 +25,7 @@ mod storyboard;
 mod sweep;
 mod transactions;
 mod usage;
+mod verdict;
 mod verify;
 mod watchdog;
 

@@ -4,17 +4,19 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use faultline_course::suite::{Suite, Verdict};
 use faultline_course::{Address, Course, Panes, Run, SavedRun, TimedCommand};
 use faultline_sim::{Span, Time};
 use faultline_systems::find;
 
-use crate::course::{LessonsFolder, run_named};
+use crate::course::{LessonsFolder, run_named, suite_of};
 use crate::execute::{execute, note_what_did_nothing, warn_if_different};
 use crate::failure::Failure;
 use crate::output::{self, Format, Plain, Sampling};
 use crate::program;
 use crate::source::{Source, names_file};
 use crate::sweep::{self, Seeds};
+use crate::verdict;
 
 /// Run a system or a lesson and print the result.
 ///
@@ -59,6 +61,10 @@ pub struct Args {
     /// Print a link to the run, for the web app or `faultline replay`, instead of its result.
     #[arg(long, conflicts_with = "format")]
     link: bool,
+    /// Exit with 1 if a property is violated or a checker does not accept the run. For a lesson
+    /// with --code and no other changes, exit with 1 unless the exercise's tests pass.
+    #[arg(long)]
+    exit_code: bool,
     #[command(flatten)]
     lessons: LessonsFolder,
 }
@@ -82,6 +88,7 @@ const SEED: u64 = 1;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     args.sampling.check(args.format)?;
+    let exit_code = |has_passed: bool| ExitCode::from(u8::from(args.exit_code && !has_passed));
     let file = names_file(&args.of).then(|| saved_run(args)).transpose()?;
     // A run in a file holds all that it needs.
     let course = match file {
@@ -104,8 +111,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
                 ));
             }
         };
-        sweep::command(&course, &run, &named, seeds, format, out)?;
-        return Ok(ExitCode::SUCCESS);
+        return sweep::command(&course, &run, &named, seeds, format, out).map(exit_code);
     }
     // The saved fingerprint says nothing about a run that the flags have changed.
     let expected = file
@@ -120,7 +126,23 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     } else {
         output::write(&session, mismatch, args.format, &args.sampling, out)?;
     }
-    Ok(ExitCode::SUCCESS)
+    let is_read = matches!(args.format, Format::Text) && !args.link;
+    let Some(suite) = exercise(args, &course).filter(|_| is_read || args.exit_code) else {
+        return Ok(exit_code(verdict::has_passed(&session)));
+    };
+    let report = verdict::test(suite, session.code(), &named)?;
+    if is_read {
+        verdict::write(&report, &args.of, out)?;
+    }
+    Ok(exit_code(report.verdict == Verdict::Passed))
+}
+
+/// The exercise that `run LESSON --code FILE` asks about, unless flags make it another run.
+fn exercise(args: &Args, course: &Course) -> Option<Suite> {
+    let is_own_run =
+        !args.set.is_empty() || !args.at.is_empty() || args.seed.is_some() || args.until.is_some();
+    let lesson = course.lesson(&args.of);
+    suite_of(lesson.filter(|_| args.code.is_some() && !is_own_run)?, None).ok()
 }
 
 /// A file's run without its default parameters, which would override a preset chosen with --set.

@@ -15,6 +15,7 @@ use crate::execute::execute;
 use crate::failure::Failure;
 use crate::output::sweep::{Pane, Sweep};
 use crate::output::{self, Plain};
+use crate::verdict::has_passed;
 
 /// Seeds in one sweep: each keeps a number per metric until the end.
 const SEEDS_MAX: u64 = 100_000;
@@ -57,7 +58,7 @@ impl FromStr for Seeds {
     }
 }
 
-/// Runs every seed and writes what came of it.
+/// Runs every seed and writes what came of it. Returns whether every run passed.
 pub fn command(
     course: &Course,
     run: &Run,
@@ -65,7 +66,7 @@ pub fn command(
     seeds: Seeds,
     format: Plain,
     out: &mut dyn Write,
-) -> Result<(), Failure> {
+) -> Result<bool, Failure> {
     // The first seed alone, before any thread starts: it refuses what every seed would refuse.
     let first = execute(course, with_seed(run, seeds.from), program)?;
     let system = first.system().name;
@@ -85,11 +86,11 @@ pub fn command(
         .map(|seed| {
             let session = execute(course, with_seed(run, seed), program)?;
             progress.one_more();
-            Ok(SeedResult::of(&session))
+            Ok((SeedResult::of(&session), has_passed(&session)))
         })
         .collect::<Result<Vec<_>, Failure>>();
     progress.clear();
-    let samples = samples?;
+    let (samples, passed): (Vec<_>, Vec<_>) = samples?.into_iter().unzip();
 
     let panes = heads
         .into_iter()
@@ -106,7 +107,8 @@ pub fn command(
         end: Time::from_nanos(run.at),
         panes,
     };
-    output::sweep::write(&sweep, format, out)
+    output::sweep::write(&sweep, format, out)?;
+    Ok(!passed.contains(&false))
 }
 
 fn with_seed(run: &Run, seed: u64) -> Run {

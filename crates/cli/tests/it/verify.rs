@@ -1,0 +1,191 @@
+//! `faultline verify`, and what the lint says about `tests.toml`.
+
+use std::path::Path;
+
+use faultline_course::author::compile;
+use faultline_course::suite::Case;
+use faultline_lessons::read_folder;
+
+use crate::grade::{TESTS, course};
+use crate::scratch::call;
+
+const FILE: &str = "lessons/01-ids/tests.toml";
+
+fn root() -> &'static Path {
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
+}
+
+#[test]
+fn a_suite_that_misjudges_a_program_is_reported() {
+    let scratch = course("verify-programs");
+    for command in ["lint", "verify --mutants --seeds 3"] {
+        let reply = scratch.call(command);
+        assert_eq!(reply.code, 0, "{reply:?}");
+    }
+    let harmless =
+        "[[suites.harmless]]\nline = 'x'\nchange = 'dropped'\nbecause = 'No.'\n[[suites.right]]";
+    for (old, new, command, problem) in [
+        (
+            "fails = \"crash\"",
+            "fails = \"calm\"",
+            "lint",
+            "passes the scenario \"calm\"",
+        ),
+        (
+            "{self.count}",
+            "{self.cont}",
+            "lint",
+            "does not violate a requirement",
+        ),
+        (
+            "value = 5",
+            "value = 500",
+            "lint",
+            "the solution does not pass \"calm\"",
+        ),
+        (
+            "__import__('uuid').uuid4().hex",
+            "7",
+            "verify",
+            "\"random IDs\" does not pass",
+        ),
+        (
+            "is = \"not\"\nvalue = \"violated\"",
+            "is = \"not\"\nvalue = \"held\"",
+            "verify",
+            "the starter passes",
+        ),
+        (
+            "value = 5",
+            "value = 0",
+            "verify --mutants",
+            "change = \"dropped\") survives",
+        ),
+        (
+            "[[suites.right]]",
+            harmless,
+            "verify --mutants",
+            "no such mutant survives",
+        ),
+    ] {
+        assert!(TESTS.contains(old), "{old}");
+        scratch.write(FILE, TESTS.replace(old, new));
+        let reply = scratch.call(command);
+        assert!(
+            reply.code == 1 && reply.out.contains(problem),
+            "{new}: {reply:?}"
+        );
+    }
+}
+
+#[test]
+fn mistakes_in_the_file_are_reported_with_their_line() {
+    let mut files = read_folder(&root().join("crates/cli/tests/graded")).unwrap();
+    for (old, new, line, problem) in [
+        (
+            "step = \"write\"",
+            "step = \"end\"",
+            2,
+            "no step \"end\" with by_code",
+        ),
+        ("seeds = 2", "seed = 2", 5, "unknown field `seed`"),
+        ("seeds = 2", "seeds = 0", 24, "from 1 to 1000"),
+        ("nodes = 2", "nodez = 2", 24, "nodez"),
+        ("property.right", "property.left", 9, "no property \"left\""),
+        (
+            "metric = \"commands_processed\"",
+            "checker = \"nope\"",
+            17,
+            "no checker \"nope\"",
+        ),
+        (
+            "\"commands_processed\"",
+            "\"commands\"",
+            17,
+            "no metric \"commands\"",
+        ),
+        ("value = 5", "value = \"five\"", 17, "must be a number"),
+        ("id = \"calm\"", "id = \"crash\"", 24, "must be unique"),
+        (
+            "crash {node}",
+            "crash {node.3}",
+            28,
+            "no entry for {node.3}",
+        ),
+        ("crash {node}", "crash {node", 28, "never closed"),
+        ("crash {node}", "crush {node}", 28, "crush"),
+        ("1s..1200ms", "2s..1s", 28, "ends before it begins"),
+        ("1s..1200ms", "9s", 28, "after the run's end"),
+        ("for = \"100ms\", ", "", 28, "both for and then"),
+        (
+            "fails = \"crash\"",
+            "fails = \"crush\"",
+            45,
+            "no scenario \"crush\"",
+        ),
+        ("[\"id=self.count\"", "[\"self.count\"", 42, "not 3 times"),
+        ("\"starter.py\"", "\"none.py\"", 42, "no file \"none.py\""),
+    ] {
+        files.insert("01-ids/tests.toml".to_owned(), TESTS.replace(old, new));
+        let problems = compile(&files).expect_err(new);
+        let is_it =
+            |one: &faultline_course::Diagnostic| one.line == line && one.message.contains(problem);
+        assert!(problems.iter().any(is_it), "{new}: {problems:?}");
+    }
+}
+
+#[test]
+fn damaged_files_never_panic_and_cases_stay_within_their_run() {
+    let mut files = read_folder(&root().join("crates/cli/tests/graded")).unwrap();
+    let pieces = ["{", "}", "..", ".", "0", "9999999999", "s", "é", "-", ""];
+    let mut accepted = 0;
+    for seed in faultline_testing::seeds(300, 5_000) {
+        let mut random = faultline_sim::Stream::derive(seed, faultline_sim::Purpose::Chaos, 0);
+        let mut text = TESTS.to_owned();
+        let at = random.index(text.len());
+        text.replace_range(at..at + random.index(2), pieces[random.index(pieces.len())]);
+        files.insert("01-ids/tests.toml".to_owned(), text);
+        let Ok(course) = compile(&files) else {
+            continue;
+        };
+        accepted += 1;
+        let suite = course.lessons[0].suite("write").unwrap();
+        for scenario in &suite.scenarios {
+            let case = Case::new(&suite, scenario, seed).unwrap();
+            assert!(
+                case.commands()
+                    .iter()
+                    .all(|command| command.at <= case.until)
+            );
+        }
+    }
+    assert!(accepted > 0 || std::env::var_os("FAULTLINE_SEED").is_some());
+}
+
+#[test]
+fn every_exercise_of_the_course_has_a_thorough_suite() {
+    let course = compile(&read_folder(&root().join("lessons")).unwrap()).unwrap();
+    for lesson in &course.lessons {
+        for step in lesson.steps.iter().filter(|step| step.by_code) {
+            let name = format!("{}, step {}", lesson.slug, step.id);
+            let suite = lesson
+                .suites
+                .iter()
+                .find(|suite| suite.step == step.id)
+                .expect(&name);
+            assert!(suite.scenarios.len() >= 2 && suite.seeds >= 2, "{name}");
+            assert!(suite.right.len() >= 2 && suite.wrong.len() >= 2, "{name}");
+        }
+    }
+}
+
+/// The lint has tried the solutions and the wrong programs briefly.
+#[test]
+fn the_courses_suites_hold_in_a_full_sweep() {
+    let args = match faultline_testing::seeds(1, 2).count() {
+        1 => &["verify", "31-echo", "--mutants"][..],
+        _ => &["verify", "--mutants", "--seeds", "200"],
+    };
+    let reply = call(root(), args, b"");
+    assert_eq!(reply.code, 0, "{reply:?}");
+}

@@ -1,6 +1,7 @@
 //! The thread's interpreter, and what we change in it.
 
 pub mod builtins;
+mod coroutines;
 mod floats;
 mod guards;
 mod host;
@@ -88,6 +89,7 @@ fn adapt(vm: &VirtualMachine) -> PyResult<()> {
     add_latin_1(vm)?;
     floats::install(vm);
     guards::install(vm)?;
+    coroutines::install(vm);
     identity::install(vm);
     builtins::install(vm)?;
     sandbox::install(vm)

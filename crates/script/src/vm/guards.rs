@@ -2,9 +2,7 @@
 //! allocate without bound. What slips through is caught by the [backstop](crate::backstop).
 
 use faultline_runtime::text::grouped;
-use rustpython_vm::builtins::{
-    PyBytes, PyCoroutine, PyDict, PyInt, PyList, PyStr, PyStrRef, PyTuple, PyType,
-};
+use rustpython_vm::builtins::{PyBytes, PyDict, PyInt, PyList, PyStr, PyStrRef, PyTuple, PyType};
 use rustpython_vm::function::{Either, FuncArgs, PyComparisonValue};
 use rustpython_vm::protocol::{PyIterReturn, PyMapping, PySequence};
 use rustpython_vm::types::PyComparisonOp;
@@ -39,7 +37,6 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     guard_sequences(vm);
     guard_containers(vm);
     guard_percent_formatting(vm);
-    refuse_unawaited_coroutines(vm);
     for class in [types.str_type, types.bytes_type] {
         guard_text_methods(class, vm);
     }
@@ -338,28 +335,6 @@ fn guard_percent_formatting(vm: &VirtualMachine) {
             };
             Size::Bytes(Size::of(template).len() + added).allocate(vm)?;
             original(template, values, vm)
-        }
-    );
-}
-
-/// CPython only warns of this mistake, but a warning would go unseen while the node does nothing.
-fn refuse_unawaited_coroutines(vm: &VirtualMachine) {
-    wrap_slot!(
-        vm.ctx.types.coroutine_type.slots.del,
-        |original, object: &PyObject, vm: &VirtualMachine| -> PyResult<()> {
-            if let Some(coroutine) = object.downcast_ref::<PyCoroutine>().map(|it| it.as_coro())
-                && !coroutine.closed()
-                && coroutine.frame().lasti() == 0
-            {
-                let name = coroutine.name();
-                let message = format!(
-                    "{name}() is async but was never awaited: write await before the call, or pass \
-                 the call to self.spawn()"
-                );
-                // A finaliser cannot raise, but the next step will.
-                meter::trip(Kind::Runtime, message, vm);
-            }
-            original(object, vm)
         }
     );
 }

@@ -78,6 +78,9 @@ struct Report {
     /// States in which one fault more was tried.
     states: u64,
     found: u32,
+    /// The number of the run that first violated a property; the later ones shrank it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    found_in: Option<u64>,
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
     broken: Option<Broken>,
 }
@@ -144,6 +147,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         runs,
         states,
         found,
+        found_in,
         ..
     } = search.explored();
     let report = Report {
@@ -152,6 +156,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         explored: runs,
         states,
         found: u32::from(found.is_some()),
+        found_in,
         broken: found.map(|found| broken(&session, found)).transpose()?,
     };
     match args.format {
@@ -190,7 +195,7 @@ fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
     for Promise { name, faults } in &report.properties {
         let faults: Vec<_> = faults.iter().map(|kind| kind.name()).collect();
         let faults = if faults.is_empty() {
-            "no faults".into()
+            "no faults (it promises to tolerate none; choose some with --faults)".into()
         } else {
             faults.join(", ")
         };
@@ -200,6 +205,10 @@ fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
         writeln!(out, "No counterexample found.")?;
         return Ok(());
     };
+    if let Some(run) = report.found_in {
+        let (run, rest) = (grouped(run), grouped(report.explored - run));
+        writeln!(out, "Found in run {run}, and shrunk in {rest} more.")?;
+    }
     writeln!(
         out,
         "{} is violated at {} with seed {}:",

@@ -26,11 +26,14 @@ use serde::{Deserialize, Serialize};
 use crate::SETTLE_EVENTS;
 use crate::error::listed;
 use crate::recording::RecordingRequest;
+use random::Nodes;
 use shrink::Shrinking;
 pub use trial::{Outcome, Trial, inject_random_faults};
 
 /// Trials that are given at once.
 const BATCH: usize = 32;
+/// The first batch is smaller, since a shallow bug shows in a few runs.
+const FIRST_BATCH: usize = 8;
 /// Batches of random trials before the first others.
 const RANDOM_FIRST: u64 = 128;
 /// The most plans that are kept to be tried.
@@ -52,6 +55,9 @@ pub struct ExploreRequest {
 pub struct Explored {
     /// Runs that were tried.
     pub runs: u64,
+    /// The number of the first run that violated a property, from 1. Later runs only shrink it.
+    #[serde(default)]
+    pub found_in: Option<u64>,
     /// States in which one fault more was tried.
     pub states: u64,
     /// What was found, as small as it is by now.
@@ -64,6 +70,7 @@ pub struct Explored {
 pub struct Exploration {
     run: RecordingRequest,
     names: Vec<Label>,
+    nodes: Nodes,
     events_max: u64,
     goals: Vec<Goal>,
     runs: u64,
@@ -77,6 +84,7 @@ pub struct Exploration {
     /// What is being tried.
     trying: Vec<Plan>,
     found: Option<Shrinking>,
+    found_in: Option<u64>,
 }
 
 /// A property that must always hold, with the faults that it must survive.
@@ -171,6 +179,7 @@ impl Exploration {
         Ok(Self {
             run,
             names: lab.node_names(),
+            nodes: Nodes::of(lab),
             events_max: lab.events() * 4 + 1_000,
             goals,
             runs: 0,
@@ -181,6 +190,7 @@ impl Exploration {
             next: VecDeque::new(),
             trying: Vec::new(),
             found: None,
+            found_in: None,
         })
     }
 
@@ -190,7 +200,12 @@ impl Exploration {
         self.trying = match &mut self.found {
             Some(found) => found.smaller(self.run.seed),
             None if self.batches <= RANDOM_FIRST || !self.batches.is_multiple_of(4) => {
-                (0..BATCH).map(|_| self.random_plan()).collect()
+                let count = match self.batches {
+                    1 => FIRST_BATCH,
+                    2 => BATCH - FIRST_BATCH,
+                    _ => BATCH,
+                };
+                (0..count).map(|_| self.random_plan()).collect()
             }
             None => {
                 if self.next.is_empty() {
@@ -216,8 +231,10 @@ impl Exploration {
         if let Some(found) = &mut self.found {
             return found.take(plans, &outcomes);
         }
-        for (plan, outcome) in plans.into_iter().zip(outcomes) {
+        let numbers = self.runs - plans.len() as u64 + 1..;
+        for ((plan, outcome), number) in plans.into_iter().zip(outcomes).zip(numbers) {
             if let Some(broken) = outcome.broken {
+                self.found_in = Some(number);
                 self.found = Some(Shrinking::new(plan, broken));
                 return;
             }
@@ -238,6 +255,7 @@ impl Exploration {
         let found = self.found.as_ref();
         Explored {
             runs: self.runs,
+            found_in: self.found_in,
             states: self.states.len() as u64,
             is_over: found.is_some_and(Shrinking::is_over),
             found: found.map(|found| Counterexample {
@@ -281,7 +299,7 @@ impl Exploration {
             seed: self.run.seed.wrapping_add(round / 2 * (round % 2)),
             faults: match nemesis {
                 Some(_) => Vec::new(),
-                None => random::faults(&self.goals[goal].faults, self.names.len(), end, random),
+                None => random::faults(&self.goals[goal].faults, &self.nodes, end, random),
             },
             branches: false,
         }

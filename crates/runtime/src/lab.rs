@@ -448,6 +448,13 @@ impl Lab {
         self.running().names().to_vec()
     }
 
+    /// The nodes under test: all but the [clients](System::is_test_client) that test them.
+    pub fn fault_targets(&self) -> Vec<NodeId> {
+        let running = self.running();
+        let all = (0..running.names().len() as u32).map(NodeId);
+        all.filter(|node| !running.is_test_client(*node)).collect()
+    }
+
     /// A hash of the trace's meaning up to the cursor, equal on every platform.
     pub fn fingerprint(&self) -> u64 {
         self.timeline.fingerprint()

@@ -46,10 +46,39 @@ fn in_right_settings_nothing_is_found() {
         "kv",
         "raft",
         "registry",
+        "breaker",
     ] {
         let report = search(&format!("{system} --runs 256 --budget 10m"));
         assert_eq!(report["found"], 0, "faultline check {system}: {report}");
         assert_eq!(report["explored"], 256, "{report}");
+    }
+}
+
+#[test]
+fn a_counter_in_memory_is_caught_in_a_few_runs_by_one_crash_of_a_server() {
+    let code = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../lessons/32-unique-ids/named.py"
+    );
+    for seed in ["1", "2", "3"] {
+        let set = ["--set=workload=unique-ids", "--set=lasts=4s"];
+        let rest = ["--code", code, "--seed", seed, "--format=json"];
+        let report = json_of(&[&["check", "lab"], &set[..], &rest[..]].concat());
+        assert!(report["found_in"].as_u64().unwrap() <= 16, "{report}");
+        assert!(report["explored"].as_u64().unwrap() <= 100, "{report}");
+        let schedule = report["schedule"].as_array().unwrap();
+        assert_eq!(schedule.len(), 2, "{report}");
+        let first = schedule[0]["command"].as_str().unwrap();
+        assert!(first.starts_with("crash n"), "{report}");
+    }
+}
+
+#[test]
+fn a_system_is_searched_with_some_faults() {
+    for system in ["service", "registry", "breaker"] {
+        let report = search(&format!("{system} --runs 1"));
+        let mut properties = report["properties"].as_array().unwrap().iter();
+        assert!(properties.any(|one| one["faults"] != json!([])), "{report}");
     }
 }
 

@@ -19,7 +19,7 @@ use faultline_runtime::{
     Buckets, CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand,
     Scenario, Scene, States, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::{Flight, Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
 use circuit_breaker::{CircuitBreaker, State};
@@ -309,7 +309,8 @@ impl System for Breaker {
         monitor.always(
             "nothing_in_vain",
             "The server never works on a request that has timed out",
-            &[],
+            // These make requests fail, but none of them makes a response late.
+            &[FaultKind::Crash, FaultKind::Partition, FaultKind::Loss],
             |run| run.counter("late") == 0,
         );
         monitor.sometimes("circuit_opens", "A breaker opens", |run| {

@@ -19,7 +19,9 @@ use faultline_runtime::{
     System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
+use faultline_sim::{
+    Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World,
+};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
@@ -329,14 +331,15 @@ impl System for Registry {
         monitor.always(
             "no_false_expiry",
             "No running node's entry expires",
-            &[],
+            // Anything that loses or delays heartbeats looks like a crash.
+            &[FaultKind::Crash, FaultKind::Duplicate, FaultKind::Empty],
             |run| run.system.expired_running == 0,
         );
         monitor.always(
             "nobody_forgotten",
             "A running node is listed again within three heartbeats",
             // Not even crashes: there is one registry.
-            &[],
+            &[FaultKind::Duplicate],
             |run| {
                 // The next heartbeat tells it, and a lost one or a lost answer costs one more each.
                 let patience = run.config().heartbeat_every.scaled(3.0) + run.config().timeout;

@@ -32,7 +32,9 @@ use faultline_runtime::{
     Values, metrics,
 };
 use faultline_sim::property::Goal;
-use faultline_sim::{Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World};
+use faultline_sim::{
+    FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World,
+};
 use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 use litemap::LiteMap;
@@ -486,7 +488,15 @@ impl System for Service {
         monitor.always(
             "puts_are_found",
             "A read finds every key that has been stored",
-            &[],
+            // Not crashes: the keys are in memory.
+            &[
+                FaultKind::Partition,
+                FaultKind::Pause,
+                FaultKind::Loss,
+                FaultKind::Latency,
+                FaultKind::Duplicate,
+                FaultKind::Slow,
+            ],
             |run| run.system.lost_gets == 0,
         );
         monitor.eventually_within(

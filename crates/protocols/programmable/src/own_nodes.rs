@@ -209,6 +209,10 @@ impl System for OwnNodes {
         self.names[node.index()].clone()
     }
 
+    fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
+        node.0 >= run.config().nodes
+    }
+
     /// The trouble that was asked for.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let settings = Settings::read(values);

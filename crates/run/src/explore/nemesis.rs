@@ -10,7 +10,7 @@ use faultline_sim::{
     Entry, Fault, FaultKind, Fingerprint, Kind, MessageAction, NodeId, Purpose, Span, Stream, Time,
 };
 
-use super::random;
+use super::random::{self, Nodes};
 
 /// The share of the classes that are answered: of those that write or note something, and of others.
 const ANSWERED: f64 = 0.4;
@@ -26,7 +26,9 @@ pub struct Nemesis {
     kinds: Vec<FaultKind>,
     /// Whether it [opens](Nemesis::opening) with a pause.
     pauses: bool,
-    nodes: u32,
+    nodes: Nodes,
+    /// Whether a node has written or noted anything yet. Until then, routine is all there is.
+    has_seen_milestone: bool,
     /// The longest that a fault lasts.
     longest: Span,
     /// Decides each single time.
@@ -34,8 +36,8 @@ pub struct Nemesis {
 }
 
 impl Nemesis {
-    /// A nemesis for a run of so many nodes that ends at `end`.
-    pub fn new(seed: u64, run_seed: u64, kinds: &[FaultKind], nodes: usize, end: Time) -> Self {
+    /// A nemesis for a run of these nodes that ends at `end`.
+    pub fn new(seed: u64, run_seed: u64, kinds: &[FaultKind], nodes: Nodes, end: Time) -> Self {
         let own = &mut Stream::derive(seed, Purpose::Chaos, 0);
         Self {
             seed,
@@ -43,7 +45,8 @@ impl Nemesis {
                 .filter_map(|_| random::kind(kinds, own))
                 .collect(),
             pauses: kinds.contains(&FaultKind::Pause) && own.chance(0.5),
-            nodes: nodes as u32,
+            nodes,
+            has_seen_milestone: false,
             longest: end.since(Time::ZERO).scaled(0.25),
             random: Stream::derive(run_seed, Purpose::Chaos, seed),
         }
@@ -53,7 +56,7 @@ impl Nemesis {
     /// timers fire at once: a race that random time-outs are there to make rare.
     pub fn opening(&mut self) -> Vec<(Time, Fault)> {
         let end = Time::ZERO + self.random.span(Span::ZERO, self.longest);
-        let all = (0..self.nodes).map(NodeId);
+        let all = self.nodes.targets.iter().copied();
         let paused = all.filter(|_| self.pauses && self.random.chance(0.7));
         let faults = |node| {
             [
@@ -92,9 +95,15 @@ impl Nemesis {
         }
         class.word(u64::from(wrote) + 2 * u64::from(noted));
         let rule = &mut Stream::derive(self.seed, Purpose::Chaos, class.value());
+        let is_target = self.nodes.targets.contains(&node);
+        self.has_seen_milestone |= is_target && (wrote || noted);
+        let routine_answered = match self.has_seen_milestone {
+            true => ROUTINE_ANSWERED,
+            false => ANSWERED,
+        };
         let is_answered = match wrote || noted {
             true => rule.chance(ANSWERED),
-            false => rule.chance(ROUTINE_ANSWERED) && self.random.chance(ROUTINE_SHARE),
+            false => rule.chance(routine_answered) && self.random.chance(ROUTINE_SHARE),
         };
         if !is_answered {
             return None;
@@ -115,15 +124,23 @@ impl Nemesis {
             effects.clone().filter_map(fault).collect()
         };
         Some(match kind {
-            FaultKind::Crash if is_small => vec![(now, restart(false))],
-            FaultKind::Crash => vec![(now, Fault::Crash { node }), (now + lasts, restart(false))],
+            FaultKind::Crash | FaultKind::Empty | FaultKind::Pause | FaultKind::Partition
+                if !is_target =>
+            {
+                return None;
+            }
+            // Even an instant restart needs its crash: restarting a running node has no effect.
+            FaultKind::Crash => {
+                let back = if is_small { now } else { now + lasts };
+                vec![(now, Fault::Crash { node }), (back, restart(false))]
+            }
             FaultKind::Empty => vec![(now, restart(true))],
             FaultKind::Pause => vec![
                 (now, Fault::Pause { node }),
                 (now + lasts, Fault::Resume { node }),
             ],
             FaultKind::Partition => {
-                let all = (0..self.nodes).map(NodeId);
+                let all = (0..self.nodes.count).map(NodeId);
                 let side = all.filter(|one| *one == node || !is_small && self.random.chance(0.3));
                 vec![(
                     now,

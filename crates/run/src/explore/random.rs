@@ -1,5 +1,6 @@
 //! Faults at random.
 
+use faultline_runtime::Lab;
 use faultline_sim::{Fault, FaultKind, LinkChange, NodeId, Span, Stream, Time};
 
 /// The most faults in a run.
@@ -8,13 +9,31 @@ const SHARES: [f64; 4] = [10.0, 30.0, 60.0, 100.0];
 const SLOWNESS: [f64; 4] = [1.0, 3.0, 10.0, 100.0];
 const SPEEDS: [f64; 4] = [1.0, 0.1, 0.5, 3.0];
 
+/// The nodes of a run.
+#[derive(Clone)]
+pub struct Nodes {
+    /// How many there are. Any of them can end up on either side of a partition.
+    pub count: u32,
+    /// Those that faults are aimed at.
+    pub targets: Vec<NodeId>,
+}
+
+impl Nodes {
+    pub fn of(lab: &Lab) -> Self {
+        Self {
+            count: lab.node_names().len() as u32,
+            targets: lab.fault_targets(),
+        }
+    }
+}
+
 /// Faults of some of these kinds, in the order of their times.
 ///
 /// Each run has a few of the kinds alone, lest one hide what another does (Groce and others, "Swarm
 /// testing", 2012), and a pace of its own.
 pub fn faults(
     kinds: &[FaultKind],
-    nodes: usize,
+    nodes: &Nodes,
     end: Time,
     random: &mut Stream,
 ) -> Vec<(Time, Fault)> {
@@ -22,16 +41,17 @@ pub fn faults(
         .filter_map(|_| kind(kinds, random))
         .collect();
     let mut cluster = Cluster {
-        is_up: vec![true; nodes],
-        is_paused: vec![false; nodes],
+        targets: &nodes.targets,
+        is_up: vec![true; nodes.count as usize],
+        is_paused: vec![false; nodes.count as usize],
         is_cut: false,
-        last: 0,
+        last: nodes.targets.first().map_or(0, |node| node.index()),
     };
     let end = end.as_nanos() / MILLISECOND;
     let most = end >> random.range(0, 7);
     let mut at = random.range(0, most);
     let mut faults = Vec::new();
-    while !kinds.is_empty() && at < end && faults.len() < FAULTS_MAX {
+    while !kinds.is_empty() && !nodes.targets.is_empty() && at < end && faults.len() < FAULTS_MAX {
         let kind = kinds[random.index(kinds.len())];
         faults.push((Time::from_millis(at), cluster.fault(kind, random)));
         let gap = most >> random.range(0, 6);
@@ -49,7 +69,8 @@ pub fn kind(kinds: &[FaultKind], random: &mut Stream) -> Option<FaultKind> {
 const MILLISECOND: u64 = 1_000_000;
 
 /// What the faults so far have made of the cluster.
-struct Cluster {
+struct Cluster<'a> {
+    targets: &'a [NodeId],
     is_up: Vec<bool>,
     is_paused: Vec<bool>,
     is_cut: bool,
@@ -57,11 +78,11 @@ struct Cluster {
     last: usize,
 }
 
-impl Cluster {
+impl Cluster<'_> {
     /// A fault, or the end of one.
     fn fault(&mut self, kind: FaultKind, random: &mut Stream) -> Fault {
         if random.chance(0.5) {
-            self.last = random.index(self.is_up.len());
+            self.last = self.targets[random.index(self.targets.len())].index();
         }
         let index = self.last;
         let node = NodeId(index as u32);

@@ -19,16 +19,23 @@ const FEW: usize = 12;
 /// With so many seeds a nemesis that has won tries again.
 const SEEDS: u64 = 200;
 
+/// Candidates that are tried at once. The first that works wins, so the rest are often not needed.
+const AT_ONCE: usize = 8;
+
 /// A plan that breaks a property, on its way to a smaller one.
 pub struct Shrinking {
     pub plan: Plan,
     /// The property, and when it is broken.
     pub broken: (&'static str, Time),
     aim: Option<Aim>,
+    /// How many of the aim's candidates have been tried in vain.
+    tried: usize,
 }
 
 #[derive(Clone, Copy)]
 enum Aim {
+    /// Most bugs need no fault or a single one. It keeps the seed of the nemesis, if there was one.
+    Single(Option<u64>),
     /// The nemesis of this seed may win sooner in another run. Each of its faults changes all that
     /// follows, so few of them can be left out.
     Luckier(u64),
@@ -41,13 +48,18 @@ type Faults = Vec<(Time, Fault)>;
 
 impl Shrinking {
     pub fn new(plan: Plan, broken: (&'static str, Time)) -> Self {
-        let aim = Some(plan.nemesis.map_or(Aim::Fewer, Aim::Luckier));
+        let aim = Some(Aim::Single(plan.nemesis));
         let plan = Plan {
             nemesis: None,
             branches: false,
             ..plan
         };
-        Self { plan, broken, aim }
+        Self {
+            plan,
+            broken,
+            aim,
+            tried: 0,
+        }
     }
 
     /// Whether there is nothing more to try.
@@ -69,6 +81,7 @@ impl Shrinking {
                     };
                     return (0..SEEDS).map(plan).collect();
                 }
+                Aim::Single(_) => single(faults),
                 Aim::Fewer => fewer(faults),
                 Aim::Earlier => earlier(faults),
                 Aim::Rounder => rounder(faults),
@@ -84,8 +97,8 @@ impl Shrinking {
                     ..self.plan.clone()
                 });
             }
-            if !plans.is_empty() {
-                return plans;
+            if self.tried < plans.len() {
+                return plans.into_iter().skip(self.tried).take(AT_ONCE).collect();
             }
             self.go_on();
         }
@@ -109,26 +122,37 @@ impl Shrinking {
         };
         match better {
             Some((plan, broken)) => {
-                (self.plan, self.broken) = (
-                    Plan {
-                        nemesis: None,
-                        ..plan
-                    },
-                    broken,
-                )
+                let nemesis = None;
+                (self.plan, self.broken, self.tried) = (Plan { nemesis, ..plan }, broken, 0);
+                if matches!(self.aim, Some(Aim::Single(_))) {
+                    self.aim = Some(Aim::Fewer);
+                }
             }
-            None => self.go_on(),
+            None => self.tried += outcomes.len(),
         }
     }
 
     fn go_on(&mut self) {
+        self.tried = 0;
         self.aim = match self.aim {
+            Some(Aim::Single(nemesis)) => Some(nemesis.map_or(Aim::Fewer, Aim::Luckier)),
             Some(Aim::Luckier(_)) => Some(Aim::Fewer),
             Some(Aim::Fewer) => Some(Aim::Earlier),
             Some(Aim::Earlier) => Some(Aim::Rounder),
             _ => None,
         };
     }
+}
+
+/// No fault at all, then each fault with the next one on the same node, which usually ends it.
+fn single(faults: &Faults) -> Vec<Faults> {
+    let with_its_end = |(index, first): (usize, &(Time, Fault))| {
+        let mut later = faults[index + 1..].iter();
+        let end = later.find(|(_, fault)| fault.node() == first.1.node());
+        [first].into_iter().chain(end).cloned().collect()
+    };
+    let singles = faults.iter().enumerate().map(with_its_end);
+    [Vec::new()].into_iter().chain(singles).collect()
 }
 
 /// Without a part of the faults: large parts first, then single ones, and of few faults each two.

@@ -37,6 +37,7 @@ pub fn branches(lab: &Lab, from: Time, kinds: &[FaultKind]) -> Vec<Branch> {
         is_cut: false,
         lost: 0,
     };
+    let targets = lab.fault_targets();
     let mut branches = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         cluster.see(entry);
@@ -46,6 +47,7 @@ pub fn branches(lab: &Lab, from: Time, kinds: &[FaultKind]) -> Vec<Branch> {
         let what_follows = entries[index + 1..].iter();
         let sent = what_follows.map_while(|one| (one.cause == Some(entry.id)).then_some(&one.kind));
         let mut faults = cluster.faults(node, kinds);
+        faults.retain(|fault| fault.node().is_none_or(|node| targets.contains(&node)));
         for kind in sent {
             if let Kind::Sent {
                 id,

@@ -7,7 +7,7 @@ use faultline_view::sorting::SmallSort;
 
 use super::Goal;
 use super::nemesis::Nemesis;
-use super::random::{self, FAULTS_MAX};
+use super::random::{self, FAULTS_MAX, Nodes};
 use super::states::{self, Branch};
 use crate::recording::RecordingRequest;
 
@@ -37,7 +37,7 @@ impl Trial {
     /// Tries it; `lab` is [its run](Trial::run), started.
     pub fn outcome(&self, lab: &mut Lab) -> Outcome {
         let struck = self.nemesis.map(|seed| {
-            let (nodes, end) = (lab.node_names().len(), Time::from_nanos(self.run.until));
+            let (nodes, end) = (Nodes::of(lab), Time::from_nanos(self.run.until));
             let nemesis = Nemesis::new(seed, self.run.seed, &self.goal.faults, nodes, end);
             run_with_nemesis(lab, nemesis, self.until, self.events_max)
         });
@@ -69,9 +69,9 @@ pub fn inject_random_faults(
     events_max: u64,
 ) {
     let random = &mut Stream::derive(lab.seed(), Purpose::Chaos, attempt);
-    let nodes = lab.node_names().len();
+    let nodes = Nodes::of(lab);
     if attempt.is_multiple_of(3) {
-        strike(lab, random::faults(kinds, nodes, end, random));
+        strike(lab, random::faults(kinds, &nodes, end, random));
     } else {
         let nemesis = Nemesis::new(random.range(0, u64::MAX), lab.seed(), kinds, nodes, end);
         run_with_nemesis(lab, nemesis, end, events_max);

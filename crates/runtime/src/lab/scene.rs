@@ -176,6 +176,7 @@ pub(super) trait DynScene {
     fn is_awaited(&self) -> bool;
     fn transactions(&self) -> Vec<Transaction>;
     fn buys_machines(&self) -> bool;
+    fn is_test_client(&self, node: NodeId) -> bool;
 
     fn view(&self) -> View;
     fn pace(&self) -> Option<Pace>;
@@ -283,6 +284,10 @@ impl<S: System> DynScene for Watched<S> {
 
     fn buys_machines(&self) -> bool {
         self.scene.system.buys_machines()
+    }
+
+    fn is_test_client(&self, node: NodeId) -> bool {
+        S::is_test_client(&self.scene, node)
     }
 
     fn view(&self) -> View {

@@ -62,6 +62,13 @@ pub trait System: Clone + 'static {
         at_start
     }
 
+    /// Whether a node only tests the others, as a workload's client does. The fault search aims no
+    /// fault at it.
+    fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
+        let _ = (run, node);
+        false
+    }
+
     /// Whether a program will still bring machines, so that a fault may name one that there is not
     /// yet.
     fn buys_machines(&self) -> bool {

@@ -7,7 +7,9 @@
 //! needs no file system.
 
 mod archive;
+mod course_file;
 mod diagnostic;
+mod edit;
 mod figures;
 mod folder;
 mod glossary;
@@ -18,15 +20,18 @@ mod play;
 mod prose;
 mod rules;
 pub mod screens;
+mod selection;
 mod still;
 mod story;
 mod suites;
 mod syllabus;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 pub use archive::MAX_ARCHIVE_BYTES;
+pub use course_file::title_problem;
 pub use diagnostic::Diagnostic;
+pub use selection::Selection;
 pub use still::still;
 
 use crate::lesson::{Course, Lesson};
@@ -61,14 +66,7 @@ struct Draft<'a> {
 /// Everything that is wrong with it, by file, line and column, except what shows only when the
 /// lessons are played: [`lint`] finds that too.
 pub fn compile(files: &Files) -> Result<Course, Vec<Diagnostic>> {
-    let mut diagnostics = Diagnostics::default();
-    let (course, ..) = read(files, &mut diagnostics);
-    let diagnostics = diagnostics.sorted();
-    if diagnostics.is_empty() {
-        Ok(course)
-    } else {
-        Err(diagnostics)
-    }
+    Selection::new(files.clone(), Files::new()).compile()
 }
 
 /// Everything that is wrong with a lessons folder: what [`compile`] refuses, and lessons whose
@@ -85,9 +83,45 @@ pub fn lint_watching(
     engine: Option<&dyn Engine>,
     watch: &mut dyn FnMut(&Session),
 ) -> Vec<Diagnostic> {
+    let selection = Selection::new(files.clone(), Files::new());
+    lint_lessons(&selection, &|_| true, engine, watch)
+}
+
+impl Selection {
+    /// Reads the course.
+    ///
+    /// # Errors
+    /// As [`compile`].
+    pub fn compile(&self) -> Result<Course, Vec<Diagnostic>> {
+        let mut diagnostics = Diagnostics::default();
+        let (course, ..) = read(self, &mut diagnostics);
+        let diagnostics = diagnostics.sorted();
+        if diagnostics.is_empty() {
+            Ok(course)
+        } else {
+            Err(diagnostics)
+        }
+    }
+
+    /// As [`lint`], but plays only the lessons whose slugs are wanted.
+    pub fn lint(
+        &self,
+        is_wanted: &dyn Fn(&str) -> bool,
+        engine: Option<&dyn Engine>,
+    ) -> Vec<Diagnostic> {
+        lint_lessons(self, is_wanted, engine, &mut |_| {})
+    }
+}
+
+fn lint_lessons(
+    selection: &Selection,
+    is_wanted: &dyn Fn(&str) -> bool,
+    engine: Option<&dyn Engine>,
+    watch: &mut dyn FnMut(&Session),
+) -> Vec<Diagnostic> {
     let mut diagnostics = Diagnostics::default();
-    let (course, drafts, glossary) = read(files, &mut diagnostics);
-    for draft in &drafts {
+    let (course, drafts, glossary) = read(selection, &mut diagnostics);
+    for draft in drafts.iter().filter(|draft| is_wanted(&draft.lesson.slug)) {
         // One that cannot be opened is faulted already.
         if !diagnostics.any_in(&draft.lesson.slug) {
             play::play(&course, draft, engine, watch, &mut diagnostics);
@@ -106,11 +140,16 @@ pub fn lint_watching(
 }
 
 /// Reads what can be read.
-fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Draft<'a>>, Glossary) {
+fn read<'a>(
+    selection: &'a Selection,
+    diagnostics: &mut Diagnostics,
+) -> (Course, Vec<Draft<'a>>, Glossary) {
+    let files = &selection.files;
     let folders = folder::sort_out(files, diagnostics);
-    let tracks = folder::tracks(files, diagnostics);
-    let slugs: BTreeSet<&str> = folders.iter().map(|folder| folder.slug).collect();
-    let mut glossary = Glossary::read(files, &slugs, diagnostics);
+    let own_tracks = course_file::check(selection, diagnostics);
+    let mut tracks = selection.tracks();
+    let slugs = selection.known();
+    let mut glossary = Glossary::read(selection, diagnostics);
     let mut drafts = Vec::new();
     for folder in &folders {
         let manifest = manifest::read(&folder.toml, diagnostics);
@@ -133,6 +172,8 @@ fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Dra
         }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
         glossary.link(&mut lesson);
+        selection.unlink_omitted(&mut lesson);
+        syllabus::assign_track(&mut lesson, &own_tracks, selection);
         drafts.push(Draft {
             lesson,
             manifest,
@@ -141,13 +182,17 @@ fn read<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> (Course, Vec<Dra
             wrong_programs: folder.wrong_programs(),
         });
     }
-    let lessons = drafts.iter().map(|draft| draft.lesson.clone()).collect();
-    let course = Course {
-        tracks: tracks.iter().map(|(track, _)| track.clone()).collect(),
+    let lessons: Vec<_> = drafts.iter().map(|draft| draft.lesson.clone()).collect();
+    tracks.retain_mut(|track| {
+        (track.order).retain(|slug| lessons.iter().any(|lesson| lesson.slug == *slug));
+        lessons.iter().any(|lesson| lesson.track == track.id)
+    });
+    let mut course = Course {
+        tracks,
         lessons,
         glossary: glossary.terms.clone(),
     };
-    syllabus::check_order(files, &tracks, &slugs, diagnostics);
-    syllabus::check_prerequisites(&course, &drafts, &slugs, diagnostics);
+    syllabus::check_order(files, &own_tracks, &slugs, diagnostics);
+    syllabus::check_prerequisites(&mut course, &drafts, selection, diagnostics);
     (course, drafts, glossary)
 }

@@ -138,7 +138,7 @@ pub fn key(lesson: &Lesson) -> String {
     if let Some(code) = lesson
         .code
         .as_ref()
-        .filter(|_| lesson.is_written() && lesson.story.is_none())
+        .filter(|code| lesson.is_written() && lesson.story.is_none() && !code.solution.is_empty())
     {
         parts.push(section("A solution", &[Block::Code(code.solution.clone())]));
     }

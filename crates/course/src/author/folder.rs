@@ -14,7 +14,7 @@ use super::prose::Prose;
 use super::suites::FILE as TESTS;
 use super::{Files, MAX_FILE_BYTES};
 use crate::format::text::normalize;
-use crate::lesson::{Action, Check, Code, Example, Lesson, Step, Track, text_problem};
+use crate::lesson::{Action, Check, Code, Example, Lesson, Step};
 use crate::puzzle::Puzzle;
 use crate::run::{Pane, Panes, Run, TimedCommand};
 use crate::staging::Staging;
@@ -172,47 +172,6 @@ fn number_of(slug: &str) -> Option<u32> {
             .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-')
         && slug.len() <= crate::link::MAX_NAME_BYTES;
     if formed { digits.parse().ok() } else { None }
-}
-
-/// The tracks, each with where it stands in `course.toml`.
-pub(super) fn tracks(files: &Files, diagnostics: &mut Diagnostics) -> Vec<(Track, usize)> {
-    #[derive(serde::Deserialize)]
-    #[serde(deny_unknown_fields)]
-    struct CourseFile {
-        tracks: Vec<toml::Spanned<Track>>,
-    }
-    let Some(text) = files.get(COURSE_FILE) else {
-        diagnostics.add_file(COURSE_FILE, "this file is missing; it lists the tracks");
-        return Vec::new();
-    };
-    let source = Source {
-        path: COURSE_FILE,
-        text,
-    };
-    let read: Option<CourseFile> = manifest::read(&source, diagnostics);
-    let mut tracks: Vec<(Track, usize)> = Vec::new();
-    for track in read.map(|file| file.tracks).unwrap_or_default() {
-        let span = track.span();
-        let track = track.into_inner();
-        if tracks.iter().any(|(other, _)| other.id == track.id) {
-            diagnostics.add(
-                &source,
-                span.clone(),
-                format!("duplicate track {:?}", track.id),
-            );
-        }
-        for (name, text, most) in [
-            ("id", &track.id, 40),
-            ("title", &track.title, 60),
-            ("summary", &track.summary, 200),
-        ] {
-            if let Some(problem) = text_problem(text, most) {
-                diagnostics.add(&source, span.clone(), format!("a track's {name} {problem}"));
-            }
-        }
-        tracks.push((track, span.start));
-    }
-    tracks
 }
 
 /// A lesson of its two files.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use toml::Spanned;
 
 use super::diagnostic::{Diagnostics, Source};
-use super::{Draft, Files, manifest};
+use super::{Draft, Selection, manifest};
 use crate::glossary::{LINK_PREFIX, Term};
 use crate::lesson::{Block, Inline, Lesson, Step, plain, text_problem};
 use crate::words::{has_phrase, stems};
@@ -33,23 +33,30 @@ struct GlossaryFile {
 }
 
 impl Glossary {
-    pub fn read(files: &Files, slugs: &BTreeSet<&str>, diagnostics: &mut Diagnostics) -> Self {
-        let mut glossary = Self::default();
-        let Some(text) = files.get(GLOSSARY_FILE) else {
-            return glossary;
-        };
+    /// The course's own terms, and the built-in ones that it does not define itself.
+    pub fn read(selection: &Selection, diagnostics: &mut Diagnostics) -> Self {
         let source = Source {
             path: GLOSSARY_FILE,
-            text,
+            text: selection
+                .files
+                .get(GLOSSARY_FILE)
+                .map_or("", String::as_str),
         };
         let file: Option<GlossaryFile> = manifest::read(&source, diagnostics);
-        let mut entries = file.map(|file| file.terms).unwrap_or_default();
-        entries.sort_by_cached_key(|entry| entry.get_ref().id());
-        for entry in entries {
-            let span = entry.span();
-            for problem in glossary.add(entry.into_inner(), slugs) {
+        let own = file.into_iter().flat_map(|file| file.terms);
+        let mut entries: Vec<_> = own.map(|one| (one.span(), one.into_inner())).collect();
+        let inherited = inherited(selection, entries.iter().map(|(_, term)| term));
+        entries.extend(inherited.into_iter().map(|term| (0..0, term)));
+        entries.sort_by_cached_key(|(_, term)| term.id());
+        let (known, present) = (selection.known(), selection.slugs());
+        let mut glossary = Self::default();
+        for (span, term) in entries {
+            for problem in glossary.add(term, &known) {
                 diagnostics.add(&source, span.clone(), problem);
             }
+        }
+        for term in &mut glossary.terms {
+            term.lessons.retain(|slug| present.contains(&**slug));
         }
         glossary
     }
@@ -136,6 +143,22 @@ impl Glossary {
             diagnostics.add(&draft.toml, name.span(), message);
         }
     }
+}
+
+/// The built-in terms, without the names that the course's own terms have taken.
+fn inherited<'a>(selection: &Selection, own: impl Iterator<Item = &'a Term>) -> Vec<Term> {
+    let names = |term: &'a Term| term.names().map(str::to_lowercase).chain([term.id()]);
+    let taken: BTreeSet<_> = own.flat_map(names).collect();
+    let is_free = |name: &String| !taken.contains(&name.to_lowercase());
+    let text = selection.base.get(GLOSSARY_FILE);
+    let file = text.and_then(|text| toml::from_str::<GlossaryFile>(text).ok());
+    let terms = file.into_iter().flat_map(|file| file.terms);
+    let mut terms: Vec<_> = terms.map(Spanned::into_inner).collect();
+    terms.retain(|term| is_free(&term.name) && is_free(&term.id()));
+    for term in &mut terms {
+        term.synonyms.retain(is_free);
+    }
+    terms
 }
 
 struct Linker<'a> {

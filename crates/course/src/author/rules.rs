@@ -29,7 +29,7 @@ const SPEED: (f64, f64) = (0.001, 1000.0);
 /// Checks `lesson.toml` against the course and its system, without running anything but the start.
 pub(super) fn check_manifest(
     manifest: &Manifest,
-    tracks: &[(Track, usize)],
+    tracks: &[Track],
     source: &Source,
     diagnostics: &mut Diagnostics,
 ) {
@@ -40,9 +40,9 @@ pub(super) fn check_manifest(
     };
     if !tracks
         .iter()
-        .any(|(track, _)| track.id == *manifest.track.get_ref())
+        .any(|track| track.id == *manifest.track.get_ref())
     {
-        let allowed = listed(tracks.iter().map(|(track, _)| track.id.as_str()));
+        let allowed = listed(tracks.iter().map(|track| track.id.as_str()));
         rules.at(
             &manifest.track,
             format!("there is no such track; allowed: {allowed}"),

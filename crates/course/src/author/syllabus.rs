@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::diagnostic::{Diagnostics, Source};
 use super::folder::COURSE_FILE;
-use super::{Draft, Files};
-use crate::lesson::{Course, Track};
+use super::{Draft, Files, Selection};
+use crate::lesson::{Course, Lesson, Track};
 
 /// Checks that tracks list each lesson at most once, and only lessons that exist.
 pub(super) fn check_order(
@@ -35,24 +35,43 @@ pub(super) fn check_order(
     }
 }
 
-/// Checks that each lesson's prerequisites exist and come before it.
+/// Moves a lesson to the course's own track that lists it, unless its `lesson.toml` is the course's
+/// own and names one of those tracks.
+pub(super) fn assign_track(lesson: &mut Lesson, own: &[(Track, usize)], selection: &Selection) {
+    let mut tracks = own.iter().map(|(track, _)| track);
+    let is_assigned = tracks.clone().any(|track| track.id == lesson.track);
+    if (!is_assigned || selection.is_included(&lesson.slug))
+        && let Some(track) = tracks.find(|track| track.order.contains(&lesson.slug))
+    {
+        lesson.track.clone_from(&track.id);
+    }
+}
+
+/// Checks that each lesson's prerequisites exist and come before it. An included lesson cannot be
+/// edited, so it just loses those that the course puts later.
 pub(super) fn check_prerequisites(
-    course: &Course,
+    course: &mut Course,
     drafts: &[Draft],
-    slugs: &BTreeSet<&str>,
+    selection: &Selection,
     diagnostics: &mut Diagnostics,
 ) {
-    let place = |slug: &str| course.syllabus().position(|lesson| lesson.slug == slug);
-    for draft in drafts {
+    let known = selection.known();
+    let order: Vec<_> = course.syllabus().map(|one| one.slug.clone()).collect();
+    let place = |slug: &str| order.iter().position(|one| one == slug);
+    for (draft, lesson) in drafts.iter().zip(&mut course.lessons) {
         for required in &draft.manifest.requires {
             let slug = required.get_ref();
-            let problem = match place(slug).zip(place(&draft.lesson.slug)) {
-                _ if !slugs.contains(&**slug) => "is not a lesson",
+            let problem = match place(slug).zip(place(&lesson.slug)) {
+                _ if !known.contains(&**slug) => "is not a lesson",
                 Some((its, own)) if its >= own => "does not come before this lesson",
                 _ => continue,
             };
-            let message = format!("the prerequisite {slug:?} {problem}");
-            diagnostics.add(&draft.toml, required.span(), message);
+            if selection.is_included(&lesson.slug) {
+                lesson.requires.retain(|one| one != slug);
+            } else {
+                let message = format!("the prerequisite {slug:?} {problem}");
+                diagnostics.add(&draft.toml, required.span(), message);
+            }
         }
     }
 }

@@ -1,0 +1,197 @@
+//! A course made of a folder's own lessons and a choice of built-in ones.
+
+use std::collections::BTreeSet;
+
+use super::course_file::CourseFile;
+use super::{Files, manifest};
+use crate::lesson::{Block, Inline, Lesson, Track};
+use crate::nearest::did_you_mean;
+
+/// The name that includes every built-in lesson.
+const ALL: &str = "all";
+
+/// The files of a course, and the built-in course from which it takes what it lacks: tracks,
+/// glossary terms and the lessons that it includes by name.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Selection {
+    /// The folder's files and those of the included lessons.
+    pub(super) files: Files,
+    pub(super) base: Files,
+    /// The lessons that were taken from the built-in course.
+    included: BTreeSet<String>,
+    /// The files of the folder's own lessons that were left out.
+    left_out: Files,
+}
+
+impl Selection {
+    /// The course of a folder, with the lessons that its `course.toml` includes from `base`.
+    pub fn new(files: Files, base: Files) -> Self {
+        let names = CourseFile::of(&files).include;
+        let mut selection = Self {
+            files,
+            base,
+            ..Self::default()
+        };
+        for name in names {
+            // Compiling reports an unknown name, with its line.
+            let _ = selection.include(name.get_ref());
+        }
+        selection
+    }
+
+    /// Adds a built-in lesson, a built-in track's lessons, or `all`. A lesson that the folder has
+    /// too stays as it is there.
+    ///
+    /// # Errors
+    /// The name is none of these.
+    pub fn include(&mut self, name: &str) -> Result<(), String> {
+        for slug in self.built_in(name)? {
+            if !self.slugs().contains(&*slug) {
+                let files = self.base.iter();
+                let files = files.filter(|(path, _)| folder_of(path) == Some(&slug));
+                self.files
+                    .extend(files.map(|(path, text)| (path.clone(), text.clone())));
+                self.included.insert(slug);
+            }
+        }
+        Ok(())
+    }
+
+    /// Leaves out all lessons but these, which are the folder's own or are [included](Self::include).
+    ///
+    /// # Errors
+    /// An unknown name.
+    pub fn keep_only(&mut self, names: &[String]) -> Result<(), String> {
+        let mut kept = BTreeSet::new();
+        for name in names {
+            if self.slugs().contains(&**name) {
+                kept.insert(name.clone());
+                continue;
+            }
+            kept.extend(self.built_in(name).map_err(|_| {
+                let hint = did_you_mean(name, self.known());
+                format!("{name:?} is not a lesson or a built-in track{hint}")
+            })?);
+            self.include(name)?;
+        }
+        let is_kept = |path: &str| folder_of(path).is_none_or(|slug| kept.contains(slug));
+        let left_out = self.files.extract_if(.., |path, _| !is_kept(path));
+        self.left_out.extend(left_out);
+        Ok(())
+    }
+
+    /// The title in `course.toml`.
+    pub fn title(&self) -> Option<String> {
+        CourseFile::of(&self.files)
+            .title
+            .map(|one| one.into_inner())
+    }
+
+    /// The description in `course.toml`.
+    pub fn description(&self) -> Option<String> {
+        let description = CourseFile::of(&self.files).description;
+        description.map(|one| one.into_inner())
+    }
+
+    /// The course's files, with those of the included lessons.
+    pub fn files(&self) -> &Files {
+        &self.files
+    }
+
+    /// The names of its lesson folders.
+    pub fn slugs(&self) -> BTreeSet<&str> {
+        folders(&self.files)
+    }
+
+    /// Whether a lesson was taken from the built-in course.
+    pub fn is_included(&self, slug: &str) -> bool {
+        self.included.contains(slug)
+    }
+
+    /// The lessons that links, prerequisites and tracks may name, whether or not the course has them.
+    pub fn known(&self) -> BTreeSet<&str> {
+        let all = [&self.files, &self.base, &self.left_out];
+        all.into_iter().flat_map(folders).collect()
+    }
+
+    /// The course's own tracks, and between them the built-in ones in their usual order.
+    pub fn tracks(&self) -> Vec<Track> {
+        let mut tracks: Vec<_> = CourseFile::of(&self.files).tracks().cloned().collect();
+        let mut next = 0;
+        for track in CourseFile::of(&self.base).tracks() {
+            match tracks.iter().position(|own| own.id == track.id) {
+                Some(index) => {
+                    if tracks[index].order.is_empty() {
+                        tracks[index].order.clone_from(&track.order);
+                    }
+                    next = index;
+                }
+                None => tracks.insert(next, track.clone()),
+            }
+            next += 1;
+        }
+        tracks
+    }
+
+    /// The built-in lessons that a name stands for.
+    pub(super) fn built_in(&self, name: &str) -> Result<Vec<String>, String> {
+        let (slugs, file) = (folders(&self.base), CourseFile::of(&self.base));
+        if slugs.contains(name) {
+            Ok(vec![name.to_owned()])
+        } else if name == ALL {
+            Ok(slugs.into_iter().map(str::to_owned).collect())
+        } else if let Some(track) = file.tracks().find(|track| track.id == name) {
+            Ok(track.order.clone())
+        } else {
+            let tracks = file.tracks().map(|track| &*track.id);
+            let hint = match did_you_mean(name, slugs.into_iter().chain(tracks)) {
+                hint if hint.is_empty() => "; `faultline list` names the lessons".to_owned(),
+                hint => hint,
+            };
+            Err(format!("{name:?} is not a built-in lesson or track{hint}"))
+        }
+    }
+
+    /// Turns a lesson's links to omitted lessons, and such prerequisites, into text.
+    pub(super) fn unlink_omitted(&self, lesson: &mut Lesson) {
+        let omitted = &self.known() - &self.slugs();
+        let mut unlink = |inlines: &mut Vec<Inline>| {
+            let unlinked = |inline| match inline {
+                Inline::Link { to, text } if omitted.contains(&*to) => text,
+                other => vec![other],
+            };
+            *inlines = inlines.drain(..).flat_map(unlinked).collect();
+        };
+        lesson.edit_text(&mut unlink);
+        let missing = (lesson.requires).extract_if(.., |slug| omitted.contains(&**slug));
+        let titles: Vec<_> = missing.map(|slug| self.title_of(&slug)).collect();
+        if !titles.is_empty() {
+            let text = format!(
+                "Background from outside this course: {}.",
+                titles.join("; ")
+            );
+            lesson
+                .intro
+                .push(Block::Paragraph(vec![Inline::Text(text)]));
+        }
+    }
+
+    fn title_of(&self, omitted: &str) -> String {
+        #[derive(serde::Deserialize)]
+        struct Titled {
+            title: manifest::Text,
+        }
+        let path = format!("{omitted}/lesson.toml");
+        let text = self.left_out.get(&path).or_else(|| self.base.get(&path));
+        let titled = text.and_then(|text| toml::from_str::<Titled>(text).ok());
+        titled.map_or_else(|| omitted.to_owned(), |one| one.title.into_inner())
+    }
+}
+
+fn folder_of(path: &str) -> Option<&str> {
+    Some(path.split_once('/')?.0)
+}
+
+fn folders(files: &Files) -> BTreeSet<&str> {
+    files.keys().filter_map(|path| folder_of(path)).collect()
+}

@@ -303,6 +303,8 @@ fn value(datum: &Datum) -> Value {
     match datum {
         Datum::Bool(value) => json!(value),
         Datum::Int(number) => json!(number),
+        // Most JSON parsers would round it.
+        Datum::Large(_) => json!(datum.to_string()),
         Datum::Float(number) => json!(number),
         Datum::Text(text) => json!(text),
         Datum::List(items) => items.iter().map(value).collect(),

@@ -149,6 +149,7 @@ impl fmt::Display for Datum {
         match self {
             Self::Text(text) => write!(f, "{text:?}"),
             Self::Float(value) => write!(f, "{value:?}"),
+            Self::Large(bytes) => f.write_str(&decimal(*bytes)),
             Self::List(items) => {
                 f.write_str("[")?;
                 for (index, item) in items.iter().enumerate() {
@@ -166,6 +167,20 @@ impl fmt::Display for Datum {
             other => f.write_str(&other.describe()),
         }
     }
+}
+
+/// The digits of a big-endian number above zero, by long division.
+fn decimal(mut bytes: [u8; 32]) -> String {
+    let mut digits = String::new();
+    while bytes != [0; 32] {
+        let mut remainder = 0;
+        for byte in &mut bytes {
+            let part = remainder * 256 + u16::from(*byte);
+            (*byte, remainder) = ((part / 10) as u8, part % 10);
+        }
+        digits.insert(0, char::from(b'0' + remainder as u8));
+    }
+    digits
 }
 
 impl<const N: usize> From<[&str; N]> for Datum {

@@ -4,6 +4,9 @@ use crate::checker::Checker;
 
 const CHECKERS: &[(&str, &[Checker])] = &[
     // Each entry is a system's public name and some of its checkers.
+    ("lab", crate::own_nodes::checkers::CHECKERS),
+    ("lab", crate::own_nodes::raft_checkers::CHECKERS),
+    ("datacenter", crate::datacenter::CHECKERS),
 ];
 
 /// The checkers of a system, by its public name.

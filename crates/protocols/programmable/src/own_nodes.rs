@@ -3,6 +3,7 @@
 //! Messages are those of [Maelstrom](https://github.com/jepsen-io/maelstrom), so the well-known
 //! challenges that were written for it are workloads here, and the same program runs there.
 
+pub mod checkers;
 mod client;
 mod finding;
 mod judge;
@@ -14,6 +15,8 @@ mod picture;
 mod playground;
 mod process;
 pub mod program;
+pub mod raft_checkers;
+mod store_commands;
 mod story;
 mod workload;
 
@@ -22,7 +25,6 @@ use std::rc::Rc;
 use faultline_linearizability::{Model, Operation};
 use faultline_runtime::code::{CodeSpec, Datum, Program};
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::lab::judge::judge;
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, Latest, NodeState, OwnCommand, Programmable,
     ReadCommand, Scene, System, SystemInfo, Values, metrics,
@@ -45,11 +47,15 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Programmable nodes",
     summary: "Every node runs your program, clients send it requests, and a checker verifies the responses.",
     params: Settings::PARAMS,
-    commands: &[CommandSpec {
-        usage: "tell <node> <type> [<field>=<value>]",
-        label: "Send a message",
-        help: "Sends a node a message of the given type, for example tell n1 start.",
-    }],
+    commands: &[
+        CommandSpec {
+            usage: "tell <node> <type> [<field>=<value>]",
+            label: "Send a message",
+            help: "Sends a node a message of the given type, for example tell n1 start.",
+        },
+        store_commands::ASK,
+        store_commands::PEER_DUPLICATION,
+    ],
     charts: &["commands_processed", "messages_sent", "latency_ms_p50"],
     compares: &["passed", "messages_per_op", "latency_ms_p50"],
     duration: Span::from_secs(20),
@@ -170,8 +176,8 @@ impl System for OwnNodes {
         /// Messages between nodes per client request.
         "messages_per_op" = messages_per_op(run);
 
-        /// Median request latency. For a broadcast, the time until the last read that missed the
-        /// value.
+        /// Median request latency. For a broadcast, the time that a value takes to reach every
+        /// node.
         "latency_ms_p50" ["ms"] = run.system.judge.latency(0.5);
 
         /// p95 latency: 1 request in 20 is slower than this.
@@ -251,7 +257,12 @@ impl System for OwnNodes {
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        (words.verb() == "tell").then(|| tell(words, names))
+        Some(match words.verb() {
+            "tell" => tell(words, names),
+            "ask" => store_commands::ask(words, names),
+            "peer-duplication" => store_commands::peer_duplication(words),
+            _ => return None,
+        })
     }
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
@@ -267,8 +278,7 @@ impl System for OwnNodes {
                 .iter()
                 .map(|one| (**one).clone())
                 .collect();
-            let verdict = judge(Model::Register, &operations);
-            self.judge.decide(&operations, &verdict, world.config());
+            self.judge.decide(&operations, world.config());
         }
     }
 
@@ -282,14 +292,22 @@ impl System for OwnNodes {
             "right",
             "No node returns an incorrect response",
             &[FaultKind::Crash, FaultKind::Partition],
-            |run| run.system.judge.wrong(run.config()).is_none(),
+            |run| run.system.judge.is_safe(),
+        );
+        monitor.eventually_within(
+            "converges",
+            "Every node's final read has every acknowledged value or addition",
+            &[FaultKind::Crash, FaultKind::Partition],
+            // The final reads are the deadline.
+            |_| Span::ZERO,
+            |run| run.system.judge.convergence(run.config()),
         );
         monitor.eventually_within(
             "passed",
             "The workload completes and passes the checker",
             &[],
             // The end of the workload is the deadline.
-            |_| Span::MAX,
+            |_| Span::ZERO,
             |run| run.system.judge.goal(run.config()),
         );
     }

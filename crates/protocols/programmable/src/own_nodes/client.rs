@@ -5,7 +5,7 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, OperationId, Outbox, Span, Time, TimerId};
 
 use super::message::Body;
-use super::process::{Line, Node, Timer, send};
+use super::process::{Arrivals, Line, Node, Timer, send};
 use super::workload::{Answer, Ask, Workload};
 
 /// Clients begin to ask a little after the machines have started.
@@ -60,14 +60,16 @@ impl Client {
         }
     }
 
-    /// Clients take turns, so that questions come evenly.
+    /// Staggered clients take turns, so that requests come evenly.
     pub fn on_start(&mut self, out: &mut Out) {
         // After a crash it uses no number and no value again.
         self.of_workload = out.first_number().into();
         let all = out.config().clients();
-        let turn = self
-            .between(out)
-            .scaled(f64::from(self.number) / f64::from(all));
+        let turn = match out.config().arrivals {
+            Arrivals::Staggered => f64::from(self.number) / f64::from(all),
+            Arrivals::Simultaneous => 0.0,
+        };
+        let turn = self.between(out).scaled(turn);
         out.set_timer(Timer::Next, STARTS + turn);
     }
 
@@ -80,7 +82,7 @@ impl Client {
     pub fn next(&mut self, out: &mut Out) {
         let settings = out.config();
         let ends = Time::ZERO + STARTS + settings.lasts;
-        let reads = ends + settings.settle;
+        let reads = settings.final_reads();
         if out.now() < ends {
             out.set_timer(Timer::Next, self.between(out));
             // Who still waits for an answer asks nothing else.
@@ -111,10 +113,22 @@ impl Client {
         let (workload, clients) = (out.config().workload, out.config().clients());
         let (client, before) = (i64::from(self.number), self.of_workload);
         self.of_workload += 1;
-        if let Some(ask) = workload.next(client, clients.into(), before, out.random()) {
+        let numbers = out.config().numbers;
+        if let Some(ask) = workload.next(numbers, client, clients.into(), before, out.random()) {
             out.count("operations", 1);
             self.ask(ask, false, out);
         }
+    }
+
+    /// Sends a request of the user's choice. The outcome of one in progress stays unknown.
+    pub fn interrupt(&mut self, machine: NodeId, ask: Ask, out: &mut Out) {
+        if let Some(open) = self.open.take() {
+            out.cancel_timer(open.overdue);
+            self.close(open, Answer::Unknown, out);
+        }
+        self.machine = machine;
+        out.count("operations", 1);
+        self.ask(ask, false, out);
     }
 
     fn ask(&mut self, ask: Ask, is_last_read: bool, out: &mut Out) {

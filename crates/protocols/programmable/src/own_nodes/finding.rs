@@ -54,8 +54,12 @@ impl Finding {
         )
     }
 
-    pub fn still_running() -> Self {
-        Self::new("the clients still ask", "The workload is still running.")
+    /// `until` is a time by which the workload will have ended, in seconds.
+    pub fn still_running(until: u64) -> Self {
+        Self::new(
+            format!("the clients still ask: the workload needs --until {until}s"),
+            "The workload is still running.",
+        )
     }
 
     pub fn no_time_to_converge() -> Self {
@@ -88,16 +92,25 @@ impl Finding {
         )
     }
 
-    pub fn flood(node: &str) -> Self {
+    pub fn flood(node: &str, most: u32) -> Self {
+        let most = grouped(most.into());
         Self::new(
-            format!(
-                "{node} sends more than 500 messages a second: does it pass on what it knows \
-                 already?"
-            ),
-            format!(
-                "Message storm: {node} sent over 500 messages in a second. Does it forward \
-                 duplicates?"
-            ),
+            format!("{node} sends more than {most} messages a second, which is the lab's limit"),
+            format!("Message storm: {node} exceeded the limit of {most} messages in a second."),
+        )
+    }
+
+    pub fn invented(node: &str, value: i64) -> Self {
+        Self::new(
+            format!("{node} returned the value {value}, which nobody had broadcast"),
+            format!("Invented value: {node} returned {value}, which no client had broadcast."),
+        )
+    }
+
+    pub fn impossible_count(node: &str, count: i64, added: i64) -> Self {
+        Self::new(
+            format!("{node} says {count}, but at most {added} had been added"),
+            format!("Wrong total: {node} returned {count} when clients had added at most {added}."),
         )
     }
 

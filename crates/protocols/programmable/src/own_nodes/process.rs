@@ -9,10 +9,11 @@ use faultline_runtime::{Preset, Value};
 use faultline_sim::{NodeId, Outbox, Process, Span, Time, TimerId};
 use faultline_view::Label;
 
-use super::client::Client;
+use super::client::{Client, STARTS};
 use super::message::Body;
 use super::program::{Effect, Handlers, ON_MESSAGE, ON_START, ON_TIMER, Surroundings, message};
-use super::workload::{Answer, Ask, Workload};
+use super::store_commands::ordered;
+use super::workload::{Answer, Ask, Numbers, Workload};
 
 /// As many machines as make each challenge interesting.
 const MACHINES: &[Preset] = &[
@@ -61,6 +62,12 @@ pub struct Settings {
     /// Which faults are injected while the workload runs.
     #[param("Faults", default = Trouble::None)]
     pub trouble: Trouble,
+    /// Which numbers the clients echo and broadcast. A program cannot guess random ones.
+    #[param("Numbers", default = Numbers::Sequential)]
+    pub numbers: Numbers,
+    /// Whether the clients take turns, or all send their requests at the same instant.
+    #[param("Request timing", default = Arrivals::Staggered)]
+    pub arrivals: Arrivals,
     /// What every machine runs; without one, it says everything back, and counts.
     #[param(from = None)]
     pub program: Option<Rc<dyn Program>>,
@@ -86,7 +93,26 @@ pub enum Trouble {
     Crashes,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Arrivals {
+    #[choice("Staggered")]
+    Staggered,
+    #[choice("Simultaneous")]
+    Simultaneous,
+}
+
 impl Settings {
+    /// When the clients ask every node what it has.
+    pub fn final_reads(&self) -> Time {
+        Time::ZERO + STARTS + self.lasts + self.settle
+    }
+
+    /// How many messages a node may send in a second: enough to send every request to every node,
+    /// and to acknowledge as many.
+    pub fn sent_max(&self) -> u32 {
+        (2 * self.clients() * self.rate).max(SENT_MAX_LEAST)
+    }
+
     /// How many clients there are: each has a machine that it asks first.
     pub fn clients(&self) -> u32 {
         match self.workload {
@@ -168,8 +194,10 @@ pub enum Line {
     Nonsense { machine: NodeId, why: String },
     /// A client has no more to ask.
     Done,
-    /// A machine's program sends more than its network takes.
-    Flood,
+    /// A machine's program exceeds the limit on messages, at this line.
+    Flood(Option<u32>),
+    /// The user has given a machine a message.
+    Commanded(Body),
 }
 
 impl Display for Line {
@@ -209,8 +237,8 @@ pub fn send(to: NodeId, body: Body, out: &mut Out) {
     out.send(to, body);
 }
 
-/// So many messages a machine can send in a second.
-const SENT_MAX: u32 = 500;
+/// The limit on a node's messages per second, however light the workload is.
+const SENT_MAX_LEAST: u32 = 500;
 
 impl Machine {
     fn call(&mut self, function: &'static str, about: Option<&dyn Fn() -> Datum>, out: &mut Out) {
@@ -277,14 +305,15 @@ impl Machine {
     /// keep it busy for ever.
     fn send(&mut self, to: NodeId, body: Body, out: &mut Out) {
         let second = out.now().as_nanos() / 1_000_000_000;
+        let most = out.config().sent_max();
         // Who has sent too much once sends nothing more in this life.
-        if self.sent.0 != second && self.sent.1 <= SENT_MAX {
+        if self.sent.0 != second && self.sent.1 <= most {
             self.sent = (second, 0);
         }
         self.sent.1 = self.sent.1.saturating_add(1);
-        if self.sent.1 > SENT_MAX {
-            if self.sent.1 == SENT_MAX + 1 {
-                out.report(Line::Flood);
+        if self.sent.1 > most {
+            if self.sent.1 == most + 1 {
+                out.report(Line::Flood(body.1));
             }
             return;
         }
@@ -385,8 +414,11 @@ impl Process for Node {
     /// Somebody says something to a machine, who cannot be answered.
     fn on_command(&mut self, body: Body, out: &mut Out) {
         if let Self::Machine(machine) = self {
+            out.report(Line::Commanded(body.clone()));
             let to = out.config().name(out.me());
             machine.call(ON_MESSAGE, Some(&|| message("you", &to, &body)), out);
+        } else if let (Self::Client(client), Some((machine, ask))) = (self, ordered(&body)) {
+            client.interrupt(machine, ask, out);
         }
     }
 

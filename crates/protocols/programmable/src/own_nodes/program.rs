@@ -175,7 +175,12 @@ fn unfit(value: &Datum) -> Option<String> {
         Datum::Record(_) => {
             Some("another whole message: send one of its fields, such as message.value".into())
         }
-        Datum::None | Datum::Bool(_) | Datum::Int(_) | Datum::Float(_) | Datum::Text(_) => None,
+        Datum::None
+        | Datum::Bool(_)
+        | Datum::Int(_)
+        | Datum::Large(_)
+        | Datum::Float(_)
+        | Datum::Text(_) => None,
         other => Some(other.describe()),
     }
 }

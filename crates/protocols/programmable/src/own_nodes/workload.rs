@@ -26,6 +26,25 @@ pub enum Workload {
     LinKv,
 }
 
+/// Which numbers clients echo and broadcast.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Numbers {
+    #[choice("1, 2, 3 and so on")]
+    Sequential,
+    #[choice("Random")]
+    Random,
+}
+
+impl Numbers {
+    /// The number for a serial number. Different serial numbers give different ones.
+    fn pick(self, serial: i64, random: &mut Stream) -> i64 {
+        match self {
+            Self::Sequential => serial,
+            Self::Random => serial * 100 + random.range(0, 99) as i64,
+        }
+    }
+}
+
 /// The keys of the linearizable store, and the values written to it, are below these.
 const KEYS: u64 = 2;
 const VALUES: u64 = 5;
@@ -40,15 +59,24 @@ impl Workload {
 
     /// What a client asks next: its number from 0 of so many clients, and how much it has asked
     /// before.
-    pub fn next(self, client: i64, clients: i64, before: i64, random: &mut Stream) -> Option<Ask> {
+    pub fn next(
+        self,
+        numbers: Numbers,
+        client: i64,
+        clients: i64,
+        before: i64,
+        random: &mut Stream,
+    ) -> Option<Ask> {
         let own = before * clients + client + 1;
         Some(match self {
             Self::None => return None,
-            Self::Echo => Ask::Echo(own),
+            Self::Echo => Ask::Echo(numbers.pick(own, random)),
             Self::UniqueIds => Ask::Generate,
             // Half of the questions are reads.
             Self::Broadcast | Self::GCounter if before % 2 == 1 => Ask::ReadAll,
-            Self::Broadcast => Ask::Broadcast(before / 2 * clients + client + 1),
+            Self::Broadcast => {
+                Ask::Broadcast(numbers.pick(before / 2 * clients + client + 1, random))
+            }
             Self::GCounter => Ask::Add(random.range(1, ADDED_MAX) as i64),
             Self::LinKv => {
                 let key = random.range(0, KEYS - 1) as i64;
@@ -106,8 +134,8 @@ pub enum Answer {
     Unknown,
 }
 
-/// Error codes of the convention.
-const TIMED_OUT: i64 = 0;
+/// Maelstrom's error codes that promise that a request had no effect. After any other, it may have.
+const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 const NO_SUCH_KEY: i64 = 20;
 const HOLDS_ANOTHER: i64 = 22;
 
@@ -145,10 +173,10 @@ impl Ask {
                 _ => "no reason".into(),
             };
             return Ok(match (answer.number("code"), self) {
-                (Some(TIMED_OUT) | None, _) => Answer::Unknown,
                 (Some(NO_SUCH_KEY), Self::Read(_)) => Answer::Value(None),
                 (Some(NO_SUCH_KEY | HOLDS_ANOTHER), Self::Cas(..)) => Answer::Unchanged,
-                _ => Answer::Refused(text),
+                (Some(code), _) if DEFINITE.contains(&code) => Answer::Refused(text),
+                _ => Answer::Unknown,
             });
         }
         if answer.kind() != format!("{kind}_ok") {

@@ -1,8 +1,8 @@
 //! Each workload's checker, given what two clients report about two nodes.
 
-use faultline_linearizability::{Action, Model};
+use faultline_linearizability::Action;
 use faultline_runtime::Values;
-use faultline_runtime::lab::judge::judge;
+use faultline_runtime::code::Datum;
 use faultline_runtime::testing::undecided_history;
 
 use super::*;
@@ -56,8 +56,7 @@ impl Run {
     }
 
     fn history(mut self, history: &[Operation]) -> Self {
-        let verdict = judge(Model::Register, history);
-        self.judge.decide(history, &verdict, &self.settings);
+        self.judge.decide(history, &self.settings);
         self
     }
 
@@ -72,7 +71,7 @@ impl Run {
         assert!(reason.contains(words), "{reason}");
         assert_eq!(passed, goal == Goal::Met, "{reason}");
         assert_eq!(judge.goal(&settings), goal, "{reason}");
-        assert_eq!(judge.wrong(&settings).is_some(), is_wrong, "{reason}");
+        assert_eq!(!judge.is_safe(), is_wrong, "{reason}");
         assert_eq!(judge.is_undecided(&settings), words == UNDECIDED);
     }
 
@@ -87,6 +86,7 @@ const UNDECIDED: &str = "checker ran out of budget";
 /// Outcomes: the liveness goal, and whether safety is violated.
 const WRONG: (Goal, bool) = (Goal::Missed, true);
 const UNAVAILABLE: (Goal, bool) = (Goal::Missed, false);
+const INCOMPLETE: (Goal, bool) = (Goal::Missed, false);
 const INCONCLUSIVE: (Goal, bool) = (Goal::Idle, false);
 
 #[test]
@@ -117,11 +117,41 @@ fn an_acknowledged_broadcast_must_reach_every_node() {
             .final_reads([Answer::Values(vec![7, 8]), answer])
     };
     n2_reads(Answer::Values(vec![7])).passes();
-    n2_reads(Answer::Values(vec![8])).expect(WRONG, "value 7, but n2 does not");
+    n2_reads(Answer::Values(vec![8])).expect(INCOMPLETE, "value 7, but n2 does not");
     n2_reads(Answer::Unknown).expect(UNAVAILABLE, "n2 does not say");
     let mut late_fault = n2_reads(Answer::Values(vec![8]));
     late_fault.judge.trouble = Time::from_secs(13);
     late_fault.expect(INCONCLUSIVE, "no time to catch up");
+    let mut caught_up = n2_reads(Answer::Values(vec![7]));
+    caught_up.judge.trouble = Time::from_secs(13);
+    caught_up.passes();
+    n2_reads(Answer::Refused("busy".into())).expect(UNAVAILABLE, "n2 does not say");
+    n2_reads(Answer::Values(vec![7, 9])).expect(WRONG, "9, which nobody had broadcast");
+}
+
+#[test]
+fn every_read_of_a_counter_is_bounded() {
+    let reads = |count| {
+        Run::of("g-counter")
+            .request(0, Ask::Add(2), Answer::Done)
+            .request(1, Ask::ReadAll, Answer::Value(Some(count)))
+            .request(0, Ask::Add(5), Answer::Done)
+            .final_reads([7, 7].map(|count| Answer::Value(Some(count))))
+    };
+    reads(0).passes();
+    reads(2).passes();
+    reads(3).expect(WRONG, "n2 says 3, but at most 2");
+    reads(-1).expect(WRONG, "n2 says -1");
+}
+
+#[test]
+fn only_definite_errors_mean_that_nothing_happened() {
+    for code in (0..40).chain([1_000]) {
+        let error = Body::new("error", [("code", Datum::Int(code))]);
+        let is_definite = matches!(code, 1 | 10..=12 | 14 | 20..=22 | 30);
+        let answer = Ask::Add(1).read(&error, true).unwrap();
+        assert_eq!(answer != Answer::Unknown, is_definite, "{code}");
+    }
 }
 
 #[test]
@@ -133,7 +163,7 @@ fn a_counter_may_include_unanswered_additions_but_not_refused_ones() {
             .request(0, Ask::Add(1), Answer::Refused("busy".into()))
             .final_reads([20, count].map(|count| Answer::Value(Some(count))))
     };
-    n2_reads(19).expect(WRONG, "n2 says 19");
+    n2_reads(19).expect(INCOMPLETE, "n2 says 19");
     n2_reads(20).passes();
     n2_reads(22).passes();
     n2_reads(23).expect(WRONG, "n2 says 23");
@@ -190,10 +220,10 @@ fn a_tenth_of_requests_may_go_unanswered_or_a_third_for_a_store() {
 }
 
 #[test]
-fn floods_and_malformed_replies_are_errors() {
+fn a_storm_fails_a_run_and_a_malformed_reply_also_violates_safety() {
     Run::of("echo")
-        .hear(NODES[1], Line::Flood)
-        .expect(WRONG, "n2 sends more");
+        .hear(NODES[1], Line::Flood(None))
+        .expect(INCOMPLETE, "n2 sends more");
     let (machine, why) = (NODES[0], "no echo field".into());
     Run::of("echo")
         .hear(CLIENTS[0], Line::Nonsense { machine, why })

@@ -1,0 +1,186 @@
+//! What a test suite can ask of a run of the lab.
+
+mod availability;
+mod ball;
+mod broadcast;
+mod counter;
+mod orders;
+mod trace;
+
+use faultline_linearizability::Verdict;
+use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation};
+use faultline_runtime::text::grouped;
+
+use super::OwnNodes;
+use super::finding::Finding;
+use super::judge::{Category, Judge, Mistake};
+use super::workload::Workload;
+use trace::{Trace, seconds};
+
+/// The lab's checkers, apart from those for Raft.
+pub const CHECKERS: &[Checker] = &[
+    Checker {
+        name: "valid-responses",
+        help: "Every response has the type and the fields that its request calls for.",
+        check: |lab, _| no_mistake(&lab.scene::<OwnNodes>().system.judge, Category::Invalid),
+    },
+    Checker {
+        name: "correct-responses",
+        help: "No response has a wrong echo, a repeated ID, a value that nobody broadcast, or a \
+               count above what was added.",
+        check: |lab, _| no_mistake(&lab.scene::<OwnNodes>().system.judge, Category::Incorrect),
+    },
+    Checker {
+        name: "linearizable",
+        help: "The clients' history is linearizable. Undecided if the search runs out of budget.",
+        check: linearizable,
+    },
+    Checker {
+        name: "responds",
+        help: "A node that stays up answers every request that reaches it, without an error, \
+               within `limit` seconds.",
+        check: |lab, limit| unless_storm(lab, availability::responds(lab, limit)),
+    },
+    Checker {
+        name: "available",
+        help: "Every request that is sent `limit` seconds or more after the last fault or repair \
+               succeeds, if its node is up and can reach a majority.",
+        check: |lab, limit| unless_storm(lab, availability::available(lab, limit)),
+    },
+    Checker {
+        name: "converges",
+        help: "Every node's final read has every acknowledged value or addition.",
+        check: |lab, _| unless_storm(lab, converges(lab)),
+    },
+    Checker {
+        name: "no-storm",
+        help: "No node exceeds the lab's limit on messages per second.",
+        check: |lab, _| no_storm(lab),
+    },
+    Checker {
+        name: "median-latency",
+        help: "Half of the broadcast values reach every node in under `limit` milliseconds.",
+        check: broadcast::median_latency,
+    },
+    Checker {
+        name: "max-latency",
+        help: "Every broadcast value reaches every node in under `limit` milliseconds.",
+        check: broadcast::max_latency,
+    },
+    Checker {
+        name: "own-additions",
+        help: "A read of the counter includes the additions that the same node has acknowledged.",
+        check: |lab, _| counter::own_additions(lab),
+    },
+    Checker {
+        name: "monotonic-reads",
+        help: "A node's reads of the counter never decrease, unless it restarts.",
+        check: |lab, _| counter::monotonic_reads(lab),
+    },
+    Checker {
+        name: "one-ball",
+        help: "At most one message of type ball is in flight at a time.",
+        check: |lab, _| ball::one_ball(lab),
+    },
+    Checker {
+        name: "returns-ball",
+        help: "A node that receives a ball throws one within `limit` seconds.",
+        check: ball::returns_ball,
+    },
+    Checker {
+        name: "keeps-playing",
+        help: "The nodes never go for more than `limit` seconds without throwing a ball.",
+        check: ball::keeps_playing,
+    },
+    Checker {
+        name: "distinct-orders",
+        help: "The client n1 uses at most `limit` order numbers.",
+        check: orders::distinct_orders,
+    },
+    Checker {
+        name: "uses-gateways",
+        help: "The client n1 sends nothing directly to the server n4.",
+        check: |lab, _| orders::uses_gateways(lab),
+    },
+    Checker {
+        name: "orders-arrive",
+        help: "`limit` different orders reach the server n4.",
+        check: |lab, limit| unless_storm(lab, orders::orders_arrive(lab, limit)),
+    },
+    Checker {
+        name: "orders-sent",
+        help: "The client n1 sends at most `limit` messages of type order.",
+        check: orders::orders_sent,
+    },
+];
+
+type Checked = Result<(), Violation>;
+
+fn no_mistake(judge: &Judge, category: Category) -> Checked {
+    let violation = |mistake: &Mistake| {
+        let found = Violation::new(&mistake.finding.sentence);
+        Err(found.at(mistake.at).on_line(mistake.line))
+    };
+    judge.mistake(category).map_or(Ok(()), violation)
+}
+
+fn linearizable(lab: &Lab, _: f64) -> Checked {
+    let run = lab.scene::<OwnNodes>();
+    let mut judge = run.system.judge.clone();
+    // The judge waits until all clients are done, which a fault can prevent.
+    if judge.linearizability.is_none() {
+        judge.decide(&lab.operations(), run.config());
+    }
+    match judge.linearizability {
+        Some(Verdict::Undecided) => Err(Violation::undecided(Finding::undecided().sentence)),
+        _ => no_mistake(&judge, Category::NotLinearizable),
+    }
+}
+
+fn converges(lab: &Lab) -> Checked {
+    let run = lab.scene::<OwnNodes>();
+    let (judge, settings) = (&run.system.judge, run.config());
+    if let Some(node) = judge.silent {
+        let name = run.name(node);
+        return Err(Violation::new(format!(
+            "{name} did not answer the final read."
+        )));
+    }
+    if !judge.is_over(settings) {
+        return Err(Violation::undecided(
+            "The run ended before every node had answered its final read.",
+        ));
+    }
+    match settings.workload {
+        Workload::GCounter => counter::converges(lab),
+        _ => broadcast::converges(lab),
+    }
+}
+
+fn no_storm(lab: &Lab) -> Checked {
+    let run = lab.scene::<OwnNodes>();
+    let Some(storm) = run.system.judge.mistake(Category::Storm) else {
+        return Ok(());
+    };
+    let mut found = format!(
+        "By {}, {} had sent more than {} messages in one second, so the lab stopped it from \
+         sending.",
+        seconds(storm.at),
+        run.name(storm.node),
+        grouped(run.config().sent_max().into()),
+    );
+    let trace = Trace::of(lab).ok();
+    if let Some((message, times @ 10..)) =
+        trace.as_ref().and_then(|one| one.most_repeated(storm.node))
+    {
+        let (kind, to) = (message.kind(), run.name(message.to));
+        found += &format!(" It sent the same {kind} message to {to} {times} times.");
+    }
+    Err(Violation::new(found).at(storm.at).on_line(storm.line))
+}
+
+/// A storm silences its node, so it is the real cause of whatever fails to happen afterwards.
+fn unless_storm(lab: &Lab, checked: Checked) -> Checked {
+    checked.map_err(|violation| no_storm(lab).err().unwrap_or(violation))
+}

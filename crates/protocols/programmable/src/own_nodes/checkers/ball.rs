@@ -1,0 +1,86 @@
+//! Two nodes that play catch with a message of type `ball`.
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
+use faultline_sim::Time;
+
+use super::Checked;
+use super::trace::{Message, Trace, seconds, span};
+
+fn throws<'a>(trace: &'a Trace) -> Vec<&'a Message> {
+    let is_throw = |one: &&Message| one.kind() == "ball" && one.from != one.to && !one.is_duplicate;
+    trace.messages.iter().filter(is_throw).collect()
+}
+
+pub fn one_ball(lab: &Lab) -> Checked {
+    let trace = Trace::of(lab)?;
+    for pair in throws(&trace).windows(2) {
+        let (old, new) = (pair[0], pair[1]);
+        let landed = old.delivered.or(old.dropped.map(|(moment, _)| moment));
+        if landed.is_none_or(|landed| landed > new.sent) {
+            let found = format!(
+                "{} threw a ball at {}, while the one that {} threw at {} was still in the air.",
+                trace.run.name(new.from),
+                seconds(new.sent.at),
+                trace.run.name(old.from),
+                seconds(old.sent.at)
+            );
+            return Err(Violation::new(found).at(new.sent.at).on_line(new.line()));
+        }
+    }
+    Ok(())
+}
+
+pub fn returns_ball(lab: &Lab, limit: f64) -> Checked {
+    let trace = Trace::of(lab)?;
+    let throws = throws(&trace);
+    for (place, ball) in throws.iter().enumerate() {
+        let Some(caught) = ball.delivered else {
+            continue;
+        };
+        let deadline = caught.at + span(limit);
+        let mut later = throws[place..].iter();
+        let next = later.find(|one| one.from == ball.to && one.sent > caught);
+        if next.is_some_and(|next| next.sent.at <= deadline)
+            || deadline > lab.now()
+            || trace.interruption(ball.to, caught.at, deadline).is_some()
+        {
+            continue;
+        }
+        let outcome = match next {
+            Some(next) => format!("did not throw it back until {}", seconds(next.sent.at)),
+            None => "never threw it back".into(),
+        };
+        let (name, at) = (trace.run.name(ball.to), seconds(caught.at));
+        let found = format!("{name} caught the ball at {at}, but {outcome}.");
+        return Err(Violation::new(found).at(deadline));
+    }
+    Ok(())
+}
+
+pub fn keeps_playing(lab: &Lab, limit: f64) -> Checked {
+    let trace = Trace::of(lab)?;
+    let throws = throws(&trace);
+    if (throws.first()).is_none_or(|first| first.sent.at > Time::ZERO + span(limit)) {
+        let found = format!("Nobody threw a ball in the first {limit} s.");
+        return Err(Violation::new(found));
+    }
+    for (place, ball) in throws.iter().enumerate() {
+        let next = throws.get(place + 1).map(|next| next.sent.at);
+        if next.unwrap_or(lab.now()) <= ball.sent.at + span(limit) {
+            continue;
+        }
+        let fate = match ball.delivered {
+            Some(_) => format!("{} kept it", trace.run.name(ball.to)),
+            None => trace.fate(ball),
+        };
+        let sequel = match next {
+            Some(at) => format!("Nobody threw another until {}.", seconds(at)),
+            None => "Nobody ever threw another.".into(),
+        };
+        let (name, at) = (trace.run.name(ball.from), seconds(ball.sent.at));
+        let found = format!("{name} threw the ball at {at}, but {fate}. {sequel}");
+        return Err(Violation::new(found).at(ball.sent.at).on_line(ball.line()));
+    }
+    Ok(())
+}

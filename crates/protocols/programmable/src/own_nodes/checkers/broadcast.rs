@@ -1,0 +1,108 @@
+//! Whether, and how quickly, broadcast values reach every node.
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
+use faultline_runtime::text::listed;
+use faultline_sim::NodeId;
+
+use super::super::OwnNodes;
+use super::super::judge::Told;
+use super::Checked;
+use super::trace::{Message, Trace, seconds};
+
+/// More nodes than this are counted instead of named.
+const NAMED_MAX: usize = 4;
+
+pub fn converges(lab: &Lab) -> Checked {
+    let run = lab.scene::<OwnNodes>();
+    match run.system.judge.first_missing(run.config()) {
+        Some((told, lacking)) => Err(explain(&Trace::of(lab)?, told, &lacking)),
+        None => Ok(()),
+    }
+}
+
+/// Follows a value to the point where it was lost.
+fn explain(trace: &Trace, told: &Told, lacking: &[NodeId]) -> Violation {
+    let (run, value) = (trace.run, told.value);
+    let is_attempt = |one: &&Message| lacking.contains(&one.to) && one.mentions(value);
+    let attempts: Vec<_> = trace.messages.iter().filter(is_attempt).collect();
+    let final_reads = run.config().final_reads();
+    let arrival = attempts.iter().find_map(|one| {
+        let at = one.delivered?.at;
+        (at < final_reads).then_some((one.to, at))
+    });
+    if let Some((node, at)) = arrival {
+        let (name, received) = (run.name(node), seconds(at));
+        return match trace.interruption(node, at, final_reads) {
+            Some(crash) => Violation::new(format!(
+                "{name} received {value} at {received}, but no longer had it after its crash at {}.",
+                seconds(crash)
+            )),
+            None => Violation::new(format!(
+                "{name} received {value} at {received}, but its final read does not include it."
+            ))
+            .at(at),
+        };
+    }
+    let names = match lacking.len() {
+        ..=NAMED_MAX => listed(lacking.iter().map(|node| run.name(*node)), "and"),
+        count => format!("{} and {} other nodes", run.name(lacking[0]), count - 1),
+    };
+    if let Some(late) = attempts.iter().find(|one| one.dropped.is_none()) {
+        let found = format!(
+            "{names} had not received {value} by the final read at {}. Your code sent it to {} at \
+             {}, which was too late.",
+            seconds(final_reads),
+            run.name(late.to),
+            seconds(late.sent.at)
+        );
+        return Violation::new(found).at(final_reads).on_line(late.line());
+    }
+    match attempts.last() {
+        Some(last) => {
+            let (at, fate) = (seconds(last.sent.at), trace.fate(last));
+            let found = format!(
+                "{names} never received {value}. Your code last sent it at {at}, but {fate}."
+            );
+            Violation::new(found).at(last.sent.at).on_line(last.line())
+        }
+        None => Violation::new(format!(
+            "{names} never received {value}. {} got it from a client at {}, but no node sent it to \
+             {}.",
+            run.name(told.machine),
+            seconds(told.taken),
+            if lacking.len() == 1 { &names } else { "them" }
+        )),
+    }
+}
+
+pub fn median_latency(lab: &Lab, limit: f64) -> Checked {
+    let judge = &lab.scene::<OwnNodes>().system.judge;
+    match judge.latency(0.5).as_millis_f64() {
+        median if median < limit => Ok(()),
+        median => Err(Violation::new(format!(
+            "The median value took {median:.0} ms to reach every node."
+        ))),
+    }
+}
+
+pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
+    let run = lab.scene::<OwnNodes>();
+    let slowest = run
+        .system
+        .judge
+        .confirmed()
+        .max_by_key(|told| told.latency());
+    let Some(told) = slowest.filter(|told| told.latency().as_millis_f64() >= limit) else {
+        return Ok(());
+    };
+    let found = format!(
+        "{} got {} from a client at {}, but {} was still without it {:.0} ms later.",
+        run.name(told.machine),
+        told.value,
+        seconds(told.taken),
+        run.name(told.straggler),
+        told.latency().as_millis_f64()
+    );
+    Err(Violation::new(found).at(told.taken + told.latency().scaled(0.99)))
+}

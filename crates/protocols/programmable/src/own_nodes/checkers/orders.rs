@@ -1,0 +1,104 @@
+//! A client that sends numbered orders to a server, through the gateways n2 and n3.
+
+use std::collections::BTreeSet;
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
+use faultline_sim::NodeId;
+
+use super::Checked;
+use super::trace::{Message, Trace, seconds};
+
+const CLIENT: NodeId = NodeId(0);
+const SERVER: NodeId = NodeId(3);
+
+/// The order number in a message of this type.
+fn number(message: &Message, kind: &str) -> Option<String> {
+    message.field("number").filter(|_| message.kind() == kind)
+}
+
+/// What the client sent, with the order numbers.
+fn orders<'a>(trace: &'a Trace) -> impl Iterator<Item = (&'a Message, String)> {
+    let messages = trace.messages.iter();
+    let sent = messages.filter(|one| one.from == CLIENT && !one.is_duplicate);
+    sent.filter_map(|one| Some((one, number(one, "order")?)))
+}
+
+fn blame(message: &Message, found: String) -> Checked {
+    let violation = Violation::new(found).at(message.sent.at);
+    Err(violation.on_line(message.line()))
+}
+
+pub fn distinct_orders(lab: &Lab, limit: f64) -> Checked {
+    let trace = Trace::of(lab)?;
+    let mut numbers = BTreeSet::new();
+    for (message, number) in orders(&trace) {
+        numbers.insert(number.clone());
+        if numbers.len() as f64 > limit {
+            let found = format!(
+                "At {}, n1 sent order {number}, after {limit} other numbers. The server takes every \
+                 new number for a new order.",
+                seconds(message.sent.at)
+            );
+            return blame(message, found);
+        }
+    }
+    Ok(())
+}
+
+pub fn uses_gateways(lab: &Lab) -> Checked {
+    let trace = Trace::of(lab)?;
+    let mut messages = trace.messages.iter();
+    let Some(direct) = messages.find(|one| (one.from, one.to) == (CLIENT, SERVER)) else {
+        return Ok(());
+    };
+    let at = seconds(direct.sent.at);
+    blame(
+        direct,
+        format!("At {at}, n1 sent a message directly to n4."),
+    )
+}
+
+pub fn orders_sent(lab: &Lab, limit: f64) -> Checked {
+    let trace = Trace::of(lab)?;
+    let sent: Vec<_> = orders(&trace).collect();
+    let Some((excess, _)) = sent.get(limit as usize) else {
+        return Ok(());
+    };
+    let found = format!("n1 sent {} order messages.", sent.len());
+    blame(excess, found)
+}
+
+pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
+    let trace = Trace::of(lab)?;
+    let delivered = || trace.messages.iter().filter(|one| one.delivered.is_some());
+    let at_server = delivered().filter(|one| one.to == SERVER);
+    let stored: BTreeSet<_> = at_server.filter_map(|one| number(one, "order")).collect();
+    if stored.len() as f64 >= limit {
+        return Ok(());
+    }
+    let count = format!("n4 received {} of the {limit} orders.", stored.len());
+    let lost = orders(&trace).find(|(_, number)| !stored.contains(number));
+    let latest = || orders(&trace).last();
+    let Some((_, order)) = lost.or_else(latest) else {
+        return Err(Violation::new("n1 never sent an order."));
+    };
+    let is_it = |one: &&Message, kind| number(one, kind).as_ref() == Some(&order);
+    if delivered().any(|one| one.to == CLIENT && is_it(&one, "done")) {
+        let found = format!("{count} n1 sent no new order after order {order} was acknowledged.");
+        return Err(Violation::new(found));
+    }
+    let attempts = orders(&trace).filter(|(_, number)| *number == order);
+    let (last, _) = attempts.last().expect("the client sent this order");
+    // The attempt may have failed on any hop, there or back.
+    let hops = trace.messages.iter().filter(|one| one.sent >= last.sent);
+    let mut hops = hops.filter(|one| is_it(one, "order") || is_it(one, "done"));
+    let fate = match hops.find(|one| one.delivered.is_none()) {
+        Some(hop) => trace.fate(hop),
+        None => "no response came".into(),
+    };
+    let (gateway, at) = (trace.run.name(last.to), seconds(last.sent.at));
+    let found =
+        format!("{count} Your code last sent order {order} at {at}, to {gateway}, but {fate}.");
+    blame(last, found)
+}

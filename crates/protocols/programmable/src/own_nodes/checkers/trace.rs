@@ -1,0 +1,217 @@
+//! A finished run's messages and faults, collected from its trace.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use faultline_runtime::checker::Violation;
+use faultline_runtime::{Lab, Scene};
+use faultline_sim::{Described, DropReason, EntryId, Fault, Kind, NodeId, Payload, Span, Time};
+
+use super::super::OwnNodes;
+
+/// A point in a run. The entry orders events that happen at the same time.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub struct Moment {
+    pub at: Time,
+    entry: EntryId,
+}
+
+/// A message and what became of it. A duplicate counts as a message of its own.
+#[derive(Clone)]
+pub struct Message {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub sent: Moment,
+    pub delivered: Option<Moment>,
+    pub dropped: Option<(Moment, DropReason)>,
+    pub is_duplicate: bool,
+    payload: Rc<dyn Payload>,
+}
+
+impl Message {
+    pub fn kind(&self) -> String {
+        self.payload.label().into_owned()
+    }
+
+    /// The line of the program that sent it.
+    pub fn line(&self) -> Option<u32> {
+        self.payload.source_line()
+    }
+
+    /// A field, as Python would print it.
+    pub fn field(&self, wanted: &str) -> Option<String> {
+        let mut found = None;
+        self.payload.details(&mut |name, value| {
+            if name == wanted {
+                found = Some(value.to_string());
+            }
+        });
+        found
+    }
+
+    pub fn number(&self, name: &str) -> Option<i64> {
+        self.field(name)?.parse().ok()
+    }
+
+    /// Whether a number occurs anywhere in its contents, even within a string.
+    pub fn mentions(&self, number: i64) -> bool {
+        let (digits, mut is_found) = (number.to_string(), false);
+        self.payload.details(&mut |name, value| {
+            let text = value.to_string();
+            let mut numbers = text.split(|one: char| !one.is_ascii_digit());
+            is_found |=
+                !matches!(name, "msg_id" | "in_reply_to") && numbers.any(|one| one == digits);
+        });
+        is_found
+    }
+}
+
+/// A client's request that reached a node, and the node's response.
+pub struct Exchange<'a> {
+    pub request: &'a Message,
+    pub received: Moment,
+    pub response: Option<&'a Message>,
+}
+
+pub struct Trace<'a> {
+    pub run: &'a Scene<OwnNodes>,
+    /// In the order in which they were sent.
+    pub messages: Vec<Message>,
+    /// Faults and repairs.
+    pub faults: Vec<(Time, &'a Fault)>,
+}
+
+impl<'a> Trace<'a> {
+    /// # Errors
+    /// Undecided, if the run was so busy that the start of its trace is gone.
+    pub fn of(lab: &'a Lab) -> Result<Self, Violation> {
+        if (lab.entries(0, 1).next()).is_some_and(|first| first.id > EntryId(1)) {
+            return Err(Violation::undecided(
+                "The run has too many messages and timers to be checked.",
+            ));
+        }
+        let (mut messages, mut faults) = (Vec::<Message>::new(), Vec::new());
+        let mut places = BTreeMap::new();
+        for entry in lab.entries(0, usize::MAX) {
+            let now = Moment {
+                at: entry.time,
+                entry: entry.id,
+            };
+            match (&entry.kind, &entry.payload) {
+                (Kind::Sent { id, to, .. }, Some(payload)) => {
+                    places.insert(*id, messages.len());
+                    messages.push(Message {
+                        from: id.from,
+                        to: *to,
+                        sent: now,
+                        delivered: None,
+                        dropped: None,
+                        is_duplicate: false,
+                        payload: Rc::clone(payload),
+                    });
+                }
+                (Kind::Duplicated { id, original, .. }, _) => {
+                    if let Some(place) = places.get(original).copied() {
+                        places.insert(*id, messages.len());
+                        messages.push(Message {
+                            is_duplicate: true,
+                            ..messages[place].clone()
+                        });
+                    }
+                }
+                (Kind::Delivered { id, .. }, _) => {
+                    if let Some(place) = places.get(id) {
+                        messages[*place].delivered = Some(now);
+                    }
+                }
+                (Kind::Dropped { id, why, .. }, _) => {
+                    if let Some(place) = places.get(id) {
+                        messages[*place].dropped = Some((now, *why));
+                    }
+                }
+                (Kind::Faulted { fault }, _) => faults.push((entry.time, fault)),
+                _ => {}
+            }
+        }
+        Ok(Self {
+            run: lab.scene(),
+            messages,
+            faults,
+        })
+    }
+
+    pub fn is_client(&self, node: NodeId) -> bool {
+        node.0 >= self.run.config().nodes
+    }
+
+    /// The requests that reached a node, in the order in which they were sent.
+    pub fn exchanges(&self) -> Vec<Exchange<'_>> {
+        let mut responses = BTreeMap::new();
+        for one in self.messages.iter().filter(|one| self.is_client(one.to)) {
+            let key = (one.from, one.to, one.number("in_reply_to"));
+            responses.entry(key).or_insert(one);
+        }
+        let requests = self.messages.iter().filter(|one| self.is_client(one.from));
+        let exchanges = requests
+            .filter(|one| !one.is_duplicate)
+            .filter_map(|request| {
+                let key = (request.to, request.from, request.number("msg_id"));
+                Some(Exchange {
+                    request,
+                    received: request.delivered?,
+                    response: responses.get(&key).copied(),
+                })
+            });
+        exchanges.collect()
+    }
+
+    /// The first time in a period that a node crashed, restarted or was paused.
+    pub fn interruption(&self, of: NodeId, from: Time, to: Time) -> Option<Time> {
+        let interrupts = |fault: &Fault| match fault {
+            Fault::Crash { node } | Fault::Restart { node, .. } | Fault::Pause { node } => {
+                *node == of
+            }
+            _ => false,
+        };
+        let mut faults = self.faults.iter();
+        let found = faults.find(|(at, fault)| (from..=to).contains(at) && interrupts(fault));
+        found.map(|(at, _)| *at)
+    }
+
+    /// Why a message has not arrived, as a clause that can follow "but".
+    pub fn fate(&self, message: &Message) -> String {
+        let to = self.run.name(message.to);
+        match message.dropped {
+            Some((dropped, DropReason::Partition)) => {
+                let mut later = self.faults.iter().filter(|(at, _)| *at >= dropped.at);
+                match later.find(|(_, fault)| **fault == Fault::Heal) {
+                    Some((at, _)) => format!("the partition did not heal until {}", seconds(*at)),
+                    None => format!("{to} was cut off"),
+                }
+            }
+            Some((_, DropReason::NodeDown)) => format!("{to} was down"),
+            Some(_) => "the network lost that message".into(),
+            None => "that message did not arrive in time".into(),
+        }
+    }
+
+    /// The message that a node sent most often to the same receiver, and how often.
+    pub fn most_repeated(&self, node: NodeId) -> Option<(&Message, usize)> {
+        let mut counts = BTreeMap::new();
+        for one in self.messages.iter().filter(|one| one.from == node) {
+            let key = (one.to, Described(&*one.payload).to_string());
+            counts.entry(key).or_insert((one, 0)).1 += 1;
+        }
+        counts.into_values().max_by_key(|(_, count)| *count)
+    }
+}
+
+/// A time for a sentence: "4.5 s".
+pub fn seconds(time: Time) -> String {
+    format!("{} s", (time.as_secs_f64() * 100.0).round() / 100.0)
+}
+
+/// A checker's limit in seconds.
+pub fn span(limit: f64) -> Span {
+    Span::from_secs(1).scaled(limit)
+}

@@ -334,6 +334,7 @@ fn examples(specs: &[CommandSpec], lab: &Lab) -> Vec<String> {
             .replace("<load-factor>", "30")
             .replace("<workers>", "4")
             .replace("<node>", last)
+            .replace("<client> <server> <request>", "c1 n1 read x")
             .replace("[node]", "")
             .replace("[number]", "1")
             .replace("[--empty]", "--empty")

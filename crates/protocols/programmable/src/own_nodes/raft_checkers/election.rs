@@ -1,0 +1,108 @@
+//! Leader election.
+
+use std::collections::BTreeMap;
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
+use faultline_runtime::text::listed;
+use faultline_sim::NodeId;
+
+use super::history::{Attributes, History, Moment};
+use super::period::working_periods;
+use super::{is_majority, name, names, seconds};
+
+pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let mut leaders = BTreeMap::new();
+    for moment in &History::or_undecided(lab, Attributes::Election)?.0 {
+        let (node, term, old) = (name(moment.node), moment.after().term, moment.before.term);
+        let fail = |found: String| Err(Violation::new(found).at(moment.at));
+        let when = seconds(moment.at);
+        if term < old {
+            let cause = match moment.after().life == moment.before.life {
+                true => "",
+                false => ", when it restarted",
+            };
+            return fail(format!(
+                "{node} went back from term {old} to term {term} at {when}{cause}."
+            ));
+        }
+        if !moment.leads(moment.node) {
+            continue;
+        }
+        let (first, since) = *leaders.entry(term).or_insert((moment.node, moment.at));
+        if first != moment.node {
+            return fail(format!(
+                "Term {term} has two leaders: {} from {}, and {node} from {when}.",
+                name(first),
+                seconds(since)
+            ));
+        }
+        let reached = moment.nodes().filter(|id| moment.of(*id).term >= term);
+        let reached: Vec<_> = reached.collect();
+        if !is_majority(reached.len(), moment.states.len()) {
+            return fail(format!(
+                "{node} became the leader of term {term} at {when} without a majority's votes: \
+                 only {} had reached that term.",
+                names(&reached)
+            ));
+        }
+    }
+    Ok(())
+}
+
+pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Violation> {
+    let history = History::of(lab, Attributes::Election)?;
+    let (periods, limit) = working_periods(lab, limit);
+    for period in periods {
+        let deadline = period.from + limit;
+        let mut moments = history.between(period.from, deadline).iter();
+        if moments.any(|moment| agreed_leader(moment, &period.majority).is_some()) {
+            continue;
+        }
+        let moment = history.at(deadline);
+        let belief = |node: &NodeId| {
+            let state = moment.of(*node);
+            let role = match state.leader {
+                None => "had no leader".into(),
+                Some(leader) if leader == *node => "led".into(),
+                Some(leader) => format!("followed {}", name(leader)),
+            };
+            format!("{} {role} in term {}", name(*node), state.term)
+        };
+        let found = format!(
+            "A majority was connected from {}, but at {} {}.",
+            seconds(period.from),
+            seconds(deadline),
+            listed(period.majority.iter().map(belief), "and")
+        );
+        return Err(Violation::new(found).at(deadline));
+    }
+    Ok(())
+}
+
+pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let mut agreed = None;
+    for moment in &History::or_undecided(lab, Attributes::Election)?.0 {
+        let all: Vec<_> = moment.nodes().collect();
+        agreed = agreed.or_else(|| Some((agreed_leader(moment, &all)?, moment.after().term)));
+        if let Some((leader, term)) = agreed.filter(|(_, term)| moment.after().term > *term) {
+            let found = format!(
+                "All nodes followed {} in term {term} and nothing had failed, but {} started \
+                 another election at {}.",
+                name(leader),
+                name(moment.node),
+                seconds(moment.at)
+            );
+            return Err(Violation::new(found).at(moment.at));
+        }
+    }
+    Ok(())
+}
+
+/// The one among these nodes that all of them follow in the same term.
+fn agreed_leader(moment: &Moment, nodes: &[NodeId]) -> Option<NodeId> {
+    let belief = |node: &NodeId| (moment.of(*node).leader, moment.of(*node).term);
+    let first = belief(nodes.first()?);
+    let is_shared = nodes.iter().all(|node| belief(node) == first);
+    first.0.filter(|leader| is_shared && nodes.contains(leader))
+}

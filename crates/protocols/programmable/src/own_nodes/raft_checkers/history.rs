@@ -1,0 +1,195 @@
+//! The Raft state of every node, at every moment of a run at which it changed.
+
+use std::rc::Rc;
+
+use faultline_runtime::checker::Violation;
+use faultline_runtime::code::{Datum, Entries};
+use faultline_runtime::{Lab, Scene};
+use faultline_sim::{NodeId, Time};
+
+use super::super::process::Node;
+use super::super::{OwnNodes, machines};
+use super::name;
+
+#[derive(Clone, PartialEq)]
+pub struct Entry {
+    pub term: i64,
+    pub content: Datum,
+}
+
+#[derive(Clone, Default, PartialEq)]
+pub struct State {
+    pub term: i64,
+    pub leader: Option<NodeId>,
+    pub log: Vec<Entry>,
+    pub committed: usize,
+    /// How often the node has restarted.
+    pub life: u32,
+}
+
+/// The cluster just after one node has changed. A crashed node keeps its last state.
+pub struct Moment {
+    pub at: Time,
+    pub node: NodeId,
+    pub before: Rc<State>,
+    pub states: Vec<Rc<State>>,
+}
+
+impl Moment {
+    pub fn of(&self, node: NodeId) -> &State {
+        &self.states[node.index()]
+    }
+
+    /// The state of the node that has changed.
+    pub fn after(&self) -> &State {
+        self.of(self.node)
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.states.len() as u32).map(NodeId)
+    }
+
+    pub fn leads(&self, node: NodeId) -> bool {
+        self.of(node).leader == Some(node)
+    }
+}
+
+/// Which attributes a stage prescribes.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Attributes {
+    Election,
+    Log,
+}
+
+/// Never empty.
+pub struct History(pub Vec<Moment>);
+
+impl History {
+    /// Replays a run.
+    ///
+    /// # Errors
+    /// An attribute is missing or has the wrong type.
+    pub fn of(lab: &Lab, attributes: Attributes) -> Result<Self, Violation> {
+        let mut replay = lab.clone();
+        replay.seek(Time::ZERO, u64::MAX);
+        let nodes = lab.scene::<OwnNodes>().config().nodes as usize;
+        let mut states = vec![Rc::<State>::default(); nodes];
+        let mut seen: Vec<Option<[Rc<Entries>; 2]>> = vec![None; nodes];
+        let mut moments = Vec::new();
+        loop {
+            let (run, at) = (replay.scene::<OwnNodes>(), replay.now());
+            for node in machines(run).filter(|node| !run.is_down(*node)) {
+                let Node::Machine(machine) = run.node(node) else {
+                    continue;
+                };
+                let kept = [&machine.handlers.state, &run.disk(node).0];
+                let is_same = |old: &[Rc<Entries>; 2]| {
+                    Rc::ptr_eq(&old[0], kept[0]) && Rc::ptr_eq(&old[1], kept[1])
+                };
+                // A restarted node has no attributes until its on_start has run.
+                let is_starting = kept[0].is_empty() && at > Time::ZERO;
+                if is_starting || seen[node.index()].as_ref().is_some_and(is_same) {
+                    continue;
+                }
+                let is_first = seen[node.index()].replace(kept.map(Rc::clone)).is_none();
+                let state = read(run, node, kept.map(|one| &**one), attributes)
+                    .map_err(|why| Violation::new(format!("On {}, {why}.", name(node))).at(at))?;
+                if is_first || state != *states[node.index()] {
+                    let before = std::mem::replace(&mut states[node.index()], Rc::new(state));
+                    let states = states.clone();
+                    moments.push(Moment {
+                        at,
+                        node,
+                        before,
+                        states,
+                    });
+                }
+            }
+            if replay.next_time().is_none_or(|next| next > lab.now()) || !replay.step() {
+                break;
+            }
+        }
+        match moments.is_empty() {
+            true => Err(Violation::new("No node has the attribute term.")),
+            false => Ok(Self(moments)),
+        }
+    }
+
+    /// For a safety checker: state that cannot be read proves no violation.
+    pub fn or_undecided(lab: &Lab, attributes: Attributes) -> Result<Self, Violation> {
+        Self::of(lab, attributes).map_err(|why| Violation {
+            is_undecided: true,
+            ..why
+        })
+    }
+
+    /// The moment that is in force at `from`, and those that follow it up to `to`.
+    pub fn between(&self, from: Time, to: Time) -> &[Moment] {
+        let last = |at: Time| self.0.partition_point(|one| one.at <= at).saturating_sub(1);
+        &self.0[last(from)..=last(to)]
+    }
+
+    pub fn at(&self, at: Time) -> &Moment {
+        &self.between(at, at)[0]
+    }
+}
+
+fn field<'a>(entries: &'a Entries, name: &str) -> Option<&'a Datum> {
+    let is_it = |key: &Datum| matches!(key, Datum::Text(key) if key == name);
+    let found = entries.iter().find(|(key, _)| is_it(key));
+    found.map(|(_, value)| value)
+}
+
+/// Each attribute is looked for in memory, then on the disk.
+fn read(
+    run: &Scene<OwnNodes>,
+    node: NodeId,
+    kept: [&Entries; 2],
+    attributes: Attributes,
+) -> Result<State, String> {
+    let get = |name: &str| {
+        let found = kept.iter().find_map(|entries| field(entries, name));
+        found.ok_or_else(|| format!("on_start does not set self.{name}, which the tests read"))
+    };
+    let wrong = |name: &str, value: &Datum, wanted: &str| {
+        format!("{name} is {}, but it must be {wanted}", value.describe())
+    };
+    let number = |name: &str| match get(name)? {
+        Datum::Int(number @ 0..) => Ok(*number),
+        other => Err(wrong(name, other, "an integer from 0")),
+    };
+    let mut state = State {
+        term: number("term")?,
+        life: run.life(node),
+        ..State::default()
+    };
+    let leader = get("leader")?;
+    let is_leader = |id: &NodeId| matches!(leader, Datum::Text(text) if *text == *run.name(*id));
+    state.leader = machines(run).find(is_leader);
+    if state.leader.is_none() && *leader != Datum::None {
+        return Err(wrong("leader", leader, "a node's id or None"));
+    }
+    if attributes == Attributes::Log {
+        state.log = match get("entries")? {
+            Datum::List(items) => items.iter().map(entry).collect::<Result<_, _>>()?,
+            other => return Err(wrong("entries", other, "a list")),
+        };
+        state.committed = number("committed")? as usize;
+    }
+    Ok(state)
+}
+
+fn entry(content: &Datum) -> Result<Entry, String> {
+    let term = match content {
+        Datum::List(parts) => parts.first(),
+        Datum::Dict(fields) => field(fields, "term"),
+        _ => None,
+    };
+    match term {
+        Some(&Datum::Int(term)) => Ok(Entry {
+            term,
+            content: content.clone(),
+        }),
+        _ => Err("a log entry is not of the form [term, command]".into()),
+    }
+}

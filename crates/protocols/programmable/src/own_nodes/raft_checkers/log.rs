@@ -1,0 +1,159 @@
+//! Log replication. Indexes in messages start at 1, as in the Raft paper.
+
+use std::collections::BTreeMap;
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
+use faultline_sim::{NodeId, Time};
+
+use super::history::{Attributes, Entry, History, Moment};
+use super::period::working_periods;
+use super::{is_majority, name, names, seconds};
+
+pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let history = History::or_undecided(lab, Attributes::Log)?;
+    // By induction, it is enough that an index and a term decide the entry and the term before it.
+    let mut known = BTreeMap::new();
+    for moment in &history.0 {
+        let mut previous = 0;
+        for (index, entry) in (1..).zip(&moment.after().log) {
+            let (term, here) = (entry.term, (entry, previous, moment.node));
+            let (first, before, holder) = *known.entry((index, term)).or_insert(here);
+            if first != entry || before != previous {
+                let difference = match first == entry {
+                    true => format!("after an entry of term {previous} instead of term {before}"),
+                    false => "with a different command".into(),
+                };
+                let found = format!(
+                    "{} stored entry {index} of term {term}. At {}, {} has it {difference}.",
+                    name(holder),
+                    seconds(moment.at),
+                    name(moment.node)
+                );
+                return Err(Violation::new(found).at(moment.at));
+            }
+            previous = term;
+        }
+    }
+    Ok(())
+}
+
+/// An entry, and who first regarded it as committed.
+struct Commit<'a> {
+    entry: &'a Entry,
+    node: NodeId,
+    term: i64,
+    at: Time,
+}
+
+pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let history = History::or_undecided(lab, Attributes::Log)?;
+    let mut commits = Vec::new();
+    for moment in &history.0 {
+        let (node, at, state) = (moment.node, moment.at, moment.after());
+        let Some(committed) = state.log.get(..state.committed) else {
+            let found = format!(
+                "At {}, {} has committed up to index {}, but its log ends at index {}.",
+                seconds(at),
+                name(node),
+                state.committed,
+                state.log.len()
+            );
+            return Err(Violation::new(found).at(at));
+        };
+        let new = committed.iter().skip(commits.len());
+        commits.extend(new.map(|entry| Commit {
+            entry,
+            node,
+            term: state.term,
+            at,
+        }));
+        for (place, commit) in commits.iter().enumerate() {
+            if let Some(problem) = threat(moment, place, commit) {
+                let found = format!(
+                    "{} committed entry {} (term {}) at {}, but {problem}.",
+                    name(commit.node),
+                    place + 1,
+                    commit.entry.term,
+                    seconds(commit.at)
+                );
+                return Err(Violation::new(found).at(at));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// What is wrong with a committed entry at a moment.
+fn threat(moment: &Moment, place: usize, commit: &Commit) -> Option<String> {
+    let has = |node: &NodeId| moment.of(*node).log.get(place) == Some(commit.entry);
+    let (node, when) = (|| name(moment.node), || seconds(moment.at));
+    if place < moment.after().committed && !has(&moment.node) {
+        return Some(format!(
+            "at {} {} has a different entry committed there",
+            when(),
+            node()
+        ));
+    }
+    let is_later_leader = |id: &NodeId| moment.leads(*id) && moment.of(*id).term > commit.term;
+    if let Some(leader) = moment.nodes().filter(is_later_leader).find(|id| !has(id)) {
+        let (leader, term) = (name(leader), moment.of(leader).term);
+        return Some(format!(
+            "at {} {leader} leads term {term} without it",
+            when()
+        ));
+    }
+    let holders: Vec<_> = moment.nodes().filter(has).collect();
+    if is_majority(holders.len(), moment.states.len()) {
+        return None;
+    }
+    let loss = match moment.after().life == moment.before.life {
+        _ if moment.at == commit.at => return Some(format!("only {} had it", names(&holders))),
+        true => "deleted it",
+        false => "restarted without it",
+    };
+    Some(format!(
+        "{} {loss} at {}, so a majority no longer has it",
+        node(),
+        when()
+    ))
+}
+
+pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Violation> {
+    let history = History::of(lab, Attributes::Log)?;
+    let (periods, limit) = working_periods(lab, limit);
+    for period in periods {
+        let last_start = period.from + (period.to.since(period.from + limit));
+        for from in [period.from, last_start] {
+            let states = history.at(from).states.iter();
+            let known = states.map(|state| state.committed).max().unwrap_or(0);
+            let end = history.at(from + limit);
+            let mut nodes = period.majority.iter().copied();
+            let Some(node) = nodes.find(|node| end.of(*node).committed <= known) else {
+                continue;
+            };
+            let leader = match period.majority.iter().find(|node| end.leads(**node)) {
+                Some(leader) => {
+                    let length = end.of(*leader).log.len();
+                    format!(
+                        "the log of the leader, {}, ends at index {length}",
+                        name(*leader)
+                    )
+                }
+                None => "there is no leader".into(),
+            };
+            let found = format!(
+                "{} were connected from {} to {}, but {} had not committed entry {} by then. \
+                 Its log ends at index {}, and {leader}.",
+                names(&period.majority),
+                seconds(from),
+                seconds(from + limit),
+                name(node),
+                known + 1,
+                end.of(node).log.len()
+            );
+            return Err(Violation::new(found).at(from + limit));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,78 @@
+//! What the clients of a replicated store see, apart from linearizability.
+
+use faultline_linearizability::{Action, Operation};
+use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
+use faultline_sim::{NodeId, Time};
+
+use super::super::OwnNodes;
+use super::super::workload::key_name;
+use super::period::{periods, working_periods};
+use super::{names, seconds};
+
+pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Violation> {
+    for period in periods(lab).iter().filter(|one| one.majority.is_empty()) {
+        for operation in lab.shared_operations() {
+            let is_write = matches!(
+                operation.action,
+                Action::Write { .. } | Action::Cas { changed: true, .. }
+            );
+            let is_inside = |end: &Time| start(operation) >= period.from && *end <= period.to;
+            if let Some(end) = end(operation).filter(|end| is_write && is_inside(end)) {
+                let found = format!(
+                    "{} was acknowledged at {}, although no majority had been connected since {}. \
+                     At most half of the nodes can have stored it.",
+                    described(lab, operation),
+                    seconds(end),
+                    seconds(period.from)
+                );
+                return Err(Violation::new(found).at(end));
+            }
+        }
+    }
+    Ok(())
+}
+
+pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Violation> {
+    // The history records a rejected request as a compare-and-set that failed.
+    let operations = lab.shared_operations().iter();
+    let served = operations.filter(|one| !matches!(one.action, Action::Cas { changed: false, .. }));
+    let answers: Vec<_> = served.filter_map(|one| end(one)).collect();
+    let (periods, limit) = working_periods(lab, limit);
+    for period in periods {
+        let starts = answers.iter().copied().filter(|at| *at > period.from);
+        for from in [period.from].into_iter().chain(starts) {
+            let to = from + limit;
+            if to <= period.to && !answers.iter().any(|at| from < *at && *at <= to) {
+                let found = format!(
+                    "{} were running and connected, but no read or write succeeded from {} to {}.",
+                    names(&period.majority),
+                    seconds(from),
+                    seconds(to)
+                );
+                return Err(Violation::new(found).at(to));
+            }
+        }
+    }
+    Ok(())
+}
+
+fn start(operation: &Operation) -> Time {
+    Time::from_nanos(operation.start)
+}
+
+fn end(operation: &Operation) -> Option<Time> {
+    operation.end.map(Time::from_nanos)
+}
+
+/// E.g. "c2's write of x = 3".
+fn described(lab: &Lab, operation: &Operation) -> String {
+    let client = lab
+        .scene::<OwnNodes>()
+        .name(NodeId(operation.client as u32));
+    let key = key_name(operation.key.parse().unwrap_or(0));
+    match &operation.action {
+        Action::Write { value: Some(value) } => format!("{client}'s write of {key} = {value}"),
+        _ => format!("{client}'s compare-and-set of {key}"),
+    }
+}

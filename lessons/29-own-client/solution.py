@@ -12,7 +12,7 @@ class Shop(Node):
     def order(self):
         if self.number <= 10:
             self.send(self.gateway, "order", number=self.number)
-            self.timer = self.after(5, self.silence)
+            self.timer = self.after(2, self.silence)
 
     def answered(self, msg):
         if msg.number == self.number:

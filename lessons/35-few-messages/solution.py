@@ -5,12 +5,14 @@ class Broadcast(Node):
     def on_start(self):
         self.seen = set()
         self.new = []
+        self.every(1.5, self.repair)
 
     def on_read(self, msg):
         self.reply(msg, messages=sorted(self.seen))
 
     def on_broadcast(self, msg):
         self.reply(msg)
+        self.seen.add(msg.message)
         self.send("n1", "collect", message=msg.message)
 
     def on_collect(self, msg):
@@ -26,3 +28,8 @@ class Broadcast(Node):
         self.seen.update(self.new)
         self.broadcast("news", messages=self.new)
         self.new = []
+
+    def repair(self):
+        """Exchange all values with the hub, in case a message was lost."""
+        for other in self.peers if self.id == "n1" else ["n1"]:
+            self.send(other, "news", messages=sorted(self.seen))

@@ -12,8 +12,11 @@ class Counter(Node):
         self.reply(msg, value=sum(self.disk["counts"].values()))
 
     def on_add(self, msg):
-        counts = self.disk["counts"]
-        counts[self.id] = counts.get(self.id, 0) + msg.delta
+        # A request that the network delivers twice must count only once.
+        if msg.msg_id > self.disk.get(msg.src, 0):
+            self.disk[msg.src] = msg.msg_id
+            counts = self.disk["counts"]
+            counts[self.id] = counts.get(self.id, 0) + msg.delta
         self.reply(msg)
 
     def tell(self):

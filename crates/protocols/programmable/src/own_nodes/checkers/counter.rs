@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use faultline_runtime::Lab;
 use faultline_runtime::checker::Violation;
-use faultline_sim::Time;
+use faultline_sim::{Fault, Time};
 
 use super::super::OwnNodes;
 use super::Checked;
@@ -102,8 +102,12 @@ pub fn converges(lab: &Lab) -> Checked {
             return Err(Violation::new(found).at(last.sent.at).on_line(last.line()));
         }
         Some(_) => {
-            if let Some(crash) = trace.interruption(node, Time::ZERO, lab.now()) {
-                found += &format!(" {name} had crashed at {}.", seconds(crash));
+            let crash = trace.faults.iter().find_map(|(at, fault)| match fault {
+                Fault::Crash { node } => Some((run.name(*node), seconds(*at))),
+                _ => None,
+            });
+            if let Some((crashed, at)) = crash {
+                found += &format!(" Did everything survive the crash of {crashed} at {at}?");
             }
         }
     }

@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 
 use faultline_runtime::Lab;
 use faultline_runtime::checker::Violation;
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, Span};
 
 use super::Checked;
 use super::trace::{Message, Trace, seconds};
 
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(3);
+/// An attempt may still succeed if it is younger than this.
+const UNDER_WAY: Span = Span::from_secs(1);
 
 /// The order number in a message of this type.
 fn number(message: &Message, kind: &str) -> Option<String> {
@@ -89,11 +91,15 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
         return Err(Violation::new(found));
     }
     let attempts = orders(&trace).filter(|(_, number)| *number == order);
-    let (last, _) = attempts.last().expect("the client sent this order");
+    // An attempt that is still under way at the end explains nothing.
+    let is_recent = |one: &Message| one.sent.at + UNDER_WAY > lab.now();
+    let attempts = attempts.map(|(one, _)| one);
+    let last = attempts.max_by_key(|one| (!is_recent(one), one.sent));
+    let last = last.expect("the client sent this order");
     // The attempt may have failed on any hop, there or back.
     let hops = trace.messages.iter().filter(|one| one.sent >= last.sent);
     let mut hops = hops.filter(|one| is_it(one, "order") || is_it(one, "done"));
-    let fate = match hops.find(|one| one.delivered.is_none()) {
+    let fate = match hops.find(|one| one.dropped.is_some()) {
         Some(hop) => trace.fate(hop),
         None => "no response came".into(),
     };

@@ -184,7 +184,12 @@ impl<'a> Trace<'a> {
         match message.dropped {
             Some((dropped, DropReason::Partition)) => {
                 let mut later = self.faults.iter().filter(|(at, _)| *at >= dropped.at);
+                let mut earlier = self.faults.iter().filter(|(at, _)| *at <= dropped.at);
+                let is_cut_link = matches!(earlier.next_back(), Some((_, Fault::Link { .. })));
                 match later.find(|(_, fault)| **fault == Fault::Heal) {
+                    Some((at, _)) if is_cut_link => {
+                        format!("the link was down until {}", seconds(*at))
+                    }
                     Some((at, _)) => format!("the partition did not heal until {}", seconds(*at)),
                     None => format!("{to} was cut off"),
                 }

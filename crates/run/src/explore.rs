@@ -28,7 +28,7 @@ use crate::error::listed;
 use crate::recording::RecordingRequest;
 use random::Nodes;
 use shrink::Shrinking;
-pub use trial::{Outcome, Trial, inject_random_faults};
+pub use trial::{Outcome, Trial, inject_random_faults, is_driven};
 
 /// Trials that are given at once.
 const BATCH: usize = 32;
@@ -71,6 +71,8 @@ pub struct Exploration {
     run: RecordingRequest,
     names: Vec<Label>,
     nodes: Nodes,
+    /// Whether faults must be chosen before the run, because a program drives it.
+    is_driven: bool,
     events_max: u64,
     goals: Vec<Goal>,
     runs: u64,
@@ -180,6 +182,7 @@ impl Exploration {
             run,
             names: lab.node_names(),
             nodes: Nodes::of(lab),
+            is_driven: is_driven(lab),
             events_max: lab.events() * 4 + 1_000,
             goals,
             runs: 0,
@@ -292,7 +295,7 @@ impl Exploration {
         let (goal, round) = (turns[(number % count) as usize], number / count);
         let random = &mut Stream::derive(self.run.seed, Purpose::Chaos, number);
         let end = Time::from_nanos(self.run.until);
-        let nemesis = (round % 5 > 0).then(|| random.range(0, u64::MAX));
+        let nemesis = (round % 5 > 0 && !self.is_driven).then(|| random.range(0, u64::MAX));
         Plan {
             goal,
             nemesis,

@@ -3,7 +3,7 @@
 //! A checker says what went wrong, when, and at which line. Checkers are listed apart from
 //! [`SystemInfo`](crate::SystemInfo), so the page, which runs no tests itself, downloads none.
 
-use faultline_sim::Time;
+use faultline_sim::{Entry, Time};
 
 use crate::Lab;
 
@@ -61,4 +61,27 @@ impl Violation {
     pub fn on_line(self, line: Option<u32>) -> Self {
         Self { line, ..self }
     }
+}
+
+/// Every entry of the run's trace, so that entry `n` is at index `n - 1`.
+///
+/// # Errors
+/// The run is so long that its first entries are gone, which leaves it undecided.
+pub fn whole_trace(lab: &Lab) -> Result<Vec<&Entry>, Violation> {
+    let entries: Vec<_> = lab.entries(0, usize::MAX).collect();
+    match entries.first() {
+        Some(first) if first.id.0 > 1 => Err(Violation::undecided("The run is too long to check.")),
+        _ => Ok(entries),
+    }
+}
+
+/// A field of the message or timer in an entry, as the log shows it.
+pub fn field(entry: &Entry, name: &str) -> Option<String> {
+    let mut found = None;
+    entry.payload.as_ref()?.details(&mut |field, value| {
+        if field == name {
+            found = Some(value.to_string());
+        }
+    });
+    found
 }

@@ -24,6 +24,8 @@ pub struct DrivenRun {
     pub commands: Vec<ProgramCommand>,
     /// Whether the program still waited when the recording was over.
     pub is_over: bool,
+    /// Whether the program is to be loaded afresh. Until then it can do nothing to the run.
+    pub is_restarting: bool,
 }
 
 /// Why a run does not go on.

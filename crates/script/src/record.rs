@@ -320,15 +320,23 @@ impl Program for Recorder {
             until,
             commands: Vec::new(),
             is_over: false,
+            is_restarting: false,
         }));
-        let random = Stream::derive(self.seed, Purpose::Code, u64::MAX);
-        let main = FunctionSpec::MAIN.name();
-        let done = self.load(random, Names::new()).and_then(|loaded| {
-            if self.defines(main) {
-                loaded.ask(main, &[])?;
+        let (main, mut restarts) = (FunctionSpec::MAIN.name(), 0);
+        let done = loop {
+            let random = Stream::derive(self.seed, Purpose::Code, u64::MAX - restarts);
+            let done = self.load(random, Names::new()).and_then(|loaded| {
+                if self.defines(main) {
+                    loaded.ask(main, &[])?;
+                }
+                Ok(())
+            });
+            match self.shared.run.borrow_mut().as_mut() {
+                Some(run) if run.is_restarting => run.is_restarting = false,
+                _ => break done,
             }
-            Ok(())
-        });
+            restarts += 1;
+        };
         if let Some(run) = self.shared.run.take() {
             if !run.is_over {
                 self.or_fault(done);

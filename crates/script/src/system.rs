@@ -22,6 +22,9 @@ use crate::error::Kind;
 use crate::realm::{self, Realm};
 use crate::{engine, messages, meter, stack};
 
+/// Why a built-in refuses a program that is about to be loaded afresh.
+const RESTARTING: &str = "the program is restarting";
+
 /// Creates this module's Python types.
 pub fn register() {
     SystemFunction::make_static_type();
@@ -274,9 +277,9 @@ impl Calling<'_> {
         let mut run = cell
             .take()
             .ok_or("this changes the run, which only main() may do")?;
-        let result = meter::aside(|| work(&mut run));
+        let result = (!run.is_restarting).then(|| meter::aside(|| work(&mut run)));
         cell.replace(Some(run));
-        Ok(result)
+        result.ok_or_else(|| RESTARTING.into())
     }
 }
 
@@ -314,6 +317,11 @@ impl Caller for Calling<'_> {
     fn command(&mut self, text: &str) -> Result<(), Refusal> {
         let line = self.line();
         self.drive(|run| run.command(text, line))?
+    }
+
+    fn restart(&mut self) -> Refusal {
+        let marked = self.drive(|run| run.is_restarting = true);
+        marked.err().unwrap_or_else(|| RESTARTING.into())
     }
 
     fn wait(

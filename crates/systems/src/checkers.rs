@@ -7,6 +7,10 @@ const CHECKERS: &[(&str, &[Checker])] = &[
     ("lab", crate::own_nodes::checkers::CHECKERS),
     ("lab", crate::own_nodes::raft_checkers::CHECKERS),
     ("datacenter", crate::datacenter::CHECKERS),
+    ("capstone", crate::capstone::checkers::CHECKERS),
+    ("rate-limit", crate::rate_limit::checkers::CHECKERS),
+    ("service", crate::service::checkers::CHECKERS),
+    ("sharding", crate::sharding::checkers::CHECKERS),
 ];
 
 /// The checkers of a system, by its public name.

@@ -9,7 +9,7 @@ use super::case::{Case, CaseEvent};
 use super::{Failure, Kind, Requirement, Suite, Verdict};
 use crate::address::Address;
 use crate::check::{Found, Readings};
-use crate::explore::inject_random_faults;
+use crate::explore::{inject_random_faults, is_driven};
 use crate::lesson::Check;
 use crate::recording::{ProgramError, Runner};
 use crate::run::TimedCommand;
@@ -45,11 +45,16 @@ impl Subject {
         let request = case.request(&self.suite, &self.code);
         let until = Time::from_nanos(case.until);
         let (mut violations, mut has_started, mut is_finished) = (Vec::new(), false, true);
+        let mut must_repeat = false;
         let done = runner.run(&request, self.suite.steps, &mut |lab| {
             has_started = true;
             if let Some((search, attempt)) = self.suite.search.as_ref().zip(attempt) {
                 inject_random_faults(lab, &search.faults, attempt, until, EVENTS_MAX);
                 case.events = lab_commands(lab);
+                must_repeat = is_driven(lab);
+                if must_repeat {
+                    return;
+                }
             }
             let events = EVENTS_MAX.saturating_sub(lab.events());
             is_finished = lab.seek(until, events).reached;
@@ -61,6 +66,10 @@ impl Subject {
                 }
             }
         });
+        if must_repeat {
+            // The program has yet to see the faults.
+            return self.run(runner, scenario, case, None);
+        }
         let done = done.and_then(|()| {
             if is_finished {
                 Ok(())

@@ -1,6 +1,7 @@
 //! Rate limiting: a server holds each client to a quota, by one of five algorithms, and answers
 //! 429 to what goes beyond it.
 
+pub mod checkers;
 mod client;
 mod console;
 mod history;
@@ -17,7 +18,7 @@ use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::text::{excerpt, grouped, listed};
 use faultline_runtime::traffic::{Latencies, Percentiles};
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
@@ -38,9 +39,9 @@ pub static INFO: SystemInfo = SystemInfo {
     summary: "A server limits each client's request rate, and rejects the excess with HTTP 429.",
     params: Settings::PARAMS,
     commands: &[CommandSpec {
-        usage: "burst <node>",
+        usage: "burst <node> [number]",
         label: "Burst",
-        help: "Makes a client send 12 requests at once.",
+        help: "Makes a client send up to 100 requests at once; by default 12.",
     }],
     charts: &[
         "client.<name>.allowed",
@@ -66,8 +67,9 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<RateLimit>()
 };
 
-/// Requests of the command `burst`.
-const BURST: Burst = Burst { requests: 12 };
+/// Requests of the command `burst`: by default, and at most.
+const BURST: u32 = 12;
+const BURST_MAX: u32 = 100;
 /// The text has the last decisions, up to so many.
 const DECISIONS_MAX: usize = 24;
 
@@ -143,6 +145,21 @@ fn level(run: &Scene<RateLimit>, client: NodeId) -> String {
     let (what, decimals) = wording(run.config().algorithm);
     let level = run.system.history(client).gate.level(run.clock_of(SERVER));
     format!("{level:.decimals$} of {} {what}", run.config().capacity)
+}
+
+/// The client and the number of requests in a `burst` command.
+fn read_burst<'a>(words: &Words<'a>) -> Result<(&'a str, u32), CommandError> {
+    let usage = INFO.commands[0].usage;
+    let Ok([node, number]) = words.arguments(usage) else {
+        return words.arguments(usage).map(|[node]| (node, BURST));
+    };
+    match number.parse() {
+        Ok(requests @ 1..=BURST_MAX) => Ok((node, requests)),
+        _ => Err(CommandError(format!(
+            "'{}' is not allowed; use a whole number from 1 to {BURST_MAX}",
+            excerpt(number)
+        ))),
+    }
 }
 
 fn start(settings: Settings, seed: u64) -> (RateLimit, World<Node>) {
@@ -238,15 +255,19 @@ impl System for RateLimit {
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         (words.verb() == "burst").then(|| {
-            let [node] = words.arguments("burst <node>")?;
+            let (node, requests) = read_burst(words)?;
             match names.node(node)? {
                 SERVER => Err(CommandError(format!(
                     "the server sends no requests; use burst {}",
                     listed(&names.0[1..], "or")
                 ))),
                 client => {
-                    let text = format!("burst {}", names.of(client));
-                    Ok(OwnCommand::new(text, move |run| run.ask(client, BURST)))
+                    let text = match requests {
+                        BURST => format!("burst {}", names.of(client)),
+                        _ => format!("burst {} {requests}", names.of(client)),
+                    };
+                    let burst = Burst { requests };
+                    Ok(OwnCommand::new(text, move |run| run.ask(client, burst)))
                 }
             }
         })

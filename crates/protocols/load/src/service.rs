@@ -5,6 +5,7 @@
 //! all policies get the same requests.
 
 mod balancer;
+pub mod checkers;
 mod client;
 mod commands;
 mod console;

@@ -1,6 +1,7 @@
 //! Survive chaos: a program keeps values on three machines, and a monkey crashes one after the
 //! other.
 
+pub mod checkers;
 mod console;
 mod judge;
 mod mechanism;
@@ -18,7 +19,9 @@ use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, Latest, NodeState, OwnCommand, ReadCommand, Scene,
     States, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Purpose, Span, Time, World};
+use faultline_sim::{
+    Fault, FaultKind, Flight, Monitor, Network, NodeId, Purpose, Span, Time, World,
+};
 use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 
@@ -42,6 +45,12 @@ pub static INFO: SystemInfo = SystemInfo {
             label: "Stop the monkey",
             help: "The chaos monkey stops crashing replicas.",
         },
+        CommandSpec {
+            usage: RESTART_CLIENT,
+            label: "Restart the client",
+            help: "Before its next write, the client starts your program afresh and from then on \
+                   only reads.",
+        },
     ],
     charts: &["writes_ok", "writes_failed", "reads_wrong", "kills"],
     duration: Span::from_secs(120),
@@ -58,6 +67,9 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Capstone>()
 };
 
+/// The command after which the program has lost its variables. The new client only reads, because
+/// a version counter in a variable is correct only for a single writer that never restarts.
+const RESTART_CLIENT: &str = "restart-client";
 /// How long a message takes, at least and at most.
 const LATENCY: (Span, Span) = (Span::from_millis(5), Span::from_millis(15));
 /// How often the monkey comes, at most.
@@ -74,6 +86,8 @@ pub struct Capstone {
     /// Whether each node is up, and since when.
     up: States<bool>,
     monkey: Monkey,
+    /// How often the client was told to restart its program.
+    client_restarts: u32,
 }
 
 /// What crashes the machines.
@@ -190,6 +204,7 @@ impl System for Capstone {
             asked: None,
             up: States::default(),
             monkey: Monkey::default(),
+            client_restarts: 0,
         };
         let network = Network::uniform(LATENCY.0, LATENCY.1);
         let machines = MACHINES.len() as u32 + 1;
@@ -224,6 +239,10 @@ impl System for Capstone {
         name(node).into()
     }
 
+    fn is_test_client(_: &Scene<Self>, node: NodeId) -> bool {
+        node == CLIENT
+    }
+
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         Some(match words.verb() {
             "monkey" => match words.rest() {
@@ -231,6 +250,12 @@ impl System for Capstone {
                 "off" => Ok(monkey(false)),
                 _ => Err(CommandError("use monkey on or monkey off".into())),
             },
+            RESTART_CLIENT => words.arguments::<0>(RESTART_CLIENT).map(|_| {
+                OwnCommand::new(RESTART_CLIENT, |run: &mut Scene<Self>| {
+                    run.system.client_restarts += 1;
+                    Ok(())
+                })
+            }),
             "put" | "get" => request(words, names),
             "write" | "written" | "unwritten" | "read" | "found" => Ok(call(words)),
             _ => return None,
@@ -246,8 +271,7 @@ impl System for Capstone {
         monitor.always(
             "no_wrong_read",
             "Every read returns the latest value written",
-            // No more than the monkey's crashes: with two machines down no read finds a quorum.
-            &[],
+            &[FaultKind::Crash, FaultKind::Partition],
             |run| run.system.judge.wrong_reads.is_empty(),
         );
     }

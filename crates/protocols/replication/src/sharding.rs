@@ -1,6 +1,7 @@
 //! Sharding and consistent hashing: keys live on nodes, a node joins or leaves, and the keys
 //! whose owner changed move over the network.
 
+pub mod checkers;
 mod client;
 mod console;
 mod hash_quality;

@@ -61,6 +61,9 @@ impl Trial {
 
 /// Injects the faults of one attempt of a bounded search, running `lab` as far as that takes. Most
 /// attempts have a nemesis, and every third has faults at random times.
+///
+/// A program that drives its run has finished before any fault is injected here. It gets no
+/// nemesis, and the caller must start it again with the faults in place.
 pub fn inject_random_faults(
     lab: &mut Lab,
     kinds: &[FaultKind],
@@ -70,12 +73,19 @@ pub fn inject_random_faults(
 ) {
     let random = &mut Stream::derive(lab.seed(), Purpose::Chaos, attempt);
     let nodes = Nodes::of(lab);
-    if attempt.is_multiple_of(3) {
+    if attempt.is_multiple_of(3) || is_driven(lab) {
+        lab.seek(Time::ZERO, events_max);
         strike(lab, random::faults(kinds, &nodes, end, random));
     } else {
         let nemesis = Nemesis::new(random.range(0, u64::MAX), lab.seed(), kinds, nodes, end);
         run_with_nemesis(lab, nemesis, end, events_max);
     }
+}
+
+/// Whether a program has driven this run. Its commands answer the faults that it saw, so they make
+/// no sense with others.
+pub fn is_driven(lab: &Lab) -> bool {
+    !lab.program_commands().is_empty()
 }
 
 /// Goes on instant by instant. The faults are commands like any, so the run replays without its

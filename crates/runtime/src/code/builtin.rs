@@ -96,6 +96,10 @@ pub trait Caller {
     /// The program drives no run, or there is no such command.
     fn command(&mut self, text: &str) -> Result<(), Refusal>;
 
+    /// Has the program that drives the run start again from its first line, without its variables.
+    /// The built-in must return the refusal that this gives, which ends the current instance.
+    fn restart(&mut self) -> Refusal;
+
     /// Lets virtual time pass until `look` finds something in the run, and gives that; none if
     /// there was nothing for so long.
     ///

@@ -8,7 +8,7 @@ use litemap::LiteMap;
 use super::process::{MACHINES, name};
 
 /// A value has to be on so many machines: most of them.
-const QUORUM: usize = MACHINES.len() / 2 + 1;
+pub const QUORUM: usize = MACHINES.len() / 2 + 1;
 /// So many writes have to succeed, and so many machines to die, before a store has survived.
 const WRITES_MIN: usize = 20;
 const KILLS_MIN: usize = 5;

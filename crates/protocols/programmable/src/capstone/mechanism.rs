@@ -10,7 +10,6 @@ use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::process::{CLIENT, MACHINES, Message, Node, Return, name};
-use super::program::KEYS;
 use super::{Capstone, VISITS_MAX, victim};
 use crate::caption::{Caption, seconds};
 use diagram::{Replica, Store};
@@ -125,7 +124,7 @@ fn version(run: &Scene<Capstone>, id: NodeId, key: &Label) -> Option<(u64, bool)
 
 /// The keys of `survive()` keep their columns from the start; a program's own keys follow.
 fn keys(run: &Scene<Capstone>) -> Vec<Label> {
-    let mut keys: Vec<Label> = (0..KEYS)
+    let mut keys: Vec<Label> = (0..run.config().keys)
         .map(|key| format!("{KEY_PREFIX}{key}").into())
         .collect();
     let stored = MACHINES.iter().flat_map(|id| run.disk(*id).keys());

@@ -29,7 +29,10 @@ pub struct Settings {
     /// How long a crashed replica stays down.
     #[param("Restart after", default = "5s", range = "1s"..="300s")]
     pub after: Span,
-    /// How many of its ten keys the client reads after each write: the one just written, and then
+    /// How many keys the client writes, in turn.
+    #[param("Keys", default = 10, range = 1..=10)]
+    pub keys: u32,
+    /// How many of its keys the client reads after each write: the one just written, and then
     /// those written longest ago.
     #[param("Reads after a write", default = 3, range = 1..=10)]
     pub reads: u32,

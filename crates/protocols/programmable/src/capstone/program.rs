@@ -2,7 +2,7 @@
 //! calls its two functions.
 
 use faultline_runtime::Lab;
-use faultline_runtime::code::{Builtin, Caller, Datum, Function, Refusal, look};
+use faultline_runtime::code::{Builtin, Caller, Datum, Function, Given, Refusal, look};
 use faultline_runtime::text::listed;
 use faultline_sim::Span;
 
@@ -13,8 +13,6 @@ use super::process::{CLIENT, Client, MACHINES, Node, Reply, name};
 const NO_ANSWER: &str = "no answer";
 /// The longest key or value, characters.
 const CHARS_MAX: usize = 80;
-/// The client writes so many keys, in turn.
-pub const KEYS: i64 = 10;
 /// How long the client waits after a write that succeeded, and after one that failed.
 const PAUSE: [Span; 2] = [Span::from_secs(2), Span::from_secs(1)];
 
@@ -80,22 +78,33 @@ pub const BUILTINS: &[Builtin] = &[
             let [Datum::Function(write), Datum::Function(read)] = arguments else {
                 return Err("survive() takes the names of your two functions".into());
             };
-            let reads = look(program, |lab| lab.values().int("reads"))?;
-            for iteration in 1.. {
-                let key = |number| format!("test_key_{}", number % KEYS);
-                let stored = have_written(program, write, iteration, &key(iteration))?;
-                for number in iteration..iteration + reads {
-                    // Of the others, those that were written at all.
-                    if number == iteration || number > KEYS {
-                        have_read(program, read, &key(number))?;
-                    }
-                }
-                program.wait(PAUSE[usize::from(!stored)], &mut |_| None)?;
-            }
-            Ok(Datum::None)
+            run_client(program, write, read)
         },
     },
 ];
+
+/// Writes and reads until the run ends or the client restarts.
+fn run_client(program: &mut dyn Caller, write: &Function, read: &Function) -> Given {
+    let restarts = |lab: &Lab| lab.scene::<Capstone>().system.client_restarts;
+    let [keys, reads] = look(program, |lab| {
+        ["keys", "reads"].map(|name| lab.values().int(name))
+    })?;
+    let key = |number| format!("test_key_{}", number % keys);
+    let (at_start, mut iteration) = (look(program, restarts)?, 0);
+    while look(program, restarts)? == at_start {
+        iteration += 1;
+        let is_reader = at_start > 0;
+        let stored = is_reader || have_written(program, write, iteration, &key(iteration))?;
+        for number in iteration..iteration + if is_reader { keys } else { reads.min(keys) } {
+            // Of the others, those that were written at all.
+            if is_reader || number == iteration || number > keys {
+                have_read(program, read, &key(number))?;
+            }
+        }
+        program.wait(PAUSE[usize::from(!stored)], &mut |_| None)?;
+    }
+    Err(program.restart())
+}
 
 /// Calls `write_quorum`.
 fn have_written(

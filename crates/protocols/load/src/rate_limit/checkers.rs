@@ -1,0 +1,183 @@
+//! What test suites can ask of a rate limiter.
+//!
+//! The bounds follow from the parameters `capacity` and `refill`. They admit a token bucket, a
+//! sliding log and a sliding window counter, and are measured at the server.
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation, whole_trace};
+use faultline_sim::{Entry, Kind, NodeId, Span, Time};
+
+use super::RateLimit;
+use super::process::SERVER;
+
+/// The checkers of the system `rate-limit`.
+pub const CHECKERS: &[Checker] = &[
+    Checker {
+        name: "rate-limit",
+        help: "In any t seconds, at most capacity + refill × t + `value` of a user's requests pass.",
+        check: rate_limit,
+    },
+    Checker {
+        name: "burst-limit",
+        help: "After a user has been idle for two windows, at most capacity requests pass at once.",
+        check: burst_limit,
+    },
+    Checker {
+        name: "fair-share",
+        help: "A request passes if its user sent fewer than capacity others in the last two windows.",
+        check: fair_share,
+    },
+    Checker {
+        name: "sustained-rate",
+        help: "A user who keeps sending more than refill gets `value` requests through per second.",
+        check: sustained_rate,
+    },
+];
+
+/// Requests that arrive within this time arrive at once.
+const AT_ONCE: Span = Span::from_millis(5);
+
+/// The server's decision on one request.
+#[derive(Clone, Copy)]
+struct Decided {
+    at: Time,
+    has_passed: bool,
+}
+
+/// A user's name, and the decisions on its requests in order.
+struct User {
+    name: String,
+    requests: Vec<Decided>,
+}
+
+fn users(lab: &Lab) -> Result<Vec<User>, Violation> {
+    let (run, trace) = (lab.scene::<RateLimit>(), whole_trace(lab)?);
+    let user = |client: NodeId| {
+        let decided = |entry: &&Entry| match entry.kind {
+            Kind::Sent { to, .. } if entry.node == Some(SERVER) && to == client => Some(Decided {
+                at: entry.time,
+                has_passed: entry.payload.as_ref()?.label() == "OK",
+            }),
+            _ => None,
+        };
+        User {
+            name: format!("\"{}\"", run.name(client)),
+            requests: trace.iter().filter_map(decided).collect(),
+        }
+    };
+    Ok(run.ids().skip(1).map(user).collect())
+}
+
+/// The violation that shows first among all users.
+fn earliest(lab: &Lab, check: impl Fn(&User) -> Option<Violation>) -> Result<(), Violation> {
+    let users = users(lab)?;
+    let violations = users.iter().filter_map(check);
+    violations.min_by_key(|one| one.at).map_or(Ok(()), Err)
+}
+
+fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Violation> {
+    let quota = lab.scene::<RateLimit>().config().quota;
+    let allowed = |from: Time, to: Time| {
+        let earned = f64::from(quota.per_s) * to.since(from).as_secs_f64();
+        (f64::from(quota.capacity) + earned + slack) as usize
+    };
+    earliest(lab, |user| {
+        let passed = user.requests.iter().filter(|one| one.has_passed);
+        let passed: Vec<Time> = passed.map(|one| one.at).collect();
+        let excess = |first: usize, last: usize| {
+            (last - first + 1) as f64 / allowed(passed[first], passed[last]) as f64
+        };
+        let last = (0..passed.len()).find(|&last| (0..last).any(|one| excess(one, last) > 1.0))?;
+        // Report the rest of the same burst too, and the period in which the excess is plainest.
+        let end = passed.partition_point(|at| *at <= passed[last] + AT_ONCE);
+        let periods = (last..end).flat_map(|last| (0..last).map(move |first| (first, last)));
+        let (first, last) = periods.max_by(|a, b| excess(a.0, a.1).total_cmp(&excess(b.0, b.1)))?;
+        let (from, to) = (passed[first], passed[last]);
+        let when = match to.since(from) <= AT_ONCE * 2 {
+            true => format!("at once at {}", seconds(to)),
+            false => format!("between {} and {}", seconds(from), seconds(to)),
+        };
+        let (count, user, most) = (last - first + 1, &user.name, allowed(from, to));
+        let found = format!(
+            "{count} requests from {user} passed {when}. No more than {most} may pass in that time."
+        );
+        Some(Violation::new(found).at(to))
+    })
+}
+
+fn burst_limit(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let quota = lab.scene::<RateLimit>().config().quota;
+    earliest(lab, |User { name, requests }| {
+        requests.iter().enumerate().find_map(|(index, first)| {
+            let before = index.checked_sub(1).map(|before| requests[before].at);
+            let rest = before.map(|before| first.at.since(before));
+            if rest.is_some_and(|rest| rest < quota.window() * 2) {
+                return None;
+            }
+            let burst = &requests[index..];
+            let burst = &burst[..burst.partition_point(|one| one.at <= first.at + AT_ONCE)];
+            let (sent, end) = (burst.len(), burst.last()?.at);
+            let passed = burst.iter().filter(|one| one.has_passed).count();
+            let when = match rest {
+                Some(rest) => format!("After {:.1} s without a request,", rest.as_secs_f64()),
+                None => "The new user".to_owned(),
+            };
+            (passed > quota.capacity as usize).then(|| {
+                let at = seconds(first.at);
+                let found =
+                    format!("{when} {name} sent {sent} at once at {at}, and {passed} passed.");
+                Violation::new(found).at(end)
+            })
+        })
+    })
+}
+
+fn fair_share(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let quota = lab.scene::<RateLimit>().config().quota;
+    let period = quota.window() * 2;
+    earliest(lab, |User { name, requests }| {
+        let mut rejected = requests
+            .iter()
+            .enumerate()
+            .filter(|(_, one)| !one.has_passed);
+        rejected.find_map(|(index, request)| {
+            let recent = index - requests.partition_point(|one| one.at + period < request.at);
+            let period = period.as_secs_f64();
+            let history = match recent {
+                _ if recent >= quota.capacity as usize => return None,
+                _ if index == 0 => "it was that user's first".to_owned(),
+                0 => format!("that user had sent no other in the last {period} s"),
+                1 => format!("that user had sent only one other in the last {period} s"),
+                few => format!("that user had sent only {few} others in the last {period} s"),
+            };
+            let at = seconds(request.at);
+            let found = format!("At {at}, a request from {name} was rejected, although {history}.");
+            Some(Violation::new(found).at(request.at))
+        })
+    })
+}
+
+fn sustained_rate(lab: &Lab, least_per_s: f64) -> Result<(), Violation> {
+    let quota = lab.scene::<RateLimit>().config().quota;
+    let window = quota.window().as_secs_f64();
+    earliest(lab, |User { name, requests }| {
+        let (first, last) = (requests.first()?.at, requests.last()?.at);
+        let (span, sent) = (last.since(first).as_secs_f64(), requests.len());
+        let is_steady =
+            (requests.windows(2)).all(|two| two[1].at.since(two[0].at) < quota.window());
+        let passed = requests.iter().filter(|one| one.has_passed).count();
+        // The last window may be incomplete.
+        let is_starved = (passed as f64) < least_per_s * (span - window);
+        (is_steady && sent as f64 > f64::from(quota.per_s) * span && is_starved).then(|| {
+            let rate = passed as f64 / span;
+            Violation::new(format!(
+                "The user {name} sent {sent} requests in {span:.1} s, and only {passed} passed, \
+                 which is {rate:.1} per second."
+            ))
+        })
+    })
+}
+
+fn seconds(time: Time) -> String {
+    format!("{:.2} s", time.as_secs_f64())
+}

@@ -1,0 +1,146 @@
+//! What test suites can ask of a balancing policy. Latencies are measured at the load balancer.
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation, field, whole_trace};
+use faultline_runtime::text::grouped;
+use faultline_sim::{Kind, NodeId, Span, Time};
+
+use super::Service;
+use super::process::{BALANCER, CLIENT};
+
+/// The checkers of the system `service`.
+pub const CHECKERS: &[Checker] = &[
+    Checker {
+        name: "none-rejected",
+        help: "The load balancer rejects no request.",
+        check: none_rejected,
+    },
+    Checker {
+        name: "no-timeouts",
+        help: "Every request that the load balancer forwards is answered before the timeout.",
+        check: no_timeouts,
+    },
+    Checker {
+        name: "p95-latency",
+        help: "The p95 latency is below `value` milliseconds, counting requests that still wait.",
+        check: p95_latency,
+    },
+];
+
+/// A request that the load balancer forwarded.
+struct Forwarded {
+    number: String,
+    server: NodeId,
+    sent: Time,
+    /// When it was answered or timed out, or the end of the run.
+    ended: Time,
+}
+
+impl Forwarded {
+    fn latency(&self) -> Span {
+        self.ended.since(self.sent)
+    }
+}
+
+fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Violation> {
+    let timeout = lab.scene::<Service>().config().timeout;
+    let mut requests: Vec<Forwarded> = Vec::new();
+    let trace = whole_trace(lab)?.into_iter();
+    for entry in trace.filter(|entry| entry.node == Some(BALANCER)) {
+        let Some(number) = field(entry, "request") else {
+            continue;
+        };
+        match entry.kind {
+            Kind::Sent { to, .. } if to != CLIENT => requests.push(Forwarded {
+                number,
+                server: to,
+                sent: entry.time,
+                ended: lab.now().min(entry.time + timeout),
+            }),
+            Kind::Delivered { from, .. } if from != CLIENT => {
+                if let Some(request) = requests.iter_mut().rfind(|one| one.number == number) {
+                    request.ended = request.ended.min(entry.time);
+                }
+            }
+            _ => {}
+        }
+    }
+    Ok(requests)
+}
+
+fn none_rejected(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let mut trace = whole_trace(lab)?.into_iter();
+    let rejection = trace.find(|entry| {
+        let is_503 = entry
+            .payload
+            .as_ref()
+            .is_some_and(|one| one.label() == "503");
+        entry.node == Some(BALANCER) && matches!(entry.kind, Kind::Sent { .. }) && is_503
+    });
+    let Some(first) = rejection else {
+        return Ok(());
+    };
+    let run = lab.scene::<Service>();
+    let [rejected, sent] = ["refused", "requests_sent"].map(|name| grouped(run.counter(name)));
+    let found = format!(
+        "Your policy rejected {rejected} of {sent} requests, the first at {:.1} s. \
+         A request is rejected when pick returns None.",
+        first.time.as_secs_f64()
+    );
+    Err(Violation::new(found).at(first.time))
+}
+
+fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let (requests, timeout) = (forwarded(lab)?, lab.scene::<Service>().config().timeout);
+    let mut late = requests.iter().filter(|one| one.latency() >= timeout);
+    let Some(first) = late.next() else {
+        return Ok(());
+    };
+    let (count, all) = (late.count() + 1, requests.len());
+    let choice = choice(lab, &requests, first);
+    let found = format!("{count} of {all} requests timed out. Your policy sent the first {choice}");
+    Err(Violation::new(found).at(first.sent))
+}
+
+fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Violation> {
+    let requests = forwarded(lab)?;
+    let mut by_latency: Vec<&Forwarded> = requests.iter().collect();
+    by_latency.sort_by_key(|one| one.latency());
+    let p95 = by_latency.get(requests.len() * 95 / 100);
+    let Some(p95) = p95.filter(|one| one.latency().as_millis_f64() >= limit_ms) else {
+        return Ok(());
+    };
+    let found = format!(
+        "The p95 latency was {} ms. Your policy sent a request that took that long {}",
+        grouped(p95.latency().as_millis_f64() as u64),
+        choice(lab, &requests, p95)
+    );
+    Err(Violation::new(found).at(p95.sent))
+}
+
+/// Where a request was sent, and the best alternative at that moment, as the end of a sentence.
+fn choice(lab: &Lab, requests: &[Forwarded], request: &Forwarded) -> String {
+    let (run, at) = (lab.scene::<Service>(), request.sent);
+    let active = |server: NodeId| {
+        let open = requests
+            .iter()
+            .filter(|one| one.sent < at && at < one.ended);
+        open.filter(|one| one.server == server).count()
+    };
+    let (server, queue) = (run.name(request.server), active(request.server));
+    let noun = if queue == 1 { "request" } else { "requests" };
+    let sent = format!(
+        "to server {server} at {:.1} s, when it had {queue} unfinished {noun}",
+        at.as_secs_f64()
+    );
+    let mut then = lab.clone();
+    then.seek(at, u64::MAX);
+    let in_service = super::balancer(then.scene::<Service>()).map(|one| &one.workers[..]);
+    let servers = in_service.unwrap_or_default().iter().map(|one| one.node);
+    match servers.min_by_key(|server| active(*server)) {
+        Some(best) if active(best) < queue => {
+            format!("{sent} and server {} had {}.", run.name(best), active(best))
+        }
+        _ => format!("{sent}."),
+    }
+}

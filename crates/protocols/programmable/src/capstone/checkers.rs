@@ -1,0 +1,273 @@
+//! What test suites can ask of a quorum store.
+
+mod history;
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation};
+use faultline_runtime::text::{excerpt, listed};
+use faultline_sim::{NodeId, Time};
+
+use super::judge::QUORUM;
+use super::process::{MACHINES, name};
+use history::{Operation, Outcome, Request, RequestKind, operations};
+
+/// The checkers of the system `capstone`.
+pub const CHECKERS: &[Checker] = &[
+    Checker {
+        name: "write-quorum",
+        help: "A write returns True only if two replicas have stored it.",
+        check: write_quorum,
+    },
+    Checker {
+        name: "read-quorum",
+        help: "A read returns a value only if two replicas have replied.",
+        check: read_quorum,
+    },
+    Checker {
+        name: "fresh-reads",
+        help: "A read returns the value of the last successful write, or of a write that failed.",
+        check: fresh_reads,
+    },
+    Checker {
+        name: "available",
+        help: "While two replicas respond, every operation succeeds within `value` seconds.",
+        check: available,
+    },
+    Checker {
+        name: "read-repair",
+        help: "A read writes the newest record back to each replica that lacks it.",
+        check: read_repair,
+    },
+];
+
+fn write_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let operations = operations(lab)?;
+    for write in operations
+        .iter()
+        .filter(|one| one.outcome == Outcome::Stored)
+    {
+        let has_stored = |replica: &NodeId| {
+            let mut requests = write.requests.iter();
+            requests.any(|one| one.replica == *replica && one.was_stored)
+        };
+        let holders: Vec<_> = MACHINES.into_iter().filter(has_stored).collect();
+        if holders.len() < QUORUM {
+            let found = format!(
+                "{} returned True, but {} had stored it. {}",
+                call(write),
+                too_few(&holders),
+                attempts(write, RequestKind::Put)
+            );
+            return Err(violation(lab, write, &found, write.requests.last()));
+        }
+    }
+    Ok(())
+}
+
+fn read_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
+    for read in &operations(lab)? {
+        let replied: Vec<_> = read.replies().iter().map(|one| one.replica).collect();
+        if let Outcome::Found(value) = &read.outcome
+            && replied.len() < QUORUM
+        {
+            let found = format!(
+                "{} returned {}, but {} had replied, so another may hold a newer value. {}",
+                call(read),
+                excerpt(value),
+                too_few(&replied),
+                attempts(read, RequestKind::Get)
+            );
+            return Err(violation(lab, read, &found, read.requests.last()));
+        }
+    }
+    Ok(())
+}
+
+fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let operations = operations(lab)?;
+    for (index, read) in operations.iter().enumerate() {
+        let earlier = &operations[..index];
+        let latest = last_stored(earlier, &read.key);
+        let returned = match &read.outcome {
+            Outcome::Found(value) => {
+                // A failed write may have reached a replica, so it can take effect at any time.
+                let failed = earlier
+                    .iter()
+                    .filter(|one| one.outcome == Outcome::NotStored);
+                let mut allowed = failed.chain(latest);
+                if allowed.any(|one| one.key == read.key && one.writes.as_ref() == Some(value)) {
+                    continue;
+                }
+                excerpt(value)
+            }
+            // Without a quorum, None means that the read has failed.
+            Outcome::Nothing
+                if latest.is_some()
+                    && read.replies().len() >= QUORUM
+                    && read.responsive.len() >= QUORUM =>
+            {
+                "None".to_owned()
+            }
+            _ => continue,
+        };
+        let truth = match latest.and_then(|write| Some((write.writes.as_ref()?, write.ended))) {
+            Some((value, at)) => format!("{value} had been written at {}", seconds(at)),
+            None => "that key had never been written".to_owned(),
+        };
+        let (call, replies) = (call(read), replies(read));
+        let found = format!("{call} returned {returned}, but {truth}. {replies}");
+        let found = found + restart_note(lab, read);
+        return Err(violation(lab, read, &found, None));
+    }
+    Ok(())
+}
+
+fn available(lab: &Lab, limit_s: f64) -> Result<(), Violation> {
+    let operations = operations(lab)?;
+    if operations.is_empty() {
+        return Err(Violation::new(
+            "The client made no requests. End your program with survive(write_quorum, read_quorum).",
+        ));
+    }
+    for (index, one) in operations.iter().enumerate() {
+        if one.responsive.len() < QUORUM {
+            continue;
+        }
+        let took = one.ended.since(one.began).as_secs_f64();
+        let (what, details) = match &one.outcome {
+            _ if took > limit_s => (
+                format!("was still running after {took:.1} s"),
+                String::new(),
+            ),
+            Outcome::NotStored => ("returned False".into(), attempts(one, RequestKind::Put)),
+            // With enough replies, None is a wrong result rather than a failure.
+            Outcome::Nothing
+                if one.replies().len() < QUORUM
+                    && last_stored(&operations[..index], &one.key).is_some() =>
+            {
+                ("returned None".into(), attempts(one, RequestKind::Get))
+            }
+            _ => continue,
+        };
+        let (call, responsive) = (call(one), names(&one.responsive));
+        let found = format!("{call} {what}, although {responsive} were responding. {details}");
+        return Err(violation(lab, one, &found, one.requests.last()));
+    }
+    Ok(())
+}
+
+fn read_repair(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let operations = operations(lab)?;
+    let is_answered = |one: &&Operation| matches!(one.outcome, Outcome::Found(_));
+    for read in operations.iter().filter(is_answered) {
+        let replies = read.replies();
+        let records: Vec<_> = replies
+            .iter()
+            .filter_map(|one| one.record.as_ref())
+            .collect();
+        let Some(&newest) = records.iter().max_by_key(|record| record.version) else {
+            continue;
+        };
+        let is_newest = |one: &Request| {
+            let record = one.record.as_ref();
+            record.is_some_and(|one| one.version == newest.version && records.contains(&one))
+        };
+        let is_behind = |one: &&Request| !is_newest(one) && read.responsive.contains(&one.replica);
+        for behind in replies.iter().copied().filter(is_behind) {
+            let is_repair =
+                |one: &&Request| one.kind == RequestKind::Put && one.replica == behind.replica;
+            let mut repairs = read.requests.iter().filter(is_repair);
+            if repairs.clone().any(is_newest) {
+                continue;
+            }
+            let repair = repairs.next_back();
+            let did = match repair.and_then(|one| one.record.as_ref()) {
+                Some(record) => format!("wrote back {record} instead of {newest}"),
+                None => format!("did not write {newest} back to it"),
+            };
+            let found = format!("{} found that {}, but {did}.", call(read), held(behind));
+            return Err(violation(lab, read, &found, repair.or(Some(behind))));
+        }
+    }
+    Ok(())
+}
+
+/// The last of these operations that wrote the key successfully.
+fn last_stored<'a>(operations: &'a [Operation], key: &str) -> Option<&'a Operation> {
+    let mut all = operations.iter();
+    all.rfind(|one| one.key == key && one.outcome == Outcome::Stored)
+}
+
+fn violation(lab: &Lab, of: &Operation, found: &str, request: Option<&Request>) -> Violation {
+    let line = request.and_then(|request| request.line(lab));
+    Violation::new(found.trim_end()).at(of.ended).on_line(line)
+}
+
+/// "At 3.2 s, the read of test_key_1".
+fn call(operation: &Operation) -> String {
+    let (at, key) = (seconds(operation.ended), &operation.key);
+    match &operation.writes {
+        Some(value) => format!("At {at}, the write of {key} = {value}"),
+        None => format!("At {at}, the read of {key}"),
+    }
+}
+
+/// Which replicas were not asked, did not respond, or rejected a put.
+fn attempts(operation: &Operation, kind: RequestKind) -> String {
+    let (mut skipped, mut silent, mut rejecting) = (Vec::new(), Vec::new(), Vec::new());
+    for replica in MACHINES {
+        let mut requests = operation.requests.iter();
+        match requests.rfind(|one| one.replica == replica && one.kind == kind) {
+            None => skipped.push(replica),
+            Some(one) if !one.was_answered => silent.push(replica),
+            Some(one) if kind == RequestKind::Put && !one.was_stored => rejecting.push(replica),
+            Some(_) => {}
+        }
+    }
+    let sentences = [
+        (silent, "", " did not respond."),
+        (rejecting, "", " rejected the version as too low."),
+        (skipped, "Your code sent nothing to ", "."),
+    ];
+    let sentences = sentences.into_iter().filter(|(who, ..)| !who.is_empty());
+    let sentences = sentences.map(|(who, start, end)| format!("{start}{}{end}", names(&who)));
+    sentences.collect::<Vec<_>>().join(" ")
+}
+
+/// What the replicas that replied to a read held.
+fn replies(read: &Operation) -> String {
+    match &read.replies()[..] {
+        [] => "No replica had replied.".to_owned(),
+        replies => format!("{}.", listed(replies.iter().copied().map(held), "and")),
+    }
+}
+
+fn held(reply: &Request) -> String {
+    match &reply.record {
+        Some(record) => format!("{} had {record}", name(reply.replica)),
+        None => format!("{} had no value", name(reply.replica)),
+    }
+}
+
+fn restart_note(lab: &Lab, read: &Operation) -> &'static str {
+    let mut commands = lab.commands().into_iter();
+    match commands.any(|one| one.text == super::RESTART_CLIENT && one.at <= read.began) {
+        true => " The client had restarted, and lost its variables.",
+        false => "",
+    }
+}
+
+fn too_few(replicas: &[NodeId]) -> String {
+    match replicas {
+        [] => "no replica".to_owned(),
+        some => format!("only {}", names(some)),
+    }
+}
+
+fn names(replicas: &[NodeId]) -> String {
+    listed(replicas.iter().map(|replica| name(*replica)), "and")
+}
+
+fn seconds(time: Time) -> String {
+    format!("{:.1} s", time.as_secs_f64())
+}

@@ -1,0 +1,202 @@
+//! What test suites can ask of a learner's hash function.
+//!
+//! Some checkers call the function on keys of their own. They start from the keys that the
+//! scenario looks up, so a suite chooses its sample keys with `lookup` commands.
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation};
+use faultline_runtime::text::{grouped, shortened};
+use faultline_sim::Time;
+
+use super::hasher::Hasher;
+use super::hashing::Hash;
+use super::placement::{KeyId, Keyspace};
+use super::{Sharding, loads, max_over_mean};
+
+/// The checkers of the system `sharding`.
+pub const CHECKERS: &[Checker] = &[
+    Checker {
+        name: "deterministic",
+        help: "A key gets the same hash in any order, when it is repeated, and after a restart.",
+        check: deterministic,
+    },
+    Checker {
+        name: "whole-key",
+        help: "Changing, adding or swapping characters of a looked-up key changes its hash.",
+        check: whole_key,
+    },
+    Checker {
+        name: "collisions",
+        help: "At most `value` of the stored keys have the same hash as an earlier one.",
+        check: collisions,
+    },
+    Checker {
+        name: "avalanche",
+        help: "One bit of the key flips 50% of the hash's bits, give or take `value` points.",
+        check: avalanche,
+    },
+    Checker {
+        name: "even-load",
+        help: "The fullest node holds less than `value` times its share of the keys.",
+        check: even_load,
+    },
+];
+
+/// Characters are swapped with their neighbour, and with their counterpart in the next 64-bit word.
+const SWAP_DISTANCES: [usize; 2] = [1, 8];
+/// The most digits of a hash that a message shows.
+const DIGITS_MAX: usize = 16;
+
+/// The run's keys, if the program's `hash` places them.
+fn keyspace(lab: &Lab) -> Result<&Keyspace, Violation> {
+    let keys = lab.scene::<Sharding>().config();
+    match keys.hasher {
+        Hasher::Learner(_) => Ok(keys),
+        Hasher::Router(_) => Err(Violation::new(
+            "Your program defines get_node, which replaces the hash function. Define only hash(key).",
+        )),
+        Hasher::Sha256 => Err(Violation::undecided(
+            "This run uses SHA-256 instead of the program.",
+        )),
+    }
+}
+
+/// The keys that the scenario looks up, and when.
+fn samples(lab: &Lab) -> Vec<(Time, String)> {
+    let commands = lab.commands().into_iter();
+    let keys = commands.filter_map(|one| Some((one.at, one.text.strip_prefix("lookup ")?.into())));
+    keys.collect()
+}
+
+fn deterministic(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let keyspace = keyspace(lab)?;
+    let looked_up = samples(lab).into_iter().map(|(_, key)| key);
+    let stored = (0..keyspace.hashes.len()).map(|number| KeyId(number).to_string());
+    let keys: Vec<String> = looked_up.chain(stored).collect();
+    let (count, hasher) = (keys.len(), &keyspace.hasher);
+    // Each batch loads the program afresh.
+    let (twice, _) = hasher.hash_all(&[&keys[..], &keys[..]].concat());
+    let (first, repeated) = twice.split_at(count);
+    if let Hasher::Learner(program) = hasher {
+        program.set_clock(lab.now());
+    }
+    let (mut restarted, _) = hasher.hash_all(&keys.iter().rev().cloned().collect::<Vec<_>>());
+    restarted.reverse();
+    for (again, when) in [
+        (repeated, "when it was called again"),
+        (
+            &restarted[..],
+            "after a restart, with the keys in another order",
+        ),
+    ] {
+        if let Some(index) = (0..count).find(|index| first[*index] != again[*index]) {
+            let [before, after] = [first, again].map(|hashes| shown(hashes[index]));
+            return Err(Violation::new(format!(
+                "hash({:?}) returned {before} at first, but {after} {when}. A lookup would go to \
+                 the wrong node.",
+                keys[index]
+            )));
+        }
+    }
+    Ok(())
+}
+
+fn whole_key(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let keyspace = keyspace(lab)?;
+    for (at, key) in samples(lab) {
+        let (mut texts, changes): (Vec<_>, Vec<_>) = variants(&key).into_iter().unzip();
+        texts.push(key.clone());
+        let (hashes, _) = keyspace.hasher.hash_all(&texts);
+        let original = hashes[changes.len()];
+        if let Some(index) = (0..changes.len()).find(|index| hashes[*index] == original) {
+            let (other, change) = (&texts[index], &changes[index]);
+            let hash = shown(original);
+            let found = format!("{key:?} and {other:?} both hash to {hash}, although {change}.");
+            return Err(Violation::new(found).at(at));
+        }
+    }
+    Ok(())
+}
+
+/// Keys that differ from this one in a small way, each with a description of the difference.
+fn variants(key: &str) -> Vec<(String, String)> {
+    let chars: Vec<char> = key.chars().collect();
+    let mut variants = Vec::new();
+    for (index, char) in chars.iter().enumerate() {
+        let mut changed = chars.clone();
+        changed[index] = match char {
+            '0'..='8' | 'a'..='y' => char::from(*char as u8 + 1),
+            '9' => '0',
+            _ => 'a',
+        };
+        let change = format!("they differ in character {}", index + 1);
+        variants.push((changed.into_iter().collect(), change));
+    }
+    variants.push((format!("{key}0"), "the second is longer".to_owned()));
+    for distance in SWAP_DISTANCES {
+        let pairs = (distance..chars.len()).map(|second| (second - distance, second));
+        for (first, second) in pairs.filter(|(first, second)| chars[*first] != chars[*second]) {
+            let mut swapped = chars.clone();
+            swapped.swap(first, second);
+            let change = format!("characters {} and {} are swapped", first + 1, second + 1);
+            variants.push((swapped.into_iter().collect(), change));
+        }
+    }
+    variants
+}
+
+fn collisions(lab: &Lab, most: f64) -> Result<(), Violation> {
+    let keyspace = keyspace(lab)?;
+    let mut sorted: Vec<(Hash, usize)> = keyspace.hashes.iter().copied().zip(0..).collect();
+    sorted.sort_unstable();
+    let colliding = sorted.windows(2).filter(|two| two[0].0 == two[1].0);
+    let count = colliding.clone().count();
+    match colliding.min_by_key(|two| two[1].1) {
+        Some(&[(hash, first), (_, second)]) if count as f64 > most => Err(Violation::new(format!(
+            "{} of the {} keys collide with an earlier one. For example, {} and {} both hash to {}.",
+            grouped(count as u64),
+            grouped(keyspace.count().into()),
+            KeyId(first),
+            KeyId(second),
+            shown(hash)
+        ))),
+        _ => Ok(()),
+    }
+}
+
+fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
+    let keyspace = keyspace(lab)?;
+    let (percent, bits) = (keyspace.mean_avalanche() * 100.0, keyspace.avalanche());
+    if (percent - 50.0).abs() <= points {
+        return Ok(());
+    }
+    let bias = |bit: &usize| (bits[*bit] - 0.5).abs();
+    let worst = (0..bits.len()).max_by(|one, other| bias(one).total_cmp(&bias(other)));
+    let worst = worst.unwrap_or_default();
+    Err(Violation::new(format!(
+        "Flipping one bit of a key flipped {percent:.1}% of the hash's {} bits. Bit {worst} is the \
+         worst: it flipped {:.0}% of the time (bit 0 is the lowest).",
+        bits.len(),
+        bits[worst] * 100.0
+    )))
+}
+
+fn even_load(lab: &Lab, limit: f64) -> Result<(), Violation> {
+    let (keyspace, run) = (keyspace(lab)?, lab.scene::<Sharding>());
+    let ratio = max_over_mean(run);
+    match loads(run).into_iter().max_by_key(|(_, keys)| *keys) {
+        Some((node, keys)) if ratio >= limit => Err(Violation::new(format!(
+            "Node {node} holds {} of the {} keys, which is {ratio:.2} times its share.",
+            grouped(keys.into()),
+            grouped(keyspace.count().into())
+        ))),
+        _ => Ok(()),
+    }
+}
+
+/// A hash in hexadecimal, shortened if it is long.
+fn shown(hash: Hash) -> String {
+    let hex = hash.hex();
+    let digits = &hex[hex.len() - (hash.bits().div_ceil(4) as usize).max(1)..];
+    format!("0x{}", shortened(digits, DIGITS_MAX))
+}

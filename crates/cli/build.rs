@@ -31,7 +31,7 @@ fn collect(prefix: &str, files: &mut Vec<String>) -> io::Result<()> {
         }
         if entry.path().is_dir() {
             collect(&format!("{prefix}{name}/"), files)?;
-        } else if [".toml", ".md", ".py"]
+        } else if [".toml", ".md", ".py", ".svg"]
             .iter()
             .any(|end| name.ends_with(end))
         {

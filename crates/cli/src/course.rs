@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline_course::author::Files;
 use faultline_course::author::migrate::is_old;
+use faultline_course::author::{Files, Selection};
 use faultline_course::format::text::decode;
 use faultline_course::suite::Suite;
-use faultline_course::{Address, Course, Lesson, Run, RunError, compile};
+use faultline_course::{Address, Course, Diagnostic, Lesson, Run, RunError};
 use faultline_lessons::read_folder;
 use faultline_systems::{SystemInfo, find, registry};
 
@@ -18,7 +18,9 @@ use crate::source::{Source, names_file};
 use faultline_course::nearest::did_you_mean;
 
 /// Where lessons are looked for in the working directory and above it.
-const FOLDER: &str = "lessons";
+pub const FOLDER: &str = "lessons";
+pub const COURSE_FILE: &str = "course.toml";
+const BUILT_IN_NAME: &str = "the built-in course";
 /// The files of the built-in course, listed by `build.rs`.
 const BUILT_IN: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
@@ -32,11 +34,16 @@ pub struct LessonsFolder {
 }
 
 impl LessonsFolder {
+    /// The folder that was named or found; none for the built-in course.
+    pub fn folder(&self) -> Option<PathBuf> {
+        self.lessons.clone().or_else(nearest_folder)
+    }
+
     /// The course in the lessons folder, or the built-in one if there is no such folder.
     pub fn course_if_any(&self) -> Result<Course, Failure> {
-        match self.lessons.clone().or_else(nearest_folder) {
-            Some(folder) => compiled(&read_files(&folder)?, &folder.display().to_string()),
-            None => compiled(&built_in()?, "the built-in course"),
+        match self.folder() {
+            Some(folder) => compiled(&select(&folder)?, &folder.display().to_string()),
+            None => compiled(&Selection::new(built_in()?, Files::new()), BUILT_IN_NAME),
         }
     }
 
@@ -152,26 +159,50 @@ pub fn system_named(name: &str) -> Result<&'static SystemInfo, Failure> {
     })
 }
 
-/// The nearest folder of lessons, from the working directory upward.
+/// The nearest folder of lessons, from the working directory upward, or else that directory itself
+/// if it has a course file.
 pub fn nearest_folder() -> Option<PathBuf> {
     let here = std::env::current_dir().ok()?;
-    here.ancestors()
-        .map(|folder| folder.join(FOLDER))
-        .find(|folder| is_course(folder))
+    let itself = here.join(COURSE_FILE).is_file().then(|| here.clone());
+    let above = here.ancestors().map(|folder| folder.join(FOLDER));
+    above.chain(itself).find(|folder| is_course(folder))
 }
 
 /// Tells a course, even a broken one, from somebody's unrelated folder of the same name.
-fn is_course(folder: &Path) -> bool {
+pub fn is_course(folder: &Path) -> bool {
     let mentions = |file: PathBuf, words: [&str; 2]| {
         let bytes = fs::read(file).unwrap_or_default();
         decode(&bytes).is_ok_and(|text| words.iter().all(|word| text.contains(word)))
     };
     let mut entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    mentions(folder.join("course.toml"), ["tracks", "summary"])
+    mentions(folder.join(COURSE_FILE), ["tracks", "summary"])
+        || mentions(folder.join(COURSE_FILE), ["include", "["])
         || entries.any(|entry| mentions(entry.path().join("lesson.toml"), ["system", "promise"]))
 }
 
-fn built_in() -> Result<Files, Failure> {
+/// The course in a folder, with what it takes from the built-in one.
+pub fn select(folder: &Path) -> Result<Selection, Failure> {
+    let files = read_files(folder)?;
+    // An empty folder is more likely a mistake than a course, so its missing file is reported.
+    let base = if files.is_empty() {
+        Files::new()
+    } else {
+        built_in()?
+    };
+    Ok(Selection::new(files, base))
+}
+
+/// A problem as `path:line:column: message`.
+pub fn locate(folder: Option<&Path>, selection: &Selection, fault: &Diagnostic) -> String {
+    let slug = fault.file.split('/').next().unwrap_or_default();
+    match folder.filter(|_| !selection.is_included(slug)) {
+        Some(folder) => format!("{}{}{fault}", folder.display(), std::path::MAIN_SEPARATOR),
+        None => format!("{BUILT_IN_NAME}: {fault}"),
+    }
+}
+
+/// The files of the built-in course.
+pub fn built_in() -> Result<Files, Failure> {
     let file = |&(path, bytes): &(&str, &[u8])| match decode(bytes) {
         Ok(text) => Ok((path.to_owned(), text)),
         Err(why) => Err(Failure::Failed(format!("the built-in {path}: {why}"))),
@@ -179,8 +210,8 @@ fn built_in() -> Result<Files, Failure> {
     BUILT_IN.iter().map(file).collect()
 }
 
-fn compiled(files: &Files, origin: &str) -> Result<Course, Failure> {
-    compile(files).map_err(|faults| {
+fn compiled(selection: &Selection, origin: &str) -> Result<Course, Failure> {
+    selection.compile().map_err(|faults| {
         let first = faults.first().map_or_else(String::new, ToString::to_string);
         Failure::Failed(format!(
             "{origin}: {first} ({} in total; see faultline lint)",

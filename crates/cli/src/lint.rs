@@ -4,10 +4,10 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use faultline_course::{ProgramError, Recorded, RecordingRequest, Runner, lint};
+use faultline_course::{ProgramError, Recorded, RecordingRequest, Runner};
 use faultline_systems::Lab;
 
-use crate::course::{nearest_folder, read_files};
+use crate::course::{COURSE_FILE, is_course, locate, nearest_folder, select};
 use crate::failure::Failure;
 use crate::program;
 
@@ -21,6 +21,9 @@ pub struct Args {
     /// The folder that contains the lesson folders; defaults to the nearest `lessons` in or above
     /// the current directory.
     folder: Option<PathBuf>,
+    /// The same, spelt as in the other commands.
+    #[arg(long, value_name = "FOLDER", conflicts_with = "folder", hide = true)]
+    lessons: Option<PathBuf>,
 }
 
 const EXAMPLES: &str = "\
@@ -29,30 +32,24 @@ Examples:
   faultline lint ../my-course/lessons";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let folder = args.folder.clone().or_else(nearest_folder).ok_or_else(|| {
+    let given = args.folder.clone().or_else(|| args.lessons.clone());
+    let folder = given.or_else(nearest_folder).ok_or_else(|| {
         Failure::refused("there is no folder named lessons in or above this directory; specify one")
     })?;
     // Who has unpacked a story may name the folder above the lessons, or the lesson's own.
     let near = [folder.clone(), folder.join("lessons"), folder.join("..")];
-    let near = near
-        .into_iter()
-        .take(2 + usize::from(folder.join("lesson.toml").is_file()))
-        .find(|one| one.join("course.toml").is_file());
-    let folder = near.unwrap_or(folder);
-    let files = read_files(&folder)?;
-    let faults = lint(&files, Some(&Engine));
+    let near = &near[..2 + usize::from(folder.join("lesson.toml").is_file())];
+    let with_file = near.iter().find(|one| one.join(COURSE_FILE).is_file());
+    let near = with_file.or_else(|| near.iter().find(|one| is_course(one)));
+    let folder = near.unwrap_or(&folder);
+    let selection = select(folder)?;
+    // Built-in lessons were checked before the release.
+    let faults = selection.lint(&|slug| !selection.is_included(slug), Some(&Engine));
     for fault in &faults {
-        writeln!(
-            out,
-            "{}{}{fault}",
-            folder.display(),
-            std::path::MAIN_SEPARATOR
-        )?;
+        writeln!(out, "{}", locate(Some(folder), &selection, fault))?;
     }
-    let lessons = files
-        .keys()
-        .filter(|path| path.ends_with("/lesson.toml"))
-        .count();
+    let paths = selection.files().keys();
+    let lessons = paths.filter(|path| path.ends_with("/lesson.toml")).count();
     writeln!(
         out,
         "{} checked: {}",

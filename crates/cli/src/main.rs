@@ -14,12 +14,15 @@ mod jobs;
 mod lint;
 mod list;
 mod migrate;
+mod new;
 mod node;
 mod output;
 mod program;
 mod repl;
 mod replay;
 mod run;
+mod serve;
+mod site;
 mod source;
 mod storyboard;
 mod sweep;
@@ -62,6 +65,7 @@ Examples:
   faultline grade 34-cut-cable hand-ins --format csv
   faultline repl gossip
   faultline lint
+  faultline site --lessons my-course --out public
   faultline bench mm1 --limit
   faultline history log.jsonl --model register";
 
@@ -73,6 +77,9 @@ enum Command {
     Check(check::Args),
     Grade(grade::Args),
     Repl(repl::Args),
+    New(new::Args),
+    Serve(serve::Args),
+    Site(site::Args),
     Lint(lint::Args),
     Verify(verify::Args),
     #[command(alias = "story")]
@@ -102,6 +109,9 @@ fn main() -> ExitCode {
         Command::Verify(args) => verify::command(&args, &mut out),
         Command::Job => jobs::child(&mut out),
         Command::Repl(args) => repl::command(&args, &mut out),
+        Command::New(args) => new::command(&args, &mut out),
+        Command::Serve(args) => serve::command(&args, &mut out),
+        Command::Site(args) => site::command(&args, &mut out),
         Command::Lint(args) => lint::command(&args, &mut out),
         Command::Migrate(args) => migrate::command(&args, &mut out),
         Command::Storyboard(args) => storyboard::command(&args, &mut out),

@@ -1,4 +1,7 @@
-//! Reading a lessons folder from the disk.
+//! Reading a lessons folder from the disk, and compiling it for the page.
+
+mod page_files;
+mod thumbnail;
 
 use std::fmt::Display;
 use std::fs;
@@ -7,8 +10,12 @@ use std::path::Path;
 use faultline_course::author::Files;
 use faultline_course::format::text;
 
+pub use page_files::page_files;
+
 /// What `faultline migrate` appends to the names of the originals, which are then skipped.
 pub const ORIGINAL_SUFFIX: &str = ".orig";
+/// What Python and file managers leave in a folder.
+const CLUTTER: [&str; 4] = ["__pycache__", "__MACOSX", "Thumbs.db", "desktop.ini"];
 /// The largest file read, bytes. A lesson is text.
 const FILE_BYTES_MAX: u64 = 1 << 20;
 /// The most files read.
@@ -36,7 +43,8 @@ fn read_below(folder: &Path, prefix: &str, depth: usize, files: &mut Files) -> R
             return Err(unreadable(&path, &"its name is not UTF-8 text"));
         };
         // Editors and file managers leave their own files about.
-        if name.starts_with('.') || name.ends_with('~') || name.ends_with(ORIGINAL_SUFFIX) {
+        let is_backup = name.ends_with('~') || name.ends_with(ORIGINAL_SUFFIX);
+        if name.starts_with('.') || is_backup || CLUTTER.contains(&&*name) {
             continue;
         }
         let within = format!("{prefix}{name}");

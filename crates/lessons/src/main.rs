@@ -1,29 +1,12 @@
-//! Compiles the lesson folders to the files that the page fetches, so that the page reads neither
-//! TOML nor Markdown: `compile-lessons <lessons> [<output>]`.
-//!
-//! | file | what is in it |
-//! | --- | --- |
-//! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title |
-//! | `titles.json` | by lesson or system: title and subtitle, to be read while the page loads |
-//! | `SLUG.txt` | a lesson's first narration or a system's summary, for the same purpose |
-//! | `SLUG.bin` | a lesson |
-//! | `SLUG.tests.json` | the test suites of its exercises |
-//! | `glossary.bin` | the terms |
-//! | `search.bin` | what the search reads |
-//! | `thumbnails.bin` | by lesson: its picture for the home page |
-//!
-//! The `.bin` files are in Postcard's format.
+//! Compiles the lesson folders to the files that the page fetches:
+//! `compile-lessons <lessons> [<output>]`.
 
-mod thumbnail;
-
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs};
 
-use faultline_course::search::Corpus;
-use faultline_course::{Course, Lesson, compile, plain};
-use faultline_lessons::read_folder;
+use faultline_course::compile;
+use faultline_lessons::{page_files, read_folder};
 
 fn main() -> ExitCode {
     let mut arguments = env::args_os().skip(1).map(PathBuf::from);
@@ -55,46 +38,7 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
             .map(|fault| format!("{}/{fault}", lessons.display()));
         lines.collect::<Vec<_>>().join("\n")
     })?;
-    let index = Course {
-        tracks: course.tracks.clone(),
-        lessons: course.lessons.iter().map(entry).collect(),
-        glossary: Vec::new(),
-    };
-    let previews = previews(&course);
-    let titles: BTreeMap<_, _> = (previews.iter())
-        .map(|(slug, titles, _)| (slug, titles))
-        .collect();
-    let systems = faultline_systems::registry().iter();
-    let systems: Vec<_> = systems.map(|system| (system.name, system.title)).collect();
-    let mut files = vec![
-        ("index.bin".to_owned(), encoded(&(index, systems))),
-        ("glossary.bin".to_owned(), encoded(&course.glossary)),
-        ("search.bin".to_owned(), encoded(&Corpus::of(&course))),
-        (
-            "titles.json".to_owned(),
-            serde_json::to_vec(&titles).expect("titles are texts"),
-        ),
-    ];
-    for (slug, _, text) in &previews {
-        files.push((format!("{slug}.txt"), text.clone().into_bytes()));
-    }
-    for lesson in &course.lessons {
-        files.push((format!("{}.bin", lesson.slug), encoded(lesson)));
-        let steps = lesson.steps.iter();
-        let suites: Vec<_> = steps.filter_map(|step| lesson.suite(&step.id)).collect();
-        if !suites.is_empty() {
-            let json = serde_json::to_vec(&suites).expect("suites are plain data");
-            files.push((format!("{}.tests.json", lesson.slug), json));
-        }
-    }
-    let thumbnail = |lesson: &Lesson| {
-        (
-            lesson.slug.clone(),
-            thumbnail::of(&sources, &course, lesson),
-        )
-    };
-    let thumbnails: Vec<_> = course.lessons.iter().map(thumbnail).collect();
-    files.push(("thumbnails.bin".to_owned(), encoded(&thumbnails)));
+    let files = page_files(&sources, &course);
     fs::create_dir_all(output)
         .and_then(|()| {
             files
@@ -102,30 +46,4 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
                 .try_for_each(|(name, bytes)| fs::write(output.join(name), bytes))
         })
         .map_err(|error| format!("cannot write to {}: {error}", output.display()))
-}
-
-/// What each lesson and playground shows while it loads: its address, its titles and a paragraph.
-fn previews(course: &Course) -> Vec<(&str, [&str; 2], String)> {
-    let lessons = course.lessons.iter().map(|lesson| {
-        let narration = lesson.steps.first().map(|step| plain(&step.say));
-        let titles = [&*lesson.title, &lesson.subtitle];
-        (&*lesson.slug, titles, narration.unwrap_or_default())
-    });
-    let systems = faultline_systems::registry().iter().map(|system| {
-        let titles = [system.title, "Playground"];
-        (system.name, titles, system.summary.to_owned())
-    });
-    lessons.chain(systems).collect()
-}
-
-/// Every page loads the index, so it leaves out what only an open lesson needs.
-fn entry(lesson: &Lesson) -> Lesson {
-    Lesson {
-        promise: String::new(),
-        ..lesson.entry()
-    }
-}
-
-fn encoded(value: &impl serde::Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("lessons and pictures are plain data")
 }

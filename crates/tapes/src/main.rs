@@ -6,13 +6,9 @@
 //! | `NAME.bin` | the engine's reply to one request, in Postcard's format and compressed with zlib |
 //! | `index.json` | the names of all tapes |
 //! | `stamp.json` | what they were recorded from, so that the next call can skip work |
-//!
-//! `static/code/worker.js` looks each request up in the index before it turns to the engine.
 
 mod shelf;
-mod walk;
 
-use std::error::Error;
 use std::path::Path;
 use std::process::ExitCode;
 use std::{env, fs};
@@ -20,15 +16,14 @@ use std::{env, fs};
 use faultline_course::{Lesson, compile};
 use faultline_lessons::read_folder;
 use faultline_script::memory::Counting;
+use faultline_tapes::{Result, short_hash, walk};
 use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use shelf::{Shelf, short_hash};
+use shelf::Shelf;
 
 #[global_allocator]
 static ALLOCATOR: Counting = Counting;
-
-type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 /// What a folder of tapes was recorded from.
 #[derive(Default, Deserialize, PartialEq, Serialize)]
@@ -79,7 +74,7 @@ fn record(lessons: &Path, output: &Path, slugs: &[String]) -> Result<()> {
     let wanted = course.lessons.par_iter().with_max_len(1).filter(is_wanted);
     wanted.for_each(|lesson| {
         // The page runs the engine where a tape is missing, and lint explains what is wrong.
-        if let Err(why) = walk::lesson(lesson, &shelf) {
+        if let Err(why) = walk(lesson, &mut |request| shelf.get(request)) {
             eprintln!("warning: {} is not fully recorded: {why}", lesson.slug);
         }
     });

@@ -6,10 +6,7 @@
 mod bench;
 mod context;
 mod end_to_end;
-mod http;
 mod notices;
-#[cfg(feature = "publish")]
-mod offline;
 mod package;
 #[cfg(any(feature = "publish", test))]
 mod packs;
@@ -43,8 +40,8 @@ enum Task {
     Serve(serve::Options),
     /// Build the static site, ready to be put on any web server, into dist/.
     Build,
-    /// Build a release archive of the command line, with the course built in, into target/package/.
-    Package,
+    /// Build a release archive with the command line, the page and the lessons into target/package/.
+    Package(package::Options),
     /// Run every check and test there is, in a real browser too.
     Test(test::Options),
     /// Run the quick part of the tests: format, clippy and tests, natively.
@@ -89,7 +86,7 @@ fn perform(task: &Task) -> Result<()> {
     match task {
         Task::Serve(options) => serve::run(&context, options),
         Task::Build => build(&context),
-        Task::Package => package::run(&context),
+        Task::Package(options) => package::run(&context, options),
         Task::Test(options) => test::run(&context, options),
         Task::Check => test::check(&context),
         Task::Bench(options) => bench::run(&context, options),

@@ -1,9 +1,11 @@
-//! `cargo xtask package`: a release archive of the command line for this platform.
+//! `cargo xtask package`: a release archive for this platform.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
-use std::fs;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Error, Result};
+use clap::Args;
 
 use crate::context::Context;
 use crate::notices;
@@ -12,9 +14,23 @@ use crate::site::copy_folder;
 
 const DOCUMENTS: [&str; 3] = ["CHANGELOG.md", "LICENSE", "README.md"];
 
-/// Builds `faultline` and packs it with its manual and third-party notices.
-pub fn run(context: &Context) -> Result<()> {
-    let tar = process::find("tar").context("packaging needs tar on PATH")?;
+/// Options of `cargo xtask package`.
+#[derive(Args)]
+pub struct Options {
+    /// The site that `cargo xtask build` made of this commit, on any platform; by default it is
+    /// built now.
+    #[arg(long, value_name = "FOLDER")]
+    page: Option<PathBuf>,
+}
+
+/// Builds `faultline` and packs it with the page, the lessons, the manual and third-party notices.
+pub fn run(context: &Context, options: &Options) -> Result<()> {
+    let tar = tar().context("packaging needs tar on PATH")?;
+    let page = match &options.page {
+        Some(folder) => folder.clone(),
+        None => crate::build(context).map(|()| context.dist())?,
+    };
+    faultline_site::Site::read(&page).map_err(Error::msg)?;
     let build = "cargo build --release --locked --package faultline-cli";
     process::run_for_release(&mut process::parsed(build, &context.root))?;
 
@@ -24,7 +40,11 @@ pub fn run(context: &Context) -> Result<()> {
     if folder.exists() {
         fs::remove_dir_all(&folder).with_context(|| format!("removing {folder:?}"))?;
     }
-    copy_folder(&context.root.join("docs"), &folder.join("docs"))?;
+    for name in ["docs", "lessons"] {
+        copy_folder(&context.root.join(name), &folder.join(name))?;
+    }
+    // `faultline site` looks for it under this name.
+    copy_folder(&page, &folder.join("page"))?;
     let program = format!("faultline{EXE_SUFFIX}");
     let documents = DOCUMENTS.map(|file| (context.root.clone(), file));
     let built = (context.target().join("release"), program.as_str());
@@ -36,8 +56,17 @@ pub fn run(context: &Context) -> Result<()> {
         notices::of_command_line(context)?,
     )?;
 
-    let archive = format!("{name}.tar.gz");
-    process::run(process::command(tar, &output).args(["-czf", &archive, &name]))?;
+    // With -a, tar chooses the format by the extension.
+    let archive = format!("{name}.{}", if cfg!(windows) { "zip" } else { "tar.gz" });
+    process::run(process::command(tar, &output).args(["-acf", &archive, &name]))?;
     println!("The archive is {}", output.join(archive).display());
     Ok(())
+}
+
+/// Windows' own tar can write zip files, unlike the one from Git, which may come first on PATH.
+fn tar() -> Option<PathBuf> {
+    match env::var_os("SystemRoot").filter(|_| cfg!(windows)) {
+        Some(root) => Some(Path::new(&root).join("System32/tar.exe")),
+        None => process::find("tar"),
+    }
 }

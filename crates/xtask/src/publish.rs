@@ -1,8 +1,7 @@
 //! `cargo xtask build`: the site that is published, in `dist/`.
 //!
 //! It is the site of [`crate::site`] made small: the program is split into what a first visit needs
-//! and what loads on demand. All that changes from one version to the next is in a folder that is
-//! named by the version, so that no cache mixes two versions.
+//! and what loads on demand. [`faultline_site`] gives it its version.
 
 use std::cmp::Reverse;
 use std::fs;
@@ -12,11 +11,11 @@ use std::process::{Child, Stdio};
 use std::thread;
 use std::time::Instant;
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Context as _, Error, Result, bail, ensure};
+use faultline_site::{INDEX, SERVICE_WORKER, output, short_hash};
 use sha2::{Digest, Sha256};
 
 use crate::context::Context;
-use crate::offline;
 use crate::process;
 use crate::setup::npm;
 use crate::setup::wasm::Toolchain;
@@ -29,18 +28,6 @@ const OPTIMISE: &str = include_str!("optimise.mjs");
 /// How cargo compiles the programs.
 const PROFILE: &str = "page";
 
-/// What of a site stays at its root, where browsers and search engines look for it.
-const AT_ROOT: [&str; 5] = [
-    "icon.svg",
-    "icons",
-    "index.html",
-    "manifest.webmanifest",
-    offline::SCRIPT,
-];
-
-/// What index.html names of the rest, by the beginning of the address.
-const NAMED: [&str; 5] = ["app.bin", "app.js", "loader.js", "page/", "parts.js"];
-
 /// What index.html preloads of the program: in development, and once it is split and compressed.
 const PRELOAD: [&str; 2] = [
     r#"<link rel="preload" href="app_bg.wasm" as="fetch" type="application/wasm" crossorigin>"#,
@@ -48,9 +35,6 @@ const PRELOAD: [&str; 2] = [
     <link rel="modulepreload" href="parts.js">
     <link rel="preload" href="app.bin" as="fetch" crossorigin>"#,
 ];
-
-/// Where index.html has room for the version.
-const NO_VERSION: &str = "name=\"version\" content=\"\"";
 
 /// Builds the site.
 pub fn run(context: &Context) -> Result<()> {
@@ -85,8 +69,9 @@ pub fn run(context: &Context) -> Result<()> {
     let dist = context.dist();
     let _ = fs::remove_dir_all(&dist);
     place(&site.folder, &dist)?;
-    offline::fill(&dist)?;
-    packages.minify(context, &dist.join(offline::SCRIPT))?;
+    packages.minify(context, &dist.join(SERVICE_WORKER))?;
+    // The whole folder is replaced every time, so it needs no list of our files.
+    fs::remove_file(dist.join(output::LIST))?;
     println!("The site is in {}", dist.display());
     Ok(())
 }
@@ -104,66 +89,33 @@ fn bundle(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()
     let loader = context.root.join("crates/xtask/src/loader.js");
     packages.bundle_module(context, &loader, &site.join("loader.js"))?;
     for script in files(site, "js")? {
-        if script != site.join(offline::SCRIPT) {
+        if script != site.join(SERVICE_WORKER) {
             packages.minify(context, &script)?;
         }
     }
     Ok(())
 }
 
-/// Moves a site to where it is published from, and what belongs to its version into a folder of
-/// the version's name.
+/// Writes the site with its version to where it is published from.
 fn place(site: &Path, dist: &Path) -> Result<()> {
-    let mut all = files(site, "")?;
-    all.sort();
-    let mut hash = Sha256::new();
-    for file in &all {
-        hash.update(fs::read(file)?);
-    }
-    let version = short(hash);
-    let versioned = dist.join(&version);
-    fs::create_dir_all(&versioned)?;
-    for entry in fs::read_dir(site)? {
-        let name = entry?.file_name();
-        let at_root = AT_ROOT.iter().any(|one| name == *one);
-        let to = if at_root { dist } else { &versioned };
-        fs::rename(site.join(&name), to.join(&name))?;
-    }
-    let path = dist.join("index.html");
-    let mut html = fs::read_to_string(&path)?;
-    let mut replace = |old: &str, new: &str| {
-        ensure!(html.contains(old), "index.html has no {old}");
-        html = html.replace(old, new);
-        Ok(())
-    };
-    replace(
-        NO_VERSION,
-        &NO_VERSION.replace("\"\"", &format!("\"{version}\"")),
-    )?;
-    replace(PRELOAD[0], PRELOAD[1])?;
-    for name in NAMED {
-        replace(&format!("=\"{name}"), &format!("=\"{version}/{name}"))?;
-    }
-    fs::write(path, html)?;
-    Ok(())
+    let path = site.join(INDEX);
+    let html = fs::read_to_string(&path)?;
+    ensure!(html.contains(PRELOAD[0]), "{INDEX} has no {}", PRELOAD[0]);
+    fs::write(path, html.replace(PRELOAD[0], PRELOAD[1]))?;
+    faultline_site::Site::read(site)
+        .and_then(faultline_site::Site::published)
+        .and_then(|files| output::write(dist, &files))
+        .map_err(Error::msg)
 }
 
-/// Enough of a hash to tell versions apart.
-fn short(hash: Sha256) -> String {
-    hash.finalize()[..6]
-        .iter()
-        .map(|byte| format!("{byte:02x}"))
-        .collect()
-}
-
-/// The files of an extension, by default of any, in a folder and in the folders in it.
+/// The files of an extension in a folder and in the folders in it.
 fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder).with_context(|| format!("reading {folder:?}"))? {
         let path = entry?.path();
         if path.is_dir() {
             found.extend(files(&path, extension)?);
-        } else if extension.is_empty() || path.extension().is_some_and(|one| one == extension) {
+        } else if path.extension().is_some_and(|one| one == extension) {
             found.push(path);
         }
     }
@@ -192,7 +144,7 @@ fn optimise(context: &Context, packages: &npm::Packages, modules: &[PathBuf]) ->
 /// Where the optimised form of a file is kept: under the hash of what goes into it.
 fn optimised(input: &Path, with: Sha256, kept: &Path) -> Result<PathBuf> {
     let bytes = fs::read(input).with_context(|| format!("reading {input:?}"))?;
-    let name = short(with.chain_update(bytes));
+    let name = short_hash(with.chain_update(bytes));
     Ok(kept.join(name).with_extension("wasm"))
 }
 

@@ -5,31 +5,24 @@ use std::fs;
 use std::iter;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Component, Path, PathBuf};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, mpsc};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, anyhow};
 use clap::Args;
+use faultline_site::http::{self, Found};
+use faultline_site::live::Live;
 use notify::{Event, EventKind, RecursiveMode, Watcher as _};
 
 use crate::context::Context;
-use crate::http::{self, Found};
 use crate::process;
 use crate::setup::wasm::Toolchain;
 use crate::site::Site;
 
-/// The script that reloads the page, and its address.
-const LIVE: (&str, &str) = ("live.js", include_str!("live.js"));
-/// Where that script asks what there is to say, and how long it waits for something new.
-const NEWS: (&str, Duration) = ("news", Duration::from_secs(25));
-
 /// How long nothing must change before what has changed is built.
 const SETTLED: Duration = Duration::from_millis(50);
-
-/// What is served until there is a page.
-const BEING_BUILT: &str = "<!doctype html><title>Faultline</title>\
-    <p>The page is being built. It opens by itself; the terminal says how far it is.";
 
 /// What is watched, and what has to be built again when it changes.
 const WATCHED: [(&str, Part); 7] = [
@@ -158,7 +151,7 @@ fn rebuild(site: &Site, toolchain: &Toolchain, page: &Page, part: Part) {
         println!("  building {what}");
     }
     if !matches!(part, Part::Files | Part::Tapes) {
-        page.say(format!("Building {what}\u{2026}"));
+        page.live.say(format!("Building {what}\u{2026}"));
     }
     let built = match part {
         Part::Files => site.copy_files(),
@@ -177,15 +170,15 @@ fn rebuild(site: &Site, toolchain: &Toolchain, page: &Page, part: Part) {
                 // An error of an earlier part stays on the page.
                 return;
             }
-            page.say(String::new());
+            page.live.say(String::new());
             // Pages that have not asked for the engine go on as they are.
-            if part != Part::LearnerCode || page.state().missed_engine {
+            if part != Part::LearnerCode || page.missed_engine.load(Ordering::Relaxed) {
                 page.reload();
             }
         }
         Err(error) => {
             eprintln!("error: {error:#}");
-            page.say(format!("{error:#}"));
+            page.live.say(format!("{error:#}"));
         }
     }
 }
@@ -193,94 +186,33 @@ fn rebuild(site: &Site, toolchain: &Toolchain, page: &Page, part: Part) {
 /// The site on its server, and what the open pages are told.
 struct Page {
     folder: PathBuf,
-    state: Mutex<State>,
-    changed: Condvar,
-}
-
-#[derive(Default)]
-struct State {
-    /// Counts what was said.
-    news: u64,
-    /// Counts the versions of the site: an open page of another one reloads itself.
-    version: u64,
-    /// What is being built, or what is wrong with it.
-    message: String,
+    live: Live,
     /// A page has asked for the engine for learner code before it was there.
-    missed_engine: bool,
+    missed_engine: AtomicBool,
 }
 
 impl Page {
     fn new(folder: PathBuf) -> Self {
         Self {
             folder,
-            state: Mutex::default(),
-            changed: Condvar::new(),
+            live: Live::default(),
+            missed_engine: AtomicBool::default(),
         }
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn say(&self, message: String) {
-        self.tell(|state| state.message = message);
-    }
-
     fn reload(&self) {
-        self.tell(|state| {
-            state.version += 1;
-            state.missed_engine = false;
-        });
-    }
-
-    fn tell(&self, change: impl FnOnce(&mut State)) {
-        let mut state = self.state();
-        change(&mut state);
-        state.news += 1;
-        drop(state);
-        self.changed.notify_all();
+        self.missed_engine.store(false, Ordering::Relaxed);
+        self.live.reload();
     }
 
     fn answer(&self, target: &str) -> Option<Found> {
-        let (path, query) = target.split_once('?').unwrap_or((target, ""));
-        let name = path.trim_start_matches('/').to_owned();
-        let (name, content) = match name.as_str() {
-            name if name == NEWS.0 => ("news.json", self.news(query.parse().unwrap_or(0))),
-            name if name == LIVE.0 => (name, LIVE.1.as_bytes().to_vec()),
-            "" | "index.html" => {
-                let mut html = match self.state().version {
-                    0 => BEING_BUILT.as_bytes().to_vec(),
-                    _ => fs::read(self.folder.join("index.html")).ok()?,
-                };
-                // A browser takes it for the end of the body.
-                let script = format!("<script type=\"module\" src=\"{}\"></script>", LIVE.0);
-                html.extend(script.bytes());
-                ("index.html", html)
+        self.live.answer(target, |name| {
+            let content = file(&self.folder, name).and_then(|file| fs::read(file).ok());
+            if content.is_none() && name.starts_with("code/") {
+                self.missed_engine.store(true, Ordering::Relaxed);
             }
-            name => match file(&self.folder, name).and_then(|file| fs::read(file).ok()) {
-                Some(content) => (name, content),
-                None => {
-                    self.state().missed_engine |= name.starts_with("code/");
-                    return None;
-                }
-            },
-        };
-        Some((name.to_owned(), content))
-    }
-
-    /// What there is to say to a page that knows the news up to a number, as soon as there is
-    /// something new.
-    fn news(&self, known: u64) -> Vec<u8> {
-        let waited = self
-            .changed
-            .wait_timeout_while(self.state(), NEWS.1, |state| {
-                known == state.news && known > 0
-            });
-        let (state, _) = waited.unwrap_or_else(PoisonError::into_inner);
-        let news = serde_json::json!({
-            "news": state.news, "version": state.version, "message": state.message,
-        });
-        news.to_string().into_bytes()
+            content
+        })
     }
 }
 

@@ -1,4 +1,4 @@
-//! The development server's HTTP: one thread and one request per connection.
+//! The preview server's HTTP: one thread and one request per connection.
 //!
 //! A browser opens several connections at once and may leave some idle, which stalls a server with
 //! a fixed pool of threads.

@@ -1,5 +1,5 @@
 // Reloads the page when it was built anew, and says meanwhile what is being built or went wrong.
-// Only `cargo xtask serve` adds this to the page.
+// Only `cargo xtask serve` and `faultline serve` add this to the page.
 
 const banner = document.createElement("pre");
 banner.setAttribute("role", "status");

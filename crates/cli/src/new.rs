@@ -1,0 +1,136 @@
+//! `faultline new`: starts a lesson from a template.
+
+use std::fs::{self, File};
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use faultline_course::MAX_TITLE;
+use faultline_course::author::Selection;
+
+use crate::course::{self, COURSE_FILE, FOLDER, nearest_folder};
+use crate::failure::Failure;
+
+const COURSE: &str = include_str!("new/course.toml");
+const LESSON: [(&str, &str); 5] = [
+    ("lesson.toml", include_str!("new/lesson.toml")),
+    ("lesson.md", include_str!("new/lesson.md")),
+    ("starter.py", include_str!("new/starter.py")),
+    ("solution.py", include_str!("new/solution.py")),
+    ("tests.toml", include_str!("new/tests.toml")),
+];
+/// Numbers from here on are not used by built-in lessons.
+const FIRST_NUMBER: u32 = 60;
+
+/// Start a lesson, with a small exercise and its tests.
+///
+/// The lesson passes `faultline lint` as it is. The lessons folder and its `course.toml` are created
+/// if they are missing, and no existing file is changed.
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The lesson's name, such as `leases`; it gets a free number unless it has one, as in
+    /// `70-leases`.
+    name: String,
+    /// The lessons folder; defaults to the nearest `lessons` in or above the current directory, or
+    /// else a new one.
+    #[arg(long, value_name = "FOLDER")]
+    lessons: Option<PathBuf>,
+}
+
+const EXAMPLES: &str = "\
+Examples:
+  faultline new leases
+  faultline new \"Vector clocks\" --lessons my-course";
+
+pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let folder = args.lessons.clone().or_else(nearest_folder);
+    let folder = folder.unwrap_or_else(|| FOLDER.into());
+    let mut files = match folder.exists() {
+        true => course::read_files(&folder)?,
+        false => Default::default(),
+    };
+    let is_new_course = !files.contains_key(COURSE_FILE);
+    (files.entry(COURSE_FILE.to_owned())).or_insert_with(|| COURSE.to_owned());
+    let selection = Selection::new(files, course::built_in()?);
+    let (slug, title) = name(&args.name, &selection)?;
+    let track = selection.tracks().pop().map(|track| track.id);
+
+    let lesson = folder.join(&slug);
+    fs::create_dir_all(&lesson).map_err(|why| cannot_write(&lesson, &why))?;
+    if is_new_course {
+        create(&folder.join(COURSE_FILE), COURSE)?;
+        writeln!(out, "Created {}", folder.join(COURSE_FILE).display())?;
+    }
+    // A JSON string is also a TOML string.
+    let quoted = |text: &str| serde_json::json!(text).to_string();
+    for (file, template) in LESSON {
+        let text = template
+            .replace("\"TRACK\"", &quoted(track.as_deref().unwrap_or_default()))
+            .replace("\"TITLE\"", &quoted(&title));
+        create(&lesson.join(file), &text)?;
+    }
+    let names = LESSON.map(|(file, _)| file).join(", ");
+    writeln!(out, "Created {} with {names}", lesson.display())?;
+    let option = args.lessons.as_ref();
+    let option = option.map(|folder| format!(" --lessons {}", folder.display()));
+    let option = option.unwrap_or_default();
+    writeln!(out, "Preview it while you edit: faultline serve{option}")?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// The folder's name and the title for what was typed.
+fn name(given: &str, selection: &Selection) -> Result<(String, String), Failure> {
+    let (number, words) = match numbered(given) {
+        Some((number, words)) => (Some(number), words),
+        None => (None, given),
+    };
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "-_ ".contains(c);
+    let is_valid = words.starts_with(|c: char| c.is_ascii_alphabetic())
+        && words.chars().all(is_allowed)
+        && words.len() <= MAX_TITLE;
+    if !is_valid {
+        return Err(Failure::Refused(format!(
+            "{given:?} cannot be a lesson's name; use up to {MAX_TITLE} letters (a-z), digits, \
+             hyphens and spaces, beginning with a letter, as in vector-clocks"
+        )));
+    }
+    let words: Vec<_> = words
+        .split(['-', '_', ' '])
+        .filter(|one| !one.is_empty())
+        .collect();
+    let (name, mut title) = (words.join("-").to_ascii_lowercase(), words.join(" "));
+    title[..1].make_ascii_uppercase();
+
+    let mut taken = Vec::new();
+    for slug in selection.slugs() {
+        let Some((its_number, its_name)) = numbered(slug) else {
+            continue;
+        };
+        if number.map_or(its_name == name, |number| number == its_number) {
+            return Err(Failure::Refused(format!(
+                "the course already has the lesson {slug}; choose another name or number"
+            )));
+        }
+        taken.push(its_number);
+    }
+    let after = taken.iter().map(|one| one + 1).fold(FIRST_NUMBER, u32::max);
+    let free = (after..100).chain(0..100).find(|one| !taken.contains(one));
+    let number = (number.or(free)).ok_or_else(|| Failure::refused("the course has 100 lessons"))?;
+    Ok((format!("{number:02}-{name}"), title))
+}
+
+/// The parts of a name such as `05-sharding`.
+fn numbered(name: &str) -> Option<(u32, &str)> {
+    let (digits, rest) = name.split_once('-')?;
+    Some((digits.parse().ok().filter(|number| *number < 100)?, rest))
+}
+
+fn create(path: &Path, text: &str) -> Result<(), Failure> {
+    let written = File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes()));
+    written.map_err(|why| cannot_write(path, &why))
+}
+
+fn cannot_write(path: &Path, why: &std::io::Error) -> Failure {
+    Failure::Failed(format!("cannot write {}: {why}", path.display()))
+}

@@ -1,0 +1,139 @@
+//! `faultline serve`: previews a course on loopback, and follows edits to its lessons.
+
+use std::io::Write;
+use std::net::{Ipv4Addr, TcpListener};
+use std::process::ExitCode;
+use std::sync::{Arc, PoisonError, RwLock};
+use std::thread;
+use std::time::Duration;
+
+use faultline_course::Diagnostic;
+use faultline_course::author::Selection;
+use faultline_site::live::Live;
+use faultline_site::{Files, http};
+
+use crate::failure::{Failure, one_line, say};
+use crate::lint::counted;
+use crate::site::{Builder, CourseArgs};
+
+/// How often the folder is read. A course is small, and unlike change notifications, polling also
+/// works on network drives and in containers.
+const POLL: Duration = Duration::from_millis(250);
+
+/// Preview a course in your browser while you edit it.
+///
+/// The server listens only on 127.0.0.1. When a lesson changes, the open page reloads and the
+/// lesson is linted. Problems appear in the page and on standard error.
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The port on 127.0.0.1; 0 picks a free one.
+    #[arg(long, value_name = "NUMBER", default_value_t = 8080)]
+    port: u16,
+    #[command(flatten)]
+    course: CourseArgs,
+}
+
+const EXAMPLES: &str = "\
+Examples:
+  faultline serve
+  faultline serve --lessons my-course --no-solutions --port 8000";
+
+/// The site as it was built last. It is served from memory, so no request can reach the disk.
+#[derive(Default)]
+struct Preview {
+    files: RwLock<Files>,
+    live: Live,
+}
+
+pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let mut builder = Builder::new(&args.course)?;
+    // An invalid call ends the command, but a lesson that cannot be read may yet be fixed.
+    if let Err(refusal @ Failure::Refused(_)) = builder.select() {
+        return Err(refusal);
+    }
+    let port = args.port;
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|why| {
+        Failure::Failed(format!(
+            "cannot listen on port {port}: {why}; choose another with --port"
+        ))
+    })?;
+    let address = listener.local_addr()?;
+    let preview = Arc::new(Preview::default());
+    preview.live.say("Building the course\u{2026}".to_owned());
+    thread::spawn({
+        let preview = Arc::clone(&preview);
+        move || http::serve(&listener, move |target| preview.answer(target))
+    });
+    writeln!(out, "The course is at http://{address}/ (Ctrl-C stops it)")?;
+    out.flush()?;
+
+    let (mut seen, mut linted) = (None, None);
+    loop {
+        let selection = builder.select().map_err(|why| why.to_string());
+        if seen.as_ref() != Some(&selection) {
+            let problems = match &selection {
+                Ok(selection) => preview.update(&mut builder, selection, &mut linted),
+                Err(why) => vec![why.clone()],
+            };
+            problems.iter().for_each(|problem| say(&one_line(problem)));
+            say(&match problems.len() {
+                0 => "The preview is up to date.".to_owned(),
+                count => format!("{} to fix.", counted(count, "problem")),
+            });
+            preview.live.say(problems.join("\n"));
+            seen = Some(selection);
+        }
+        thread::sleep(POLL);
+    }
+}
+
+impl Preview {
+    fn answer(&self, target: &str) -> Option<http::Found> {
+        self.live.answer(target, |name| {
+            let files = self.files.read().unwrap_or_else(PoisonError::into_inner);
+            files.get(name).cloned()
+        })
+    }
+
+    /// Rebuilds the site if the lessons compile, and returns their problems. Lints the lessons that
+    /// differ from `clean`, which is the first selection or the last one without problems.
+    fn update(
+        &self,
+        builder: &mut Builder,
+        selection: &Selection,
+        clean: &mut Option<Selection>,
+    ) -> Vec<String> {
+        let located = |builder: &Builder, faults: Vec<Diagnostic>| -> Vec<String> {
+            let faults = faults.iter();
+            faults.map(|one| builder.locate(selection, one)).collect()
+        };
+        let clean = clean.get_or_insert_with(|| selection.clone());
+        let built = match selection.compile().map(|one| builder.build(selection, one)) {
+            Ok(Ok(built)) => built,
+            Ok(Err(why)) => return vec![why.to_string()],
+            Err(faults) => return located(builder, faults),
+        };
+        let files = built.site.preview();
+        *self.files.write().unwrap_or_else(PoisonError::into_inner) = files;
+        self.live.say(String::new());
+        self.live.reload();
+        for warning in &built.warnings {
+            say(&one_line(&format!("warning: {warning}")));
+        }
+
+        let is_edited = |slug: &str| {
+            let prefix = format!("{slug}/");
+            let [now, before] = [selection, clean].map(|one| {
+                let files = one.files().iter();
+                files.filter(|(path, _)| path.starts_with(&prefix))
+            });
+            !selection.is_included(slug) && now.ne(before)
+        };
+        let faults = selection.lint(&is_edited, Some(&faultline_tapes::engine()));
+        if faults.is_empty() {
+            clean.clone_from(selection);
+        }
+        located(builder, faults)
+    }
+}

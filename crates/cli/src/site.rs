@@ -1,0 +1,90 @@
+//! `faultline site`: writes a course as a static site.
+
+mod builder;
+mod page;
+mod solutions;
+mod tapes;
+
+use std::io::Write;
+use std::path::{self, Path, PathBuf};
+use std::process::ExitCode;
+use std::time::Duration;
+
+use faultline_site::output;
+use indicatif::ProgressBar;
+
+pub use builder::{Builder, CourseArgs};
+
+use crate::failure::{Failure, one_line, say};
+use crate::lint::counted;
+
+/// Write a course as a static site, for any web server.
+///
+/// The site works in any folder of the server, and offline. A second run replaces it, and leaves
+/// any other files in the output folder alone. The exit code is 1 if a lesson is malformed; only
+/// `faultline lint` checks what the steps do.
+#[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Args {
+    /// The folder to write the site to.
+    #[arg(long, value_name = "FOLDER")]
+    out: PathBuf,
+    #[command(flatten)]
+    course: CourseArgs,
+}
+
+const EXAMPLES: &str = "\
+Examples:
+  faultline site --lessons lessons --out public
+  faultline site --only 01-nodes,05-sharding --title \"CS 425\" --out public
+  faultline site --no-solutions --out public";
+
+pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let mut builder = Builder::new(&args.course)?;
+    let target = args.out.display();
+    if let Some(lessons) = builder.folder()
+        && resolved(&args.out).starts_with(resolved(lessons))
+    {
+        return Err(Failure::Refused(format!(
+            "--out: {target} is inside the lessons folder {}; choose a folder outside it",
+            lessons.display()
+        )));
+    }
+    let selection = builder.select()?;
+    let course = selection.compile().map_err(|faults| {
+        (faults.iter()).for_each(|fault| say(&one_line(&builder.locate(&selection, fault))));
+        let problems = counted(faults.len(), "problem");
+        Failure::Failed(format!("the lessons have {problems}; nothing was written"))
+    })?;
+    let spinner = ProgressBar::new_spinner().with_message("Running the lessons' programs");
+    spinner.enable_steady_tick(Duration::from_millis(100));
+    let built = builder.build(&selection, course.clone());
+    spinner.finish_and_clear();
+    let built = built?;
+    for warning in &built.warnings {
+        say(&one_line(&format!("warning: {warning}")));
+    }
+    let files = built.site.published().map_err(Failure::Failed)?;
+    output::write(&args.out, &files).map_err(|why| Failure::Failed(format!("--out: {why}")))?;
+    for track in &course.tracks {
+        let slugs: Vec<_> = course.lessons_of(track).map(|one| &*one.slug).collect();
+        writeln!(out, "{}: {}", track.title, slugs.join(", "))?;
+    }
+    for note in &built.withheld {
+        writeln!(out, "withheld: {}", one_line(note))?;
+    }
+    let megabytes = files.values().map(Vec::len).sum::<usize>() as f64 / 1e6;
+    let lessons = counted(course.lessons.len(), "lesson");
+    writeln!(out, "Wrote {lessons} to {target} ({megabytes:.1} MB)")?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// A path without links or `..`, as far as it exists.
+fn resolved(path: &Path) -> PathBuf {
+    let path = path::absolute(path).unwrap_or_else(|_| path.to_owned());
+    let existing = |start: &Path| {
+        let rest = path.strip_prefix(start).ok()?;
+        Some(start.canonicalize().ok()?.join(rest))
+    };
+    path.ancestors().find_map(existing).unwrap_or(path.clone())
+}

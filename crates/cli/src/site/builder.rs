@@ -1,0 +1,125 @@
+//! Puts a course into the built page, for `site` and `serve`.
+
+use std::path::{Path, PathBuf};
+
+use faultline_course::author::{Selection, title_problem};
+use faultline_course::{Course, Diagnostic};
+use faultline_lessons::page_files;
+use faultline_site::Site;
+
+use super::solutions::{self, Verdicts, Withheld};
+use super::{page, tapes};
+use crate::course::{self, LessonsFolder};
+use crate::failure::Failure;
+
+/// What goes into a site.
+#[derive(clap::Args)]
+pub struct CourseArgs {
+    #[command(flatten)]
+    lessons: LessonsFolder,
+    /// Built-in lessons or tracks to add to the folder's, separated by commas, or `all`.
+    #[arg(long, value_name = "NAMES", value_delimiter = ',')]
+    include: Vec<String>,
+    /// Leave out all but these lessons or built-in tracks, separated by commas.
+    #[arg(long, value_name = "NAMES", value_delimiter = ',')]
+    only: Vec<String>,
+    /// The course's title; defaults to the one in `course.toml`.
+    #[arg(long, value_name = "TEXT")]
+    title: Option<String>,
+    /// Leave out the exercises' solutions, and the programs that give them away.
+    #[arg(long)]
+    no_solutions: bool,
+    /// The built page; defaults to the `page` folder beside the executable, or a checkout's `dist`.
+    #[arg(long, value_name = "FOLDER")]
+    page: Option<PathBuf>,
+}
+
+/// Builds a site, and remembers the slow parts for the next time.
+pub struct Builder<'a> {
+    args: &'a CourseArgs,
+    folder: Option<PathBuf>,
+    page: Site,
+    tapes: tapes::Recorder,
+    verdicts: Verdicts,
+}
+
+pub struct Built {
+    pub site: Site,
+    pub warnings: Vec<String>,
+    /// What `--no-solutions` left out, apart from the solutions themselves.
+    pub withheld: Vec<String>,
+}
+
+impl<'a> Builder<'a> {
+    pub fn new(args: &'a CourseArgs) -> Result<Self, Failure> {
+        if let Some(problem) = args.title.as_deref().and_then(title_problem) {
+            return Err(Failure::Refused(format!("--title: the title {problem}")));
+        }
+        Ok(Self {
+            args,
+            folder: args.lessons.folder(),
+            page: page::read(args.page.as_deref())?,
+            tapes: tapes::Recorder::default(),
+            verdicts: Verdicts::default(),
+        })
+    }
+
+    /// The lessons folder; none for the built-in course.
+    pub fn folder(&self) -> Option<&Path> {
+        self.folder.as_deref()
+    }
+
+    /// Reads the chosen lessons' files.
+    pub fn select(&self) -> Result<Selection, Failure> {
+        let CourseArgs { include, only, .. } = self.args;
+        let mut selection = match self.folder() {
+            Some(folder) => course::select(folder)?,
+            None => Selection::new(Default::default(), course::built_in()?),
+        };
+        if self.folder.is_none() && include.is_empty() {
+            selection.include("all").map_err(Failure::Failed)?;
+        }
+        for name in include {
+            (selection.include(name))
+                .map_err(|why| Failure::Refused(format!("--include: {why}")))?;
+        }
+        if !only.is_empty() {
+            (selection.keep_only(only))
+                .map_err(|why| Failure::Refused(format!("--only: {why}")))?;
+        }
+        Ok(selection)
+    }
+
+    /// A problem with its file's path.
+    pub fn locate(&self, selection: &Selection, fault: &Diagnostic) -> String {
+        course::locate(self.folder(), selection, fault)
+    }
+
+    /// The site of a selection, which has been compiled to `course`.
+    pub fn build(&mut self, selection: &Selection, mut course: Course) -> Result<Built, Failure> {
+        if course.lessons.is_empty() {
+            return Err(Failure::Failed(
+                "the course has no lessons; start one with `faultline new NAME`, or list built-in \
+                 ones under `include` in course.toml"
+                    .to_owned(),
+            ));
+        }
+        let mut withheld = match self.args.no_solutions {
+            true => solutions::withhold(&mut course, &mut self.verdicts),
+            false => Withheld::default(),
+        };
+        let (tapes, unrecorded) = self.tapes.record(&course, &withheld.originals);
+        withheld.warnings.extend(unrecorded);
+        let mut site = self.page.clone();
+        site.replace_folder("course", page_files(selection.files(), &course));
+        site.replace_folder("code/tapes", tapes);
+        let title = self.args.title.clone().or_else(|| selection.title());
+        site.name(title.as_deref(), selection.description().as_deref())
+            .map_err(Failure::Failed)?;
+        Ok(Built {
+            site,
+            warnings: withheld.warnings,
+            withheld: withheld.notes,
+        })
+    }
+}

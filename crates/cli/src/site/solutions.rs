@@ -1,0 +1,199 @@
+//! `--no-solutions`: takes the solutions out of a course.
+//!
+//! A lesson's text describes the runs of its scripted programs, so one that gives a solution away
+//! cannot simply be dropped. It is replaced by a stand-in, whose tapes are recorded with the
+//! original: the stage plays as before, and the source is in no file.
+
+mod exercise;
+
+use std::collections::BTreeMap;
+
+use faultline_course::{Block, Course, Inline, Lesson};
+
+use exercise::Exercise;
+pub use exercise::Verdicts;
+
+/// The programs that were replaced, by their stand-ins.
+pub type Originals = BTreeMap<String, String>;
+
+/// What stands in the text in place of a solution.
+const OMITTED: &str = "(solution not published)";
+
+#[derive(Default)]
+pub struct Withheld {
+    pub originals: Originals,
+    /// What was left out, apart from the solutions themselves.
+    pub notes: Vec<String>,
+    /// What stays, although it helps with an exercise.
+    pub warnings: Vec<String>,
+}
+
+pub fn withhold(course: &mut Course, verdicts: &mut Verdicts) -> Withheld {
+    let exercises = Exercise::all(course);
+    let mut filter = Filter {
+        exercises: &exercises,
+        verdicts,
+        withheld: Withheld::default(),
+    };
+    for lesson in &mut course.lessons {
+        filter.scripted_programs(lesson);
+        filter.menus(lesson);
+        filter.text(lesson);
+        if let Some(code) = &mut lesson.code {
+            code.solution.clear();
+        }
+        (lesson.steps.iter_mut()).for_each(|step| step.solution.clear());
+    }
+    filter.withheld
+}
+
+struct Filter<'a> {
+    exercises: &'a [Exercise],
+    verdicts: &'a mut Verdicts,
+    withheld: Withheld,
+}
+
+impl<'a> Filter<'a> {
+    /// The first exercise whose solution a program contains.
+    fn copied(&self, program: &str) -> Option<&'a Exercise> {
+        self.exercises.iter().find(|one| one.is_copied_in(program))
+    }
+
+    /// The first of some exercises whose tests a lesson's program passes.
+    fn passed(
+        &mut self,
+        system: &str,
+        program: &str,
+        among: impl Fn(&Exercise) -> bool,
+    ) -> Option<&'a Exercise> {
+        let mut exercises = self.exercises.iter().filter(|one| among(one));
+        exercises.find(|one| !program.is_empty() && one.accepts(system, program, self.verdicts))
+    }
+
+    /// Drops the examples and failure buttons that solve any exercise.
+    fn menus(&mut self, lesson: &mut Lesson) {
+        let (slug, system) = (&lesson.slug, &lesson.opening.system);
+        let mut keep = |kind: &str, label: &str, program: &str| {
+            // The steps publish these anyway.
+            let is_scripted = program == lesson.opening.code
+                || lesson.steps.iter().any(|step| step.action.code == program);
+            let solved = self.copied(program);
+            let solved = solved.or_else(|| self.passed(system, program, |_| !is_scripted));
+            if let Some(Exercise { lesson, .. }) = solved {
+                let note = format!("{slug}: the {kind} {label:?}, which solves {lesson}");
+                self.withheld.notes.push(note);
+            }
+            solved.is_none()
+        };
+        if let Some(code) = &mut lesson.code {
+            (code.examples).retain(|one| keep("example", &one.label, &one.code));
+        }
+        (lesson.failures).retain(|one| keep("failure button", &one.label, &one.code));
+    }
+
+    /// Replaces the starter and the steps' programs where they give a solution away.
+    fn scripted_programs(&mut self, lesson: &mut Lesson) {
+        let (slug, system) = (lesson.slug.clone(), lesson.opening.system.clone());
+        let last_exercise = lesson.steps.iter().rposition(|step| step.by_code);
+        let starter = lesson.opening.code.clone();
+        let mut places = vec![("the starter".to_owned(), &mut lesson.opening.code, true)];
+        for (index, step) in lesson.steps.iter_mut().enumerate() {
+            let place = format!("the program of step {:?}", step.id);
+            let is_start = Some(index) < last_exercise || step.action.code == starter;
+            places.push((place, &mut step.action.code, is_start));
+        }
+        let mut helps = None;
+        for (place, program, is_start) in places {
+            // An exercise cannot do without its starting point, so that stays if it merely passes
+            // another lesson's tests.
+            let is_fatal = |one: &Exercise| !is_start || one.lesson == slug;
+            let solved = self.copied(program);
+            if let Some(solved) = solved.or_else(|| self.passed(&system, program, is_fatal)) {
+                let note = format!("{slug}: {place}, which solves {}", solved.lesson);
+                self.withheld.notes.push(note);
+                *program = self.stand_in(program, solved);
+            } else if helps.is_none() {
+                helps = self
+                    .passed(&system, program, |_| true)
+                    .map(|one| (place, one));
+            }
+        }
+        if let Some((place, Exercise { lesson, .. })) = helps {
+            self.withheld.warnings.push(format!(
+                "{slug}: {place} passes the tests of {lesson}, but an exercise starts from it; \
+                 consider publishing {slug} after {lesson} is due"
+            ));
+        }
+        if let Some(code) = &mut lesson.code {
+            code.starter.clone_from(&lesson.opening.code);
+        }
+        if let Some(reference) = &mut lesson.reference {
+            reference.code.clone_from(&lesson.opening.code);
+        }
+    }
+
+    /// The solved exercise's starter, under a comment that explains it.
+    fn stand_in(&mut self, program: &str, solved: &Exercise) -> String {
+        let originals = &self.withheld.originals;
+        if let Some((known, _)) = originals.iter().find(|(_, one)| *one == program) {
+            return known.clone();
+        }
+        // That starter may itself be an earlier exercise's solution.
+        let mut starter = solved.starter.as_str();
+        for earlier in self.exercises.iter().rev() {
+            if earlier.is_copied_in(starter) {
+                starter = &earlier.starter;
+            }
+        }
+        let starter = self.copied(starter).map_or(starter, |_| "");
+        // The number keeps apart the tapes of different programs.
+        let stand_in = format!(
+            "# The stage plays recording {} of a program that is not published here,\n\
+             # because it solves an exercise in \"{}\".\n\
+             # To experiment, replace the code below with your own solution.\n\n{starter}",
+            originals.len() + 1,
+            solved.title,
+        );
+        (self.withheld.originals).insert(stand_in.clone(), program.to_owned());
+        stand_in
+    }
+
+    /// Removes the presenter's notes from a lesson with exercises, and quoted solutions from any.
+    fn text(&mut self, lesson: &mut Lesson) {
+        let slug = lesson.slug.clone();
+        let own = || self.exercises.iter().filter(|one| one.lesson == slug);
+        if own().next().is_some() {
+            lesson.notes.clear();
+        }
+        let is_solution =
+            |code: &str| own().any(|one| one.is_quoted_in(code)) || self.copied(code).is_some();
+        let mut quotations = 0;
+        lesson.edit_blocks(&mut |blocks| {
+            for block in blocks {
+                if matches!(block, Block::Code(code) if is_solution(code)) {
+                    *block = Block::Paragraph(vec![Inline::Text(OMITTED.to_owned())]);
+                    quotations += 1;
+                }
+            }
+        });
+        // A task that dictates the line to write makes no sense without it.
+        let task = |one: &Exercise| (one.step, lesson.steps[one.step].say.clone());
+        let tasks: Vec<_> = own().map(task).collect();
+        (tasks.iter()).for_each(|(step, _)| lesson.steps[*step].say.clear());
+        lesson.edit_text(&mut |inlines| {
+            for inline in inlines {
+                if matches!(inline, Inline::Code(code) if is_solution(code)) {
+                    *inline = Inline::Text(OMITTED.to_owned());
+                    quotations += 1;
+                }
+            }
+        });
+        for (step, say) in tasks {
+            lesson.steps[step].say = say;
+        }
+        if quotations > 0 {
+            let note = format!("{slug}: code in the text that shows a solution");
+            self.withheld.notes.push(note);
+        }
+    }
+}

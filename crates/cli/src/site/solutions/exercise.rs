@@ -1,0 +1,103 @@
+//! Telling whether a program gives an exercise's solution away.
+
+use std::collections::{BTreeSet, HashMap};
+
+use faultline_course::suite::{Options, Suite, Testing, Verdict};
+use faultline_course::{Course, Lesson};
+
+/// A copy has at least this share of the lines that the solution adds to the starting program,
+const ADDED_SHARE: f64 = 0.9;
+/// and this share of all its lines.
+const WHOLE_SHARE: f64 = 0.5;
+
+pub struct Exercise {
+    pub lesson: String,
+    /// The index of its step.
+    pub step: usize,
+    /// Its lesson's title.
+    pub title: String,
+    /// Its lesson's starter.
+    pub starter: String,
+    suite: Suite,
+    solution: BTreeSet<String>,
+    /// The lines of the solution that the learner has to write.
+    added: BTreeSet<String>,
+}
+
+impl Exercise {
+    /// All of a course's exercises, in the order of study.
+    pub fn all(course: &Course) -> Vec<Self> {
+        let mut all = Vec::new();
+        for lesson in course.syllabus() {
+            all.extend((0..lesson.steps.len()).filter_map(|step| Self::new(lesson, step)));
+        }
+        all
+    }
+
+    fn new(lesson: &Lesson, index: usize) -> Option<Self> {
+        let step = &lesson.steps[index];
+        let suite = lesson.suite(&step.id)?;
+        let solution = lines(lesson.solution(Some(step)));
+        Some(Self {
+            lesson: lesson.slug.clone(),
+            step: index,
+            title: lesson.title.clone(),
+            starter: lesson.opening.code.clone(),
+            suite,
+            added: &solution - &lines(&lesson.moment(index).code),
+            solution,
+        })
+    }
+
+    /// Whether a program contains the solution, whatever its comments and whatever else it has.
+    pub fn is_copied_in(&self, program: &str) -> bool {
+        let program = lines(program);
+        program == self.solution
+            || has(&program, &self.added, ADDED_SHARE) && has(&program, &self.solution, WHOLE_SHARE)
+    }
+
+    /// Whether some code in the text shows what the learner has to write.
+    pub fn is_quoted_in(&self, code: &str) -> bool {
+        let code = lines(code);
+        code == self.solution || has(&code, &self.added, ADDED_SHARE)
+    }
+
+    /// Whether a program for a system passes its tests.
+    pub fn accepts(&self, system: &str, program: &str, verdicts: &mut Verdicts) -> bool {
+        self.suite.system == system && verdicts.passes(&self.suite, program)
+    }
+}
+
+/// The test results so far, by suite and program.
+#[derive(Default)]
+pub struct Verdicts(HashMap<(String, String), bool>);
+
+impl Verdicts {
+    fn passes(&mut self, suite: &Suite, program: &str) -> bool {
+        let key = (serde_json::json!(suite).to_string(), program.to_owned());
+        *self.0.entry(key).or_insert_with(|| {
+            let options = Options {
+                fail_fast: true,
+                ..Options::default()
+            };
+            let testing = Testing::new(suite.clone(), program, &options);
+            let report = testing.map(|testing| testing.finish(&faultline_tapes::engine()));
+            report.is_ok_and(|report| report.verdict == Verdict::Passed)
+        })
+    }
+}
+
+fn has(program: &BTreeSet<String>, lines: &BTreeSet<String>, share: f64) -> bool {
+    let found = lines.intersection(program).count();
+    found > 0 && found as f64 >= share * lines.len() as f64
+}
+
+/// A program's lines, without comments and white space.
+fn lines(program: &str) -> BTreeSet<String> {
+    let code = |line: &str| {
+        let line = line.split("  #").next().unwrap_or_default();
+        let line: String = line.split_whitespace().collect();
+        (!line.is_empty() && !line.starts_with('#')).then_some(line)
+    };
+    program.lines().filter_map(code).collect()
+}

@@ -1,0 +1,421 @@
+//! `new`, `site` and `serve`, with a stand-in for the built page.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{self, BufRead as _, BufReader, Write as _};
+use std::net::TcpStream;
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+use faultline_course::{Block, Course, Inline, Lesson};
+use serde_json::Value;
+use walkdir::WalkDir;
+
+use crate::scratch::{Reply, Scratch};
+
+const SITE: &str = "site --page page --out public";
+/// A line of the solution that `faultline new` writes.
+const SECRET: &str = "self.seen.add(msg.key)";
+
+/// A folder with a page and the lesson `60-mine`.
+fn course(name: &str) -> Scratch {
+    let here = Scratch::new(name);
+    here.write("page/index.html", include_str!("../../../../index.html"));
+    here.write("page/sw.js", include_str!("../../../../static/sw.js"));
+    here.write("page/manifest.webmanifest", r#"{"name": "Faultline"}"#);
+    here.write("page/app.js", "// The program.");
+    here.write("page/course/40-own-store.bin", "from another course");
+    here.write("page/code/tapes/old.bin", "from another course");
+    succeeds(here.call("new mine"));
+    here
+}
+
+#[track_caller]
+fn succeeds(reply: Reply) -> Reply {
+    assert_eq!(reply.code, 0, "{reply:?}");
+    reply
+}
+
+#[track_caller]
+fn fails(reply: Reply, code: i32, cause: &str) {
+    let said = format!("{}{}", reply.out, reply.err);
+    assert!(reply.code == code && said.contains(cause), "{reply:?}");
+}
+
+#[track_caller]
+fn edit(here: &Scratch, file: &str, old: &str, new: &str) {
+    let text = here.read(file);
+    assert!(text.contains(old), "{file} has no {old:?}");
+    here.write(file, text.replace(old, new));
+}
+
+fn copy_lesson(here: &Scratch, from: &str, slug: &str) {
+    let folder = here.0.join(from);
+    for (name, text) in faultline_lessons::read_folder(&folder).unwrap() {
+        here.write(&format!("lessons/{slug}/{name}"), text);
+    }
+}
+
+/// What `site` has written.
+struct Published {
+    files: BTreeMap<String, Vec<u8>>,
+    version: String,
+}
+
+impl Published {
+    fn read(here: &Scratch) -> Self {
+        let root = here.0.join("public");
+        let paths = WalkDir::new(&root)
+            .into_iter()
+            .map(|one| one.unwrap().into_path());
+        let files = paths.filter(|path| path.is_file()).map(|path| {
+            let name = path.strip_prefix(&root).unwrap().to_string_lossy();
+            (name.replace('\\', "/"), fs::read(&path).unwrap())
+        });
+        let html = here.read("public/index.html");
+        let (_, version) = html.split_once("name=\"version\" content=\"").unwrap();
+        Self {
+            files: files.collect(),
+            version: version[..12].to_owned(),
+        }
+    }
+
+    fn versioned(&self, name: &str) -> &[u8] {
+        &self.files[&format!("{}/{name}", self.version)]
+    }
+
+    fn index(&self) -> Course {
+        postcard::from_bytes(self.versioned("course/index.bin")).unwrap()
+    }
+
+    fn lesson(&self, slug: &str) -> Lesson {
+        postcard::from_bytes(self.versioned(&format!("course/{slug}.bin"))).unwrap()
+    }
+
+    fn tapes(&self) -> Vec<&[u8]> {
+        let names: Vec<String> =
+            serde_json::from_slice(self.versioned("code/tapes/index.json")).unwrap();
+        let tape = |name| self.versioned(&format!("code/tapes/{name}.bin"));
+        names.iter().map(tape).collect()
+    }
+
+    fn has(&self, text: &str) -> bool {
+        let mut files = self.files.values();
+        files.any(|content| String::from_utf8_lossy(content).contains(text))
+    }
+}
+
+#[test]
+fn a_new_lesson_lints_verifies_and_grades() {
+    let here = course("new");
+    succeeds(here.call("lint"));
+    succeeds(here.call("verify"));
+    succeeds(here.call("grade 60-mine lessons/60-mine/solution.py"));
+    fails(
+        here.call("grade 60-mine lessons/60-mine/starter.py"),
+        1,
+        "balance is 60",
+    );
+
+    here.write("lessons/course.toml", "title = 'Kept'");
+    assert!(
+        succeeds(here.call("new Vector_clocks"))
+            .out
+            .contains("61-vector-clocks")
+    );
+    assert_eq!(here.read("lessons/course.toml"), "title = 'Kept'");
+    fails(here.call("new mine"), 2, "already has the lesson 60-mine");
+    fails(here.call("new 61-other"), 2, "61-vector-clocks");
+    fails(here.call("new ../mine"), 2, "cannot be a lesson's name");
+}
+
+#[test]
+fn a_site_has_the_chosen_lessons_under_its_own_title() {
+    let here = course("site");
+    edit(
+        &here,
+        "lessons/course.toml",
+        "include = []",
+        "include = ['08-gossip']",
+    );
+    edit(
+        &here,
+        "lessons/course.toml",
+        "order = []",
+        "order = ['08-gossip']",
+    );
+    edit(
+        &here,
+        "lessons/course.toml",
+        "\"Distributed systems\"",
+        "'R&D <\"1\">'",
+    );
+    succeeds(here.call(&format!("{SITE} --include 01-nodes")));
+    let site = Published::read(&here);
+
+    let index = site.index();
+    let order = index
+        .syllabus()
+        .map(|one| format!("{} {}", one.track, one.slug));
+    let wanted = [
+        "workshop 01-nodes",
+        "our-lessons 08-gossip",
+        "our-lessons 60-mine",
+    ];
+    assert_eq!(
+        (order.collect::<Vec<_>>(), index.tracks.len()),
+        (wanted.map(String::from).into(), 2)
+    );
+    assert!(!site.has("from another course") && !site.has("30-once-or-twice"));
+    assert!(site.has(SECRET) && site.tapes().len() > 1);
+    site.versioned("course/60-mine.tests.json");
+
+    let html = here.read("public/index.html");
+    assert_eq!(
+        html.matches("R&amp;D &lt;&quot;1&quot;&gt;").count(),
+        3,
+        "{html}"
+    );
+    assert!(html.contains(&format!("href=\"{}/app.js\"", site.version)));
+    let manifest: Value = here.read("public/manifest.webmanifest").parse().unwrap();
+    assert_eq!(manifest["name"], "R&D <\"1\">");
+
+    let worker = here.read("public/sw.js");
+    let (_, list) = worker.split_once("FILES = ").unwrap();
+    let list: BTreeMap<String, String> =
+        serde_json::from_str(list.split_once(';').unwrap().0).unwrap();
+    let mut unlisted = site.files.keys().filter(|name| !list.contains_key(*name));
+    assert!(
+        unlisted
+            .by_ref()
+            .eq([".faultline-site", "index.html", "sw.js"])
+    );
+    assert_eq!(list.len(), site.files.len() - 2);
+}
+
+#[test]
+fn omitted_lessons_become_text_but_misspelt_ones_are_errors() {
+    let here = course("omitted");
+    // Copied folders alone are a course, with the built-in tracks and glossary.
+    fs::remove_file(here.0.join("lessons/course.toml")).unwrap();
+    let toml = "lessons/60-mine/lesson.toml";
+    edit(
+        &here,
+        toml,
+        "\"our-lessons\"",
+        "'lab'\nrequires = ['05-sharding']",
+    );
+    succeeds(here.call("lint"));
+    succeeds(here.call(SITE));
+    let lesson = Published::read(&here).lesson("60-mine");
+    assert!(lesson.requires.is_empty() && !lesson.terms.is_empty());
+    assert!(
+        lesson
+            .intro
+            .last()
+            .unwrap()
+            .plain()
+            .contains("Consistent hashing")
+    );
+    let Block::List { items, .. } = &lesson.reading[0] else {
+        panic!("{:?}", lesson.reading);
+    };
+    let text = Inline::Text("Retries and idempotency".to_owned());
+    assert!(matches!(&items[0][0], Block::Paragraph(inlines) if inlines[0] == text));
+
+    let term = "[[terms]]\nname = 'retry'\ndefinition = 'Our own.'\nlessons = ['01-nodes']";
+    here.write("lessons/glossary.toml", term);
+    succeeds(here.call(SITE));
+    let site = Published::read(&here);
+    assert!(site.has("Our own.") && !site.has("01-nodes"));
+
+    edit(&here, toml, "05-sharding", "05-shardng");
+    edit(&here, "lessons/60-mine/lesson.md", "30-once", "30-onse");
+    here.write("lessons/course.toml", "include = ['08-gosip']");
+    for command in [SITE, "lint"] {
+        for cause in [
+            "\"05-shardng\" is not",
+            "cannot link to",
+            "did you mean \"08-gossip\"",
+        ] {
+            fails(here.call(command), 1, cause);
+        }
+    }
+    assert_eq!(Published::read(&here).files, site.files);
+}
+
+#[test]
+fn without_solutions_no_file_has_one() {
+    let here = course("no-solutions");
+    let solution = here.read("lessons/60-mine/solution.py");
+    let other_design = "def on_message(node, m):\n    paid = node.state.setdefault('paid', {})\n    \
+                        paid[m.key] = m.amount\n    node.state['balance'] = sum(paid.values())\n";
+    // The next lesson starts from this one's solution.
+    copy_lesson(&here, "lessons/60-mine", "61-next");
+    for file in ["solution.py", "tests.toml"] {
+        fs::remove_file(here.0.join("lessons/61-next").join(file)).unwrap();
+    }
+    here.write(
+        "lessons/61-next/starter.py",
+        format!("# Go on from here.\n{solution}"),
+    );
+    edit(&here, "lessons/61-next/lesson.toml", "by_code = true", "");
+    here.write("lessons/60-mine/other.py", other_design);
+    let toml = "lessons/60-mine/lesson.toml";
+    let more = "button = 'Show'\ndo = { code = 'solution.py', from = '1s' }\n\
+                [[steps]]\nid = 'end'\n\
+                [[failures]]\nbutton = 'Solve'\ndo = { code = 'solution.py' }\n\
+                [code]\nexamples = [{ label = 'Other', file = 'other.py' }, \
+                { label = 'Start', file = 'starter.py' }]";
+    here.write(toml, here.read(toml) + more);
+    let quoted = format!("## The end. {{#end}}\n\nDone.\n\n```\n{solution}```\n\n## Recap");
+    edit(&here, "lessons/60-mine/lesson.md", "## Recap", &quoted);
+    edit(
+        &here,
+        "lessons/60-mine/lesson.md",
+        "Ask what",
+        &format!("Hint: `{SECRET}`. Ask what"),
+    );
+
+    succeeds(here.call(SITE));
+    let with = Published::read(&here);
+    assert!(with.has(SECRET) && with.has("sum(paid.values())"));
+    let reply = succeeds(here.call(&format!("{SITE} --no-solutions")));
+    assert!(
+        reply
+            .out
+            .contains("61-next: the starter, which solves 60-mine"),
+        "{reply:?}"
+    );
+    let without = Published::read(&here);
+    assert!(!without.has(SECRET) && !without.has("sum(paid.values())"));
+    let lesson = without.lesson("60-mine");
+    let code = lesson.code.unwrap();
+    assert!(code.solution.is_empty() && lesson.failures.is_empty());
+    assert_eq!(code.examples.len(), 1);
+    assert!(
+        without
+            .lesson("61-next")
+            .opening
+            .code
+            .ends_with(&code.starter)
+    );
+    // The scripted steps play as they did with the withheld programs.
+    let (before, after) = (with.tapes(), without.tapes());
+    assert!(
+        before.iter().all(|tape| after.contains(tape))
+            && after.iter().all(|tape| before.contains(tape))
+    );
+}
+
+#[test]
+fn a_second_run_replaces_the_site_and_nothing_else() {
+    let here = course("output");
+    here.write("public/index.html", "my home page");
+    fails(
+        here.call(SITE),
+        1,
+        "index.html was not written by Faultline",
+    );
+    assert_eq!(fs::read_dir(here.0.join("public")).unwrap().count(), 1);
+    fs::rename(
+        here.0.join("public/index.html"),
+        here.0.join("public/home.html"),
+    )
+    .unwrap();
+
+    succeeds(here.call(SITE));
+    let first = Published::read(&here);
+    succeeds(here.call(SITE));
+    assert_eq!(Published::read(&here).files, first.files);
+    let notes = format!("{}/notes.txt", first.version);
+    here.write(&format!("public/{notes}"), "mine");
+    // A published site serves as a page too.
+    succeeds(here.call("site --page public --out again --only 01-nodes"));
+    assert!(!here.read("again/index.html").contains(&first.version));
+
+    succeeds(here.call(&format!("{SITE} --title Other")));
+    let second = Published::read(&here);
+    let old = second
+        .files
+        .keys()
+        .filter(|name| name.starts_with(&first.version));
+    assert!(old.eq([&notes]) && here.read("public/home.html") == "my home page");
+
+    here.write("public/sw.js", "edited");
+    fails(here.call(SITE), 1, "sw.js has been changed");
+    fails(
+        here.call("site --page page --out lessons/public"),
+        2,
+        "inside the lessons folder",
+    );
+    fails(here.call("site --page lessons --out x"), 2, "index.html");
+    fails(
+        here.call(&format!("{SITE} --only 60-mien")),
+        2,
+        "did you mean \"60-mine\"",
+    );
+}
+
+struct Server(Child);
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+#[test]
+fn the_preview_follows_edits_and_survives_mistakes() {
+    let here = course("serve");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    command
+        .args(["serve", "--page", "page", "--port", "0"])
+        .current_dir(&here.0);
+    let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
+    let mut server = Server(child.unwrap());
+    let mut lines = BufReader::new(server.0.stdout.take().unwrap()).lines();
+    let line = lines.next().unwrap().unwrap();
+    let address = line.split('/').nth(2).unwrap();
+    assert!(address.starts_with("127.0.0.1:"), "{line}");
+    let get = |target: &str| {
+        let mut connection = TcpStream::connect(address).unwrap();
+        write!(
+            connection,
+            "GET {target} HTTP/1.1\r\nHost: {address}\r\n\r\n"
+        )
+        .unwrap();
+        io::read_to_string(connection).unwrap()
+    };
+    let wait_for = |target: &str, text: &str| {
+        let start = Instant::now();
+        while !get(target).contains(text) {
+            assert!(start.elapsed().as_secs() < 60, "{}", get(target));
+            std::thread::sleep(Duration::from_millis(50));
+        }
+    };
+    wait_for("/", "<title>Distributed systems");
+    for outside in [
+        "/../lessons/course.toml",
+        "/lessons/course.toml",
+        "/preview/../../page/app.js",
+    ] {
+        assert!(get(outside).starts_with("HTTP/1.1 404"), "{outside}");
+    }
+
+    let toml = "lessons/60-mine/lesson.toml";
+    edit(&here, toml, "minutes", "minuets");
+    wait_for("/news?0", "unknown field `minuets`");
+    assert!(get("/preview/course/titles.json").contains("\"Mine\""));
+    let fixed = here
+        .read(toml)
+        .replace("minuets", "minutes")
+        .replace("Mine", "Edited");
+    // This compiles, and only the lint finds it.
+    here.write(toml, fixed.replace("value = 20", "value = 21"));
+    wait_for("/preview/course/titles.json", "\"Edited\"");
+    wait_for("/news?0", "this check fails");
+    here.write(toml, fixed);
+    wait_for("/news?0", "\"message\":\"\"");
+}

@@ -1,0 +1,39 @@
+//! A static site's files, shared by `cargo xtask` and by `faultline site` and `serve`.
+//!
+//! It knows nothing about lessons, so that xtask stays quick to compile.
+
+pub mod http;
+pub mod live;
+mod offline;
+pub mod output;
+mod site;
+mod title;
+
+use std::collections::BTreeMap;
+use std::fmt::Display;
+use std::path::Path;
+
+use sha2::{Digest as _, Sha256};
+
+pub use offline::SERVICE_WORKER;
+pub use site::{INDEX, Site};
+
+/// Files by their addresses within a site, with `/` between folders.
+pub type Files = BTreeMap<String, Vec<u8>>;
+
+/// Enough of a hash to tell versions apart, in hexadecimal.
+pub fn short_hash(hash: Sha256) -> String {
+    let hash = hash.finalize();
+    hash[..6].iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Says what could not be done to a file, and why.
+fn cannot(verb: &str, path: &Path, why: impl Display) -> String {
+    format!("cannot {verb} {}: {why}", path.display())
+}
+
+/// The part of a text between the first `start` and the next `end`.
+fn between(text: &str, start: &str, end: &str) -> Option<std::ops::Range<usize>> {
+    let from = text.find(start)? + start.len();
+    Some(from..from + text[from..].find(end)?)
+}

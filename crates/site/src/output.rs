@@ -1,0 +1,106 @@
+//! Writing a site into a folder that may also hold other people's files.
+//!
+//! A list in the folder records the hash of every file that was written. Only a file that still
+//! has such a hash is ever replaced or deleted.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Component, Path};
+
+use sha2::{Digest as _, Sha256};
+
+use crate::{Files, cannot, short_hash};
+
+/// The list: a hash and a name on each line.
+pub const LIST: &str = ".faultline-site";
+/// Where a file is written before it gets its name, so that an interruption leaves no half of one.
+const PARTIAL: &str = ".faultline-site.partial";
+
+/// Names with their hashes.
+type Written = BTreeSet<(String, String)>;
+
+/// Writes a site, and deletes what an earlier call wrote that is no longer part of it.
+///
+/// # Errors
+/// A file of somebody else's is in the way, in which case nothing is changed, or writing failed.
+pub fn write(folder: &Path, files: &Files) -> Result<(), String> {
+    let old = read_list(folder);
+    let entry = |(name, content): (&String, &Vec<u8>)| (name.clone(), hash(content));
+    let new: Written = files.iter().map(entry).collect();
+    let both = &old | &new;
+    let is_ours = |name: &str| {
+        let content = fs::read(folder.join(name));
+        content.is_ok_and(|content| both.contains(&(name.to_owned(), hash(&content))))
+    };
+    let exists = |name: &str| folder.join(name).symlink_metadata().is_ok();
+    if let Some(name) = files.keys().find(|name| exists(name) && !is_ours(name)) {
+        let why = match old.iter().any(|(one, _)| one == name) {
+            true => "has been changed since Faultline wrote it",
+            false => "was not written by Faultline",
+        };
+        let path = folder.join(name);
+        return Err(format!(
+            "{} {why}; move it away, or choose another folder",
+            path.display()
+        ));
+    }
+    put(folder, LIST, list(&both).as_bytes())?;
+    // The root comes last, so that a server never has a page whose files are missing.
+    let (nested, root): (Vec<_>, Vec<_>) = files.iter().partition(|(name, _)| name.contains('/'));
+    for (name, content) in nested.into_iter().chain(root) {
+        put(folder, name, content)?;
+    }
+    for (name, _) in &old {
+        if !files.contains_key(name) && is_ours(name) {
+            remove(folder, name)?;
+        }
+    }
+    put(folder, LIST, list(&new).as_bytes())
+}
+
+fn hash(content: &[u8]) -> String {
+    short_hash(Sha256::new().chain_update(content))
+}
+
+fn list(written: &Written) -> String {
+    let lines = written
+        .iter()
+        .map(|(name, hash)| format!("{hash} {name}\n"));
+    lines.collect()
+}
+
+fn read_list(folder: &Path) -> Written {
+    let is_inside =
+        |name: &str| (Path::new(name).components()).all(|one| matches!(one, Component::Normal(_)));
+    let text = fs::read_to_string(folder.join(LIST)).unwrap_or_default();
+    let entries = text.lines().filter_map(|line| line.split_once(' '));
+    let entries = entries.filter(|(_, name)| is_inside(name));
+    entries
+        .map(|(hash, name)| (name.to_owned(), hash.to_owned()))
+        .collect()
+}
+
+fn put(folder: &Path, name: &str, content: &[u8]) -> Result<(), String> {
+    let (path, partial) = (folder.join(name), folder.join(PARTIAL));
+    let parent = path.parent().unwrap_or(folder);
+    fs::create_dir_all(parent).map_err(|why| match why.kind() {
+        ErrorKind::AlreadyExists => format!("{} is not a folder", parent.display()),
+        _ => cannot("create", parent, why),
+    })?;
+    fs::write(&partial, content)
+        .and_then(|()| fs::rename(&partial, &path))
+        .map_err(|why| cannot("write", &path, why))
+}
+
+/// Deletes a file, and the folders that this leaves empty.
+fn remove(folder: &Path, name: &str) -> Result<(), String> {
+    let path = folder.join(name);
+    fs::remove_file(&path).map_err(|why| cannot("delete", &path, why))?;
+    for parent in path.ancestors().skip(1).take_while(|one| *one != folder) {
+        if fs::remove_dir(parent).is_err() {
+            break;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,156 @@
+//! A built site in memory.
+//!
+//! When it is published, everything that changes from one version to the next goes into a folder
+//! that is named by the version, so that no cache mixes two versions.
+
+use std::fs;
+use std::path::Path;
+
+use sha2::{Digest as _, Sha256};
+
+use crate::offline::{self, SERVICE_WORKER};
+use crate::{Files, between, cannot, short_hash, title};
+
+/// The site's only HTML page.
+pub const INDEX: &str = "index.html";
+const MANIFEST: &str = "manifest.webmanifest";
+/// What stays at the root, where browsers and search engines look for it.
+const AT_ROOT: [&str; 5] = ["icon.svg", "icons", INDEX, MANIFEST, SERVICE_WORKER];
+/// What precedes the version in `index.html`.
+const VERSION: &str = "name=\"version\" content=\"";
+/// The folder that takes the place of the version's in a preview.
+const PREVIEW: &str = "preview";
+
+/// A site without a version: all addresses are relative to its root.
+#[derive(Clone)]
+pub struct Site {
+    html: String,
+    worker: String,
+    /// All other files.
+    files: Files,
+}
+
+impl Site {
+    /// Reads a site, published or not.
+    ///
+    /// # Errors
+    /// A file that cannot be read, or a folder that holds no Faultline site.
+    pub fn read(folder: &Path) -> Result<Self, String> {
+        let text = |name: &str| {
+            let path = folder.join(name);
+            fs::read_to_string(&path).map_err(|why| cannot("read", &path, why))
+        };
+        let mut html = text(INDEX)?;
+        let place = between(&html, VERSION, "\"")
+            .ok_or_else(|| format!("{} is not Faultline's page", folder.join(INDEX).display()))?;
+        let version: String = html.drain(place).collect();
+        let mut files = Files::new();
+        read_folder(folder, "", &mut files)?;
+        if !version.is_empty() {
+            let prefix = format!("{version}/");
+            html = html.replace(&format!("=\"{prefix}"), "=\"");
+            let unversioned = |(name, content): (String, _)| match name.strip_prefix(&prefix) {
+                Some(name) => Some((name.to_owned(), content)),
+                None => is_at_root(&name).then_some((name, content)),
+            };
+            files = files.into_iter().filter_map(unversioned).collect();
+        }
+        if !files.contains_key("app.js") {
+            let program = folder.join(version).join("app.js");
+            return Err(format!("{} is missing", program.display()));
+        }
+        files.retain(|name, _| name != INDEX && name != SERVICE_WORKER);
+        Ok(Self {
+            html,
+            worker: offline::emptied(&text(SERVICE_WORKER)?)?,
+            files,
+        })
+    }
+
+    /// Replaces everything in one of its folders.
+    pub fn replace_folder(&mut self, folder: &str, files: Files) {
+        let prefix = format!("{folder}/");
+        self.files.retain(|name, _| !name.starts_with(&prefix));
+        let within = |(name, content)| (format!("{prefix}{name}"), content);
+        self.files.extend(files.into_iter().map(within));
+    }
+
+    /// Gives it a course's title and description, in the page and in the web app manifest.
+    ///
+    /// # Errors
+    /// The manifest is malformed.
+    pub fn name(&mut self, title: Option<&str>, description: Option<&str>) -> Result<(), String> {
+        title::in_html(&mut self.html, title, description);
+        if let Some(manifest) = self.files.get_mut(MANIFEST) {
+            *manifest = title::in_manifest(manifest, title, description)
+                .map_err(|why| format!("{MANIFEST} is malformed: {why}"))?;
+        }
+        Ok(())
+    }
+
+    /// The files to put on a server.
+    ///
+    /// # Errors
+    /// The service worker has no place for the list of files.
+    pub fn published(self) -> Result<Files, String> {
+        let mut hash = Sha256::new().chain_update(&self.html);
+        for (name, content) in &self.files {
+            hash.update(name);
+            hash.update(content);
+        }
+        let (version, worker) = (short_hash(hash), self.worker.clone());
+        let mut files = self.placed(&version, &version);
+        let worker = offline::filled(&worker, &files)?;
+        files.insert(SERVICE_WORKER.to_owned(), worker.into_bytes());
+        Ok(files)
+    }
+
+    /// The files without a version, so that a browser keeps none of them.
+    pub fn preview(self) -> Files {
+        let worker = self.worker.clone().into_bytes();
+        let mut files = self.placed(PREVIEW, "");
+        files.insert(SERVICE_WORKER.to_owned(), worker);
+        files
+    }
+
+    /// All but the service worker, with what belongs to the version in a folder.
+    fn placed(self, folder: &str, version: &str) -> Files {
+        let mut html = self.html.replace(VERSION, &format!("{VERSION}{version}"));
+        let mut files = Files::new();
+        for (mut name, content) in self.files {
+            if !is_at_root(&name) {
+                for attribute in ["href", "src"] {
+                    let old = format!(" {attribute}=\"{name}\"");
+                    html = html.replace(&old, &format!(" {attribute}=\"{folder}/{name}\""));
+                }
+                name = format!("{folder}/{name}");
+            }
+            files.insert(name, content);
+        }
+        files.insert(INDEX.to_owned(), html.into_bytes());
+        files
+    }
+}
+
+fn is_at_root(name: &str) -> bool {
+    AT_ROOT.contains(&name.split('/').next().unwrap_or_default())
+}
+
+fn read_folder(folder: &Path, prefix: &str, files: &mut Files) -> Result<(), String> {
+    for entry in fs::read_dir(folder).map_err(|why| cannot("read", folder, why))? {
+        let entry = entry.map_err(|why| cannot("read", folder, why))?;
+        let (path, name) = (entry.path(), entry.file_name());
+        let name = name.to_string_lossy();
+        // Hosts refuse to serve hidden files, and the service worker needs every file on its list.
+        if name.starts_with('.') {
+            continue;
+        }
+        if path.is_dir() {
+            read_folder(&path, &format!("{prefix}{name}/"), files)?;
+        } else {
+            let content = fs::read(&path).map_err(|why| cannot("read", &path, why))?;
+            files.insert(format!("{prefix}{name}"), content);
+        }
+    }
+    Ok(())
+}

@@ -22,6 +22,23 @@ pub fn root() -> Option<HtmlElement> {
     document().document_element()?.dyn_into().ok()
 }
 
+/// A text that `faultline site` has put on that element, such as `data-title`, or else a default.
+pub fn course_text(attribute: &str, default: &str) -> String {
+    let root = document().document_element();
+    let text = root.and_then(|root| root.get_attribute(attribute));
+    text.unwrap_or_else(|| default.to_owned())
+}
+
+/// The course's title.
+pub fn site_name() -> String {
+    course_text("data-title", "Faultline")
+}
+
+/// Names a page of the site in the browser's tab and history.
+pub fn set_title(page: &str) {
+    document().set_title(&format!("{page} \u{b7} {}", site_name()));
+}
+
 /// Says what has become of loading, where index.html says that the page is loading.
 pub fn say_progress(words: &str) {
     if let Some(progress) = document().get_element_by_id("progress") {

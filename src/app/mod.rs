@@ -488,12 +488,13 @@ impl App {
     /// Names the page in the browser's tab and history.
     fn entitle(&self) {
         let lesson = self.address.as_ref().ok().and_then(LessonRef::at);
-        dom::document().set_title(&match lesson {
-            Some(lesson) => format!("{} \u{b7} Faultline", lesson.0.title),
-            None if matches!(self.address, Ok(Address::Glossary(_))) => {
-                "Glossary \u{b7} Faultline".to_owned()
+        match lesson {
+            Some(lesson) => dom::set_title(&lesson.0.title),
+            None if matches!(self.address, Ok(Address::Glossary(_))) => dom::set_title("Glossary"),
+            None => {
+                let title = dom::course_text("data-title", "Faultline: a distributed-systems lab");
+                dom::document().set_title(&title);
             }
-            None => "Faultline: a distributed-systems lab".to_owned(),
-        });
+        }
     }
 }

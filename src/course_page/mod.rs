@@ -12,11 +12,11 @@ mod tile;
 use faultline_course::{Address, Lesson};
 use yew::prelude::*;
 
-use crate::app::Site;
 use crate::app::dialog::Dialog;
 use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
 use crate::app::part::Part;
+use crate::app::{Site, dom};
 use crate::content::{self, LessonRef, Unloaded, course, systems};
 use crate::lazy::lazy;
 use crate::lesson_page::tools::Tools;
@@ -84,12 +84,15 @@ fn hero(site: &Site, next: Option<LessonRef>) -> El {
         .class("begin")
         .child_some(next.map(|lesson| begin(site, lesson)))
         .child(playground);
+    let title = dom::course_text("data-title", "Learn distributed systems by breaking them.");
+    let description = dom::course_text(
+        "data-description",
+        "Watch computers work together, crash one, split the network and see what survives. Then \
+         write the algorithm yourself. It all runs in your browser, and needs no prior knowledge.",
+    );
     let words = el("div")
-        .child(el("h1").text("Learn distributed systems by breaking them."))
-        .child(el("p").text(
-            "Watch computers work together, crash one, split the network and see what survives. Then \
-             write the algorithm yourself. It all runs in your browser, and needs no prior knowledge.",
-        ))
+        .child(el("h1").text(title))
+        .child(el("p").text(description))
         .child(begin);
     el("section")
         .class("hero")

@@ -21,9 +21,9 @@ impl LessonPage {
         let home = el("a")
             .class("logo")
             .set("href", "#/")
-            .set("aria-label", "Faultline, all lessons")
+            .set("aria-label", dom::site_name() + ", all lessons")
             .child(mark())
-            .child(el("span").class("wide-only").text("Faultline"));
+            .child(el("span").class("wide-only").text(dom::site_name()));
         let title = el("button")
             .class("title")
             .id("title")

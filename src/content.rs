@@ -6,7 +6,7 @@ mod link;
 use std::cell::RefCell;
 use std::sync::OnceLock;
 
-use faultline_course::{Address, Course, Lesson, RunError, SavedRun, Session};
+use faultline_course::{Address, Course, Lesson, Run, RunError, SavedRun, Session};
 use faultline_systems::{SystemInfo, Values};
 use futures_util::future::join3;
 use js_sys::{Promise, Reflect, Uint8Array};
@@ -160,6 +160,17 @@ pub async fn open(
         });
     }
     Ok((lesson, session, expected))
+}
+
+/// The run in a link to a lesson that is open.
+///
+/// # Errors
+/// The link decoders did not load. A link that they cannot read gives no run.
+pub async fn run_in(link: &str, lesson: LessonRef) -> Result<Option<Run>, Unloaded> {
+    let read = link::load().await?.read;
+    let held = Address::parse(link).ok();
+    let held = held.and_then(|address| read(&address, lesson.0).ok());
+    Ok(held.and_then(|held| held.run).map(|saved| saved.run))
 }
 
 /// Loads the whole lesson, its system and, if the address needs them, the link decoders.

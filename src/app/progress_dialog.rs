@@ -7,7 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::el::{El, el};
-use super::progress::Progress;
+use super::progress::{Progress, Standing};
 use super::storage::Local;
 use super::{Site, dom};
 use crate::content::course;
@@ -49,11 +49,22 @@ fn Keeping(props: &Props) -> Html {
             .text(words)
     };
     let (mut done, mut all) = (0, 0);
+    let [mut open, mut viewed, mut solved] = [0; 3];
     for lesson in &course().lessons {
         let progress = site.progress.of(&lesson.slug);
         all += lesson.steps.len();
         done += progress.steps_done(lesson);
+        open += progress.count(lesson, Standing::Open);
+        viewed += progress.count(lesson, Standing::Viewed);
+        solved += progress.count(lesson, Standing::Solved);
     }
+    let exercises = open + viewed + solved;
+    let exercises = (exercises > 0).then(|| {
+        el("p").id("exercises").text(format!(
+            "Coding exercises: {solved} of {exercises} solved, and {viewed} with the solution \
+             viewed."
+        ))
+    });
     let on_save = {
         let (progress, said) = (site.progress.clone(), said.clone());
         Callback::from(move |_: MouseEvent| {
@@ -137,6 +148,7 @@ fn Keeping(props: &Props) -> Html {
         .child(el("p").text(format!(
             "You have completed {done} of {all} steps. Your work is saved only in this browser."
         )))
+        .child_some(exercises)
         .child(part([
             el("p").class("muted").text(
                 "A backup holds your progress, every version of your programs, and your \

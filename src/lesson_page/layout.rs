@@ -14,7 +14,7 @@ use super::ink::Ink;
 use super::live::LeadIn;
 use super::playground::{self, Playground};
 use super::tools::{self, Tools};
-use super::{LessonPage, Msg, Over, vote};
+use super::{LessonPage, Msg, Over};
 use crate::app::el::{El, el};
 use crate::app::part::Part;
 use crate::app::prose::Definitions;
@@ -122,7 +122,11 @@ impl LessonPage {
             .child(beneath)
             .child_some(player.read(|session| {
                 let (vote, right) = self.walk.shown_vote(session)?;
-                Some(vote::view(vote, right, &link.callback(Msg::Press)))
+                let (vote, on_press) = (vote.clone(), link.callback(Msg::Press));
+                let content = Callback::from(move |tools: &'static Tools| {
+                    (tools.vote)(&vote, right, &on_press).into()
+                });
+                Some(html! { <Part<Tools> {content} /> })
             }))
             .child(strip)
             .child(self.drawers(ctx, player))
@@ -153,12 +157,15 @@ impl LessonPage {
     fn event(&self, ctx: &Context<Self>, player: &Player) -> Html {
         let step = player.read(Session::step_index);
         let event = self.lesson.0.steps.get(step).map_or("", |step| &step.event);
-        let event = match self.is_off_script(player) {
+        let is_tested = player.read(|session| self.test_summary(session).is_some());
+        let event = match !self.is_narrated(player) {
             true => "Your own experiment",
+            false if is_tested => "Your program in the lesson\u{2019}s run",
             // The heading states an outcome, which is not on the stage yet.
             false if self.lead_in == LeadIn::Playing => "Playing up to the first step\u{2026}",
             false => event,
         };
+        let event = self.counterexample(player).unwrap_or(event.into());
         el("div")
             .class("event")
             .child(el("h2").id("event").text(event))

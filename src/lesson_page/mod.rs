@@ -7,6 +7,7 @@ mod break_it;
 mod change_it;
 mod commands;
 mod control;
+mod exercise;
 mod figures;
 mod ink;
 mod layout;
@@ -33,7 +34,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use faultline_course::walkthrough::Walkthrough;
-use faultline_course::{Address, Panes, RunError, SavedRun, SearchGoal, Session};
+use faultline_course::{Address, Panes, Run, RunError, SavedRun, SearchGoal, Session};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -44,7 +45,7 @@ use crate::app::part::Lazy as _;
 use crate::app::{Site, dom, error_pages, opening};
 use crate::content::{LessonRef, OpenError, open};
 use crate::workspace::door::Door;
-use crate::workspace::intent::{Intent, Selected, Workspace};
+use crate::workspace::intent::{Intent, Selected, Tested, Workspace};
 use crate::workspace::keys::{self, Press};
 use crate::workspace::player::Player;
 use live::{LeadIn, Popover};
@@ -73,6 +74,10 @@ pub struct LessonPage {
     expected: Vec<SavedRun>,
     /// Steps, answers, votes and presenting.
     walk: Walkthrough,
+    /// How the tests of the exercise that was open last stand.
+    tested: Tested,
+    /// The failed test that was put on the stage last, and its heading.
+    counterexample: Option<(Run, AttrValue)>,
     /// Why what the reader wanted last was not done.
     refused: Option<AttrValue>,
     /// The parameter that was given something it does not allow, and why not.
@@ -247,6 +252,8 @@ impl Component for LessonPage {
             player: Err(NoPlayer::Loading),
             expected: Vec::new(),
             walk: Walkthrough::default(),
+            tested: Tested::default(),
+            counterexample: None,
             refused: None,
             fault: None,
             selected: Selected::default(),
@@ -338,6 +345,7 @@ impl Component for LessonPage {
                 });
                 if !merely_plays {
                     self.tell_speaker(&player);
+                    self.keep_vote(&player);
                     self.check_replay(ctx, &player);
                 }
                 self.record(ctx, &player);
@@ -393,7 +401,7 @@ impl LessonPage {
         if self.is_story() {
             dom::document().set_title(&self.lesson.0.title);
         } else if self.is_playground() {
-            dom::document().set_title(&format!("{} \u{b7} Faultline", self.title()));
+            dom::set_title(&self.title());
         }
         // A link opens on the moment that it was made of.
         if !ctx.props().address.has_codes() && !dom::reduced_motion() {
@@ -404,7 +412,13 @@ impl LessonPage {
             .filter(|door| *door != Door::Code || self.lesson.0.code.is_some());
         (self.door, self.always) = (Door::next().or(kept), kept.is_some());
         if let Ok(player) = self.player.as_ref().cloned() {
-            player.focus_on_step(!self.is_off_script(&player));
+            self.resume_vote(&player);
+            // A link may bring the solution.
+            let code = player.read(|session| session.code().to_owned());
+            if code != self.lesson.0.opening.code {
+                self.saw_program(ctx, &code);
+            }
+            player.focus_on_step(self.is_narrated(&player));
             self.check_replay(ctx, &player);
             self.record(ctx, &player);
             self.lead_in(&player);

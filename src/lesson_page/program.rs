@@ -3,8 +3,8 @@
 use faultline_course::Session;
 use yew::prelude::*;
 
+use super::LessonPage;
 use super::tools::CodeTools;
-use super::{LessonPage, sentence};
 use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::part::Part;
@@ -33,13 +33,17 @@ impl LessonPage {
         self.close_popover(player, false);
         if self.is_written() {
             self.expanded_at = Some(player.read(Session::step_index));
-            // In the workspace, the step's longer text covers the output.
-            self.door
-                .take_if(|door| matches!(door, Door::Why | Door::Words));
+            self.close_text();
         } else {
             self.door = Some(Door::Code);
         }
         dom::show_soon(".code-body");
+    }
+
+    /// In the workspace, the step's longer text covers the stage, and its description the tabs.
+    pub(super) fn close_text(&mut self) {
+        self.door
+            .take_if(|door| matches!(door, Door::Why | Door::Words));
     }
 
     pub(super) fn toggle_workspace(&mut self, player: &Player) {
@@ -56,14 +60,11 @@ impl LessonPage {
             true if is_coding => Layout::Workspace,
             expands => Layout::Beside { expands },
         };
-        let has_goal = steps[step].by_code && !self.is_off_script(player);
-        let goal = has_goal.then(|| player.read(sentence::goal)).flatten();
         let content = Callback::from(move |tools: &'static CodeTools| {
             (tools.code)(code::Props {
                 workspace: workspace.clone(),
                 lesson,
                 layout,
-                goal: goal.clone(),
             })
         });
         // A name such as "n1" may be in the program too, but it is marked on the stage.

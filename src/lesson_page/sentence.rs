@@ -1,8 +1,7 @@
 //! Beneath the stage: the sentence, and the one black button or the answers in its place.
 
+use faultline_course::Session;
 use faultline_course::walkthrough::{Onward, Walkthrough};
-use faultline_course::{Found, Session};
-use faultline_systems::text::grouped;
 use yew::prelude::*;
 
 use super::{LessonPage, Msg};
@@ -11,6 +10,8 @@ use crate::app::prose;
 use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
 use crate::workspace::player::Player;
+
+const ELSEWHERE: &str = "The stage shows a different run from the one that this task describes.";
 
 impl LessonPage {
     pub(super) fn sentence(&self, ctx: &Context<Self>, player: &Player) -> Html {
@@ -27,6 +28,16 @@ impl LessonPage {
         let feedback = self
             .feedback(player, index)
             .filter(|_| !self.walk.is_playing() && !has_vote);
+        // An exercise stays in view whatever is on the stage, so say when the two differ.
+        let feedback = match !self.is_narrated(player) {
+            true => Some(
+                el("p")
+                    .class("feedback muted")
+                    .id("elsewhere")
+                    .text(ELSEWHERE),
+            ),
+            false => feedback,
+        };
         let words = el("p").class("say").id("say").child(prose::sentence(step));
         // At first there is only one thing to do.
         // A story's note may give its answer away.
@@ -44,8 +55,12 @@ impl LessonPage {
                 .on_click(link.callback(|_| Msg::Door(Door::Why)))
                 .text(if step.by_code { "How?" } else { "Why?" })
         });
-        let goal = step.by_code.then(|| player.read(goal)).flatten();
-        let goal = goal.map(|words| el("p").class("goal").id("goal").text(words));
+        let has_passed = self.ask(player, Walkthrough::has_passed);
+        let goal = player.read(|session| self.test_summary(session));
+        let goal = goal.map(|words| {
+            let line = el("p").class_if("goal", has_passed, "passed");
+            line.id("goal").text(words)
+        });
         let told = el("div")
             .class("told")
             .child(words)
@@ -69,6 +84,7 @@ impl LessonPage {
     ) -> Html {
         let is_tab = self.shows_workspace(player);
         // In the workspace the words scroll, and the button stays in view.
+        let steps = self.dots(ctx, index).child_some(self.standing(ctx, index));
         let words = el("div")
             .class("words")
             .set_some("tabindex", is_tab.then_some("0"))
@@ -80,7 +96,7 @@ impl LessonPage {
             .set_some("role", is_tab.then_some("tabpanel"))
             .set("aria-label", if is_tab { "Task" } else { "The lesson" })
             .child(words)
-            .child(go.class("go").child(self.dots(ctx, index)))
+            .child(go.class("go").child(steps))
             .into()
     }
 
@@ -124,7 +140,7 @@ impl LessonPage {
         };
         match self.ask(player, Walkthrough::onward) {
             Onward::Skip(_) => return button("Skip ahead".to_owned()),
-            Onward::CloseVote => return button("Continue".to_owned()),
+            Onward::CloseVote | Onward::Continue => return button("Continue".to_owned()),
             Onward::Return | Onward::End | Onward::Ask | Onward::Take => {}
         }
         if index + 1 == self.lesson.0.steps.len() && self.is_story() {
@@ -166,8 +182,7 @@ impl LessonPage {
         match step {
             _ if self.ask(player, Walkthrough::can_vote) => Some(("Ask the room (A)", Press::Vote)),
             _ if self.walk.is_playing() || self.ask(player, Walkthrough::shows_bars) => None,
-            _ => step
-                .by_code
+            _ => (step.by_code && !self.lesson.0.solution(Some(step)).is_empty())
                 .then_some(("Run the solution (D)", Press::Solve)),
         }
     }
@@ -235,51 +250,4 @@ impl LessonPage {
                 .child(prose::inlines(&before.feedback)),
         )
     }
-}
-
-/// How good the learner's program is, and what the goals are that it has not reached; once it has
-/// reached all, the last. Before it has run, the goals alone.
-pub(super) fn goal(session: &Session) -> Option<String> {
-    if session.needs_recording() || session.played_code().is_empty() {
-        return None;
-    }
-    let checks = &session.current_step()?.checks;
-    let status = session.check_status();
-    let told = || {
-        let all = checks.iter().zip(&status);
-        all.filter(|(check, _)| !check.says.is_empty())
-    };
-    let is_judged = session.is_judged();
-    let missed: Vec<_> = told()
-        .filter(|(_, status)| !status.holds || !is_judged)
-        .collect();
-    let shown = match missed.is_empty() {
-        true => told().next_back().into_iter().collect(),
-        false => missed,
-    };
-    let says = shown.into_iter().map(|(check, status)| {
-        if !is_judged {
-            let (_, goal) = check.says.rsplit_once(". ").unwrap_or_default();
-            return goal.to_owned();
-        }
-        let (found, percent) = match &status.found {
-            Some(Found::Number(number)) => {
-                let text = match *number >= 1_000.0 {
-                    true => grouped(*number as u64),
-                    false => format!("{number:.1}"),
-                };
-                (
-                    text.trim_end_matches(".0").to_owned(),
-                    format!("{:.0}%", number * 100.0),
-                )
-            }
-            Some(Found::Text(text)) => (text.clone(), text.clone()),
-            None => ("?".to_owned(), "?".to_owned()),
-        };
-        check.says.replace("{%}", &percent).replace("{}", &found)
-    });
-    let mut says: Vec<String> = says.filter(|words| !words.is_empty()).collect();
-    // Two ends of a range are one goal.
-    says.dedup();
-    (!says.is_empty()).then(|| says.join(" "))
 }

@@ -19,7 +19,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Window};
 use yew::prelude::*;
 
-use super::{LessonPage, sentence};
+use super::LessonPage;
 use crate::app::dom;
 use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
@@ -177,7 +177,7 @@ impl LessonPage {
             _ if self.is_playground() => None,
             (Onward::Return, _) => Some(("Back to the lesson", Press::Onward)),
             (Onward::Skip(_), _) => Some(("Skip ahead", Press::Onward)),
-            (Onward::CloseVote, _) => Some(("Continue", Press::Onward)),
+            (Onward::CloseVote | Onward::Continue, _) => Some(("Continue", Press::Onward)),
             (_, None) if self.is_story() => Some(("Start again", Press::Again)),
             (_, None) => self
                 .lesson
@@ -187,7 +187,7 @@ impl LessonPage {
             _ => Some(("Show the answer", Press::Onward)),
         };
         let owned = |(words, press): (&str, Press)| (words.to_owned(), press);
-        let goal = || sentence::goal(session).filter(|_| step.by_code);
+        let goal = || self.test_summary(session).map(|words| words.to_string());
         let stage = || match self.stage_view.shown(session) {
             Shown::Result => html::stage(session, PICTURE),
             _ => html::mechanism(session, self.stage_view.followed(session), PICTURE),

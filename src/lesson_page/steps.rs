@@ -3,14 +3,19 @@
 use faultline_course::walkthrough::{Arrival, Onward, Walkthrough};
 use faultline_course::{RunError, Session, plain};
 use faultline_sim::Span;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::live::LeadIn;
+use super::tools::CodeTools;
 use super::{LessonPage, Over};
 use crate::app::dom;
+use crate::app::part::Lazy as _;
 use crate::app::progress::LessonProgress;
 use crate::workspace::intent::Selected;
 use crate::workspace::player::Player;
+
+const VOTE_KEY: &str = "faultline.vote";
 
 impl LessonPage {
     /// Asks the walkthrough something about the session.
@@ -27,6 +32,7 @@ impl LessonPage {
             (Onward::Return, _) => self.go_to_step(player, player.read(Session::step_index)),
             (Onward::Skip(until), _) => player.seek(until),
             (Onward::CloseVote, _) => self.walk.close_vote(),
+            (Onward::Continue, _) => self.leave_exercise(ctx, player),
             (Onward::End, _) if self.is_story() => self.said = "That was the last step.".into(),
             (Onward::End, _) => self.over = Some(Over::Recap),
             (Onward::Ask, _) => {
@@ -35,6 +41,12 @@ impl LessonPage {
             }
             // The editor knows what is to be run.
             (Onward::Take, Some(tools)) if by_code => (tools.run)(),
+            // No program has had to be recorded yet.
+            (Onward::Take, None) if by_code => spawn_local(async {
+                if let Ok(tools) = CodeTools::load().await {
+                    (tools.run)();
+                }
+            }),
             (Onward::Take, _) => self.take_step(ctx, player),
         }
     }
@@ -43,7 +55,7 @@ impl LessonPage {
     pub(super) fn begin_vote(&mut self, player: &Player) {
         if player.read(|session| self.walk.begin_vote(session)) {
             self.door = None;
-            self.said = "The keys 1 to 4 count a hand.".into();
+            self.said = "The keys 1 to 4 count a hand, or you can type each total.".into();
         }
         self.focus_soon("main");
     }
@@ -56,6 +68,32 @@ impl LessonPage {
             if self.keys.get().letters {
                 self.focus_soon("main");
             }
+        }
+    }
+
+    /// Sets a choice's count to one that was typed.
+    pub(super) fn set_hands(&mut self, player: &Player, choice: usize, hands: u16) {
+        player.read(|session| {
+            self.walk.count(session, choice, i32::MIN);
+            self.walk.count(session, choice, hands.into());
+        });
+    }
+
+    /// Keeps the vote that is shown for as long as the tab is open, so that a reload loses no hands.
+    pub(super) fn keep_vote(&self, player: &Player) {
+        if let Ok(Some(storage)) = dom::window().session_storage() {
+            let _ = match self.ask(player, Walkthrough::saved_vote) {
+                Some(vote) => storage.set_item(VOTE_KEY, &vote),
+                None => storage.remove_item(VOTE_KEY),
+            };
+        }
+    }
+
+    pub(super) fn resume_vote(&mut self, player: &Player) {
+        if let Ok(Some(storage)) = dom::window().session_storage()
+            && let Ok(Some(saved)) = storage.get_item(VOTE_KEY)
+        {
+            player.read(|session| self.walk.resume_vote(session, &saved));
         }
     }
 
@@ -99,18 +137,21 @@ impl LessonPage {
             match player.quietly(|session| self.walk.arrive(session)) {
                 Arrival::Waiting => {}
                 Arrival::Failed => self.stage_view.is_live = false,
-                Arrival::Done => {
-                    self.stage_view.begin_step();
-                    self.keep_progress(ctx, player);
-                    self.say_step(player);
-                    // Feedback and narration together can push the button off a phone's screen.
-                    if dom::matches("(max-width: 719px)") {
-                        dom::show_soon(".go > :first-child");
-                    }
-                }
+                Arrival::Done => self.begin_step(ctx, player),
             }
         }
-        player.focus_on_step(!is_off_script);
+        player.focus_on_step(self.is_narrated(player));
+    }
+
+    /// The lesson has gone on to its next step.
+    pub(super) fn begin_step(&mut self, ctx: &Context<Self>, player: &Player) {
+        self.stage_view.begin_step();
+        self.keep_progress(ctx, player);
+        self.say_step(player);
+        // Feedback and narration together can push the button off a phone's screen.
+        if dom::matches("(max-width: 719px)") {
+            dom::show_soon(".go > :first-child");
+        }
     }
 
     /// Brings back the moment of a step.
@@ -156,8 +197,12 @@ impl LessonPage {
         self.said = format!("Step {} of {of}. {words}", index + 1).into();
     }
 
+    pub(super) fn keeps_progress(&self) -> bool {
+        !self.is_story() && self.lesson.is_in_course()
+    }
+
     pub(super) fn keep_progress(&self, ctx: &Context<Self>, player: &Player) {
-        if self.is_story() || !self.lesson.is_in_course() {
+        if !self.keeps_progress() {
             return;
         }
         let steps = self.lesson.0.steps.iter().map(|step| &step.id);
@@ -168,6 +213,7 @@ impl LessonPage {
         let progress = LessonProgress {
             done,
             guesses: self.walk.guesses.clone(),
+            viewed: Vec::new(),
         };
         let on_progress = &ctx.props().site.on_progress;
         on_progress.emit((&self.lesson.0.slug, progress));

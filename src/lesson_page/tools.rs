@@ -1,16 +1,19 @@
 //! What a first look at a lesson does without: it loads with the first door that is opened.
 
 use faultline_course::Panes;
+use faultline_course::walkthrough::Vote;
 use web_sys::File;
 use yew::prelude::*;
 
-use super::{Over, break_it, change_it, figures, recap, speaker, text};
+use super::{Over, break_it, change_it, figures, recap, speaker, text, vote};
+use crate::app::el::El;
 use crate::app::part::Lazy;
 use crate::app::{Site, progress_dialog};
 use crate::content::{LessonRef, Unloaded};
 use crate::lazy::lazy;
 use crate::workspace::door::{Door, Tab};
 use crate::workspace::intent::Workspace;
+use crate::workspace::keys::Press;
 use crate::workspace::{charts, code, console, log, share, spacetime};
 
 /// What a door is given.
@@ -47,6 +50,8 @@ pub struct Tools {
     pub progress: fn(&Site, bool) -> Html,
     /// The speaker's window, with letter keys or without.
     pub speaker: fn(bool) -> Html,
+    /// A vote's choices, with the right one once it is known.
+    pub vote: fn(&Vote, Option<usize>, &Callback<Press>) -> El,
     /// Opens a run file, or says why not.
     pub open: fn(File, Callback<String>),
     /// A program's version history, with what to call on restoring and on closing.
@@ -58,6 +63,7 @@ static TOOLS: Tools = Tools {
     over,
     progress: progress_dialog::content,
     speaker: speaker::window::content,
+    vote: vote::view,
     open: share::open,
     history: code::history_dialog,
 };
@@ -114,7 +120,6 @@ fn door(props: &DoorProps) -> Html {
             workspace: workspace.clone(),
             lesson: props.lesson,
             layout: code::Layout::Drawer,
-            goal: None,
         }),
         Door::Type => console::content(workspace),
         Door::Why => text::why(props.lesson, props.step),

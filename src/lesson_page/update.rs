@@ -239,12 +239,16 @@ impl LessonPage {
             }
             Press::Vote => self.begin_vote(player),
             Press::Hand(choice, change) => self.count_hand(player, choice, change),
+            Press::Hands(choice, hands) => self.set_hands(player, choice, hands),
             Press::Solve => {
                 let is_offered =
                     self.walk.presenting && matches!(self.offer(player), Some((_, Press::Solve)));
                 if is_offered {
                     let solution = player.read(|session| session.solution().to_owned());
+                    self.saw_program(ctx, &solution);
                     self.intend(ctx, player, Intent::Code(solution));
+                    player.read(|session| self.walk.demonstrate(session));
+                    self.arrive(ctx, player);
                 }
             }
             Press::Close if top::close_menu() => {}
@@ -360,13 +364,20 @@ impl LessonPage {
                 let waits_for_it =
                     |session: &Session| session.current_step().is_some_and(|step| step.by_code);
                 match player.read(waits_for_it) {
-                    true => self.take(ctx, player, |session| session.run_step(&code)),
+                    true => {
+                        self.close_text();
+                        self.take(ctx, player, |session| session.run_step(&code));
+                    }
                     false => {
                         let set = player.change(|session| session.set_code(&code));
                         self.refused = refusal(set);
                     }
                 }
             }
+            Intent::Tested(tested) => self.take_tests(ctx, player, *tested),
+            Intent::Counterexample(run, heading) => self.show_counterexample(player, &run, heading),
+            Intent::Saw(code) => self.saw_program(ctx, &code),
+            Intent::Onward => self.forward(ctx, player),
             Intent::Show(Door::Break) if self.popover.is_some() => {
                 self.open(player, Door::Break);
             }

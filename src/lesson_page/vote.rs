@@ -1,52 +1,79 @@
-//! A vote on the page: buttons that count hands, then bars with the answer.
+//! A vote on the page: hands are counted one by one or typed, then shown as bars with the answer.
 
 use faultline_course::walkthrough::Vote;
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::app::el::{El, el};
+use crate::app::el::{El, button_of, el};
 use crate::workspace::keys::Press;
 
-/// The choices: buttons that count a hand or, with the index of the right one, bars.
+/// The choices: to be counted or, with the index of the right one, as bars.
 pub fn view(vote: &Vote, right: Option<usize>, on_press: &Callback<Press>) -> El {
     let all: u32 = vote.choices.iter().map(|(_, hands)| hands).sum();
-    let choice = |(index, (words, hands)): (usize, &(String, u32))| {
-        let is_right = right == Some(index);
-        let percent = (hands * 100 + all / 2) / all.max(1);
-        let count = format!("{hands} vote{}", if *hands == 1 { "" } else { "s" });
-        let (choice, count, percent) = match right {
-            Some(_) => (el("div"), format!("{count}, {percent}%"), percent),
-            None => {
-                let hand = move |event: MouseEvent| {
-                    Press::Hand(index, if event.shift_key() { -1 } else { 1 })
-                };
-                (
-                    el("button")
-                        .set("type", "button")
-                        .on_click(on_press.reform(hand)),
-                    count,
-                    0,
-                )
-            }
-        };
-        let sign = match is_right {
-            true => "\u{2713}".to_owned(),
-            false if right.is_some() => String::new(),
-            false => format!("key {}", index + 1),
-        };
-        choice
-            .class_if("ballot", is_right, "right")
-            .child(el("b").text(words.clone()))
-            .child(
-                el("span")
-                    .class("hands")
-                    .text(count)
-                    .child(el("span").text(sign)),
-            )
-            .child(el("i").set("style", format!("width:{percent}%")))
+    let choice = |(index, (words, hands)): (usize, &(String, u32))| match right {
+        Some(right) => bar(words, *hands, all, right == index),
+        None => counter(index, words, *hands, on_press),
     };
     el("section")
         .class("vote")
         .id("vote")
         .set("aria-label", "Audience vote")
         .children(vote.choices.iter().enumerate().map(choice))
+}
+
+fn unit(hands: u32) -> &'static str {
+    if hands == 1 { "vote" } else { "votes" }
+}
+
+/// A button that counts one hand, above a field for the total.
+fn counter(index: usize, words: &str, hands: u32, on_press: &Callback<Press>) -> El {
+    let hand = move |event: MouseEvent| Press::Hand(index, if event.shift_key() { -1 } else { 1 });
+    let typed = move |event: InputEvent| {
+        let mut digits = event.target_unchecked_into::<HtmlInputElement>().value();
+        digits.retain(|letter| letter.is_ascii_digit());
+        Press::Hands(index, digits.parse().unwrap_or_default())
+    };
+    // Enter and Escape hand the keys back to the lesson, and a remote control works from here too.
+    let onward = on_press.clone();
+    let key = move |event: KeyboardEvent| {
+        let key = event.key();
+        if matches!(key.as_str(), "Enter" | "Escape" | "PageDown") {
+            let _ = event.target_unchecked_into::<HtmlElement>().blur();
+        }
+        if key == "PageDown" {
+            onward.emit(Press::Onward);
+        }
+    };
+    let field = el("input")
+        .set("inputmode", "numeric")
+        .set("maxlength", "4")
+        .set("autocomplete", "off")
+        .set("placeholder", "0")
+        .set("aria-label", format!("Votes for {words}"))
+        .value(if hands == 0 {
+            String::new()
+        } else {
+            hands.to_string()
+        })
+        .on_input(on_press.reform(typed))
+        .on_key_down(Callback::from(key));
+    let count = el("span").child(field).text(unit(hands));
+    let sign = el("span").text(format!("key {}", index + 1));
+    el("div")
+        .class("ballot")
+        .child(button_of("", words.to_owned()).on_click(on_press.reform(hand)))
+        .child(el("span").class("hands").children([count, sign]))
+}
+
+fn bar(words: &str, hands: u32, all: u32, is_right: bool) -> El {
+    let percent = (hands * 100 + all / 2) / all.max(1);
+    let count = el("span")
+        .class("hands")
+        .text(format!("{hands} {}, {percent}%", unit(hands)))
+        .child(el("span").text(if is_right { "\u{2713}" } else { "" }));
+    el("div")
+        .class_if("ballot", is_right, "right")
+        .child(el("b").text(words.to_owned()))
+        .child(count)
+        .child(el("i").set("style", format!("width:{percent}%")))
 }

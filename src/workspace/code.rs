@@ -6,8 +6,11 @@
 mod designs;
 mod editor;
 mod engine;
+mod exercise;
 mod history;
 mod kept;
+mod luck;
+mod measures;
 mod origin;
 mod ranks;
 mod recording;
@@ -34,17 +37,18 @@ use crate::lesson_page::tools::Tools;
 use editor::Editor;
 use engine::Doing;
 pub use history::dialog as history_dialog;
+use measures::Measures;
 use origin::Origin;
-use ranks::Ranks;
 pub use recording::record;
 use recording::worded;
-use seeds::Tally;
 
 /// How long a text rests before it is checked for errors.
 const REST_MS: u32 = 400;
 /// CodeMirror keeps the browser busy while it begins. Beside the stage it does so when the page has
 /// been drawn and is at rest; until then there is a plain field.
 const EDITOR_AFTER_MS: u32 = 2_500;
+
+const UNLOADED: &str = "That did not load. Check your connection, and try again.";
 
 /// Where the engine and the editor stand in the site.
 fn address(file: &str) -> String {
@@ -88,8 +92,6 @@ pub struct Props {
     pub lesson: LessonRef,
     /// Where the editor stands.
     pub layout: Layout,
-    /// The verdict on the step's goal, which the output repeats.
-    pub goal: Option<String>,
 }
 
 /// The editor with its buttons.
@@ -112,7 +114,9 @@ struct Code {
     step: usize,
     /// The learner has pressed Run, and the outcome has yet to come.
     awaits_run: bool,
-    /// Why a file could not be opened.
+    /// The tests are to run as soon as the editor's script, which runs them, is there.
+    wants_tests: bool,
+    /// Why a file could not be opened, or something did not load.
     refused: Option<String>,
     /// Whether CodeMirror is there.
     loaded: bool,
@@ -122,12 +126,10 @@ struct Code {
     /// The text that stood there when a run ended: reading it without running it says less of it.
     ran: String,
     rest: Option<Timeout>,
-    /// The program beside what is built in.
-    ranks: Ranks,
+    /// Rankings, and runs with other seeds.
+    measures: Measures,
     /// The reader's last designs.
     designs: Designs,
-    /// What the program comes to in many runs, once that was asked for.
-    luck: Option<Tally>,
 }
 
 enum Msg {
@@ -161,11 +163,14 @@ enum Msg {
     /// Its program, or why it has none.
     Opened(Result<String, String>),
     Download,
-    Ranks(ranks::Msg),
-    /// To be run many times.
-    Luck,
-    /// What came of that.
-    Lucky(seeds::Came),
+    /// The tests' outcome: whether they passed, and a summary.
+    Tested(bool, String),
+    /// A failed test is to be shown.
+    Show(String),
+    Continue,
+    /// Something did not load.
+    Unloaded,
+    Measure(measures::Msg),
     Doing(Doing),
     Came,
 }
@@ -213,15 +218,15 @@ impl Component for Code {
             marked: None,
             is_maximised: false,
             awaits_run: false,
+            wants_tests: false,
             refused: None,
             loaded: false,
             _load: Timeout::new(after_ms, || editor::load(loaded)),
             doing,
             last,
             rest: None,
-            ranks: Ranks::default(),
+            measures: Measures::default(),
             designs: designs::kept(&workspace.player),
-            luck: None,
         }
     }
 
@@ -239,6 +244,7 @@ impl Component for Code {
         let step = workspace.player.read(Session::step_index);
         if std::mem::replace(&mut self.step, step) != step {
             (self.tab, self.tab_before_error) = (tabs::TASK, None);
+            self.wants_tests = false;
         }
         self.lit = origin::of_selection(workspace, &self.text);
         true
@@ -262,6 +268,10 @@ impl Component for Code {
                 editor::Event::Changed(text) => Msg::Text(text),
                 editor::Event::Run => Msg::Run,
                 editor::Event::Opened(file) => Msg::Opened(file),
+                editor::Event::Tested(has_passed, summary) => Msg::Tested(has_passed, summary),
+                editor::Event::Show(test) => Msg::Show(test),
+                editor::Event::Continue => Msg::Continue,
+                editor::Event::Download => Msg::Download,
             });
             self.editor = Editor::new(&host, &self.text, system, tell);
             // Someone who has opened the panel wants to write; elsewhere the editor is always there.
@@ -275,6 +285,11 @@ impl Component for Code {
         let Some(editor) = &self.editor else {
             return;
         };
+        let exercise = self.exercise(ctx).unwrap_or_default();
+        editor.set_exercise(&ctx.props().lesson.0.slug, exercise);
+        if std::mem::take(&mut self.wants_tests) {
+            editor.run_tests();
+        }
         // Another layout may have scrolled the line out of view.
         let wanted = Some((self.lit.clone(), *layout));
         if self.marked != wanted {
@@ -305,7 +320,12 @@ impl Component for Code {
             editor.focus();
         }
         match msg {
-            Msg::Editor(loaded) => self.loaded = loaded,
+            Msg::Editor(loaded) => {
+                self.loaded = loaded;
+                if !loaded && std::mem::take(&mut self.wants_tests) {
+                    ctx.link().send_message(Msg::Unloaded);
+                }
+            }
             Msg::Text(text) => {
                 if text == self.text {
                     return false;
@@ -350,7 +370,12 @@ impl Component for Code {
                 } else {
                     kept::attempt(&self.text);
                     self.awaits_run = true;
-                    if is_same {
+                    if self.exercise(ctx).is_some() {
+                        self.run_tests(ctx);
+                        if is_same && self.last.fault.is_some() {
+                            kept::came(kept::Last::default());
+                        }
+                    } else if is_same {
                         let words = "This program has already run. Edit it, or press Solution.";
                         kept::came(kept::Last::said(words));
                     }
@@ -358,14 +383,15 @@ impl Component for Code {
                 }
             }
             Msg::Stop => {
-                self.ranks.stop();
-                self.luck.iter_mut().for_each(Tally::stop);
+                self.measures.stop();
+                self.editor.iter().for_each(Editor::stop_tests);
                 engine::stop();
             }
             Msg::Load(place) => {
                 let choices = kept::choices(*lesson, &self.text);
                 if let Some((_, code)) = choices.into_iter().nth(place) {
                     self.show(code);
+                    workspace.intend(Intent::Saw(self.text.clone()));
                 }
             }
             Msg::Design(code) => self.show(code),
@@ -382,6 +408,7 @@ impl Component for Code {
             Msg::Solution => {
                 let player = &workspace.player;
                 self.show(player.read(|session| session.solution().to_owned()));
+                workspace.intend(Intent::Saw(self.text.clone()));
             }
             Msg::GoTo(line, column) => self.editor.iter().for_each(|one| one.go_to(line, column)),
             Msg::Tab(tab) => (self.tab, self.tab_before_error) = (tab, None),
@@ -404,29 +431,20 @@ impl Component for Code {
                 let name = toolbar::file_name(lesson.0);
                 self.editor.iter().for_each(|one| one.download(&name));
             }
-            Msg::Ranks(msg) => self
-                .ranks
-                .update(msg, workspace, &ctx.link().callback(Msg::Ranks)),
-            Msg::Luck => {
-                (self.tab, self.is_maximised) = (tabs::OUTPUT, false);
-                let runs = |session: &Session| session.recording_of_seeds(session.end());
-                let tell = ctx.link().callback(Msg::Lucky);
-                let recording = workspace.player.read(runs);
-                self.luck = recording.map(|recording| Tally::new(recording, tell));
-            }
-            Msg::Lucky(came) => {
-                if let Some(luck) = &mut self.luck {
-                    luck.take(came);
-                    if !luck.runs() {
-                        dom::reveal_soon("#code-designs");
-                    }
+            Msg::Tested(has_passed, summary) => self.tested(ctx, has_passed, summary),
+            Msg::Show(test) => self.show_test(ctx, test),
+            Msg::Continue => workspace.intend(Intent::Onward),
+            Msg::Unloaded => self.refused = Some(UNLOADED.to_owned()),
+            Msg::Measure(msg) => {
+                if matches!(msg, measures::Msg::Luck) {
+                    (self.tab, self.is_maximised) = (tabs::OUTPUT, false);
                 }
+                self.measures.update(msg, workspace, ctx.link());
             }
             Msg::Doing(doing) => self.doing = doing,
             Msg::Came => {
                 // What was measured is of another program.
-                self.ranks = Ranks::default();
-                self.luck = None;
+                self.measures = Measures::default();
                 self.designs = designs::kept(&workspace.player);
                 self.last = kept::last();
                 self.ran.clone_from(&self.text);
@@ -550,7 +568,7 @@ impl Code {
 
     /// Whether there is something to stop.
     fn runs(&self) -> bool {
-        self.doing.runs || self.ranks.runs() || self.luck.as_ref().is_some_and(Tally::runs)
+        self.doing.runs || self.measures.runs()
     }
 }
 

@@ -50,6 +50,14 @@ pub enum Intent {
     Act(Box<Action>),
     /// Another program for the run.
     Code(String),
+    /// The outcome of an exercise's tests has changed.
+    Tested(Box<Tested>),
+    /// A failed test on the stage, with its heading.
+    Counterexample(Box<Run>, String),
+    /// One of the lesson's programs has been put into the editor.
+    Saw(String),
+    /// What the black button does.
+    Onward,
     /// Something opened beneath the stage.
     Show(Door),
     /// To divide the network by hand, or not any more.
@@ -64,6 +72,17 @@ pub enum Intent {
     Refuse(String),
     /// Something for the live region.
     Say(String),
+}
+
+/// How an exercise's tests stand for the text in the editor.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Tested {
+    /// The exercise's index among the steps.
+    pub step: usize,
+    /// The text, if it has passed.
+    pub passed: Option<String>,
+    /// A sentence or two; empty before the first run.
+    pub summary: AttrValue,
 }
 
 /// What the reader looks at, and in which pane.

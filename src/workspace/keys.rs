@@ -51,6 +51,8 @@ pub enum Press {
     Vote,
     /// A hand more or less for a choice, by its index.
     Hand(usize, i32),
+    /// The number of hands for a choice, as it was typed.
+    Hands(usize, u16),
     /// Run the solution of a step that is done by a program, for a room.
     Solve,
     /// Beside a copy of itself.

@@ -384,8 +384,11 @@ class LoadBalancer:
 
     def __init__(self, workers: Sequence[Worker] | Worker) -> None: ...
     def set_hash(self, rule: Callable[[str], int]) -> None:
-        """Routes by user instead: `rule(user)` returns the number of the
-        worker for that user's requests, counting from 1."""
+        """Routes by user instead: `rule(user)` gets a name in lower case,
+        and returns a worker's number, counting from 1. The rule is asked
+        several times per user in advance; if its answers vary, each request
+        gets one of them at random. While a worker is down, the next one
+        with the same databases stands in, or else the next of all."""
 
 class Simulation:
     """Sends the users' requests to a worker or load balancer."""
@@ -393,8 +396,11 @@ class Simulation:
     def __init__(self, machine: Worker | LoadBalancer) -> None: ...
     def run(self, rate: float | None = None) -> bool | int:
         """Sends `rate` requests per second, by default the Traffic setting,
-        and returns whether the design kept up. If Traffic is at its maximum,
-        it searches for the highest rate that works and returns that."""
+        and returns whether the design survived: no queue overflowed, no
+        machine got more work than it can do, and 95% of the requests were
+        answered. If Traffic is at its maximum, it searches for the highest
+        rate that works and returns that. Most tests set the rate
+        themselves."""
 
     def lookup(self, user: str, database: Database) -> Profile | None:
         """Returns a user's profile in one database, or `None` if it is not

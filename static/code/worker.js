@@ -9,12 +9,18 @@
 //   { id, bytes }          the reply
 //   { id, crash, line }    the engine broke down, and this worker has closed; line 0 is unknown
 //   { id, unloaded }       the engine could not be loaded
+//
+// The Tests tab (src/workspace/code/editor/testing.js) has a worker of its own, to which it sends
+// `{ id, suite, code }`. Instead of `bytes`, that gets:
+//
+//   { id, report }         the results so far, as JSON; the last report says `is_over`
 
 /**
  * @typedef {object} Engine
  * @property {(options: { module_or_path: Response }) => Promise<unknown>} default
  * @property {() => void} warm_up
  * @property {(request: Uint8Array, progress: (done: number) => void) => Uint8Array} answer
+ * @property {(suite: string, code: string, report: (json: string) => void, heartbeat: () => void) => void} test
  */
 
 /** The background download waits this long, so that the page's own files arrive first. */
@@ -100,9 +106,11 @@ function ensureEngine() {
 
 /**
  * Describes what the engine threw.
- * @param {Error & { line?: number }} error
+ * @param {string | Error & { line?: number }} error
  */
-function describe({ name, message, line }) {
+function describe(error) {
+  if (typeof error === "string") return { crash: `The tests could not be read (${error}). Reload the page.`, line: 0 };
+  const { name, message, line } = error;
   if (line) return { crash: message, line };
   // Firefox reports a stack overflow as an InternalError.
   return { crash: ["RangeError", "InternalError"].includes(name) ? STACK_OVERFLOW : TRAP, line: 0 };
@@ -119,13 +127,35 @@ async function answer(id, request) {
   // Tapes only save time, so the engine steps in when one cannot be read.
   const recorded = await tape(request).catch(() => undefined);
   if (recorded) return postMessage({ id, bytes: recorded });
+  return withEngine(id, (engine) => {
+    const bytes = engine.answer(request, (done) => postMessage({ id, done }));
+    postMessage({ id, bytes }, { transfer: [bytes.buffer] });
+  });
+}
+
+/**
+ * @param {number} id
+ * @param {string} suite As JSON.
+ * @param {string} code
+ */
+function test(id, suite, code) {
+  latestId = id;
+  const heartbeat = () => postMessage({ id, done: 0 });
+  return withEngine(id, (engine) => engine.test(suite, code, (report) => postMessage({ id, report }), heartbeat));
+}
+
+/**
+ * Does a request's work once the engine has loaded, unless a newer request has come by then.
+ * @param {number} id
+ * @param {(engine: Engine) => void} work
+ */
+async function withEngine(id, work) {
   const engine = await ensureEngine();
   if (id !== latestId) return;
   if (!engine) return postMessage({ id, unloaded: true });
   try {
     postMessage({ id, done: 0 });
-    const bytes = engine.answer(request, (done) => postMessage({ id, done }));
-    postMessage({ id, bytes }, { transfer: [bytes.buffer] });
+    work(engine);
   } catch (error) {
     // Nothing was unwound, so the engine's memory cannot be trusted any more.
     console.info("The Python engine crashed:", error);
@@ -139,4 +169,8 @@ function preload() {
   if (!connection?.saveData) setTimeout(ensureEngine, PRELOAD_DELAY_MS);
 }
 
-addEventListener("message", ({ data: { id, bytes } }) => (bytes ? answer(id, bytes) : preload()));
+addEventListener("message", ({ data: { id, bytes, suite, code } }) => {
+  if (bytes) answer(id, bytes);
+  else if (suite) test(id, suite, code);
+  else preload();
+});

@@ -357,6 +357,7 @@ impl Lesson {
     pub fn entry(&self) -> Lesson {
         let step = |step: &Step| Step {
             id: step.id.clone(),
+            by_code: step.by_code,
             ..Step::default()
         };
         Lesson {

@@ -1,6 +1,7 @@
 //! A reader's way through the steps of a lesson, alone or before a class. It is a state machine
 //! over a [`Session`]; the page only renders it and moves the cursor.
 
+mod exercise;
 mod presenting;
 mod vote;
 
@@ -26,6 +27,8 @@ pub enum Onward {
     End,
     /// Nothing until the reader has answered.
     Ask,
+    /// Leaves an exercise whose tests have passed; see [`Walkthrough::leave_exercise`].
+    Continue,
     /// Takes the step.
     Take,
 }
@@ -35,9 +38,9 @@ pub enum Onward {
 pub enum Arrival {
     /// Nothing has changed.
     Waiting,
-    /// The step has played, but the reader's program did not do it.
+    /// An exercise's run has played. The step stays, because only its tests can complete it.
     Failed,
-    /// The step is done, and the session is at the next.
+    /// The session is at the next step.
     Done,
 }
 
@@ -54,6 +57,10 @@ pub struct Walkthrough {
     played: Option<usize>,
     /// The reader has gone to a step, and done nothing since.
     went_back: bool,
+    /// The exercise whose tests the editor's program has passed, and that program.
+    passed: Option<(usize, String)>,
+    /// What is playing is an exercise's solution, shown to a class.
+    is_demonstrating: bool,
     vote: Option<Vote>,
     script: RefCell<Script>,
 }
@@ -67,6 +74,11 @@ impl Walkthrough {
     /// See [`Session::is_off_script`].
     pub fn is_off_script(&self, session: &Session) -> bool {
         session.is_off_script(&mut self.script.borrow_mut())
+    }
+
+    /// See [`Session::is_changed`].
+    pub fn is_changed(&self, session: &Session) -> bool {
+        session.is_changed(&mut self.script.borrow_mut())
     }
 
     /// The reader's own answer to a step's question.
@@ -97,6 +109,7 @@ impl Walkthrough {
         let steps = session.lesson().map_or(0, |lesson| lesson.steps.len());
         match self.playing_to {
             _ if self.is_off_script(session) => Onward::Return,
+            _ if self.has_passed(session) && !self.is_demonstrating => Onward::Continue,
             Some(until) => Onward::Skip(until),
             None if self.shows_bars(session) => Onward::CloseVote,
             None if session.step_index() + 1 >= steps => Onward::End,
@@ -117,13 +130,13 @@ impl Walkthrough {
 
     /// The session has taken a step, which now plays for a while; returns until when.
     pub fn play(&mut self, session: &Session, span: Span) -> Time {
-        self.went_back = false;
+        (self.went_back, self.is_demonstrating) = (false, false);
         *self.playing_to.insert(session.now() + span)
     }
 
     /// What was playing no longer belongs to the run.
     pub fn stop(&mut self) {
-        self.playing_to = None;
+        (self.playing_to, self.is_demonstrating) = (None, false);
     }
 
     /// The reader has changed the run by hand.
@@ -133,7 +146,8 @@ impl Walkthrough {
 
     /// The session has been brought back to the moment of a step.
     pub fn go_back(&mut self) {
-        (self.playing_to, self.played, self.went_back) = (None, None, true);
+        self.stop();
+        (self.played, self.went_back) = (None, true);
     }
 
     /// Forgets all answers and hands.
@@ -156,16 +170,20 @@ impl Walkthrough {
         let opening = session.lesson().map_or(0, |lesson| lesson.opening.at);
         let is_done = match has_played {
             _ if self.is_off_script(session) => false,
-            true => !by_code || session.step_holds(),
+            _ if by_code => has_played && std::mem::take(&mut self.is_demonstrating),
+            true => true,
             // A reader who went back to a step that is done wants to see it.
             false if self.went_back || self.is_playing() => false,
             false if self.shown_vote(session).is_some() || self.awaits_answer(session) => false,
-            false => (by_code || session.now().as_nanos() >= opening) && session.step_holds(),
+            false => session.now().as_nanos() >= opening && session.step_holds(),
         };
         match (is_done, has_played) {
             (true, _) => {
                 self.played = Some(session.step_index());
-                session.finish_step();
+                match by_code {
+                    true => session.skip_step(),
+                    false => session.finish_step(),
+                };
                 Arrival::Done
             }
             (false, true) => Arrival::Failed,

@@ -61,9 +61,16 @@ impl Runner for Python<'_> {
         steps: u64,
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), ProgramError> {
+        // The host's clock is still asked, as a sign of life, but it cannot end the run.
+        let clock = self.limits.clock.clone().map(|clock| {
+            Rc::new(move || {
+                clock();
+                false
+            }) as _
+        });
         let limits = Limits {
             steps,
-            clock: None,
+            clock,
             ..self.limits.clone()
         };
         // Even an empty program is loaded: without one, a system would use its built-in behaviour.

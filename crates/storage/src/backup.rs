@@ -74,7 +74,7 @@ impl Backup {
         let steps = |(slug, lesson): (&str, &LessonProgress)| LessonSteps {
             slug: slug.to_owned(),
             done: lesson.done.clone(),
-            guesses: lesson.guesses.clone(),
+            guesses: lesson.stored_pairs(),
         };
         let lessons: Vec<_> = self.progress.lessons().map(steps).collect();
         let mut file: Value = serde_json::from_str(&progress_file(&lessons)).unwrap_or_default();
@@ -140,7 +140,7 @@ impl Backup {
             guesses,
         } in lessons
         {
-            progress.set(&slug, LessonProgress { done, guesses });
+            progress.set(&slug, LessonProgress::from_stored(done, guesses));
         }
         Ok(Self {
             progress,

@@ -1,7 +1,8 @@
 //! How far the learner has come, kept on the device.
 //!
 //! It is kept as text, a line per lesson: `05-sharding look-up add-node=2`. After the slug come
-//! the steps that are done, then the predictions made, each with the option's index.
+//! the steps that are done, then the predictions made, each with the option's index. A viewed
+//! solution is written like a prediction, `viewed_STEP=1`, which earlier releases read and keep.
 
 mod first_course;
 
@@ -15,6 +16,9 @@ pub const KEY: &str = "faultline.progress";
 /// More than this is no progress of ours.
 const MAX_BYTES: usize = 64 * 1024;
 
+/// What marks a step whose solution was viewed, among the predictions.
+const VIEWED: &str = "viewed_";
+
 /// Progress in every lesson that was begun.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress(Vec<(String, LessonProgress)>);
@@ -26,9 +30,70 @@ pub struct LessonProgress {
     pub done: Vec<String>,
     /// Predictions made: step id and the option's index.
     pub guesses: Vec<(String, usize)>,
+    /// Exercises whose solution was viewed before they were solved, by id.
+    pub viewed: Vec<String>,
+}
+
+/// How far a learner is with an exercise.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Standing {
+    /// Its tests have not passed.
+    Open,
+    /// The learner has seen the solution without having solved it, and may have passed since.
+    Viewed,
+    /// Its tests passed without a look at the solution.
+    Solved,
 }
 
 impl LessonProgress {
+    /// Progress from its stored parts.
+    pub(crate) fn from_stored(done: Vec<String>, pairs: Vec<(String, usize)>) -> Self {
+        let mut lesson = Self {
+            done,
+            ..Self::default()
+        };
+        for (name, option) in pairs {
+            match name.strip_prefix(VIEWED) {
+                Some(step) => lesson.viewed.push(step.to_owned()),
+                None => lesson.guesses.push((name, option)),
+            }
+        }
+        lesson
+    }
+
+    /// The predictions and the viewed solutions, as they are stored.
+    pub(crate) fn stored_pairs(&self) -> Vec<(String, usize)> {
+        let mut pairs = self.guesses.clone();
+        for step in &self.viewed {
+            pairs.push((format!("{VIEWED}{step}"), 1));
+        }
+        pairs
+    }
+
+    /// How far the learner is with an exercise.
+    pub fn standing(&self, step: &str) -> Standing {
+        match self.is_done(step) {
+            _ if self.viewed.iter().any(|id| id == step) => Standing::Viewed,
+            true => Standing::Solved,
+            false => Standing::Open,
+        }
+    }
+
+    /// How many of a lesson's exercises have a standing.
+    pub fn count(&self, lesson: &Lesson, standing: Standing) -> usize {
+        let steps = lesson.steps.iter();
+        steps
+            .filter(|step| step.by_code && self.standing(&step.id) == standing)
+            .count()
+    }
+
+    /// Notes that an exercise's solution was shown, unless the learner has solved it already.
+    pub fn view_solution(&mut self, step: &str) {
+        if self.standing(step) == Standing::Open {
+            self.viewed.push(step.to_owned());
+        }
+    }
+
     /// Whether a step is done.
     pub fn is_done(&self, step: &str) -> bool {
         self.done.iter().any(|id| id == step)
@@ -47,8 +112,14 @@ impl LessonProgress {
         }
     }
 
-    /// Adds the steps done elsewhere, and the predictions that were made only there.
+    /// Adds the steps done and the solutions viewed elsewhere, and the predictions that were made
+    /// only there.
     pub fn merge(&mut self, other: Self) {
+        for step in other.viewed {
+            if self.standing(&step) != Standing::Viewed {
+                self.viewed.push(step);
+            }
+        }
         for step in other.done {
             if !self.is_done(&step) {
                 self.done.push(step);
@@ -140,14 +211,14 @@ fn line(line: &str) -> Option<(String, LessonProgress)> {
     }
     let mut words = line.split(' ');
     let slug = words.next()?.to_owned();
-    let mut lesson = LessonProgress::default();
+    let (mut done, mut pairs) = (Vec::new(), Vec::new());
     for word in words {
         match word.split_once('=') {
-            Some((step, option)) => lesson.guesses.push((step.to_owned(), option.parse().ok()?)),
-            None => lesson.done.push(word.to_owned()),
+            Some((step, option)) => pairs.push((step.to_owned(), option.parse().ok()?)),
+            None => done.push(word.to_owned()),
         }
     }
-    Some((slug, lesson))
+    Some((slug, LessonProgress::from_stored(done, pairs)))
 }
 
 fn is_word(word: &str) -> bool {
@@ -165,7 +236,7 @@ impl fmt::Display for Progress {
             for step in &lesson.done {
                 write!(f, " {step}")?;
             }
-            for (step, option) in &lesson.guesses {
+            for (step, option) in lesson.stored_pairs() {
                 write!(f, " {step}={option}")?;
             }
             f.write_str("\n")?;
@@ -182,7 +253,27 @@ mod tests {
         LessonProgress {
             done: steps.iter().map(|step| (*step).to_owned()).collect(),
             guesses: vec![("x".to_owned(), 2)],
+            viewed: Vec::new(),
         }
+    }
+
+    #[test]
+    fn a_solution_counts_as_viewed_only_before_the_exercise_is_solved() {
+        let mut lesson = done(&["own"]);
+        for step in ["own", "seen", "seen"] {
+            lesson.view_solution(step);
+        }
+        lesson.merge(done(&["seen"]));
+        let standings = ["own", "seen", "other"].map(|step| lesson.standing(step));
+        assert_eq!(
+            standings,
+            [Standing::Solved, Standing::Viewed, Standing::Open]
+        );
+        let mut progress = Progress::default();
+        progress.set("01-a", lesson);
+        let text = progress.to_string();
+        assert_eq!(text, "01-a own seen x=2 viewed_seen=1\n");
+        assert_eq!(Progress::parse(&text), Some(progress));
     }
 
     #[test]

@@ -2,6 +2,8 @@
 //!
 //! `static/code/worker.js` starts it, `src/workspace/code/engine.rs` in the page talks to it.
 
+mod suite;
+
 use std::cell::{Cell, RefCell};
 
 use faultline_run::explore::{Exploration, ExploreRequest, Explored, Trial};
@@ -9,6 +11,8 @@ use faultline_run::{Engine, EngineReply, EngineRequest, ProgramError, RecordingR
 use faultline_script::{Limits, Python, Source, backstop, check, record};
 use faultline_systems::{Lab, find, registry};
 use wasm_bindgen::prelude::*;
+
+pub use suite::test;
 
 #[global_allocator]
 static ALLOCATOR: faultline_script::memory::Counting = faultline_script::memory::Counting;

@@ -179,7 +179,9 @@ fn column(name: &'static str) -> El {
 /// What the room sees.
 fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
     let hint = match &cue.vote {
-        Some((_, None)) => "Press 1 to 4 to add a vote, or hold Shift to remove one.",
+        Some((_, None)) => {
+            "Type each total, or press 1 to 4 to add a vote; with Shift, to remove one."
+        }
         _ if cue.is_full_screen => "To draw, drag on the stage in the other window.",
         _ => "Move the other window to the projector, then press F in it to go full screen.",
     };

@@ -2,15 +2,21 @@
 
 use faultline_course::Session;
 use faultline_course::designs::{Design, Designs};
-use faultline_course::sweep::metrics;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;
 use yew::Callback;
 
-use super::seeds::Tally;
 use crate::app::el::{El, button_of, el};
 use crate::app::storage;
 use crate::workspace::player::Player;
+
+/// The metric that is 1 if a run has passed.
+pub const VERDICT: &str = "passed";
+
+/// Whether the system's runs pass or fail. Its tests then say more than a table of designs would.
+pub fn is_judged(info: &SystemInfo) -> bool {
+    info.compares.contains(&VERDICT)
+}
 
 fn key(player: &Player) -> String {
     let lesson = player.read(|session| session.lesson().map(|lesson| lesson.slug.clone()));
@@ -37,7 +43,7 @@ pub fn keep(player: &Player, figures: Vec<f64>) {
 /// are two to compare. Beneath them, what the latest came to when it ran many times.
 pub fn show(
     designs: &Designs,
-    luck: Option<&Tally>,
+    luck: Option<El>,
     player: &Player,
     load: &Callback<String>,
 ) -> Option<El> {
@@ -58,8 +64,7 @@ pub fn show(
             .child(el("td").child(back))
     };
     let rows: Vec<_> = designs.0.iter().enumerate().rev().map(row).collect();
-    let luck = luck.and_then(|tally| spans(info, tally));
-    (rows.len() > 1 || luck.is_some()).then(|| {
+    (rows.len() > 1 && !is_judged(info) || luck.is_some()).then(|| {
         let caption = el("caption").text("Your recent designs");
         el("table")
             .class("designs")
@@ -71,24 +76,7 @@ pub fn show(
     })
 }
 
-/// The least and the most that many runs came to.
-fn spans(info: &SystemInfo, tally: &Tally) -> Option<El> {
-    let metrics = metrics(&tally.outcomes, 0);
-    let span = |name: &&str| {
-        let summary = &metrics.iter().find(|metric| metric.name == **name)?.summary;
-        let [least, most] = [summary.min, summary.max].map(rounded);
-        Some(match least == most {
-            true => least,
-            false => format!("{least} to {most}"),
-        })
-    };
-    let cells: Option<Vec<_>> = info.compares.iter().map(span).collect();
-    let cells = cells?.into_iter().map(|words| el("td").text(words));
-    let runs = el("td").text(format!("{} runs", tally.outcomes.len()));
-    Some(el("tfoot").child(el("tr").id("code-luck").children(cells).child(runs)))
-}
-
-fn rounded(figure: f64) -> String {
+pub fn rounded(figure: f64) -> String {
     match figure < 10.0 {
         true => format!("{figure:.1}").trim_end_matches(".0").to_owned(),
         false => grouped(figure.round() as u64),

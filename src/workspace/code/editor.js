@@ -25,6 +25,7 @@ import { download, readProgram } from "./editor/files.js";
 import { help } from "./editor/help.js";
 import { diagnostic, light, lit, position } from "./editor/marks.js";
 import { ApiReference } from "./editor/reference.js";
+import { TestCount, TestResults, Tests } from "./editor/tests.js";
 import { theme } from "./editor/theme.js";
 import { touchKeys } from "./editor/touch.js";
 import { wrap } from "./editor/wrap.js";
@@ -41,7 +42,7 @@ const KEYS =
  * @param {string} text
  * @param {string} system Whose API is completed.
  * @param {number} maxBytes The largest file that can be opened.
- * @param {(what: "changed" | "run" | "opened" | "refused", text: string) => void} tell
+ * @param {(what: string, text: string) => void} tell See `Event` in editor.rs.
  */
 function mount(host, text, system, maxBytes, tell) {
   const plain = /** @type {HTMLTextAreaElement} */ (host.querySelector("textarea"));
@@ -123,7 +124,9 @@ function mount(host, text, system, maxBytes, tell) {
           },
         }),
         EditorView.updateListener.of((update) => {
-          if (update.docChanged) tell("changed", update.state.doc.toString());
+          if (!update.docChanged) return;
+          tell("changed", update.state.doc.toString());
+          tests.edited();
         }),
       ],
     }),
@@ -145,8 +148,9 @@ function mount(host, text, system, maxBytes, tell) {
   host.addEventListener("keydown", (event) => {
     const hasLeft = event.composedPath()[0] === host;
     // The page's hot keys must not fire while someone types.
-    if (!hasLeft || event.key === "Enter") event.stopPropagation();
-    if (hasLeft && event.key === "Enter") {
+    const isEntering = hasLeft && event.key === "Enter" && !event.ctrlKey && !event.metaKey;
+    if (!hasLeft || isEntering) event.stopPropagation();
+    if (isEntering) {
       event.preventDefault();
       view.focus();
     }
@@ -163,6 +167,26 @@ function mount(host, text, system, maxBytes, tell) {
       },
     });
 
+  const setLit = (/** @type {number} */ line, /** @type {string} */ note) => {
+    view.dispatch({ effects: light.of({ line, note }) });
+    if (line && !view.hasFocus) centre(line);
+  };
+  const goTo = (/** @type {number} */ line, column = 1) => {
+    const at = position(view.state.doc, line, column);
+    view.dispatch({ selection: { anchor: at }, effects: EditorView.scrollIntoView(at, { yMargin: 60 }) });
+    view.focus();
+  };
+  const tests = new Tests({ text: () => view.state.doc.toString(), light: setLit, goTo, tell });
+
+  // In an exercise, the shortcut works outside the editor too.
+  const runAnywhere = (/** @type {KeyboardEvent} */ event) => {
+    const isShortcut = event.key === "Enter" && (event.ctrlKey || event.metaKey) && !event.defaultPrevented;
+    if (!isShortcut || !tests.hasExercise || document.querySelector("dialog[open]")) return;
+    event.preventDefault();
+    run();
+  };
+  document.addEventListener("keydown", runAnywhere);
+
   return {
     setText(/** @type {string} */ insert) {
       if (insert === view.state.doc.toString()) return;
@@ -171,24 +195,26 @@ function mount(host, text, system, maxBytes, tell) {
     setFault(/** @type {Fault | null} */ fault) {
       view.dispatch(setDiagnostics(view.state, fault ? [diagnostic(view.state.doc, fault)] : []));
     },
-    setLit(/** @type {number} */ line, /** @type {string} */ note) {
-      view.dispatch({ effects: light.of({ line, note }) });
-      if (line && !view.hasFocus) centre(line);
-    },
-    goTo(/** @type {number} */ line, /** @type {number} */ column) {
-      const at = position(view.state.doc, line, column);
-      view.dispatch({ selection: { anchor: at }, effects: EditorView.scrollIntoView(at, { yMargin: 60 }) });
-      view.focus();
-    },
+    setLit,
+    goTo,
+    setExercise: tests.setExercise.bind(tests),
+    runTests: () => tests.run(),
+    stopTests: () => tests.stop(),
     chooseFile: () => chooser.click(),
     download: (/** @type {string} */ name) => download(name, view.state.doc.toString()),
     focus: () => view.focus(),
-    destroy: () => view.destroy(),
+    destroy() {
+      document.removeEventListener("keydown", runAnywhere);
+      tests.destroy();
+      view.destroy();
+    },
   };
 }
 
 if (!("codeEditor" in globalThis)) {
   customElements.define("pane-divider", PaneDivider);
   customElements.define("api-reference", ApiReference);
+  customElements.define("test-results", TestResults);
+  customElements.define("test-count", TestCount);
   Object.assign(globalThis, { codeEditor: { mount } });
 }

@@ -12,7 +12,7 @@ use faultline_course::{MAX_CODE_BYTES, ProgramError};
 
 use super::address;
 use crate::app::dom;
-use crate::content::Unloaded;
+use crate::content::{self, Unloaded};
 
 /// What the learner did in the editor.
 pub enum Event {
@@ -20,6 +20,12 @@ pub enum Event {
     Run,
     /// The program of a file, or why it could not be opened.
     Opened(Result<String, String>),
+    /// The tests' outcome for the text as it stands: whether they passed, and a summary.
+    Tested(bool, String),
+    /// A failed test is to be shown: its address and a heading, on a line each.
+    Show(String),
+    Continue,
+    Download,
 }
 
 #[wasm_bindgen]
@@ -42,6 +48,12 @@ extern "C" {
     fn set_fault(this: &Mounted, fault: &JsValue);
     #[wasm_bindgen(method, js_name = setLit)]
     fn set_lit(this: &Mounted, line: u32, note: &str);
+    #[wasm_bindgen(method, js_name = setExercise)]
+    fn set_exercise(this: &Mounted, suites: &str, step: &str);
+    #[wasm_bindgen(method, js_name = runTests)]
+    fn run_tests(this: &Mounted);
+    #[wasm_bindgen(method, js_name = stopTests)]
+    fn stop_tests(this: &Mounted);
     #[wasm_bindgen(method, js_name = chooseFile)]
     fn choose_file(this: &Mounted);
     #[wasm_bindgen(method)]
@@ -69,6 +81,10 @@ impl Editor {
                 "changed" => Event::Changed(text),
                 "run" => Event::Run,
                 "opened" => Event::Opened(Ok(text)),
+                "passed" | "tested" => Event::Tested(what == "passed", text),
+                "show" => Event::Show(text),
+                "continue" => Event::Continue,
+                "download" => Event::Download,
                 _ => Event::Opened(Err(text)),
             });
         });
@@ -110,6 +126,22 @@ impl Editor {
     /// Highlights a line, with a note, or none.
     pub fn set_lit(&self, line: Option<u32>, note: &str) {
         self.mounted.set_lit(line.unwrap_or_default(), note);
+    }
+
+    /// Chooses the exercise whose tests are shown and run; `step` is empty for none.
+    pub fn set_exercise(&self, lesson: &str, step: &str) {
+        let suites = content::address(&format!("course/{lesson}.tests.json"));
+        self.mounted.set_exercise(&suites, step);
+    }
+
+    /// Runs the exercise's tests on its text.
+    pub fn run_tests(&self) {
+        self.mounted.run_tests();
+    }
+
+    /// Stops them.
+    pub fn stop_tests(&self) {
+        self.mounted.stop_tests();
     }
 
     /// Asks for a file to open.

@@ -1,5 +1,6 @@
 //! The line of the program behind what is selected: it sent that message, or created that node.
 
+use faultline_course::Session;
 use faultline_view::Selection;
 
 use crate::workspace::intent::Workspace;
@@ -29,6 +30,17 @@ pub fn of_selection(workspace: &Workspace, text: &str) -> Option<Origin> {
         let line = follow(line, session.played_code(), text);
         Some(Origin { line, note })
     })
+}
+
+/// Tells the learner what on the stage leads to a line of the program, if anything does.
+pub fn tip(session: &Session) -> Option<&'static str> {
+    let mut functions = session.system().code.as_ref()?.functions.iter();
+    if functions.any(|function| function.name() == "on_message") {
+        return Some("Click a message on the stage to see its line.");
+    }
+    let lab = session.lab(0);
+    let is_created = (lab.node_names().iter()).any(|name| lab.line_of(name).is_some());
+    is_created.then_some("Click a server on the stage to see its line.")
 }
 
 /// Finds a line of the program that ran in the edited text. Lines with the same text are matched

@@ -1,9 +1,9 @@
 //! The reader's program ranked beside what is built in: in the run that is shown, and over many
 //! seeds.
 
-use faultline_course::Session;
 use faultline_course::ranking::{Ranked, Ranking, SeedRanking};
 use faultline_course::samples::Number;
+use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;
 use gloo_timers::callback::Timeout;
 use yew::Callback;
@@ -98,20 +98,10 @@ impl Ranks {
         self.bite = Some(Timeout::new(0, move || tell.emit(Msg::Bite)));
     }
 
-    /// The button that asks for it, or all of them, the best first; none where a run has nothing
-    /// to be ranked.
-    pub fn show(&self, player: &Player, tell: &Callback<Msg>) -> Option<El> {
-        let Some(ranking) = &self.ranking else {
-            return is_asked(player).then(|| {
-                button("code-rank", tell, || Msg::Rank)
-                    .set(
-                        "title",
-                        "Compare your program with the built-in algorithms on the same requests",
-                    )
-                    .text("Rank")
-            });
-        };
-        let (info, metric) = (player.read(Session::system), ranking.metric());
+    /// All of them, the best first; none before that is asked for.
+    pub fn show(&self, info: &SystemInfo, tell: &Callback<Msg>) -> Option<El> {
+        let ranking = self.ranking.as_ref()?;
+        let metric = ranking.metric();
         let spec = info.metrics.iter().find(|spec| spec.describes(metric));
         let unit = spec.map_or("", |spec| spec.unit);
         let what = spec.map_or(metric, |spec| spec.help.trim_end_matches('.'));
@@ -171,6 +161,16 @@ impl Ranks {
             .set("role", "list")
             .children(ranked.iter().enumerate().map(row))
     }
+}
+
+/// The button that asks for a ranking; none where a run has nothing to be ranked.
+pub fn offer(player: &Player, tell: &Callback<Msg>) -> Option<El> {
+    let title = "Compare your program with the built-in algorithms on the same requests";
+    is_asked(player).then(|| {
+        button("code-rank", tell, || Msg::Rank)
+            .set("title", title)
+            .text("Rank")
+    })
 }
 
 /// Whether the run plays a program that there is something to rank beside.

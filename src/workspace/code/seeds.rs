@@ -67,6 +67,11 @@ impl Tally {
         self.runs = None;
     }
 
+    /// Why the runs ended early, as a sentence that another may follow.
+    pub fn failure(&self) -> Option<String> {
+        self.failed.as_ref().map(|_| self.said("") + " ")
+    }
+
     /// How far it is, or what the figures are. While it runs that stays the same, or it would be
     /// too much to listen to.
     pub fn said(&self, figures: &str) -> String {

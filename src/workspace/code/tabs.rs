@@ -18,34 +18,41 @@ pub type Tab = &'static str;
 pub const TASK: Tab = "tab-task";
 pub const API: Tab = "tab-api";
 pub const OUTPUT: Tab = "tab-output";
+pub const TESTS: Tab = "tab-tests";
 
 /// Each tab with its name and the id of its panel.
-const ALL: [(Tab, &str, &str); 3] = [
+const ALL: [(Tab, &str, &str); 4] = [
     (TASK, "Task", "task"),
     (API, "API", "code-api"),
     (OUTPUT, "Output", "code-out"),
+    (TESTS, "Tests", "code-tests"),
 ];
 
-fn offered(layout: Layout) -> &'static [(Tab, &'static str, &'static str)] {
-    match layout {
-        Layout::Workspace => &ALL,
-        Layout::Drawer => &ALL[1..],
-        Layout::Beside { .. } => &[],
-    }
-}
-
 impl Code {
-    /// The chosen tab if the layout has it, and otherwise the output.
-    fn shown_tab(&self, layout: Layout) -> Tab {
-        let chosen = offered(layout).iter().find(|one| one.0 == self.tab);
-        chosen.map_or(OUTPUT, |one| one.0)
+    fn offered(&self, ctx: &Context<Self>) -> &'static [(Tab, &'static str, &'static str)] {
+        match ctx.props().layout {
+            Layout::Workspace if self.exercise(ctx).is_some() => &ALL,
+            Layout::Workspace => &ALL[..3],
+            Layout::Drawer => &ALL[1..3],
+            Layout::Beside { .. } => &[],
+        }
+    }
+
+    /// The chosen tab if the layout has it, and otherwise the output. Without tabs, test results
+    /// take its place.
+    fn shown_tab(&self, ctx: &Context<Self>) -> Tab {
+        let is_offered = self.offered(ctx).iter().any(|one| one.0 == self.tab);
+        match is_offered || self.tab == TESTS {
+            true => self.tab,
+            false => OUTPUT,
+        }
     }
 
     pub(super) fn tabs(&self, ctx: &Context<Self>) -> Option<El> {
-        let (link, layout) = (ctx.link(), ctx.props().layout);
-        let (tabs, shown) = (offered(layout), self.shown_tab(layout));
+        let link = ctx.link();
+        let (tabs, shown) = (self.offered(ctx), self.shown_tab(ctx));
         let index = tabs.iter().position(|one| one.0 == shown)?;
-        let badge = match self.last.printed.len() {
+        let mut badge = match self.last.printed.len() {
             _ if self.has_failed() => Some(el("small").class("fault").text("error")),
             0 => None,
             lines => Some(el("small").text(lines.to_string())),
@@ -58,9 +65,8 @@ impl Code {
                 .state("aria-selected", id == shown)
                 .set("tabindex", if id == shown { "0" } else { "-1" })
                 .on_click(link.callback(move |_| Msg::Tab(id)))
+                .child_some(badge.take_if(|_| id == OUTPUT))
         };
-        let mut buttons: Vec<El> = tabs.iter().map(tab).collect();
-        let output = buttons.pop()?.child_some(badge);
         let keys = link.batch_callback(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowRight" => index + 1,
@@ -78,18 +84,24 @@ impl Code {
             .set("role", "tablist")
             .set("aria-label", "Workspace")
             .on_key_down(keys)
-            .children(buttons)
-            .child(output);
+            .children(tabs.iter().map(tab));
         let to_code = button_of("btn jump", "Code ↓")
             .id("code-to-editor")
             .on_click(Callback::from(|_| dom::reveal(".code-body")));
-        Some(el("div").class("code-tabs").child(list).child(to_code))
+        // editor.js defines this element.
+        let count = el("test-count");
+        Some(
+            el("div")
+                .class("code-tabs")
+                .children([list, count, to_code]),
+        )
     }
 
-    pub(super) fn panels(&self, ctx: &Context<Self>) -> [El; 2] {
-        let (link, layout) = (ctx.link(), ctx.props().layout);
-        let player = &ctx.props().workspace.player;
-        let has_tabs = !offered(layout).is_empty();
+    pub(super) fn panels(&self, ctx: &Context<Self>) -> [El; 3] {
+        let (link, workspace) = (ctx.link(), &ctx.props().workspace);
+        let (player, shown) = (&workspace.player, self.shown_tab(ctx));
+        let info = player.read(Session::system);
+        let has_tabs = !self.offered(ctx).is_empty();
         let panel = |(tab, _, id): (Tab, &str, &'static str)| {
             el("div")
                 .class("code-panel")
@@ -97,43 +109,31 @@ impl Code {
                 .set_some("role", has_tabs.then_some("tabpanel"))
                 .set_some("aria-labelledby", has_tabs.then_some(tab))
                 .set_some("tabindex", has_tabs.then_some("0"))
-                .flag("hidden", tab != self.shown_tab(layout))
+                .flag("hidden", tab != shown)
         };
-        // editor.js defines this element.
-        let reference = (self.shown_tab(layout) == API)
-            .then(|| el("api-reference").set("system", player.read(Session::system).name));
+        // editor.js defines these elements.
+        let reference = (shown == API).then(|| el("api-reference").set("system", info.name));
+        let tests = panel(ALL[3])
+            .child_some((shown == TESTS).then(|| el("test-results").flag("compact", !has_tabs)));
 
         let fault = self.last.fault.as_ref();
         let error = fault.filter(|_| has_tabs || self.has_failed());
-        let goal = (layout == Layout::Workspace && fault.is_none())
-            .then(|| ctx.props().goal.clone())
-            .flatten();
         let is_silent = has_tabs && fault.is_none() && self.last.printed.is_empty();
         let hint = is_silent.then(|| {
             let words = "Errors, and anything that you print(), appear here after a run.";
             el("p").class("muted").text(words)
         });
-        let designs = designs::show(
-            &self.designs,
-            self.luck.as_ref(),
-            player,
-            &link.callback(Msg::Design),
-        );
-        let luck = self.luck.as_ref().map(|luck| {
-            el("p")
-                .id("code-luck-said")
-                .set("role", "status")
-                .text(luck.said("The last row shows the range"))
-        });
+        let (luck, range) = self.measures.luck(info).unzip();
+        let load = link.callback(Msg::Design);
+        let designs = designs::show(&self.designs, range.flatten(), player, &load);
         let output = panel(ALL[2])
             .child_some(error.map(|fault| self.error(ctx, fault)))
-            .child_some(goal.map(|words| el("p").class("goal").text(words)))
             .child_some(self.printed())
-            .child_some(self.ranks.show(player, &link.callback(Msg::Ranks)))
+            .child_some(self.measures.ranks(workspace, link))
             .child_some(luck)
             .child_some(designs)
             .child_some(hint);
-        [panel(ALL[1]).child_some(reference), output]
+        [panel(ALL[1]).child_some(reference), output, tests]
     }
 
     /// An error with its traceback, in which each frame leads to its line.

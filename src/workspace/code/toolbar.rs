@@ -3,7 +3,7 @@
 use faultline_course::{Lesson, Session};
 use yew::prelude::*;
 
-use super::{Code, Layout, Msg, kept};
+use super::{Code, Layout, Msg, designs, kept, measures, origin};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon;
@@ -63,7 +63,8 @@ impl Code {
             (false, _) => (GROW, "Maximise the editor"),
         };
         let title = "Run your program (Ctrl+Enter, or ⌘+Enter on a Mac)";
-        let run = button("code-run", "Run", title, || Msg::Run)
+        let words = self.exercise(ctx).map_or("Run", |_| "Run tests");
+        let run = button("code-run", words, title, || Msg::Run)
             .child(el("small").set("aria-hidden", "true").text("Ctrl+Enter"));
         let to_task = button_of("btn jump", "Task ↑")
             .id("code-to-task")
@@ -120,20 +121,28 @@ impl Code {
                 .id("code-own")
                 .on_click(link.callback(move |_| Msg::Design(own.clone())))
         });
-        let compares = ctx.props().workspace.player.read(Session::system).compares;
-        let is_offered = self.luck.is_none() && self.last.fault.is_none() && !self.runs();
-        let seeds = (is_offered && !compares.is_empty()).then(|| {
+        let info = ctx.props().workspace.player.read(Session::system);
+        // One run that passes with every seed would seem to overrule the tests.
+        let is_tested = self.exercise(ctx).is_some() && designs::is_judged(info);
+        let is_offered = !self.measures.has_luck() && self.last.fault.is_none() && !self.runs();
+        let seeds = (is_offered && !is_tested && !info.compares.is_empty()).then(|| {
             button_of("why", "Try more seeds")
                 .id("code-luck-run")
                 .set("title", "Repeat the run with different random seeds")
-                .on_click(link.callback(|_| Msg::Luck))
+                .on_click(link.callback(|_| Msg::Measure(measures::Msg::Luck)))
         });
+        // The style sheet shows it where the toolbar has no room for the icon.
+        let download = button_of("why", "Download")
+            .id("code-save")
+            .flag("disabled", !self.loaded)
+            .on_click(link.callback(|_| Msg::Download));
         el("div")
             .class("code-status")
             .child(self.status(ctx))
             .child_some(stop)
             .child_some(restore)
             .child_some(seeds)
+            .child(download)
     }
 
     /// What the engine is doing, or how the last run went.
@@ -171,10 +180,16 @@ impl Code {
                 )
             }
             _ if is_edited => line.text("You have edited that line since the run. Run again."),
-            _ if self.last.said.is_empty() => {
-                line.text("Python. Your edits are saved as you type.")
+            _ => {
+                let tip = ctx.props().workspace.player.read(origin::tip);
+                let tip = tip.filter(|_| ctx.props().layout == Layout::Workspace);
+                let said = match (self.last.said.as_str(), tip) {
+                    ("", None) => "Python. Your edits are saved as you type.",
+                    ("", _) => "Edits are saved as you type.",
+                    (said, _) => said,
+                };
+                line.text(format!("{said} {}", tip.unwrap_or_default()))
             }
-            _ => line.text(self.last.said.clone()),
         }
     }
 }

@@ -38,6 +38,7 @@ mod browser {
     mod start;
     mod stored;
     mod story;
+    mod suites;
     mod support;
     mod time;
     mod timeline;

@@ -125,8 +125,9 @@ async fn figures() -> Result<()> {
         seeks(page).await?;
         clicks(page).await?;
         program(page).await?;
-        exercise(page, "13-hash", "Run to result: a hash function", 1_000.0).await?;
-        exercise(page, "40-own-store", "Run to result: Raft", 3_000.0).await?;
+        exercise(page, "13-hash", "a hash function", Some(1_000.0), 15_000.0).await?;
+        exercise(page, "34-cut-cable", "broadcast", None, 15_000.0).await?;
+        exercise(page, "40-own-store", "Raft", Some(3_000.0), 60_000.0).await?;
         engine_size()
     })
     .await
@@ -347,8 +348,15 @@ async fn program(page: &Page) -> Result<()> {
     print("100,000 keys by a program", Some(2_000.0), &found["times"])
 }
 
-/// A lesson's last exercise: from pressing Run on its solution until the result is painted.
-async fn exercise(page: &Page, slug: &str, figure: &str, budget_ms: f64) -> Result<()> {
+/// A lesson's last exercise: from pressing Run tests on its solution until the stage is painted, the
+/// first test has a verdict, and all have passed.
+async fn exercise(
+    page: &Page,
+    slug: &str,
+    what: &str,
+    stage_budget_ms: Option<f64>,
+    suite_budget_ms: f64,
+) -> Result<()> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
     let files = read_folder(&folder).map_err(anyhow::Error::msg)?;
     let course = compile(&files).ok().context("the lessons have faults")?;
@@ -371,6 +379,14 @@ async fn exercise(page: &Page, slug: &str, figure: &str, budget_ms: f64) -> Resu
             await pause(1000);
             const start = performance.now();
             by('code-run').click();
+            const shown = (host, part) => document.querySelector(host)?.shadowRoot?.querySelector(part);
+            const when = async (host, part) => {
+                while (!shown(host, part)) await pause(20);
+                return performance.now() - start;
+            };
+            window.tested = {};
+            when('test-results', '.marks .passed').then((ms) => (tested.first = ms));
+            when('test-count', '.mark').then((ms) => (tested.all = ms));
             let hasRun = false;
             while (!hasRun || by('code-said').querySelector('progress')) {
                 hasRun ||= Boolean(by('code-said').querySelector('progress'));
@@ -380,7 +396,7 @@ async fn exercise(page: &Page, slug: &str, figure: &str, budget_ms: f64) -> Resu
             done({ ms: performance.now() - start, said: by('code-said').textContent });
         })();
     ";
-    let mut times = Vec::new();
+    let (mut times, mut firsts, mut suites) = (Vec::new(), Vec::new(), Vec::new());
     for round in 0..5 {
         // A new page each time, so that this is always the engine's first run.
         page.open(&address).await?;
@@ -396,8 +412,25 @@ async fn exercise(page: &Page, slug: &str, figure: &str, budget_ms: f64) -> Resu
         let said = ran["said"].as_str().unwrap_or_default();
         ensure!(said.starts_with("Ran in"), "{slug}: {said}");
         times.push(ran["ms"].clone());
+        let start = Instant::now();
+        while page.run("return Boolean(tested.all);").await? == false {
+            ensure!(start.elapsed() < PATIENCE, "{slug}: the tests never end");
+            sleep(Duration::from_millis(200)).await;
+        }
+        page.wait_for("#goal.passed").await?;
+        firsts.push(page.run("return tested.first ?? tested.all;").await?);
+        suites.push(page.run("return tested.all;").await?);
     }
-    print(figure, Some(budget_ms), &json!(times))
+    let figures = [
+        ("Run to result", stage_budget_ms, times),
+        ("Run to first test", Some(3_000.0), firsts),
+        ("Run to whole suite", Some(suite_budget_ms), suites),
+    ];
+    figures
+        .into_iter()
+        .try_for_each(|(figure, budget_ms, times)| {
+            print(&format!("{figure}: {what}"), budget_ms, &json!(times))
+        })
 }
 
 /// Prints the size of the engine and the editor after `gzip -9`.

@@ -99,20 +99,24 @@ impl Session {
 
     /// Marks the current step as done and goes on to the next; false at the last one.
     pub fn finish_step(&mut self) -> bool {
+        let now = self.current_step().map(|step| step.id.clone());
+        self.done.extend(now);
+        self.skip_step()
+    }
+
+    /// Goes on to the next step without marking this one as done; false at the last one.
+    pub fn skip_step(&mut self) -> bool {
         let index = self.step_index();
-        let ids: Vec<_> = self.steps()[index..].iter().map(|step| &step.id).collect();
-        let (Some(now), next) = (ids.first(), ids.get(1)) else {
+        let Some(next) = self.steps().get(index + 1) else {
             return false;
         };
-        let (now, next) = ((*now).clone(), next.map(|id| (*id).clone()));
-        self.done.push(now);
-        let goes_on = next.is_some();
-        self.run.step = next.unwrap_or_else(|| std::mem::take(&mut self.run.step));
-        if index + 2 == self.steps().len() {
-            // The last step says how it ends: there is nothing to do in it.
+        self.run.step = next.id.clone();
+        // The last step has nothing to do. It stands for the whole lesson, exercises included.
+        let mut exercises = self.steps().iter().filter(|step| step.by_code);
+        if index + 2 == self.steps().len() && exercises.all(|step| self.is_done(&step.id)) {
             self.done.push(self.run.step.clone());
         }
-        goes_on
+        true
     }
 
     /// Brings back the moment of which a step speaks. Can be undone.

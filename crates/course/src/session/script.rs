@@ -32,12 +32,14 @@ impl Session {
     /// Whether the reader has changed the run, so that the current step's text may be false of it.
     /// A step that sets a programming task is always true. `script` is a cache.
     pub fn is_off_script(&self, script: &mut Script) -> bool {
-        let (Some(lesson), Some(step)) = (self.lesson(), self.current_step()) else {
+        self.current_step().is_some_and(|step| !step.by_code) && self.is_changed(script)
+    }
+
+    /// Whether the run is neither as the current step finds it, nor as its button leaves it.
+    pub fn is_changed(&self, script: &mut Script) -> bool {
+        let Some(lesson) = self.lesson() else {
             return false;
         };
-        if step.by_code {
-            return false;
-        }
         let (index, now) = (self.step_index(), experiment(self.edits()));
         if script.step != index || script.runs.is_empty() {
             let runs = [index, index + 1].map(|index| lesson.moment(index));

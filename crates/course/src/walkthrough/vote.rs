@@ -81,8 +81,40 @@ impl Walkthrough {
         Some(choice)
     }
 
+    /// The vote that is shown, as a line of text for [`Walkthrough::resume_vote`]: the lesson, the
+    /// step and the hands.
+    pub fn saved_vote(&self, session: &Session) -> Option<String> {
+        let (vote, _) = self.shown_vote(session)?;
+        let mut text = name(session, vote.step)?;
+        for (_, hands) in &vote.choices {
+            text += &format!("{hands} ");
+        }
+        Some(text)
+    }
+
+    /// Brings back a saved vote if the session is at its question, or at the step after it, where
+    /// its bars were shown.
+    pub fn resume_vote(&mut self, session: &Session, saved: &str) -> Option<()> {
+        let index = session.step_index();
+        let hands_of = |step| Some((step, saved.strip_prefix(&name(session, step)?)?));
+        let (step, hands) = hands_of(index).or_else(|| hands_of(index.checked_sub(1)?))?;
+        let mut hands = hands.split(' ');
+        let choice = |words: &String| Some((words.clone(), hands.next()?.parse().ok()?));
+        let options = session.lesson()?.steps[step].options.iter();
+        let choices = options.map(choice).collect::<Option<_>>()?;
+        self.vote = Some(Vote { step, choices });
+        self.played = (step < index).then_some(step);
+        Some(())
+    }
+
     /// Puts the vote away.
     pub fn close_vote(&mut self) {
         self.vote = None;
     }
+}
+
+/// How a saved vote on a step begins.
+fn name(session: &Session, step: usize) -> Option<String> {
+    let lesson = session.lesson()?;
+    Some(format!("{} {} ", lesson.slug, lesson.steps.get(step)?.id))
 }

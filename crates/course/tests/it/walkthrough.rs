@@ -105,3 +105,66 @@ fn a_speakers_window_keeps_the_presentation_when_full_screen_ends() {
     }
     assert!(Screens::default().is_presenting_after(Request::Toggle, false));
 }
+
+/// A lesson at its exercise, with the index of that step.
+fn exercise(course: &Course) -> (Session, usize) {
+    let lesson = course.lesson("31-echo").unwrap();
+    let index = lesson.steps.iter().position(|step| step.by_code).unwrap();
+    (Session::open(course, lesson.moment(index)).unwrap(), index)
+}
+
+#[test]
+fn only_passed_tests_complete_an_exercise_and_the_reader_chooses_when_to_leave() {
+    let (mut walk, (mut session, index)) = (Walkthrough::default(), exercise(&course()));
+    let id = session.current_step().unwrap().id.clone();
+    assert_eq!(take_and_skip(&mut walk, &mut session), Arrival::Failed);
+    walk.leave_exercise(&mut session).unwrap();
+    assert!(session.step_index() == index && !session.is_done(&id));
+
+    walk.tested(&mut session, Some("# mine".to_owned()));
+    assert_eq!(walk.arrive(&mut session), Arrival::Waiting);
+    assert!(session.step_index() == index && session.is_done(&id));
+    walk.tested(&mut session, None);
+    assert_eq!(walk.onward(&session), Onward::Take);
+
+    walk.tested(&mut session, Some("# mine".to_owned()));
+    assert_eq!(walk.onward(&session), Onward::Continue);
+    walk.leave_exercise(&mut session).unwrap();
+    assert_eq!(
+        (session.step_index(), session.code()),
+        (index + 1, "# mine")
+    );
+}
+
+#[test]
+fn a_demonstrated_solution_completes_neither_the_exercise_nor_the_lesson() {
+    let (mut walk, (mut session, index)) = (Walkthrough::default(), exercise(&course()));
+    let steps = session.lesson().unwrap().steps.clone();
+    walk.demonstrate(&session);
+    assert_eq!(walk.arrive(&mut session), Arrival::Done);
+    while session.step_index() + 1 < steps.len() {
+        session.finish_step();
+    }
+    assert!(!session.is_done(&steps[index].id));
+    assert!(!session.is_done(&steps.last().unwrap().id));
+}
+
+#[test]
+fn a_saved_vote_resumes_at_its_question_and_with_its_bars() {
+    let (mut walk, mut session) = (Walkthrough::default(), bully(&course()));
+    walk.begin_vote(&session);
+    walk.count(&session, 1, 120);
+    let saved = walk.saved_vote(&session).unwrap();
+    let resumed = |session: &Session, saved: &str| {
+        let mut walk = Walkthrough::default();
+        walk.resume_vote(session, saved)?;
+        let (vote, right) = walk.shown_vote(session)?;
+        Some((vote.choices[1].1, right.is_some()))
+    };
+    assert_eq!(resumed(&session, &saved), Some((120, false)));
+    assert_eq!(resumed(&session, &saved.replace("120", "x")), None);
+    session.finish_step();
+    assert_eq!(resumed(&session, &saved), Some((120, true)));
+    session.finish_step();
+    assert_eq!(resumed(&session, &saved), None);
+}

@@ -3,7 +3,7 @@ use faultline_course::story::Story;
 use faultline_storage::Store;
 use faultline_storage::backup::Backup;
 use faultline_storage::draft::Draft;
-use faultline_storage::progress::{KEY, Progress};
+use faultline_storage::progress::{KEY, Progress, Standing};
 use faultline_storage::recovery::{recover, set_aside};
 use proptest::prelude::*;
 
@@ -43,6 +43,15 @@ fn a_backup_holds_all_our_values_and_nobody_elses() {
     let fresh = Memory::default();
     restore(&file(&store), &fresh);
     assert_eq!(fresh, ours);
+}
+
+#[test]
+fn a_backup_tells_a_viewed_solution_from_a_solved_exercise() {
+    let progress = Progress::parse("35-few-messages one two viewed_two=1\n").unwrap();
+    let file = Backup::of(&Memory::default(), &progress).to_text();
+    let restored = Backup::from_text(&file).unwrap().progress;
+    let standings = ["one", "two"].map(|step| restored.of("35-few-messages").standing(step));
+    assert_eq!(standings, [Standing::Solved, Standing::Viewed]);
 }
 
 #[test]

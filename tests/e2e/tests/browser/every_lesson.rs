@@ -15,7 +15,6 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
         for (_, address) in all.filter(|(index, _)| (index % 2 == 1) == odd) {
             lesson::follow(page, &address).await?;
             let (_, last) = step(page).await?;
-            // A program that does more than its step asks for may lead over the next one.
             let (mut events, mut steps) = (Vec::new(), Vec::new());
             while step(page).await?.0 < last {
                 events.push(content(page, "#event").await?);
@@ -25,12 +24,7 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
             events.dedup();
             steps.dedup();
             ensure!(events.len() == steps.len(), "{address}: {events:?}");
-            let has_program = "return document.querySelector('.program') !== null;";
-            let may_skip = usize::from(page.run(has_program).await? == true);
-            ensure!(
-                steps.len() + 1 + may_skip >= last,
-                "{address}: only {steps:?}"
-            );
+            ensure!(steps.len() + 1 >= last, "{address}: only {steps:?}");
             page.assert_accessible().await?;
             page.click("#go").await?;
             page.wait_for("#recap-dialog dt").await?;

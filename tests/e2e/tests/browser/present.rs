@@ -113,7 +113,7 @@ async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
         press(page, "ma".chars()).await?;
         page.wait_for(".ballot").await?;
         press(page, "122234".chars()).await?;
-        page.wait_for_text(".ballot:nth-child(2)", "3 votes")
+        page.until("document.querySelector('.ballot:nth-child(2) input').value === '3'")
             .await?;
         page.wait_for(".room:not(:has(.right, .verdict, #drawer))")
             .await?;
@@ -143,6 +143,22 @@ async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
         assert_sound(page, "#main", false, "with the bars").await?;
         page.assert_accessible().await?;
         press(page, ['f']).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_vote_is_typed_and_survives_a_reload() -> Result<()> {
+    visit("vote-typed", Visit::default(), async |page| {
+        open_question(page).await?;
+        press(page, ['a']).await?;
+        page.click(".ballot:nth-child(2) input").await?;
+        press(page, ['1', '2', 'x', '0', Key::Enter.into(), '1']).await?;
+        lesson::address(page).await?;
+        page.client.refresh().await?;
+        lesson::shown(page).await?;
+        let counts = "[...document.querySelectorAll('.ballot input')].map((one) => one.value)";
+        page.until(&format!("{counts}.join() === '1,120,'")).await
     })
     .await
 }

@@ -184,7 +184,7 @@ async fn the_stage_is_as_large_as_the_layout_test_assumes() -> Result<()> {
             if is_coding {
                 page.resize(LAPTOP.0, LAPTOP.1).await?;
                 lesson::open(page, address).await?;
-                while lesson::content(page, ".answer, #go").await? != "Run my program" {
+                while !lesson::is_exercise(page).await? {
                     lesson::go_on(page).await?;
                 }
             } else {

@@ -139,6 +139,15 @@ async fn the_api_is_completed_explained_and_listed() -> Result<()> {
         let listed = "document.querySelector('api-reference')?.shadowRoot?.textContent";
         let only_lab = format!("{listed}?.includes('self.send(') && !{listed}.includes('Worker(')");
         page.until(&only_lab).await?;
+        let root = "document.querySelector('api-reference').shadowRoot";
+        page.run(&format!("{root}.querySelector('input').focus();"))
+            .await?;
+        press(page, "sleep".chars()).await?;
+        page.until(&format!(
+            "{root}.querySelector('.entry').textContent.startsWith('self.sleep(')
+            && !{listed}.includes('self.log(')"
+        ))
+        .await?;
         page.assert_accessible().await
     })
     .await
@@ -165,7 +174,8 @@ async fn a_failed_run_shows_its_traceback_and_a_message_its_line() -> Result<()>
 
         paste(page, &program("'wrong'")).await?;
         run_by_keys(page).await?;
-        page.wait_for("#tab-task[aria-selected=true]").await?;
+        page.wait_for("#tab-tests[aria-selected=true]").await?;
+        until_said(page, "Click a message on the stage").await?;
         press(page, [Key::Escape.into()]).await?;
         ensure!(is_on(page, "#code-editor[tabindex='-1']").await?);
         press(page, [Key::Home.into()]).await?;

@@ -75,7 +75,16 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
         lesson::open(page, code::HASH).await?;
         code::paste(page, "def hash(key): return key.nosuch").await?;
         code::run_by_keys(page).await?;
-        code::until_said(page, "AttributeError").await
+        code::until_said(page, "AttributeError").await?;
+
+        // So are the test suites.
+        lesson::open(page, "#/31-echo").await?;
+        while !lesson::is_exercise(page).await? {
+            lesson::go_on(page).await?;
+        }
+        page.click("#code-run").await?;
+        page.until("document.getElementById('goal')?.textContent.includes(' passed. ')")
+            .await
     })
     .await
 }

@@ -1,19 +1,24 @@
 //! The command line, for comparison with the page.
 
 use std::env;
-use std::process::Command;
+use std::process::{Command, Output};
 
 use anyhow::{Context as _, Result, ensure};
 
-/// Runs `faultline`, which `FAULTLINE_CLI` names, in the checkout and gives what it prints.
-pub fn faultline(arguments: &[&str]) -> Result<String> {
+/// Runs `faultline`, which `FAULTLINE_CLI` names, in the checkout.
+pub fn faultline_output(arguments: &[&str]) -> Result<Output> {
     let program = env::var_os("FAULTLINE_CLI")
         .context("FAULTLINE_CLI is not set; run these tests by: cargo xtask test e2e")?;
-    let output = Command::new(program)
+    Command::new(program)
         .current_dir(super::course::checkout())
         .args(arguments)
         .output()
-        .context("starting faultline")?;
+        .context("starting faultline")
+}
+
+/// What `faultline` prints when it succeeds.
+pub fn faultline(arguments: &[&str]) -> Result<String> {
+    let output = faultline_output(arguments)?;
     ensure!(
         output.status.success(),
         "faultline {}\n{}",

@@ -113,32 +113,43 @@ pub async fn step(page: &Page) -> Result<(usize, usize)> {
     serde_json::from_value(page.run(script).await?).context("two numbers")
 }
 
+/// Whether the current step is an exercise.
+pub async fn is_exercise(page: &Page) -> Result<bool> {
+    page.until("!document.querySelector('.program .loading')")
+        .await?;
+    let script = "return document.getElementById('code-run')?.textContent.startsWith('Run tests');";
+    Ok(page.run(script).await? == true)
+}
+
 /// Does what the step asks for: gives its first answer, or presses its button, and skips what plays
-/// then. A program is the lesson's solution.
+/// then. An exercise is passed over as a presenter does, with its solution and without its tests.
 pub async fn go_on(page: &Page) -> Result<()> {
+    // The browser would refuse or delay full screen, which the presenter does not need here.
+    const PRESENT: &str = "document.documentElement.requestFullscreen = async () => {};
+        document.dispatchEvent(new KeyboardEvent('keydown', { key: 'f' }));
+        setTimeout(() => delete document.documentElement.requestFullscreen);";
     let (before, start) = (step(page).await?, Instant::now());
     if content(page, ".answer, #go").await? == "Back to the lesson" {
         page.click("#go").await?;
     }
-    page.run("document.querySelector('.answer, #go').click();")
+    let presents = is_exercise(page).await?;
+    if presents {
+        page.run(PRESENT).await?;
+        page.wait_for("#offer").await?;
+    }
+    let button = if presents { "#offer" } else { ".answer, #go" };
+    page.run(&format!("document.querySelector('{button}').click();"))
         .await?;
     while step(page).await? == before {
         ensure!(start.elapsed() < PATIENCE, "step {before:?} leads nowhere");
         let skip = "const go = document.getElementById('go');
-            if (go?.textContent === 'Skip ahead') go.click();
-            return go?.textContent === 'Run my program';";
-        if page.run(skip).await? == true {
-            // The solution is there once one has tried; the editor hands it over a little later.
-            page.run("document.getElementById('code-solution').click();")
-                .await?;
-            frames(page).await?;
-            if step(page).await? == before {
-                page.run("document.getElementById('go').click();").await?;
-            }
-            frames(page).await?;
-            page.wait_for("#code-said:not(:has(progress))").await?;
-        }
+            if (go?.textContent === 'Skip ahead') go.click();";
+        page.run(skip).await?;
         sleep(Duration::from_millis(20)).await;
+    }
+    if presents {
+        page.run(PRESENT).await?;
+        page.wait_for("#main:not(.room)").await?;
     }
     Ok(())
 }

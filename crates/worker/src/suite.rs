@@ -1,0 +1,51 @@
+//! Runs an exercise's test suite for the Tests tab, which is JavaScript and so speaks JSON.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use faultline_course::suite::{Options, Testing};
+use faultline_script::{Limits, Python};
+use faultline_systems::registry;
+use js_sys::{Date, Function};
+use wasm_bindgen::prelude::*;
+
+use crate::NAME;
+
+/// Between two signs of life during a long run.
+const HEARTBEAT_MS: f64 = 1_000.0;
+
+/// Tests a program. `report` gets the results so far, before the first run and after every run.
+/// `heartbeat` is called while a program makes progress, so that slow is not taken for stuck.
+///
+/// # Errors
+/// A suite that this version cannot read.
+#[wasm_bindgen]
+pub fn test(suite: &str, code: &str, report: &Function, heartbeat: Function) -> Result<(), String> {
+    let suite = serde_json::from_str(suite).map_err(|why| why.to_string())?;
+    let mut testing = Testing::new(suite, code, &Options::default())?;
+    let last_beat = Cell::new(Date::now());
+    let clock = move || {
+        let now = Date::now();
+        if now - last_beat.get() >= HEARTBEAT_MS {
+            last_beat.set(now);
+            let _ = heartbeat.call0(&JsValue::NULL);
+        }
+        false
+    };
+    let python = Python {
+        systems: registry(),
+        name: NAME,
+        limits: Limits {
+            clock: Some(Rc::new(clock)),
+            ..Limits::default()
+        },
+        progress: &|_| {},
+    };
+    loop {
+        let json = serde_json::to_string(&testing.report()).map_err(|why| why.to_string())?;
+        let _ = report.call1(&JsValue::NULL, &json.into());
+        if !testing.advance(&python) {
+            return Ok(());
+        }
+    }
+}

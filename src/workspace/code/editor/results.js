@@ -1,0 +1,253 @@
+// What the Tests tab shows. Its buttons name their actions, and tests.js does them.
+
+import { tag } from "./dom.js";
+import { KINDS, listed, plan, score, worst } from "./suite.js";
+import { verdict } from "./testing.js";
+
+/** @import { Child } from "./dom.js" */
+/** @import { Failure, Kind, Requirement, Row, Suite, Verdict } from "./suite.js" */
+/** @import { Attempt } from "./testing.js" */
+
+/**
+ * @typedef {object} State
+ * @property {Suite | null | undefined} suite Undefined while it loads; null if it did not.
+ * @property {Attempt | undefined} attempt
+ * @property {boolean} isStale The program has been edited since the attempt.
+ * @property {string | undefined} open The id of the row whose failure is shown.
+ */
+
+/** A row with more runs than this has one mark and a count. */
+const MARKS_MAX = 6;
+/** The innermost frames of a traceback that are shown. */
+const FRAMES_MAX = 8;
+/** The commands of a failing run that are listed; the timeline has them all. */
+const COMMANDS_MAX = 6;
+
+/** Each kind's name, and what it means. @type {Record<Kind, [string, string]>} */
+const KIND_NAMES = {
+  error: ["Error", ""],
+  safety: ["Safety", "nothing bad happens"],
+  liveness: ["Liveness", "something good happens in time"],
+  efficiency: ["Efficiency", "it is cheap and quick enough"],
+  goal: ["Goal", ""],
+};
+
+const NO_SUITE = "The tests did not load. Check your connection.";
+
+/** @param {string} name @param {string} action @param {string} words @param {Record<string, string | number>} more */
+const button = (name, action, words, more = {}) => tag(name, { type: "button", "data-action": action, ...more }, words);
+
+/** @param {Verdict | "waiting" | "skipped"} outcome @param {string} title */
+const mark = (outcome, title = "") => tag(`i.mark.${outcome}`, title ? { title } : {});
+
+/** Keeps a number on the same line as its unit. @param {string} text */
+const unbroken = (text) => text.replace(/(\d) (m?s)\b/g, "$1\u00a0$2");
+
+/** @param {State} state */
+const rowsOf = ({ suite, attempt }) => attempt?.report?.rows ?? (suite ? plan(suite) : []);
+
+/** @param {State} state */
+function tally(state) {
+  const { all, passed } = score(rowsOf(state));
+  if (passed < all) return `${passed} of ${all} ${all === 1 ? "run" : "runs"} passed`;
+  return all === 1 ? "The run passed" : `All ${all} runs passed`;
+}
+
+/**
+ * The outcome in a sentence or two, for the task, the speaker and screen readers. It does not change
+ * while the tests run.
+ * @param {State} state
+ */
+export function summary(state) {
+  const { suite, attempt, isStale } = state;
+  if (suite === null) return NO_SUITE;
+  if (!attempt) return "";
+  if (attempt.isRunning) return "Running the tests…";
+  if (isStale) return "You have edited the program since its tests ran.";
+  const [outcome, row] = [verdict(attempt), worst(rowsOf(state))];
+  if (outcome === "passed") return `${tally(state)}.`;
+  const isEnding = !row || attempt.ending?.verdict === outcome;
+  const why = isEnding ? attempt.ending?.why : `${row.name}: ${row.failure?.found}`;
+  return `${outcome === "failed" ? tally(state) : "Undecided"}. ${why}`;
+}
+
+/** How many runs have passed, with a button that stops the tests or runs them again. @param {State} state */
+export function count(state) {
+  const { attempt, isStale } = state;
+  if (!attempt) return [];
+  const { all, made } = score(rowsOf(state));
+  const line = (/** @type {Child[]} */ ...children) => [tag("p.count", {}, ...children)];
+  if (attempt.isRunning) {
+    const loading = attempt.loading !== null && attempt.loading < 1 && `Loading Python… ${Math.floor(attempt.loading * 100)}%`;
+    const words = loading || (attempt.report ? `${made} of ${all} runs made…` : "Starting…");
+    return line(tag("span", {}, words), button("button.link", "stop", "Stop"));
+  }
+  const outcome = verdict(attempt);
+  const words = isStale ? "Out of date" : outcome === "undecided" ? "Undecided" : tally(state);
+  const again = (isStale || outcome === "undecided") && button("button.link", "run", "Run again");
+  return line(tag("span", {}, !isStale && mark(outcome), words), again);
+}
+
+/**
+ * The panel. Each part keeps its place, empty or not, so that patching keeps the focus.
+ * @param {State} state
+ * @param {boolean} hasCount
+ */
+export function results(state, hasCount) {
+  const { suite, attempt, isStale } = state;
+  if (suite === undefined) return [tag("p.muted", {}, "Loading…")];
+  if (suite === null) return [tag("p", {}, `${NO_SUITE} `, button("button.link", "load", "Try again"))];
+  const rows = rowsOf(state);
+  const lengths = rows.map((row) => row.seeds.length).filter((length) => length <= MARKS_MAX);
+  const columns = lengths.length < rows.length ? Math.max(5, ...lengths) : Math.max(...lengths);
+  const table = tag(
+    `div.table.columns-${columns}${isStale ? ".stale" : ""}`,
+    {},
+    heading(state, suite, rows),
+    tag("ul.rows", { "aria-label": "Scenarios" }, ...rows.map((row) => scenario(row, state))),
+  );
+  return [
+    tag("div.top", {}, tag("div", {}, ...(hasCount ? count(state) : [])), attempt && banner(state, attempt)),
+    table,
+    specification(state, suite, rows),
+  ];
+}
+
+/** What the attempt as a whole has come to. @param {State} state @param {Attempt} attempt */
+function banner(state, attempt) {
+  if (state.isStale) return tag("p.banner", {}, "You have edited the program, so these results are out of date.");
+  if (verdict(attempt) === "passed") {
+    const words = tag("div", {}, tag("b", {}, "All tests passed"), kinds(attempt));
+    const buttons = [button("button.plain", "download", "Download"), button("button.black", "continue", "Continue")];
+    return tag("div.banner.passed", {}, mark("passed"), words, tag("div.buttons", {}, ...buttons));
+  }
+  if (!attempt.ending) return false;
+  const { verdict: outcome, why, line } = attempt.ending;
+  const neither = verdict(attempt) === "undecided" && " That is neither a pass nor a failure.";
+  return tag(`div.banner.${outcome}`, {}, mark(outcome), tag("p", {}, why, neither, ...onLine(line)));
+}
+
+/** A kind's verdict, which is still to come while the tests run. @param {Attempt} attempt @param {Kind} kind */
+function verdictOf({ report, isRunning }, kind) {
+  const outcome = report?.kinds[kind] ?? "undecided";
+  return isRunning && outcome === "undecided" ? "waiting" : outcome;
+}
+
+/** @param {ReturnType<typeof verdictOf>} outcome */
+const spoken = (outcome) => tag("span.said", {}, `: ${outcome === "waiting" ? "still being tested" : outcome}`);
+
+/** Safety, liveness and efficiency, each with its own verdict. @param {Attempt} attempt */
+function kinds(attempt) {
+  const shown = KINDS.filter((kind) => kind !== "goal" && attempt.report?.kinds[kind]);
+  const item = (/** @type {Kind} */ kind) => {
+    const outcome = verdictOf(attempt, kind);
+    return tag("li", { title: outcome, "data-kind": kind }, mark(outcome), KIND_NAMES[kind][0], spoken(outcome));
+  };
+  return shown.length > 0 && tag("ul.kinds", {}, ...shown.map(item));
+}
+
+/**
+ * The goal or, until it is reached, how each kind of requirement stands; and the seeds above their marks.
+ * @param {State} state
+ * @param {Suite} suite
+ * @param {Row[]} rows
+ */
+function heading({ attempt }, { goal }, rows) {
+  const marked = rows.filter((row) => row.seeds.length <= MARKS_MAX);
+  const length = Math.max(0, ...marked.map((row) => row.seeds.length));
+  const numbers = Array.from({ length }, (_, index) => tag("span", {}, String(index + 1)));
+  // A scenario that needs exact timing has a seed of its own.
+  const label = marked.every((row) => row.seeds[0] === 1) ? "Seed" : "Run";
+  const seeds = length > 1 && tag("div.seeds", { "aria-hidden": "true" }, label, tag("div.marks", {}, ...numbers));
+  const standing = attempt && verdict(attempt) !== "passed" && kinds(attempt);
+  return tag(standing ? "div.head.pinned" : "div.head", {}, standing || tag("p", {}, goal), seeds);
+}
+
+/** @param {Row} row @param {State} state */
+function scenario(row, state) {
+  const { id, name, detail, failure } = row;
+  const isOpen = Boolean(failure) && state.open === id;
+  const title = failure ? tag("button.name", { type: "button", "aria-expanded": String(isOpen) }, name) : tag("span.name", {}, name);
+  // The whole line can be clicked; its button is for the keyboard.
+  const toggle = failure && { "data-action": "toggle", "data-row": id };
+  return tag(
+    isOpen ? `li.open.${failure?.verdict}` : "li",
+    { "data-row": id },
+    tag("div.line", toggle ?? {}, title, tag("span.detail", {}, unbroken(detail)), runs(row, state.attempt)),
+    isOpen && failure && explanation(id, failure, state),
+  );
+}
+
+/** A mark for each run, or one for many. @param {Row} row @param {Attempt | undefined} attempt */
+function runs({ seeds, runs: made, failure }, attempt) {
+  const missing = attempt && !attempt.isRunning ? "skipped" : "waiting";
+  const outcomes = seeds.map((_, index) => made[index] ?? missing);
+  const words = (/** @type {string} */ outcome) => (outcome === "waiting" || outcome === "skipped" ? "not run" : outcome);
+  const counts = [...new Set(outcomes)].map((outcome) => `${outcomes.filter((one) => one === outcome).length} ${words(outcome)}`);
+  const label = { role: "img", "aria-label": `Runs: ${listed(counts)}` };
+  if (seeds.length <= MARKS_MAX) {
+    return tag("div.marks", label, ...outcomes.map((outcome, index) => mark(outcome, `Seed ${seeds[index]}: ${words(outcome)}`)));
+  }
+  const passed = made.filter((run) => run === "passed").length;
+  const outcome = failure?.verdict ?? (passed === seeds.length ? "passed" : missing);
+  const text = made.length ? `${passed} of ${seeds.length}` : `${seeds.length} runs`;
+  return tag("div.marks.many", label, mark(outcome), tag("span", {}, text));
+}
+
+/** @param {number | null | undefined} line */
+const onLine = (line) => (line ? [" ", button("button.source", "line", `line ${line}`, { "data-line": line })] : []);
+
+/**
+ * What was expected, what happened, and the way to see it.
+ * @param {string} id The row's.
+ * @param {Failure} failure
+ * @param {State} state
+ */
+function explanation(id, { verdict: outcome, kind, seed, expected, found, line, traceback, schedule, link }, { attempt, isStale }) {
+  const isError = kind === "error";
+  // The first sentence says what happened, and any others why.
+  const [, what, why] = unbroken(found).match(/^(.*?[.?]) +(\S.*)$/s) ?? ["", unbroken(found), ""];
+  const headline = tag("b", {}, `Seed ${seed}${outcome === "undecided" ? " is undecided" : ""}: ${isError ? found : what}`);
+  const happened = tag("p.found", {}, headline, !isError && why && ` ${why}`, ...(traceback.length ? [] : onLine(line)));
+  const label = kind === "goal" ? "Expected" : `Expected (${kind})`;
+  const commands = schedule.slice(0, COMMANDS_MAX).map(([at, command]) => `${command} at ${at}`);
+  if (schedule.length > COMMANDS_MAX) commands.push(`${schedule.length - COMMANDS_MAX} more`);
+  const words = tag(
+    "div",
+    {},
+    happened,
+    isError ? frames(traceback, attempt?.code ?? "") : tag("p", {}, tag("span.muted", {}, `${label}: `), unbroken(expected)),
+    commands.length > 0 && tag("p.muted.schedule", {}, `Timeline: ${commands.join("; ")}`),
+  );
+  // A run that ends in an exception has no picture, but it has what the program printed.
+  const show = link && !(isError && isStale) && button("button.show", "show", isError ? "Show output" : "Show me", { "data-row": id });
+  return tag("div.explanation", {}, words, show);
+}
+
+/** A traceback, in which each frame leads to its line. @param {Failure["traceback"]} traceback @param {string} code */
+function frames(traceback, code) {
+  const lines = code.split("\n");
+  const frame = (/** @type {Failure["traceback"][0]} */ { function: name, line }) => {
+    const place = name === "<module>" ? `Line ${line}` : `Line ${line}, in ${name}`;
+    return tag("li", {}, button("button.link", "line", place, { "data-line": line }), tag("code", {}, lines[line - 1]?.trim()));
+  };
+  const label = { "aria-label": "Traceback, most recent call last" };
+  return traceback.length > 0 && tag("ol.frames", label, ...traceback.slice(-FRAMES_MAX).map(frame));
+}
+
+/** The requirements by kind. @param {State} state @param {Suite} suite @param {Row[]} rows */
+function specification({ attempt, isStale }, { goal, requirements }, rows) {
+  const names = (/** @type {string[]} */ ids) => listed(rows.filter((row) => ids.includes(row.id)).map((row) => `“${row.name}”`));
+  const item = (/** @type {Requirement} */ { kind, text, only, except }) => {
+    const scope = only.length ? `Only in ${names(only)}.` : except.length > 0 && `Not in ${names(except)}.`;
+    return tag("li", {}, unbroken(text), kind !== "goal" && scope && tag("span.muted", {}, ` ${scope}`));
+  };
+  const part = (/** @type {Kind} */ kind) => {
+    const [own, [name, meaning]] = [requirements.filter((one) => one.kind === kind), KIND_NAMES[kind]];
+    const outcome = attempt && !isStale && verdictOf(attempt, kind);
+    const title = tag("h4", {}, mark(outcome || "waiting"), name, outcome && spoken(outcome), tag("span.muted", {}, meaning));
+    return own.length ? [title, tag("ul", {}, ...own.map(item))] : [];
+  };
+  const search = rows.some((row) => row.id === "search") && "Random faults may never end, so those runs check only safety.";
+  return tag("section", {}, tag("h3", {}, "Specification"), tag("p", {}, goal), ...KINDS.flatMap(part), search && tag("p.muted", {}, search));
+}

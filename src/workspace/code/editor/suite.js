@@ -1,0 +1,90 @@
+// An exercise's test suite and its results, as crates/course/src/suite* writes them.
+
+/** @typedef {"passed" | "undecided" | "failed"} Verdict */
+/** @typedef {"error" | "safety" | "liveness" | "efficiency" | "goal"} Kind */
+/** @typedef {{ kind: Kind, text: string, only: string[], except: string[] }} Requirement */
+/** @typedef {{ id: string, name: string, detail: string, seeds: number | null, seed: number | null }} Scenario */
+/**
+ * @typedef {object} Suite
+ * @property {string} step
+ * @property {string} goal
+ * @property {number} seeds
+ * @property {Requirement[]} requirements
+ * @property {Scenario[]} scenarios
+ * @property {{ faults: string[], runs: number } | null} search
+ */
+/**
+ * @typedef {object} Failure
+ * @property {Verdict} verdict
+ * @property {Kind} kind
+ * @property {number} seed
+ * @property {string} expected
+ * @property {string} found
+ * @property {number | null} line
+ * @property {{ function: string, line: number }[]} traceback
+ * @property {[string, string][]} schedule
+ * @property {string | null} link
+ */
+/**
+ * @typedef {object} Row
+ * @property {string} id
+ * @property {string} name
+ * @property {string} detail
+ * @property {number[]} seeds
+ * @property {Verdict[]} runs
+ * @property {Failure | null} failure
+ */
+/** @typedef {{ verdict: Verdict, kinds: Partial<Record<Kind, Verdict>>, rows: Row[], is_over: boolean }} Report */
+
+/** The most serious first. @type {Kind[]} */
+export const KINDS = ["error", "safety", "liveness", "efficiency", "goal"];
+
+const LIST = new Intl.ListFormat("en-GB");
+
+/** @param {string[]} words */
+export const listed = (words) => LIST.format(words);
+
+/**
+ * A step's suite.
+ * @param {string} address Of the lesson's suites.
+ * @param {string} step
+ * @returns {Promise<Suite>}
+ */
+export async function loadSuite(address, step) {
+  const response = await fetch(address);
+  /** @type {Suite[]} */
+  const suites = await response.json();
+  const suite = suites.find((one) => one.step === step);
+  if (!suite) throw new Error(`${address} has no suite for ${step}`);
+  return suite;
+}
+
+/**
+ * The rows of a suite that has not run, which can be shown without the engine.
+ * @param {Suite} suite
+ * @returns {Row[]}
+ */
+export function plan({ scenarios, search, seeds }) {
+  const upTo = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => index + 1);
+  const rows = scenarios.map((one) => ({ ...one, seeds: one.seed === null ? upTo(one.seeds ?? seeds) : [one.seed] }));
+  const searched = search && { id: "search", name: "Random faults", detail: listed(search.faults), seeds: upTo(search.runs) };
+  return [...rows, ...(searched ? [searched] : [])].map((row) => ({ ...row, runs: [], failure: null }));
+}
+
+/** Lower is more serious. @param {Row} row */
+export function rank({ failure }) {
+  if (!failure) return Infinity;
+  return KINDS.indexOf(failure.kind) + (failure.verdict === "failed" ? 0 : KINDS.length);
+}
+
+/** The row with the most serious failure, if any has one. @param {Row[]} rows */
+export function worst(rows) {
+  return rows.filter((row) => row.failure).sort((a, b) => rank(a) - rank(b))[0];
+}
+
+/** How many runs there are, and how many have been made and have passed. @param {Row[]} rows */
+export function score(rows) {
+  const runs = rows.flatMap((row) => row.runs);
+  const passed = runs.filter((run) => run === "passed").length;
+  return { all: rows.flatMap((row) => row.seeds).length, made: runs.length, passed };
+}

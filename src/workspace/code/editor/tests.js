@@ -1,0 +1,246 @@
+// The Tests tab: which exercise is open, what its last attempt came to, and what the page is told.
+// <test-results> is the tab's panel, and <test-count> stands beside the tabs.
+
+import { keepKeys, patch } from "./dom.js";
+import { count, results, summary } from "./results.js";
+import { resultsStyle } from "./results-style.js";
+import { loadSuite, rank, worst } from "./suite.js";
+import { Tester, verdict } from "./testing.js";
+
+/** @import { Child } from "./dom.js" */
+/** @import { State } from "./results.js" */
+/** @import { Suite } from "./suite.js" */
+/** @import { Attempt } from "./testing.js" */
+
+/**
+ * What the tests need of the editor.
+ * @typedef {object} Editor
+ * @property {() => string} text
+ * @property {(line: number, note: string) => void} light Highlights a line; 0 for none.
+ * @property {(line: number) => void} goTo
+ * @property {(what: "tested" | "passed" | "show" | "run" | "continue" | "download", text: string) => void} tell
+ */
+/**
+ * @typedef {object} Exercise
+ * @property {string} address
+ * @property {string} step
+ * @property {Suite | null | undefined} suite Undefined while it loads; null if it did not.
+ * @property {Attempt} [attempt]
+ * @property {boolean} [isWanted] The tests are to run once the suite has loaded.
+ * @property {string} [open] The id of the row whose failure is shown; empty for none.
+ * @property {boolean} [isChosen] The learner chose that row.
+ */
+
+/** Around a part of the panel that is scrolled into view. */
+const MARGIN_PX = 8;
+
+/** The tests of the editor that is on the page. @type {Tests | undefined} */
+let current;
+/** @type {Set<TestsView>} */
+const views = new Set();
+
+export class Tests {
+  #editor;
+  #tester = new Tester(() => this.#changed());
+  /** Results are kept while the learner visits other steps. @type {Map<string, Exercise>} */
+  #exercises = new Map();
+  /** @type {Exercise | undefined} */
+  #exercise;
+  #told = "";
+  #isDue = false;
+
+  /** @param {Editor} editor */
+  constructor(editor) {
+    this.#editor = editor;
+    current = this;
+  }
+
+  get hasExercise() {
+    return Boolean(this.#exercise);
+  }
+
+  /** @param {string} address Of the lesson's suites. @param {string} step Empty for no exercise. */
+  setExercise(address, step) {
+    if (step === (this.#exercise?.step ?? "")) return;
+    this.stop();
+    this.#exercise = step ? (this.#exercises.get(step) ?? { address, step, suite: null }) : undefined;
+    this.#told = "";
+    this.#editor.light(0, "");
+    if (this.#exercise) {
+      this.#exercises.set(step, this.#exercise);
+      this.#load(this.#exercise);
+    }
+    this.#changed();
+  }
+
+  run() {
+    const exercise = this.#exercise;
+    if (!exercise) return;
+    const code = this.#editor.text();
+    if (exercise.attempt?.isRunning && exercise.attempt.code === code) return;
+    exercise.isWanted = !exercise.suite;
+    if (exercise.suite) {
+      Object.assign(exercise, { attempt: this.#tester.start(exercise.suite, code), open: "", isChosen: false });
+      this.#editor.light(0, "");
+      for (const view of views) view.reveal(".top");
+    }
+    this.#load(exercise);
+    this.#changed();
+  }
+
+  stop() {
+    if (this.#exercise) this.#exercise.isWanted = false;
+    this.#tester.stop();
+  }
+
+  edited() {
+    if (!this.#exercise) return;
+    this.#tester.prepare();
+    this.#changed();
+  }
+
+  destroy() {
+    this.#tester.close();
+    this.#exercise = undefined;
+    if (current === this) current = undefined;
+  }
+
+  /** @returns {State | undefined} */
+  state() {
+    if (!this.#exercise) return undefined;
+    const { suite, attempt, open } = this.#exercise;
+    return { suite, attempt, open, isStale: Boolean(attempt) && attempt?.code !== this.#editor.text() };
+  }
+
+  /** Does what a button of the tab says. @param {DOMStringMap} button */
+  act({ action, row: id, line }) {
+    const exercise = this.#exercise;
+    if (!exercise) return;
+    const row = exercise.attempt?.report?.rows.find((one) => one.id === id);
+    if (action === "run" || action === "continue" || action === "download") this.#editor.tell(action, "");
+    if (action === "stop") this.stop();
+    if (action === "load") this.#load(exercise);
+    if (action === "line") this.#editor.goTo(this.#follow(Number(line)) || Number(line));
+    if (action === "toggle") Object.assign(exercise, { open: exercise.open === id ? "" : id, isChosen: true });
+    if (action === "show" && row?.failure?.link) {
+      const { link, seed, line: involved } = row.failure;
+      exercise.isChosen = true;
+      const program = this.state()?.isStale ? " (before your edits)" : "";
+      this.#editor.tell("show", `${link}\n${row.name}, seed ${seed}${program}`);
+      if (involved) this.#editor.light(this.#follow(involved), "");
+    }
+    this.#changed();
+    if (action === "toggle") for (const view of views) view.reveal(".open");
+  }
+
+  /** Where a line of the tested program is now; 0 if it has been edited. @param {number} line */
+  #follow(line) {
+    const [before, after] = [this.#exercise?.attempt?.code ?? "", this.#editor.text()].map((text) => text.split("\n"));
+    const places = (/** @type {string[]} */ lines) =>
+      lines.flatMap((text, index) => (text.trim() === before[line - 1]?.trim() ? [index + 1] : []));
+    const [was, is] = [places(before), places(after)];
+    return was.length === is.length ? (is[was.indexOf(line)] ?? 0) : 0;
+  }
+
+  /** @param {Exercise} exercise */
+  async #load(exercise) {
+    if (exercise.suite !== null) return;
+    exercise.suite = undefined;
+    exercise.suite = await loadSuite(exercise.address, exercise.step).catch(() => {
+      // static/page/start.js looks whether there is a newer version of the site.
+      dispatchEvent(new Event("unloaded"));
+      return null;
+    });
+    if (exercise.suite && exercise.isWanted && exercise === this.#exercise) this.run();
+    this.#changed();
+  }
+
+  /** Later, because the page may be in the middle of calling us. */
+  #changed() {
+    if (this.#isDue) return;
+    this.#isDue = true;
+    queueMicrotask(() => {
+      this.#isDue = false;
+      this.#openWorst();
+      for (const view of views) view.render();
+      this.#tell();
+    });
+  }
+
+  /** Another failure opens only if it is more serious, so that the text stays put while it is read. */
+  #openWorst() {
+    const exercise = this.#exercise;
+    const rows = exercise?.attempt?.report?.rows ?? [];
+    const [first, open] = [worst(rows), rows.find((row) => row.id === exercise?.open)];
+    if (!exercise || exercise.isChosen || !first || (open && rank(open) <= rank(first))) return;
+    exercise.open = first.id;
+    for (const view of views) view.reveal(".open");
+  }
+
+  #tell() {
+    const state = this.state();
+    if (!state) return;
+    const words = summary(state);
+    if (words === this.#told) return;
+    this.#told = words;
+    const hasPassed = state.attempt && !state.isStale && verdict(state.attempt) === "passed";
+    this.#editor.tell(hasPassed ? "passed" : "tested", words);
+    if (hasPassed || state.attempt?.ending) for (const view of views) view.reveal(".top");
+  }
+}
+
+class TestsView extends HTMLElement {
+  #root = this.attachShadow({ mode: "open" });
+
+  constructor() {
+    super();
+    this.#root.adoptedStyleSheets = [resultsStyle];
+    keepKeys(this.#root);
+    this.#root.addEventListener("click", ({ target }) => {
+      const button = /** @type {Element} */ (target).closest("[data-action]");
+      if (button instanceof HTMLElement) current?.act(button.dataset);
+    });
+  }
+
+  connectedCallback() {
+    views.add(this);
+    this.render();
+    this.reveal(".open");
+  }
+
+  disconnectedCallback() {
+    views.delete(this);
+  }
+
+  render() {
+    const state = current?.state();
+    patch(this.#root, state ? this.draw(state) : []);
+  }
+
+  /** @type {(state: State) => Child[]} */
+  draw = count;
+
+  /** Scrolls the panel, but never the page, until a part is in view. @param {string} selector */
+  reveal(selector) {
+    requestAnimationFrame(() => {
+      const [part, panel] = [this.#root.querySelector(selector), this.closest(".code-panel")];
+      if (!part || !panel) return;
+      const [inner, outer] = [part.getBoundingClientRect(), panel.getBoundingClientRect()];
+      const covered = (selector === ".open" && this.#root.querySelector(".pinned")?.clientHeight) || MARGIN_PX;
+      panel.scrollTop += Math.min(inner.top - outer.top - covered, Math.max(0, inner.bottom - outer.bottom + MARGIN_PX));
+    });
+  }
+}
+
+export class TestCount extends TestsView {}
+
+export class TestResults extends TestsView {
+  /** Without tabs there is no <test-count>, so the panel has the count. @param {State} state */
+  draw = (state) => results(state, this.hasAttribute("compact"));
+
+  static observedAttributes = ["compact"];
+
+  attributeChangedCallback() {
+    this.render();
+  }
+}

@@ -1,0 +1,58 @@
+//! The page's side of the Tests tab. `editor/tests.js` runs the suite and draws its results, so that
+//! a first visit loads none of that.
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::{Code, Msg, editor, kept, tabs};
+use crate::app::dom;
+use crate::content;
+use crate::workspace::intent::{Intent, Tested};
+
+impl Code {
+    /// The id of the current step, if it is an exercise.
+    pub(super) fn exercise(&self, ctx: &Context<Self>) -> Option<&'static str> {
+        let step = ctx.props().lesson.0.steps.get(self.step)?;
+        step.by_code.then_some(&step.id)
+    }
+
+    pub(super) fn run_tests(&mut self, ctx: &Context<Self>) {
+        (self.wants_tests, self.is_maximised) = (true, false);
+        // A learner who has chosen the output is debugging with print().
+        if self.tab_before_error.take().unwrap_or(self.tab) != tabs::OUTPUT {
+            self.tab = tabs::TESTS;
+        }
+        if !self.loaded {
+            editor::load(ctx.link().callback(Msg::Editor));
+        }
+        dom::show_soon(".workspace > .event");
+    }
+
+    pub(super) fn tested(&mut self, ctx: &Context<Self>, has_passed: bool, summary: String) {
+        if has_passed {
+            (self.tab, self.tab_before_error) = (tabs::TESTS, None);
+        }
+        let tested = Tested {
+            step: self.step,
+            passed: has_passed.then(|| self.text.clone()),
+            summary: summary.into(),
+        };
+        let workspace = &ctx.props().workspace;
+        workspace.intend(Intent::Tested(Box::new(tested)));
+    }
+
+    /// Puts a failed test on the stage; see [`editor::Event::Show`].
+    pub(super) fn show_test(&self, ctx: &Context<Self>, test: String) {
+        let (workspace, lesson) = (ctx.props().workspace.clone(), ctx.props().lesson);
+        let link = ctx.link().clone();
+        spawn_local(async move {
+            let (address, heading) = test.split_once('\n').unwrap_or_default();
+            let Ok(Some(run)) = content::run_in(address, lesson).await else {
+                return link.send_message(Msg::Unloaded);
+            };
+            // The text may have been edited since the test, and must stay.
+            kept::brought(&run.code);
+            workspace.intend(Intent::Counterexample(Box::new(run), heading.to_owned()));
+        });
+    }
+}

@@ -1,0 +1,120 @@
+//! Measuring a program on request: its rank among the built-in algorithms, and its results with
+//! other seeds. The code for both loads with the first request.
+
+use faultline_course::Session;
+use faultline_systems::SystemInfo;
+use wasm_bindgen_futures::spawn_local;
+use yew::html::Scope;
+
+use super::ranks::{self, Ranks};
+use super::seeds::{Came, Tally};
+use super::{Code, luck};
+use crate::app::dom;
+use crate::app::el::El;
+use crate::content::Unloaded;
+use crate::lazy::lazy;
+use crate::workspace::intent::Workspace;
+
+/// What is to be measured.
+pub(super) enum Msg {
+    Ranks(ranks::Msg),
+    /// The run is to be repeated with other seeds.
+    Luck,
+    /// What came of that.
+    Lucky(Came),
+    /// The code has loaded for this request.
+    Loaded(&'static Loaded, Box<Msg>),
+}
+
+/// What has been measured of the program that ran last.
+#[derive(Default)]
+pub(super) struct Measures {
+    loaded: Option<&'static Loaded>,
+    ranks: Ranks,
+    luck: Option<Tally>,
+}
+
+/// The functions that load on demand.
+pub(super) struct Loaded {
+    update: fn(&mut Measures, Msg, &Workspace, &Scope<Code>),
+    ranks: fn(&Ranks, &SystemInfo, &yew::Callback<ranks::Msg>) -> Option<El>,
+    luck: fn(&Tally, &SystemInfo) -> (El, Option<El>),
+}
+
+lazy! { measures:
+    fn load() -> Result<&'static Loaded, Unloaded> {
+        Ok(&Loaded { update, ranks: Ranks::show, luck: luck::show })
+    }
+}
+
+impl Measures {
+    pub fn update(&mut self, msg: Msg, workspace: &Workspace, link: &Scope<Code>) {
+        match (msg, self.loaded) {
+            (Msg::Loaded(loaded, msg), _) => {
+                self.loaded = Some(loaded);
+                (loaded.update)(self, *msg, workspace, link);
+            }
+            (msg, Some(loaded)) => (loaded.update)(self, msg, workspace, link),
+            (msg, None) => {
+                let link = link.clone();
+                spawn_local(async move {
+                    link.send_message(match load().await {
+                        Ok(loaded) => super::Msg::Measure(Msg::Loaded(loaded, Box::new(msg))),
+                        Err(Unloaded) => super::Msg::Unloaded,
+                    });
+                });
+            }
+        }
+    }
+
+    /// Whether programs are running for it.
+    pub fn runs(&self) -> bool {
+        self.ranks.runs() || self.luck.as_ref().is_some_and(Tally::runs)
+    }
+
+    pub fn stop(&mut self) {
+        self.ranks.stop();
+        self.luck.iter_mut().for_each(Tally::stop);
+    }
+
+    pub fn has_luck(&self) -> bool {
+        self.luck.is_some()
+    }
+
+    /// The ranking, or the button that asks for it.
+    pub fn ranks(&self, workspace: &Workspace, link: &Scope<Code>) -> Option<El> {
+        let (tell, info) = (to_ranks(link), workspace.player.read(Session::system));
+        let shown = (self.loaded).and_then(|loaded| (loaded.ranks)(&self.ranks, info, &tell));
+        shown.or_else(|| ranks::offer(&workspace.player, &tell))
+    }
+
+    /// A sentence on the other seeds, and perhaps a row for the table of designs.
+    pub fn luck(&self, info: &SystemInfo) -> Option<(El, Option<El>)> {
+        Some((self.loaded?.luck)(self.luck.as_ref()?, info))
+    }
+}
+
+fn to_ranks(link: &Scope<Code>) -> yew::Callback<ranks::Msg> {
+    link.callback(|msg| super::Msg::Measure(Msg::Ranks(msg)))
+}
+
+fn update(measures: &mut Measures, msg: Msg, workspace: &Workspace, link: &Scope<Code>) {
+    match msg {
+        Msg::Ranks(msg) => measures.ranks.update(msg, workspace, &to_ranks(link)),
+        Msg::Luck => {
+            let runs = |session: &Session| session.recording_of_seeds(session.end());
+            let tell = link.callback(|came| super::Msg::Measure(Msg::Lucky(came)));
+            let recording = workspace.player.read(runs);
+            measures.luck = recording.map(|recording| Tally::new(recording, tell));
+        }
+        Msg::Lucky(came) => {
+            if let Some(luck) = &mut measures.luck {
+                luck.take(came);
+                if !luck.runs() {
+                    dom::reveal_soon("#code-luck-said");
+                }
+            }
+        }
+        Msg::Loaded(..) => {}
+    }
+}

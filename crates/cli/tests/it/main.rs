@@ -9,6 +9,7 @@ mod failover;
 mod grade;
 mod hand_outs;
 mod history;
+mod lab;
 mod learner_code;
 mod manual;
 mod migrate;

@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use faultline_runtime::text::excerpt;
 use malachite_bigint::{BigInt, Sign};
 use rustpython_compiler::Mode;
-use rustpython_vm::builtins::{PyDict, PyDictRef, PyStr, PyStrRef};
+use rustpython_vm::builtins::{PyDict, PyDictRef, PyIntRef, PyStr, PyStrRef};
 use rustpython_vm::function::FuncArgs;
 use rustpython_vm::{AsObject as _, Py, PyObjectRef, PyPayload as _, PyResult, VirtualMachine};
 use sha2::{Digest as _, Sha256};
@@ -229,17 +229,23 @@ fn fail(args: FuncArgs, vm: &VirtualMachine) -> PyResult {
     Err(vm.new_runtime_error(format!("fail: {}", joined(&args.args, " ", vm)?)))
 }
 
-fn randint(low: i64, high: i64, vm: &VirtualMachine) -> PyResult<i64> {
+fn randint(low: PyIntRef, high: PyIntRef, vm: &VirtualMachine) -> PyResult<BigInt> {
+    let (low, high) = (low.as_bigint(), high.as_bigint());
     if low > high {
         return Err(vm.new_value_error(format!(
             "randint(a, b) needs a <= b, but {low} is greater than {high}"
         )));
     }
-    let drawn = realm::current(vm)?
-        .random
-        .borrow_mut()
-        .range(0, low.abs_diff(high));
-    Ok(low.wrapping_add_unsigned(drawn))
+    let realm = realm::current(vm)?;
+    let mut random = realm.random.borrow_mut();
+    let width = high - low;
+    if let Ok(width) = u64::try_from(&width) {
+        return Ok(low + BigInt::from(random.range(0, width)));
+    }
+    // With 64 spare bits, the remainder's bias is negligible.
+    let words = (0..width.bits() / 64 + 2).map(|_| random.range(0, u64::MAX));
+    let bytes: Vec<u8> = words.flat_map(u64::to_be_bytes).collect();
+    Ok(low + BigInt::from_bytes_be(Sign::Plus, &bytes) % (width + BigInt::from(1)))
 }
 
 fn choice(items: PyObjectRef, vm: &VirtualMachine) -> PyResult {

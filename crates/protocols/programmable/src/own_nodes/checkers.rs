@@ -184,3 +184,6 @@ fn no_storm(lab: &Lab) -> Checked {
 fn unless_storm(lab: &Lab, checked: Checked) -> Checked {
     checked.map_err(|violation| no_storm(lab).err().unwrap_or(violation))
 }
+
+#[cfg(test)]
+mod tests;

@@ -14,7 +14,7 @@ use super::knowledge::Knowledge;
 use super::message::Body;
 use super::story::{Arrow, Mark};
 use super::workload::Workload;
-use super::{OwnNodes, machines};
+use super::{OwnNodes, machines, plain};
 
 /// So many times as long as a message takes is shown.
 const SHOWN_LATENCIES: f64 = 30.0;
@@ -36,6 +36,8 @@ struct Lanes<'a> {
     known: Knowledge,
     /// The values that are shown, with their colours.
     values: Vec<(Told, Tone)>,
+    /// The missing value that the verdict names, which is shown however little room there is.
+    named: Option<i64>,
     /// What is shown, seconds from the start.
     from: f64,
     to: f64,
@@ -62,16 +64,22 @@ impl<'a> Lanes<'a> {
             None => last.map_or(Time::ZERO, |at| at + latency.scaled(2.0)),
         };
         let to = run.now().min(last).max(Time::ZERO + shown).as_secs_f64();
+        let judge = &run.system.judge;
+        let missing = judge.first_missing(run.config());
+        let missing = missing.filter(|_| judge.is_over(run.config()));
+        let named = missing.map(|(told, _)| told.value);
         let mut lanes = Self {
             run,
             known: Knowledge::of(run),
             values: Vec::new(),
+            named,
             from: to - shown.as_secs_f64(),
             to,
         };
-        let told: Vec<_> = run.system.judge.confirmed().collect();
-        let told = &told[told.len().saturating_sub(VALUES[0])..];
-        lanes.values = told.iter().map(|told| (**told, lanes.tone(told))).collect();
+        let older = judge.confirmed().count().saturating_sub(VALUES[0]);
+        let told = judge.confirmed().enumerate();
+        let told = told.filter(|(place, told)| *place >= older || named == Some(told.value));
+        lanes.values = told.map(|(_, told)| (*told, lanes.tone(told))).collect();
         lanes
     }
 
@@ -214,10 +222,27 @@ impl<'a> Lanes<'a> {
         });
         let moments = values
             .chain(marks)
+            .chain(self.echoes(node))
             .filter(|(at, ..)| *at >= self.from && *at <= self.to);
         let all: Vec<_> = down.chain(moments).collect();
         let lane = track(self.from, self.to, all).named(self.lane(node));
         [block, lane.wide(1.0).high(1.0), self.knows(node)]
+    }
+
+    /// The texts that a server received, each below the point where its arrow ends. Beside the
+    /// arrows, they would be as close to the previous response as to their own request.
+    fn echoes(&self, node: NodeId) -> impl Iterator<Item = (f64, f64, Block)> {
+        let arrows = self.run.system.story.arrows.iter();
+        let has_clients = self.shown().len() > self.run.config().nodes as usize;
+        let requests = arrows.filter(move |(_, arrow)| {
+            has_clients && arrow.to == node && arrow.body.kind() == "echo"
+        });
+        requests.filter_map(|(_, arrow)| {
+            let at = arrow.arrived?.as_secs_f64();
+            let said = plain(arrow.body.get("echo")?).replace(' ', "\u{a0}");
+            // The empty first line lowers the words below the lane.
+            Some((at, at, text(format!("\u{a0}\n{said}")).quiet()))
+        })
     }
 
     /// Between two lanes: when their cable was cut.
@@ -264,10 +289,6 @@ impl<'a> Lanes<'a> {
             Some((_, tone)) => line.tone(*tone),
             None => line.tone(Tone::Muted),
         };
-        let line = match arrow.body.get("echo") {
-            Some(Datum::Text(said)) => line.label(said.as_str()),
-            _ => line,
-        };
         let gone = (self.run.now().as_secs_f64() - start) / (ends - start).max(shortest);
         // A cross stands just before the receiver's lane, never on a lane in between.
         let lanes = match arrow.from.max(arrow.to).0 < self.run.config().nodes {
@@ -313,13 +334,13 @@ impl<'a> Lanes<'a> {
                 .count();
             let mut greys = left.min(self.values.len() - colours);
             left -= greys;
-            let shown = self.values.iter().filter(|(_, tone)| {
+            let shown = self.values.iter().filter(|(told, tone)| {
                 let from = if *tone == Tone::Muted {
                     &mut greys
                 } else {
                     &mut left
                 };
-                let goes = *from > 0;
+                let goes = *from > 0 && self.named != Some(told.value);
                 *from -= usize::from(goes);
                 !goes
             });

@@ -1,0 +1,100 @@
+//! The lab's verdicts on right and wrong programs, from the command line.
+
+use std::path::Path;
+
+use serde_json::Value;
+
+use crate::common::json_of;
+
+/// A run of the lab with parameters such as "nodes=5 rate=2" and faults such as "1s crash n1; 2s
+/// heal". `program` is a lesson's file, or one in `tests/lab`.
+fn run(program: &str, set: &str, faults: &str) -> Value {
+    let folder = if program.contains('/') {
+        "../../lessons"
+    } else {
+        "tests/lab"
+    };
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let path = root.join(folder).join(program);
+    let mut args = vec!["run", "lab", "--format=json", "--code"];
+    args.push(path.to_str().unwrap());
+    args.extend(set.split(' ').flat_map(|pair| ["--set", pair]));
+    for (at, fault) in faults.split("; ").filter_map(|one| one.split_once(' ')) {
+        args.extend(["--at", at, fault]);
+    }
+    json_of(&args)
+}
+
+#[track_caller]
+fn passes(program: &str, set: &str, faults: &str) -> Value {
+    let metrics = run(program, set, faults)["metrics"].take();
+    assert_eq!(metrics["passed"], 1, "{metrics}");
+    metrics
+}
+
+#[test]
+fn invented_values_and_counts_violate_safety() {
+    for (workload, reason) in [
+        ("broadcast", "nobody had broadcast"),
+        ("g-counter", "at most"),
+    ] {
+        let run = run("invents.py", &format!("workload={workload} lasts=2s"), "");
+        assert_eq!(run["properties"]["right"], "violated");
+        assert!(
+            run["metrics"]["reason"].to_string().contains(reason),
+            "{run}"
+        );
+    }
+}
+
+#[test]
+fn a_missing_value_violates_only_liveness() {
+    let set = "workload=broadcast cables=line trouble=partition lasts=3s";
+    let run = run("34-cut-cable/starter.py", set, "");
+    assert_eq!(run["metrics"]["passed"], 0);
+    assert_eq!(run["properties"]["right"], "open");
+    assert_eq!(run["properties"]["converges"], "violated");
+}
+
+#[test]
+fn a_lasting_fault_does_not_fail_a_run_that_has_converged() {
+    let set = "workload=broadcast lasts=2s";
+    passes("33-broadcast/pass-on.py", set, "0s cut n2>n5");
+}
+
+#[test]
+fn the_references_survive_duplication_and_partitions() {
+    for (program, set) in [
+        ("35-few-messages/solution.py", "workload=broadcast"),
+        ("36-counter/solution.py", "workload=g-counter"),
+    ] {
+        let set = format!("{set} trouble=partition lasts=4s");
+        passes(program, &set, "0s duplication 30");
+    }
+}
+
+#[test]
+fn a_busy_hub_is_not_a_storm() {
+    let set = "workload=broadcast nodes=25 rate=100 lasts=2s";
+    passes("hub.py", set, "");
+}
+
+#[test]
+fn broadcast_latency_is_measured_even_if_no_read_misses_a_value() {
+    let set = "workload=broadcast lasts=2s";
+    let metrics = passes("hub.py", set, "0s latency 10-10ms");
+    assert_eq!(metrics["latency_ms_p50"], 20.0);
+}
+
+#[test]
+fn ids_may_be_larger_than_64_bits() {
+    passes("large-ids.py", "workload=unique-ids lasts=2s", "");
+}
+
+#[test]
+fn an_unfinished_workload_says_how_long_it_needs() {
+    let run = |until| json_of(&["run", "lab", "--format=json", "--set=lasts=30s", until]);
+    let reason = run("--until=20s")["metrics"]["reason"].to_string();
+    assert!(reason.contains("--until 33s"), "{reason}");
+    assert_eq!(run("--until=33s")["metrics"]["passed"], 1);
+}

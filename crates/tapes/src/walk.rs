@@ -11,7 +11,8 @@ type Record<'a> = dyn FnMut(&RecordingRequest) -> Result<Recorded> + 'a;
 /// a program, that is the one in the editor and then the solution, if there is one.
 ///
 /// # Errors
-/// The first step that fails.
+/// The first failure of a program that the lesson supplies for a step. The other steps are still
+/// recorded.
 pub fn walk(lesson: &Lesson, record: &mut Record) -> Result<()> {
     let has_code = |step: &Step| !step.action.code.is_empty();
     if lesson.opening.code.is_empty() && !lesson.steps.iter().any(has_code) {
@@ -19,24 +20,31 @@ pub fn walk(lesson: &Lesson, record: &mut Record) -> Result<()> {
     }
     let course = Course::of(lesson.clone());
     let mut session = Session::open(&course, lesson.opening.clone())?;
-    play(&mut session, record)?;
+    let mut outcome = play(&mut session, record);
     let count = lesson.steps.len();
     let first_task = lesson.steps.iter().position(|step| step.by_code);
+    let first_task = first_task.unwrap_or(count);
     // First as a reader who skips ahead and writes nothing, then as one who solves each task.
-    for (first, solves) in [(0, false), (first_task.unwrap_or(count), true)] {
+    for (first, solves) in [(0, false), (first_task, true)] {
         for (index, step) in lesson.steps.iter().enumerate().skip(first) {
             session.go_to_step(index)?;
-            play(&mut session, record)?;
+            let moment = play(&mut session, record);
             session.take_step()?;
-            play(&mut session, record)?;
+            let action = play(&mut session, record);
+            // From the first task on, an unfinished program may well raise an exception.
+            if index < first_task {
+                outcome = outcome.and(moment).and(action);
+            } else if has_code(step) {
+                outcome = outcome.and(action);
+            }
             let solution = lesson.solution(Some(step));
             if solves && step.by_code && !solution.is_empty() {
                 session.run_step(solution)?;
-                play(&mut session, record)?;
+                outcome = outcome.and(play(&mut session, record));
             }
         }
     }
-    Ok(())
+    outcome
 }
 
 fn play(session: &mut Session, record: &mut Record) -> Result<()> {

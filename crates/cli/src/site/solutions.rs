@@ -132,7 +132,7 @@ impl<'a> Filter<'a> {
         }
     }
 
-    /// The solved exercise's starter, under a comment that explains it.
+    /// The solved exercise's starting program, under a comment that explains it.
     fn stand_in(&mut self, program: &str, solved: &Exercise) -> String {
         let originals = &self.withheld.originals;
         if let Some((known, _)) = originals.iter().find(|(_, one)| *one == program) {

@@ -357,6 +357,42 @@ fn a_second_run_replaces_the_site_and_nothing_else() {
     );
 }
 
+#[test]
+fn a_program_that_raises_is_reported_unless_it_is_the_learners_to_finish() {
+    let here = course("raises");
+    let more = "button = 'Show'\ndo = { code = 'solution.py', set = { nodes = 2 } }\n\
+                [[steps]]\nid = 'end'";
+    let toml = "lessons/60-mine/lesson.toml";
+    here.write(toml, here.read(toml) + more);
+    edit(
+        &here,
+        "lessons/60-mine/lesson.md",
+        "## Recap",
+        "## End. {#end}\n\nDone.\n\n## Recap",
+    );
+    // The starter has no handler for this.
+    edit(
+        &here,
+        toml,
+        "{ from = \"3s\" }",
+        "{ from = '3s', commands = ['tell n1 audit'] }",
+    );
+    let solution = "lessons/60-mine/solution.py";
+    here.write(
+        solution,
+        here.read(solution) + "\n    def on_audit(self, msg):\n        pass\n",
+    );
+    assert_eq!(succeeds(here.call(SITE)).err, "");
+    assert!(Published::read(&here).tapes().len() >= 4);
+
+    edit(&here, solution, "pass", "1 / 0");
+    assert!(
+        succeeds(here.call(SITE))
+            .err
+            .contains("a step of 60-mine fails")
+    );
+}
+
 struct Server(Child);
 
 impl Drop for Server {

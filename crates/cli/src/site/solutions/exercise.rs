@@ -16,7 +16,7 @@ pub struct Exercise {
     pub step: usize,
     /// Its lesson's title.
     pub title: String,
-    /// Its lesson's starter.
+    /// The program that its lesson's first exercise starts from.
     pub starter: String,
     suite: Suite,
     solution: BTreeSet<String>,
@@ -37,12 +37,13 @@ impl Exercise {
     fn new(lesson: &Lesson, index: usize) -> Option<Self> {
         let step = &lesson.steps[index];
         let suite = lesson.suite(&step.id)?;
+        let first = lesson.steps.iter().position(|step| step.by_code)?;
         let solution = lines(lesson.solution(Some(step)));
         Some(Self {
             lesson: lesson.slug.clone(),
             step: index,
             title: lesson.title.clone(),
-            starter: lesson.opening.code.clone(),
+            starter: lesson.moment(first).code,
             suite,
             added: &solution - &lines(&lesson.moment(index).code),
             solution,

@@ -97,7 +97,15 @@ fn peer_duplication_spares_the_clients() {
 #[test]
 fn the_last_stage_judges_only_what_clients_see() {
     let [right, wrong] = ["40-right-timer.star", "40-wrong-length-only.star"].map(locate_program);
-    let output = faultline(&["grade", "40-own-store", &right, &wrong, "--seed=3"]);
+    let lessons = format!("--lessons={}", locate_program("lessons/"));
+    let output = faultline(&[
+        "grade",
+        "40-own-store",
+        &right,
+        &wrong,
+        "--seed=3",
+        &lessons,
+    ]);
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(text.contains("40-right-timer.star: passed"), "{text}");
     assert!(text.contains("40-wrong-length-only.star: failed"), "{text}");

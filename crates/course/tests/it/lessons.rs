@@ -201,3 +201,28 @@ fn the_quorum_rule_is_not_claimed_of_quorums_that_miss_each_other() {
         assert!(said.contains(words), "{id}: {said}");
     }
 }
+
+#[test]
+fn the_learners_raft_carries_over_and_no_solution_is_shown_early() {
+    let course = course();
+    let lesson = course.lesson("40-own-store").unwrap();
+    let mut session = Session::open(&course, lesson.opening.clone()).unwrap();
+    let mut written = Vec::new();
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let stages = lesson.steps[index..].iter().filter(|one| one.by_code);
+        for stage in stages {
+            assert_ne!(session.code(), lesson.solution(Some(stage)), "{}", step.id);
+        }
+        if step.by_code {
+            if let Some(previous) = written.last() {
+                assert_eq!(session.code(), previous, "{}", step.id);
+            }
+            written.push(format!("# {}", step.id));
+            session.run_step(written.last().unwrap()).unwrap();
+        } else {
+            session.take_step().unwrap();
+        }
+        session.finish_step();
+    }
+    assert_eq!(written.len(), 4);
+}

@@ -1,3 +1,5 @@
+import random
+
 from faultline import Database, LoadBalancer, Simulation, Worker
 
 a = Database()
@@ -11,8 +13,8 @@ balancer = LoadBalancer(left + right)
 
 def rule(user):
     if user == "siddiqui":
-        return 1
-    return (ord(user[0]) + ord(user[1])) % 15 + 2
+        return random.randint(1, 4)
+    return (ord(user[0]) + ord(user[1])) % 12 + 5
 
 
 balancer.set_hash(rule)

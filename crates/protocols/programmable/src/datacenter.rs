@@ -1,6 +1,9 @@
 //! A data centre that a learner's program buys, connects and tries out: how many requests a second
 //! does it survive?
 
+mod attempt;
+mod checkers;
+mod crashes;
 mod failover;
 mod mechanism;
 mod picture;
@@ -18,12 +21,15 @@ use faultline_runtime::{
     CommandError, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene, System,
     SystemInfo, Values, metrics,
 };
-use faultline_sim::{Fault, Flight, Monitor, Network, NodeId, Purpose, Span, Status, Time, World};
-use faultline_view::sorting::SmallSort;
+use faultline_sim::{
+    Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World,
+};
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use process::{CONNECTIONS, Line, Message, Node, Order, Role, Settings, USERS};
+use attempt::{Attempt, Overflow, Shortfall, Tally, increment};
+pub use checkers::CHECKERS;
+use process::{CONNECTIONS, Line, Message, Node, Order, Role, Route, Settings, Shard, USERS};
 use program::Kind;
 use users::User;
 
@@ -51,10 +57,10 @@ pub static INFO: SystemInfo = SystemInfo {
 const FIRST: [&str; 2] = ["DB1", "W1"];
 /// The text has so many of the first and of the last lines.
 const LINES: usize = 16;
-/// So many machines fail at most.
-const FAILURES_MAX: usize = 500;
-/// The share of requests that must be answered for a simulation to count as survived, percent.
-const ANSWERED_MIN: u64 = 50;
+/// The commands by which a program builds its design.
+const DESIGN_VERBS: [&str; 6] = [
+    "database", "worker", "balancer", "attach", "route", "spread",
+];
 /// A message takes no time to speak of.
 const LATENCY: Span = Span::from_micros(100);
 
@@ -62,15 +68,16 @@ const LATENCY: Span = Span::from_micros(100);
 #[derive(Clone, Debug, Default)]
 pub struct DataCenter {
     machines: Vec<Machine>,
+    /// How many commands have changed the design.
+    changes: u32,
     attempts: Vec<Attempt>,
+    tally: Tally,
     /// A program says what there is.
     has_program: bool,
     /// The user has injected a fault, so the machines watch for failures.
     expects_faults: bool,
     /// How many updates of each user were said to be saved.
     saved: LiteMap<User, u32>,
-    /// The machines that have failed, one after the other.
-    failed: Vec<Option<NodeId>>,
     /// Whose profile was looked up last, since the last simulation began.
     looked_up: Option<User>,
     /// What the machines said first.
@@ -85,71 +92,21 @@ struct Machine {
     /// The machines that it hands its work to.
     behind: Vec<NodeId>,
     /// For a balancer, which of them serves each user.
-    routes: Vec<(User, u32)>,
+    routes: Vec<Route>,
 }
 
 impl Machine {
+    /// A worker's databases, in whichever order they were given.
+    fn shard(&self) -> Shard {
+        [self.behind.iter().min(), self.behind.iter().max()].map(Option::<&NodeId>::copied)
+    }
+
     fn role(&self) -> Role {
         match self.kind {
             Kind::Database => Role::Database,
             Kind::Worker => Role::Worker(self.behind.clone()),
             Kind::Balancer => Role::Balancer(self.behind.clone()),
         }
-    }
-}
-
-/// A simulation with a certain traffic.
-#[derive(Clone, Debug)]
-struct Attempt {
-    /// Requests a second.
-    rate: f64,
-    began: Time,
-    ended: Option<Time>,
-    overflow: Option<Overflow>,
-    /// It ended without an overflow and with most requests answered. A dead machine never
-    /// overflows, so the first alone is not enough.
-    survived: bool,
-    /// The counters of requests and answers, when it began.
-    before: [u64; 2],
-    /// What machines have spent their time with, in each of their lives: a crash loses their own
-    /// count. A worker has worked, saved and waited; a database only saves.
-    spent: LiteMap<(NodeId, u32), [Span; 3]>,
-}
-
-/// A line that was full.
-#[derive(Clone, Debug)]
-struct Overflow {
-    worker: NodeId,
-    /// Who found no place.
-    user: User,
-    /// What all machines did at that moment.
-    nodes: Rc<[Node]>,
-    /// Which were down then.
-    down: Vec<NodeId>,
-}
-
-impl Attempt {
-    /// For how much of it a machine has worked, saved and waited, percent.
-    fn spent_percent(&self, id: NodeId, now: Time) -> [f64; 3] {
-        let lasted = self.lasted(now).as_secs_f64().max(0.001);
-        [0, 1, 2].map(|place| {
-            let lives = self.spent.iter().filter(|((node, _), _)| *node == id);
-            lives.fold(0.0, |sum, (_, spent)| sum + spent[place].as_secs_f64()) * 100.0 / lasted
-        })
-    }
-
-    fn busy_percent(&self, id: NodeId, now: Time) -> f64 {
-        self.spent_percent(id, now).iter().sum::<f64>().min(100.0)
-    }
-
-    /// Requests sent and answered since it began.
-    fn requests(&self, world: &World<Node>) -> [u64; 2] {
-        let counters = ["requests_sent", "requests_ok"].map(|name| world.counter(name));
-        [0, 1].map(|place| counters[place] - self.before[place])
-    }
-
-    fn lasted(&self, now: Time) -> Span {
-        self.ended.unwrap_or(now).since(self.began)
     }
 }
 
@@ -163,6 +120,25 @@ const fn price(kind: Kind) -> u64 {
 }
 
 impl DataCenter {
+    fn machine(&self, id: NodeId) -> &Machine {
+        &self.machines[id.index() - 1]
+    }
+
+    /// The machines of a kind, in the order in which they were bought.
+    fn all(&self, kind: Kind) -> impl Iterator<Item = NodeId> {
+        let machines = self.machines.iter().zip(1..);
+        machines.filter_map(move |(machine, id)| (machine.kind == kind).then_some(NodeId(id)))
+    }
+
+    /// The order that gives a balancer these routes.
+    fn routing(&self, balancer: NodeId, routes: Vec<Route>) -> Order {
+        let workers = self.machine(balancer).behind.iter();
+        Order::Route(
+            routes,
+            workers.map(|id| self.machine(*id).shard()).collect(),
+        )
+    }
+
     /// How many machines a balancer has behind it.
     fn behind(&self, name: &str) -> usize {
         let machine = self.machines.iter().find(|one| *one.name == *name);
@@ -175,8 +151,30 @@ impl DataCenter {
 
     /// The most traffic that was survived, requests a second.
     fn rate_survived(&self) -> f64 {
-        let survived = self.attempts.iter().filter(|one| one.survived);
+        let survived = self.attempts.iter().filter(|one| one.survived());
         survived.map(|one| one.rate).fold(0.0, f64::max)
+    }
+
+    /// The survived attempt with the most points, and those points.
+    fn best(&self) -> Option<(&Attempt, f64)> {
+        let attempts = self.attempts.iter();
+        let scored = attempts.filter_map(|one| Some((one, one.points()?)));
+        scored.max_by(|a, b| a.1.total_cmp(&b.1))
+    }
+
+    /// Adds a line to the tally of the attempt that is running.
+    fn count(&mut self, world: &World<Node>, node: NodeId, line: Line) {
+        match line {
+            Line::Received(user) => increment(&mut self.tally.received, (node, user)),
+            Line::Updated(user) => increment(&mut self.tally.stored, (user, node)),
+            Line::Finished(user) => increment(&mut self.tally.acknowledged, user),
+            Line::Abandoned(user)
+                if !self.machine(node).behind.iter().any(|id| world.is_up(*id)) =>
+            {
+                self.tally.stranded.get_or_insert((world.now(), node, user));
+            }
+            _ => {}
+        }
     }
 }
 
@@ -199,6 +197,10 @@ fn waiting(run: &Scene<DataCenter>) -> usize {
 
 /// The share of users whose whole profile is in one database, percent.
 fn complete_percent(run: &Scene<DataCenter>) -> f64 {
+    // An overflow can stop a simulation before a replica has caught up, so earlier ones do not count.
+    if run.config().has_crashes() {
+        return run.system.tally.complete_percent();
+    }
     let disks: Vec<_> = run.ids().map(|id| &run.disk(id).profiles).collect();
     let has_all = |user: &User, saved: u32| {
         let mut known = disks.iter().filter_map(|profiles| profiles.get(user));
@@ -209,13 +211,26 @@ fn complete_percent(run: &Scene<DataCenter>) -> f64 {
     complete as f64 * 100.0 / run.system.saved.len().max(1) as f64
 }
 
-/// Requests a second survived, times the share that was answered and the share of whole profiles, less
-/// a tenth of the cost in thousands of dollars.
+/// The points of the best attempt, less a tenth of the cost in thousands of dollars.
 fn score(run: &Scene<DataCenter>) -> f64 {
-    let (_, [sent, ok]) = latest(run);
-    let answered = ok as f64 / sent.max(1) as f64;
-    let rate = run.system.rate_survived() * answered * complete_percent(run) / 100.0;
-    (rate - run.system.cost() as f64 / 10.0).max(0.0)
+    let points = run.system.best().map_or(0.0, |(_, points)| points);
+    (points - run.system.cost() as f64 / 10.0).max(0.0)
+}
+
+/// Why an attempt was not survived, in a few words; none if it was, or is still running.
+fn failure(run: &Scene<DataCenter>, attempt: &Attempt) -> Option<String> {
+    if let Some(overflow) = &attempt.overflow {
+        return Some(format!("{}'s queue overflowed", run.name(overflow.worker)));
+    }
+    let outcome = attempt.outcome?;
+    Some(match outcome.shortfall? {
+        Shortfall::Overloaded(id) => format!("{} could not keep up", run.name(id)),
+        Shortfall::Unanswered => {
+            let percent = (outcome.answered * 100.0) as u32;
+            format!("only {percent}% were answered")
+        }
+        Shortfall::Untested => "not every database crashed".to_owned(),
+    })
 }
 
 /// What a day at the highest traffic brings for a dollar.
@@ -257,7 +272,9 @@ impl System for DataCenter {
     type Command = Infallible;
 
     metrics! { |run|
-        /// Capacity: the highest request rate that the design has sustained without an overflow.
+        /// Capacity: the highest request rate that the design has survived. No queue may
+        /// overflow, no machine may get more work than it can do, and 95% of the requests must be
+        /// answered.
         "max_rate" ["requests/s"] = run.system.rate_survived();
 
         /// The total price of all machines.
@@ -293,11 +310,13 @@ impl System for DataCenter {
         /// p95 latency: 1 answered request in 20 was slower than this.
         "latency_ms_p95" ["ms"] = latency(run, 0.95);
 
-        /// The share of users whose complete profile is in a single database.
+        /// The share of users whose complete profile is in a single database. With crashes, only
+        /// the latest simulation counts.
         "complete_percent" ["%"] = complete_percent(run);
 
-        /// max_rate times the share of requests answered times the share of complete profiles,
-        /// minus one point per $10,000 of cost.
+        /// Rate times share answered times share of complete profiles, all from the best survived
+        /// simulation, minus one point per $10,000 of cost. A simulation that scatters
+        /// siddiqui's profile earns nothing.
         "score" = score(run);
 
         for (name, id) in (run.ids().skip(1).map(|id| (run.name(id), id))) {
@@ -321,20 +340,23 @@ impl System for DataCenter {
         ["Your data centre".into(), String::new()]
     }
 
-    /// Without a program, there is one worker with a database. Machines fail if that is wanted.
+    /// Without a program, one worker with a database is simulated once.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
-        let failures = failures(&Settings::read(values));
         if self.has_program {
-            return failures;
+            return Vec::new();
         }
-        let rate = values.float("rate");
+        let settings = Settings::read(values);
+        let rate = settings.fixed_rate().unwrap_or(settings.rate);
         let steps = [
             "database".into(),
             "worker DB1".into(),
             format!("simulate W1 {rate}"),
         ];
-        let steps = steps.map(|text| (Time::ZERO, build_command(text)));
-        steps.into_iter().chain(failures).collect()
+        let steps = steps.map(|text| (Span::ZERO, text)).into_iter();
+        let steps = steps.chain(crashes::schedule(&settings));
+        steps
+            .map(|(after, text)| (Time::ZERO + after, build_command(text)))
+            .collect()
     }
 
     fn node_name(&self, node: NodeId) -> Label {
@@ -356,10 +378,8 @@ impl System for DataCenter {
     }
 
     fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
-        let is_own = [
-            "database", "worker", "balancer", "attach", "route", "simulate", "lookup",
-        ]
-        .contains(&words.verb());
+        let is_own = DESIGN_VERBS.contains(&words.verb())
+            || ["simulate", "lookup", "outage", "recover"].contains(&words.verb());
         is_own.then(|| Ok(build_command(format!("{} {}", words.verb(), words.rest()))))
     }
 
@@ -376,25 +396,35 @@ impl System for DataCenter {
             attempt
                 .spent
                 .insert((node, world.life(node)), spent(world.node(node)));
+            self.count(world, node, *line);
         }
+        let outcome = match (line, self.attempts.last()) {
+            (Line::Complete(_), Some(attempt)) => Some(self.outcome(attempt, world)),
+            _ => None,
+        };
         match (*line, self.attempts.last_mut()) {
-            (Line::Began(rate), _) => self.attempts.push(Attempt {
-                rate,
-                began: now,
-                ended: None,
-                overflow: None,
-                survived: false,
-                spent: LiteMap::new(),
-                before: ["requests_sent", "requests_ok"].map(|name| world.counter(name)),
-            }),
-            (Line::Finished(user), _) => {
-                let saved = self.saved.get(&user).copied().unwrap_or(0);
-                self.saved.insert(user, saved + 1);
+            (Line::Began(rate), _) => {
+                self.tally = Tally::default();
+                self.attempts.push(Attempt {
+                    rate,
+                    design: self.changes,
+                    entry: match world.node(USERS) {
+                        Node::Users(users) => users.entry(),
+                        _ => None,
+                    },
+                    began: now,
+                    ended: None,
+                    overflow: None,
+                    outcome: None,
+                    crashed: Vec::new(),
+                    spent: LiteMap::new(),
+                    before: ["requests_sent", "requests_ok"].map(|name| world.counter(name)),
+                });
             }
-            (Line::Complete(_), Some(attempt)) => {
+            (Line::Finished(user), _) => increment(&mut self.saved, user),
+            (Line::Complete(_), Some(attempt)) if attempt.ended.is_none() => {
                 attempt.ended = Some(now);
-                let [sent, ok] = attempt.requests(world);
-                attempt.survived = attempt.overflow.is_none() && ok * 100 >= sent * ANSWERED_MIN;
+                attempt.outcome = outcome;
             }
             (Line::Overflowed(user), Some(attempt)) if attempt.ended.is_none() => {
                 attempt.ended = Some(now);
@@ -413,9 +443,14 @@ impl System for DataCenter {
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
-        monitor.always("no_overflow", "No worker's queue overflows", &[], |run| {
-            run.system.attempts.iter().all(|one| one.overflow.is_none())
-        });
+        // A restart takes no time. Faults that last leave fewer machines with the same load.
+        let faults = &[FaultKind::Empty];
+        monitor.always(
+            "no_overflow",
+            "No worker's queue overflows",
+            faults,
+            |run| run.system.attempts.iter().all(|one| one.overflow.is_none()),
+        );
     }
 
     fn view(run: &Scene<Self>) -> View {
@@ -459,6 +494,11 @@ impl System for DataCenter {
             .rev()
             .map(|(_, node, line)| said(run, *node, line));
         out.extend(lines);
+        let last = run.system.attempts.last();
+        let ran_to_end = last.filter(|one| one.overflow.is_none());
+        if let Some(why) = ran_to_end.and_then(|one| failure(run, one)) {
+            out += &format!("*** The design did not survive: {why}.\n");
+        }
         let (lasted, [sent, ok]) = latest(run);
         out + &format!(
             "\n{ok} of {sent} requests answered in {:.1} s. The machines cost {} K$.\n",
@@ -466,43 +506,6 @@ impl System for DataCenter {
             run.system.cost()
         )
     }
-}
-
-/// A machine fails now and then, and comes back.
-fn failures(settings: &Settings) -> Vec<(Time, OwnCommand<DataCenter>)> {
-    let (every, lasts) = (settings.fails_every, settings.back_after);
-    let mut script = Vec::new();
-    let mut at = Time::ZERO;
-    for failure in 0..if every > Span::ZERO { FAILURES_MAX } else { 0 } {
-        at += every;
-        script.push((
-            at,
-            OwnCommand::new("a machine fails", move |run| fail(run, failure)),
-        ));
-        let back = OwnCommand::new("it is back", move |run| bring_back(run, failure));
-        script.push((at + lasts, back));
-    }
-    script.small_sort_by_key(|(at, _)| *at);
-    script
-}
-
-/// One of the workers and databases that run, by chance.
-fn fail(run: &mut Scene<DataCenter>, failure: usize) -> Result<(), CommandError> {
-    let may_fail = |id: &NodeId| matches!(run.node(*id), Node::Worker(_) | Node::Database(_));
-    let running: Vec<NodeId> = run.running().filter(may_fail).collect();
-    let mut random = run.stream(Purpose::Chaos, failure as u64);
-    let place = random.index(running.len().max(1));
-    let victim = running.get(place).copied();
-    run.system.failed.push(victim);
-    victim.map_or(Ok(()), |node| run.apply_outage(&Fault::Crash { node }))
-}
-
-fn bring_back(run: &mut Scene<DataCenter>, failure: usize) -> Result<(), CommandError> {
-    let Some(&Some(node)) = run.system.failed.get(failure) else {
-        return Ok(());
-    };
-    let empty_disk = false;
-    run.apply_outage(&Fault::Restart { node, empty_disk })
 }
 
 /// A line as the workshop's simulator prints it.
@@ -526,12 +529,15 @@ fn latency(run: &Scene<DataCenter>, share: f64) -> f64 {
 fn build_command(text: String) -> OwnCommand<DataCenter> {
     OwnCommand::new(text.clone(), move |run: &mut Scene<DataCenter>| {
         let words = Words::new(&text)?;
+        run.system.changes += u32::from(DESIGN_VERBS.contains(&words.verb()));
         match words.verb() {
             "database" => add(run, Kind::Database, Vec::new()),
             "worker" => add(run, Kind::Worker, nodes(run, words.rest())?),
             "balancer" => add(run, Kind::Balancer, nodes(run, words.rest())?),
             "attach" => attach(run, &words),
-            "route" => route(run, &words),
+            "route" | "spread" => route(run, &words),
+            "outage" => crashes::begin(run),
+            "recover" => crashes::end(run, words.rest().parse().ok()),
             "lookup" => look_up(run, words.rest()),
             _ => simulate(run, &words),
         }
@@ -577,28 +583,30 @@ fn attach(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError
 }
 
 /// `route LB1 40 1,2,1`: the 41st user goes to the balancer's first machine, the next to its second.
+///
+/// `spread LB1 40 1,2,1`: each request of the 41st user goes to one of these, chosen at random.
 fn route(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandError> {
     let [name, from, places] = words.arguments("route <balancer> <from> <places>")?;
     let balancer = balancer(run, name)?;
     let bad = |_| CommandError("a worker's number must be a whole number".into());
     let from: u16 = from.parse().map_err(bad)?;
     let places: Result<Vec<u32>, _> = places.split(',').map(str::parse).collect();
-    let routes: Vec<_> = (from..=u16::MAX)
-        .map(User)
-        .zip(places.map_err(bad)?)
-        .collect();
+    let places = places.map_err(bad)?;
     let machine = &mut run.system.machines[balancer.index() - 1];
     let workers = machine.behind.len() as u32;
-    if routes
-        .iter()
-        .any(|(_, place)| !(1..=workers).contains(place))
-    {
+    if places.iter().any(|place| !(1..=workers).contains(place)) {
         return Err(CommandError(format!(
             "{name} only has workers 1 to {workers}"
         )));
     }
-    machine.routes.extend(&routes);
-    run.ask(balancer, Order::Route(routes))
+    let per_user = match words.verb() {
+        "spread" => places.len(),
+        _ => 1,
+    };
+    let users = (from..=u16::MAX).map(User);
+    let routes: Vec<Route> = users.zip(places.chunks(per_user).map(Rc::from)).collect();
+    machine.routes.extend_from_slice(&routes);
+    run.ask(balancer, run.system.routing(balancer, routes))
 }
 
 /// `lookup peter`: the stage shows what the databases know of somebody.
@@ -615,6 +623,7 @@ fn simulate(run: &mut Scene<DataCenter>, words: &Words) -> Result<(), CommandErr
     let rate = faultline_runtime::number::read(rate).filter(|rate| *rate >= 1.0);
     let rate = rate.ok_or_else(|| CommandError("the rate must be a number, at least 1".into()))?;
     run.system.looked_up = None;
+    crashes::end(run, None)?;
     for id in run.ids().skip(1) {
         run.world.command(id, Order::Reset);
     }

@@ -1,5 +1,8 @@
 //! What a test suite must keep to, as far as reading it shows.
 
+use std::rc::Rc;
+
+use faultline_systems::code::Player;
 use faultline_systems::{SystemInfo, Values, checkers, find, number, registry};
 
 use super::Place;
@@ -95,7 +98,12 @@ fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(),
     }
     for seed in 1..=SEEDS_READ {
         let request = Case::new(suite, scenario, seed)?.request(suite, "");
-        (request.start(registry(), 0, None)).map_err(|error| error.to_string())?;
+        // A fault may name a machine that only a program would buy.
+        let with_program = |error: faultline_run::RunError| {
+            let program = Rc::new(Player::new(Rc::default()));
+            (request.start(registry(), 0, Some(program))).map_err(|_| error.to_string())
+        };
+        request.start(registry(), 0, None).or_else(with_program)?;
     }
     Ok(())
 }

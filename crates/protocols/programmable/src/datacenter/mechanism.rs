@@ -207,6 +207,7 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
         Message::Done { .. } => MessageStyle::reply("Response").tone(Tone::Ink),
         Message::Save { .. } => MessageStyle::request("Save").tone(saves),
         Message::Resend { .. } => MessageStyle::request("Save (retry)").tone(saves),
+        Message::CatchUp { .. } => MessageStyle::request("Missed updates").tone(saves),
         Message::Saved { .. } => MessageStyle::reply("Saved").tone(saves),
         Message::Overflow { .. } => MessageStyle::reply("Overflow").tone(Tone::Bad),
         Message::Halt => MessageStyle::request("Stop").tone(Tone::Muted),

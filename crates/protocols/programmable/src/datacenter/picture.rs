@@ -3,14 +3,14 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
-use faultline_sim::{NodeId, Span, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::picture::{self, *};
 use faultline_view::{Label, Tone, View};
 
 use super::process::{CONNECTIONS, Database, Node, QUEUE_MAX, RATE_MAX, USERS, Worker};
 use super::program::Kind;
-use super::users::User;
-use super::{Attempt, DataCenter, Overflow, complete_percent, latest, mechanism, price, score};
+use super::users::{HOT_USER, User};
+use super::{Attempt, DataCenter, complete_percent, failure, latest, mechanism, price, score};
 
 /// Up to so many machines of a kind are shown.
 const SHOWN: usize = 10;
@@ -109,7 +109,9 @@ impl<'a> Moment<'a> {
     fn of(run: &'a Scene<DataCenter>) -> Self {
         let attempts = &run.system.attempts;
         let last = attempts.last();
-        let failed = attempts.iter().filter(|one| one.overflow.is_some());
+        let failed = attempts
+            .iter()
+            .filter(|one| one.ended.is_some() && !one.survived());
         let least = failed.min_by(|one, other| one.rate.total_cmp(&other.rate));
         let is_over = last.and_then(|one| one.ended) < Some(run.now());
         let attempt = match last {
@@ -134,11 +136,8 @@ impl<'a> Moment<'a> {
 
     /// The machines of a kind, in the order in which they were bought.
     fn of_kind(&self, kind: Kind) -> impl Iterator<Item = NodeId> {
-        let machines = self.run.system.machines.iter().zip(1..);
-        let machines = machines.filter(move |(machine, _)| machine.kind == kind);
-        machines
-            .map(|(_, place)| NodeId(place))
-            .filter(|id| id.index() < self.nodes.len())
+        let machines = self.run.system.all(kind);
+        machines.filter(|id| id.index() < self.nodes.len())
     }
 
     fn is_down(&self, id: NodeId) -> bool {
@@ -184,15 +183,11 @@ impl<'a> Moment<'a> {
             return self.told_by(user);
         }
         let rate = grouped(attempt.rate as u64);
-        let overflow = attempt.overflow.as_ref();
+        let failure = failure(self.run, attempt);
         if system.attempts.len() == 1 {
             let words = figure(rate).and("requests/s");
-            return match (overflow, attempt.ended) {
-                (Some(Overflow { worker, .. }), _) => words
-                    .and(":\n")
-                    .and(format!("{}'s queue overflowed", self.run.name(*worker)))
-                    .strong()
-                    .tone(Tone::Bad),
+            return match (failure, attempt.ended) {
+                (Some(why), _) => words.and(":\n").and(why).strong().tone(Tone::Bad),
                 (None, Some(_)) if ok == sent => words.and(format!(":\nall {ok} were answered")),
                 (None, Some(_)) => words.and(format!(":\n{ok} of {sent} were answered")),
                 (None, None) => words.and(format!(",\n{} answered so far", grouped(ok))),
@@ -203,13 +198,10 @@ impl<'a> Moment<'a> {
             Some(_) => "requests/s sustained.\n",
             None => "requests/s sustained so far.\n",
         });
-        let words = match overflow {
-            Some(overflow) => words
+        let words = match failure {
+            Some(why) => words
                 .and(format!("At {rate}, "))
-                .and(format!(
-                    "{}'s queue overflows",
-                    self.run.name(overflow.worker)
-                ))
+                .and(why)
                 .strong()
                 .tone(Tone::Bad),
             None => words.and(format!("Latest trial: {rate} requests/s.")),
@@ -276,24 +268,32 @@ impl<'a> Moment<'a> {
         if system.looked_up.is_some() {
             return None;
         }
-        if run.config().rate < RATE_MAX || run.config().fails_every == Span::ZERO {
+        if run.config().rate < RATE_MAX || !run.config().has_crashes() {
             self.of_kind(Kind::Database).nth(1)?;
             let share = text(format!("{:.0}%", complete_percent(run))).strong();
             return Some(share.and(" of the profiles are complete.").quiet());
         }
-        let (_, [sent, ok]) = latest(run);
-        let formula = format!(
-            " = {:.0}/s × {:.0}% answered × {:.0}% complete profiles − {:.1} for cost{}",
-            system.rate_survived(),
-            ok as f64 * 100.0 / sent.max(1) as f64,
-            complete_percent(run),
-            system.cost() as f64 / 10.0,
-            if score(run) > 0.0 {
-                ""
-            } else {
-                " (never below 0)"
-            },
-        );
+        let best = system
+            .best()
+            .and_then(|(one, _)| Some((one.rate, one.outcome?)));
+        let formula = match best {
+            None => ": the design has not survived any simulation.".to_owned(),
+            Some((_, outcome)) if outcome.scatters_hot_key => format!(
+                ": {HOT_USER}'s profile is scattered, and {:.0}% of all profiles are complete.",
+                outcome.complete_percent
+            ),
+            Some((rate, outcome)) => format!(
+                " = {rate:.0}/s × {:.0}% answered × {:.0}% complete profiles − {:.1} for cost{}",
+                outcome.answered * 100.0,
+                outcome.complete_percent,
+                system.cost() as f64 / 10.0,
+                if score(run) > 0.0 {
+                    ""
+                } else {
+                    " (never below 0)"
+                },
+            ),
+        };
         let score = text(format!("Score {:.0}", score(run))).strong();
         Some(score.and(formula).quiet())
     }
@@ -615,7 +615,7 @@ fn bought(kind: Kind, machines: &[NodeId]) -> Block {
 fn tries(attempts: &[Attempt]) -> Block {
     let shown = &attempts[attempts.len().saturating_sub(SHOWN)..];
     let marks = shown.iter().map(|one| {
-        let (sign, tone) = match (one.survived, one.ended) {
+        let (sign, tone) = match (one.survived(), one.ended) {
             (false, Some(_)) => (Sign::Cross, Tone::Bad),
             (true, _) => (Sign::Check, Tone::Ok),
             (false, None) => (Sign::Dot, Tone::Muted),

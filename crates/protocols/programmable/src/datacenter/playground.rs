@@ -30,7 +30,11 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Sharding with a hot key")
         },
         Scenario {
-            params: &[("fails_every", "2s"), ("back_after", "1s"), LONG],
+            params: &[
+                ("fails_every", "2s"),
+                ("back_after", "1s"),
+                ("lasts", "200s"),
+            ],
             code: "a = Database()\n\
                    b = Database()\n\
                    workers = [Worker(a, b) for i in range(4)]\n\

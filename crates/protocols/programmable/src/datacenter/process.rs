@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 use std::fmt::{self, Display};
+use std::rc::Rc;
 
 use faultline_derive::{Params, Payload};
 use faultline_runtime::traffic::{Discipline, Plan, Station};
@@ -16,7 +17,7 @@ pub const USERS: NodeId = NodeId(0);
 pub const QUEUE_MAX: usize = 10;
 /// To take the next request from a line in which others go on waiting, to handle it, to save it.
 const DEQUEUE: Span = Span::from_millis(2);
-const HANDLE: Span = Span::from_millis(10);
+pub const HANDLE: Span = Span::from_millis(10);
 pub const SAVE: Span = Span::from_millis(30);
 /// So many updates a database saves at once.
 pub const CONNECTIONS: u32 = 2;
@@ -24,6 +25,8 @@ pub const CONNECTIONS: u32 = 2;
 /// database.
 const CHECK_EVERY: Span = Span::from_millis(200);
 const SAVE_MAX: Span = Span::from_millis(400);
+/// How much longer a worker waits for the second replica once the first has saved.
+const REPLICA_MAX: Span = Span::from_millis(60);
 /// How often a worker retransmits an unacknowledged save.
 const RESEND_EVERY: Span = Span::from_millis(50);
 /// How many saves a database remembers in order to recognise retransmissions.
@@ -38,13 +41,14 @@ pub struct Settings {
     /// of your design.
     #[param("Traffic", unit = "requests/s", default = 20.0, range = 1.0..=10_000.0, log)]
     pub rate: f64,
-    /// How many requests the users send in one simulation.
+    /// How many requests the users send in one simulation without crashes.
     #[param("Requests", unit = "requests", default = 810, range = 10..=10_000, log)]
     pub requests: u32,
     /// The share of all requests that comes from the busiest user, siddiqui: a hot key.
     #[param("From the busiest user", unit = "%", default = 25.0, range = 0.0..=100.0)]
     pub busiest: f64,
-    /// How often a worker or database, chosen at random, crashes. 0s means never.
+    /// The time between crashes, up to a fifth of `lasts`; 0s means none. In each simulation the
+    /// busiest worker crashes, then every database once, one replica at a time, then workers again.
     #[param("Time between crashes", default = "0s", range = "0s"..="60s")]
     pub fails_every: Span,
     /// How long a crashed machine stays down before it restarts.
@@ -53,7 +57,30 @@ pub struct Settings {
     /// How long a user waits for a response before giving up.
     #[param("Request timeout", default = "5s", range = "100ms"..="60s")]
     pub patience: Span,
+    /// How long the users send requests in one simulation with crashes, whatever the rate.
+    #[param("Duration with crashes", default = "20s", range = "5s"..="600s")]
+    pub lasts: Span,
+    /// For test suites: each design is simulated once at this rate, whatever the program asks of
+    /// sim.run(). 0 leaves the rate to the program.
+    #[param("Traffic in a test", unit = "requests/s", default = 0, range = 0..=9_999)]
+    pub test_rate: u32,
 }
+
+impl Settings {
+    pub fn has_crashes(&self) -> bool {
+        self.fails_every > Span::ZERO
+    }
+
+    pub fn fixed_rate(&self) -> Option<f64> {
+        (self.test_rate > 0).then_some(f64::from(self.test_rate))
+    }
+}
+
+/// A user, and the workers that a balancer chooses from for them, numbered from 1.
+pub type Route = (User, Rc<[u32]>);
+
+/// A worker's databases in ascending order; workers with the same can stand in for each other.
+pub type Shard = [Option<NodeId>; 2];
 
 /// What a machine is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,8 +96,20 @@ pub enum Role {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Request {
     pub number: u32,
+    /// Its number within its simulation, from 1.
+    pub place: u32,
     pub user: User,
     pub update: Update,
+}
+
+/// The updates that a replica has missed.
+#[derive(Clone, Debug)]
+pub struct Batch(Vec<Request>);
+
+impl Display for Batch {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.len().fmt(f)
+    }
 }
 
 #[derive(Clone, Debug, Payload)]
@@ -81,6 +120,8 @@ pub enum Message {
     Save { request: Request },
     /// A retransmission of `Save`.
     Resend { request: Request },
+    /// Brings a replica up to date in one bulk write.
+    CatchUp { updates: Batch },
     /// "It is saved", and how long it had to wait for that.
     Saved { number: u32, waited: Span },
     /// "It is done."
@@ -117,6 +158,8 @@ pub enum Timer {
     Saved,
     /// The balancer asks its machines whether they run.
     Check,
+    /// A worker asks whether a replica that has missed updates is back.
+    Probe,
 }
 
 /// What a program, or a user of this site, has a machine do.
@@ -124,8 +167,8 @@ pub enum Timer {
 pub enum Order {
     /// To be this from now on.
     Become(Role),
-    /// Of a balancer: to send each user to one of its machines, by their place among them.
-    Route(Vec<(User, u32)>),
+    /// Of a balancer: to send each user to one of its machines, and each machine's shard.
+    Route(Vec<Route>, Vec<Shard>),
     /// Of a balancer: to use these workers too.
     Attach(Vec<NodeId>),
     /// To start the timers that [`Disk::expects_faults`] calls for.
@@ -142,7 +185,7 @@ impl faultline_sim::Payload for Order {
             Self::Become(Role::Balancer(_)) => "Balancer",
             Self::Become(Role::Worker(_)) => "Worker",
             Self::Become(Role::Database) => "Database",
-            Self::Route(_) => "Route",
+            Self::Route(..) => "Route",
             Self::Attach(_) => "Attach",
             Self::Watch => "Watch",
             Self::Reset => "Reset",
@@ -160,6 +203,8 @@ pub enum Line {
     Received(User),
     Updated(User),
     Finished(User),
+    /// No database saved this user's update in time.
+    Abandoned(User),
     /// This user's request found no place.
     Overflowed(User),
     /// Users make so many requests a second from now on.
@@ -176,6 +221,7 @@ impl Display for Line {
             Self::Received(user) => write!(f, "received \"{user}\""),
             Self::Updated(user) => write!(f, "updated \"{user}\""),
             Self::Finished(user) => write!(f, "finished \"{user}\""),
+            Self::Abandoned(user) => write!(f, "gave up saving \"{user}\""),
             Self::Overflowed(user) => write!(f, "overflowed: there is no place for \"{user}\""),
             Self::Began(rate) => write!(f, "make {rate} requests a second"),
             Self::Complete(span) => {
@@ -210,7 +256,7 @@ type Out<'a> = Outbox<'a, Node>;
 
 /// Whether timeouts and health checks are needed.
 fn detects_failures(out: &Out) -> bool {
-    out.config().fails_every > Span::ZERO || out.disk().expects_faults
+    out.config().has_crashes() || out.disk().expects_faults
 }
 
 /// All users together.
@@ -229,6 +275,8 @@ struct Traffic {
     /// How many requests there were before this simulation, and in it.
     before: u32,
     made: u32,
+    /// The last request has been sent.
+    is_sent: bool,
     is_halted: bool,
     random: Stream,
 }
@@ -248,6 +296,7 @@ impl Users {
             began: out.now(),
             before,
             made: 0,
+            is_sent: false,
             is_halted: false,
             // The same requests in every simulation of a run: only their distance differs.
             random: out.stream(Purpose::Workload, 0),
@@ -256,29 +305,39 @@ impl Users {
         self.wait(out);
     }
 
-    /// The gap until the next request, by the rule of the first simulator of this kind: 1 to 100 ms
-    /// over the rate, in whole milliseconds, at least one.
+    /// Waits for the next request: 1 to 100 ms at 20 requests/s, and in proportion at other rates.
     fn wait(&mut self, out: &mut Out) {
-        if let Some(traffic) = &mut self.traffic {
-            let gap = traffic.random.range(1, 100) as f64 * MEAN_RATE / traffic.rate;
-            let gap = Span::from_millis((gap as u64).max(1));
-            out.set_timer(Timer::Next, gap);
-        }
+        let Some(traffic) = &mut self.traffic else {
+            return;
+        };
+        let millis = traffic.random.range(1, 100) as f64 * MEAN_RATE / traffic.rate;
+        let exact = Span::from_nanos((millis * 1e6) as u64);
+        let gap = if out.config().has_crashes() {
+            exact.min((traffic.began + out.config().lasts).since(out.now()))
+        } else if traffic.rate > WHOLE_MILLIS_MAX {
+            exact
+        } else {
+            Span::from_millis((millis as u64).max(1))
+        };
+        out.set_timer(Timer::Next, gap);
     }
 
     fn next(&mut self, out: &mut Out) {
-        let (busiest, all) = (out.config().busiest, out.config().requests);
-        let Some(traffic) = self
-            .traffic
-            .as_mut()
-            .filter(|one| one.made < all && !one.is_halted)
-        else {
+        let traffic = self.traffic.as_mut();
+        let Some(traffic) = traffic.filter(|one| !one.is_sent && !one.is_halted) else {
             return;
         };
+        let settings = out.config();
+        if settings.has_crashes() && out.now() >= traffic.began + settings.lasts {
+            traffic.is_sent = true;
+            return self.complete(out);
+        }
         traffic.made += 1;
+        traffic.is_sent = !settings.has_crashes() && traffic.made == settings.requests;
         let request = Request {
             number: traffic.before + traffic.made,
-            user: User::draw(traffic.made, busiest, &mut traffic.random),
+            place: traffic.made,
+            user: User::draw(traffic.made, settings.busiest, &mut traffic.random),
             update: Update::draw(&mut traffic.random),
         };
         let number = request.number;
@@ -286,7 +345,7 @@ impl Users {
         self.open.insert(number, (request.user, out.now()));
         out.send(traffic.entry, Message::Request { request });
         out.set_timer(Timer::Unanswered { number }, out.config().patience);
-        if traffic.made < all {
+        if !traffic.is_sent {
             self.wait(out);
         }
     }
@@ -302,8 +361,12 @@ impl Users {
         } else {
             out.log(Line::GaveUp(user));
         }
+        self.complete(out);
+    }
+
+    fn complete(&self, out: &mut Out) {
         if let Some(traffic) = &self.traffic
-            && traffic.made == out.config().requests
+            && traffic.is_sent
             && self.open.is_empty()
         {
             out.log(Line::Complete(out.now().since(traffic.began)));
@@ -324,12 +387,17 @@ impl Users {
 
 /// Requests a second at a gap of 1 to 100 ms, about.
 const MEAN_RATE: f64 = 20.0;
+/// Gaps are whole milliseconds, as in the workshop's simulator, up to the highest rate that this
+/// can produce.
+const WHOLE_MILLIS_MAX: f64 = 1_000.0;
 
 #[derive(Clone, Debug)]
 pub struct Balancer {
     pub to: Vec<NodeId>,
     /// Which of them gets whom; none: any.
-    pub routes: LiteMap<User, u32>,
+    pub routes: LiteMap<User, Rc<[u32]>>,
+    /// The shard of each, once there are routes.
+    shards: Vec<Shard>,
     /// Those that have not answered the last question whether they run.
     pub silent: Vec<NodeId>,
     /// Those that have not answered yet.
@@ -340,23 +408,33 @@ pub struct Balancer {
 impl Balancer {
     fn on_request(&self, request: Request, out: &mut Out) {
         let runs = |to: &&NodeId| !self.silent.contains(to);
-        let by_chance = out
-            .random()
-            .index(self.to.iter().filter(runs).count().max(1));
-        let to = match self.routes.get(&request.user) {
-            // In the place of one that is silent comes the next.
-            Some(place) => self
-                .to
-                .iter()
-                .cycle()
-                .skip(*place as usize - 1)
-                .take(self.to.len())
-                .find(runs),
+        // With crashes, a repeated simulation makes the same choices, so retrying gains nothing.
+        let mut repeatable;
+        let random = if out.config().has_crashes() {
+            repeatable = out.stream(Purpose::Workload, request.place.into());
+            &mut repeatable
+        } else {
+            out.random()
+        };
+        let by_chance = random.index(self.to.iter().filter(runs).count().max(1));
+        let to = match self.routes.get(&request.user).map(|places| &**places) {
+            Some([place]) => self.stand_in(*place),
+            Some(places) => self.stand_in(places[random.index(places.len())]),
             None => self.to.iter().filter(runs).nth(by_chance),
         };
         if let Some(to) = to {
             out.send(*to, Message::Request { request });
         }
+    }
+
+    /// The worker of this number or, if it is silent, the next of its shard, or else of any shard.
+    fn stand_in(&self, number: u32) -> Option<&NodeId> {
+        let (first, count) = (number as usize - 1, self.to.len());
+        let places = (first..first + count).map(|place| place % count);
+        let mut healthy = places.filter(|place| !self.silent.contains(&self.to[*place]));
+        let is_alike = |place: &usize| self.shards.get(*place) == self.shards.get(first);
+        let place = healthy.clone().find(is_alike).or_else(|| healthy.next())?;
+        self.to.get(place)
     }
 
     /// Starts the health checks, if they are needed and not running yet.
@@ -391,6 +469,7 @@ pub struct Worker {
     /// Databases that did not answer when they were asked last, and what each has missed.
     silent: Vec<NodeId>,
     missed: Vec<(NodeId, Request)>,
+    is_probing: bool,
     is_halted: bool,
 }
 
@@ -413,6 +492,7 @@ impl Worker {
             spent: [Span::ZERO; 3],
             silent: Vec::new(),
             missed: Vec::new(),
+            is_probing: false,
             is_halted: false,
         }
     }
@@ -510,16 +590,37 @@ impl Worker {
 
     /// What no database has saved in time is given up; its user is not answered.
     fn on_save_due(&mut self, number: u32, out: &mut Out) {
-        let current = self
-            .current
-            .as_ref()
-            .filter(|one| one.request.number == number);
-        if current.is_some() && !self.is_halted {
+        let current = self.current.filter(|one| one.request.number == number);
+        if let Some(current) = current.filter(|_| !self.is_halted) {
             if self.silent.len() < self.saves_in.len() {
                 return self.finish(out);
             }
+            out.log(Line::Abandoned(current.request.user));
             self.current = None;
             self.take(out);
+        }
+    }
+
+    /// Keeps asking after replicas that have missed updates, so that an idle worker delivers them too.
+    fn probe(&mut self, out: &mut Out) {
+        self.is_probing = !self.missed.is_empty() && !self.is_halted;
+        if !self.is_probing {
+            return;
+        }
+        for database in &self.saves_in {
+            if self.missed.iter().any(|(by, _)| by == database) {
+                out.send(*database, Message::Check);
+            }
+        }
+        out.set_timer(Timer::Probe, CHECK_EVERY);
+    }
+
+    /// Sends a database that has answered everything that it has missed.
+    fn catch_up(&mut self, database: NodeId, out: &mut Out) {
+        let missed = self.missed.extract_if(.., |(by, _)| *by == database);
+        let updates = Batch(missed.map(|(_, request)| request).collect());
+        if !updates.0.is_empty() {
+            out.send(database, Message::CatchUp { updates });
         }
     }
 
@@ -531,6 +632,9 @@ impl Worker {
                 .iter()
                 .map(|database| (*database, current.request));
             self.missed.extend(missed);
+            if !self.is_probing {
+                self.probe(out);
+            }
             out.log(Line::Finished(current.request.user));
             out.send(USERS, Message::Done { number });
             self.take(out);
@@ -539,15 +643,7 @@ impl Worker {
 
     fn on_saved(&mut self, database: NodeId, number: u32, waited: Span, out: &mut Out) {
         self.silent.retain(|silent| *silent != database);
-        // One that is back is told what it has missed, one by one.
-        let missed = self
-            .missed
-            .iter()
-            .position(|(missed_by, _)| *missed_by == database);
-        if let Some(place) = missed {
-            let (_, request) = self.missed.remove(place);
-            out.send(database, Message::Save { request });
-        }
+        self.catch_up(database, out);
         let current = self
             .current
             .as_mut()
@@ -560,6 +656,9 @@ impl Worker {
             .map_or(0, |unsaved| unsaved.saturating_sub(1));
         current.unsaved = Some(left);
         if left > 0 {
+            if detects_failures(out) {
+                out.set_timer(Timer::SaveDue { number }, REPLICA_MAX);
+            }
             return;
         }
         self.spent[1] += SAVE;
@@ -577,6 +676,8 @@ pub struct Database {
     pub busy: Span,
     /// The numbers of the latest requests, and whether each has been saved yet.
     recent: VecDeque<(u32, bool)>,
+    /// When its latest timer is due.
+    due: Option<Time>,
     is_halted: bool,
 }
 
@@ -592,6 +693,7 @@ impl Database {
             station: Station::new(plan),
             busy: Span::ZERO,
             recent: VecDeque::new(),
+            due: None,
             is_halted: false,
         }
     }
@@ -617,6 +719,19 @@ impl Database {
         }
     }
 
+    /// A slow replica may have received some of these after all.
+    fn on_catch_up(&self, updates: Batch, out: &mut Out) {
+        for request in updates.0 {
+            if !self
+                .recent
+                .iter()
+                .any(|(known, _)| *known == request.number)
+            {
+                store(request, out);
+            }
+        }
+    }
+
     fn on_time(&mut self, out: &mut Out) {
         if self.is_halted {
             return;
@@ -624,16 +739,7 @@ impl Database {
         while let Some(done) = self.station.finish(out.now()) {
             let (worker, request) = done.job.about;
             self.busy += SAVE;
-            out.write_disk(|disk| {
-                let profiles = &mut disk.profiles;
-                if !profiles.contains_key(&request.user) {
-                    profiles.insert(request.user, Profile::default());
-                }
-                if let Some(profile) = profiles.get_mut(&request.user) {
-                    profile.update(request.update);
-                }
-            });
-            out.log(Line::Updated(request.user));
+            store(request, out);
             let waited = out.now().since(done.job.arrived + SAVE);
             let number = request.number;
             if let Some((_, is_saved)) = self.recent.iter_mut().find(|(known, _)| *known == number)
@@ -642,10 +748,28 @@ impl Database {
             }
             out.send(worker, Message::Saved { number, waited });
         }
-        if let Some(next) = self.station.next() {
+        // Duplicate timers multiply while a database stays busy, which a long simulation cannot
+        // afford. Other runs keep them, because their fingerprints include them.
+        let next = self.station.next();
+        let is_duplicate = next == self.due && out.config().has_crashes();
+        self.due = next;
+        if let Some(next) = next.filter(|_| !is_duplicate) {
             out.set_timer(Timer::Saved, next.since(out.now()));
         }
     }
+}
+
+fn store(request: Request, out: &mut Out) {
+    out.write_disk(|disk| {
+        let profiles = &mut disk.profiles;
+        if !profiles.contains_key(&request.user) {
+            profiles.insert(request.user, Profile::default());
+        }
+        if let Some(profile) = profiles.get_mut(&request.user) {
+            profile.update(request.update);
+        }
+    });
+    out.log(Line::Updated(request.user));
 }
 
 impl Node {
@@ -654,6 +778,7 @@ impl Node {
             Role::Balancer(to) => Self::Balancer(Balancer {
                 to: to.clone(),
                 routes: LiteMap::new(),
+                shards: Vec::new(),
                 silent: Vec::new(),
                 asked: Vec::new(),
                 is_checking: false,
@@ -718,6 +843,13 @@ impl Process for Node {
             (Self::Balancer(balancer), Message::Alive) => {
                 balancer.asked.retain(|asked| *asked != from);
             }
+            (Self::Database(_), Message::Check) => {
+                out.send(from, Message::Alive);
+            }
+            (Self::Worker(worker), Message::Alive) => worker.catch_up(from, out),
+            (Self::Database(database), Message::CatchUp { updates }) => {
+                database.on_catch_up(updates, out);
+            }
             (Self::Worker(worker), Message::Halt) => worker.is_halted = true,
             (Self::Database(database), Message::Save { request }) => {
                 database.on_save(from, request, out);
@@ -738,8 +870,13 @@ impl Process for Node {
             (Self::Worker(worker), Timer::Handled { number }) => worker.on_handled(number, out),
             (Self::Worker(worker), Timer::SaveDue { number }) => worker.on_save_due(number, out),
             (Self::Worker(worker), Timer::Resend { number }) => worker.resend(number, out),
+            (Self::Worker(worker), Timer::Probe) => worker.probe(out),
             (Self::Balancer(balancer), Timer::Check) => balancer.check(out),
-            (Self::Database(database), Timer::Saved) => database.on_time(out),
+            (Self::Database(database), Timer::Saved) => {
+                // A fast clock can fire a timer before its save is done.
+                database.due = database.due.filter(|due| *due <= out.now());
+                database.on_time(out);
+            }
             // Each has timers of its own.
             _ => {}
         }
@@ -755,7 +892,8 @@ impl Process for Node {
                 out.write_disk(|disk| disk.role = Some(role));
             }
             (Self::Users(users), Order::Begin { entry, rate }) => users.begin(entry, rate, out),
-            (Self::Balancer(balancer), Order::Route(routes)) => {
+            (Self::Balancer(balancer), Order::Route(routes, shards)) => {
+                balancer.shards = shards;
                 for (user, place) in routes {
                     balancer.routes.insert(user, place);
                 }
@@ -764,6 +902,11 @@ impl Process for Node {
             (Self::Balancer(balancer), Order::Watch) => balancer.watch(out),
             (Self::Worker(worker), Order::Watch) => worker.watch(out),
             (Self::Worker(worker), Order::Reset) => *worker = Worker::new(worker.saves_in.clone()),
+            // Workers that an overflow has halted miss their health checks.
+            (Self::Balancer(balancer), Order::Reset) if out.config().has_crashes() => {
+                balancer.silent.clear();
+                balancer.asked.clear();
+            }
             (Self::Database(database), Order::Reset) => *database = Database::new(),
             // The others remember nothing.
             _ => {}

@@ -6,8 +6,8 @@ use faultline_runtime::{COMMAND_CHARS_MAX, Lab};
 use faultline_sim::Span;
 
 use super::process::{RATE_MAX, USERS};
-use super::users::{NAMES, User};
-use super::{Attempt, DataCenter};
+use super::users::{HOT_USER, NAMES, User};
+use super::{Attempt, DataCenter, crashes};
 
 /// The machines, and the simulation.
 pub const BUILTINS: &[Builtin] = &[
@@ -37,7 +37,8 @@ pub const BUILTINS: &[Builtin] = &[
     Builtin {
         usage: "LoadBalancer(workers)",
         help: "Adds a load balancer for $5,000. It passes each request to a random worker in the \
-               list. After balancer.set_hash(rule), your function chooses the worker instead.",
+               list. After balancer.set_hash(rule), your function chooses the worker instead. \
+               It gets a user's name in lower case, and returns a worker's number, counting from 1.",
         call: |program, arguments| {
             let Datum::List(workers) = &arguments[0] else {
                 return machine(&arguments[0], &[Kind::Worker], "LoadBalancer()")
@@ -80,6 +81,10 @@ pub const BUILTINS: &[Builtin] = &[
 const MACHINES_MAX: usize = 100;
 /// So many users' ways are in one command.
 const ROUTES: usize = 40;
+/// How often a rule is asked about a user to see whether its answer varies, and how many answers
+/// are collected if it does. The hot key matters so much that it always gets the larger number.
+const PROBES: usize = 4;
+const SAMPLES: usize = 48;
 /// With how much traffic the search for the limit begins, and how close it comes, requests a second.
 const SEARCH_FROM: f64 = 20.0;
 const SEARCH_TO: f64 = 1.0;
@@ -133,36 +138,64 @@ impl Object for Machine {
         }
     }
 
-    /// `set_hash`: the rule is asked once for each user, and has to say which worker gets them.
+    /// `set_hash`: the rule is asked in advance which worker gets each user. If its answers for a
+    /// user vary, the balancer picks one of them for each request.
     fn call(&self, _: &str, program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         let Datum::Function(rule) = &arguments[0] else {
             let what = arguments[0].describe();
             return Err(format!("set_hash() takes the name of a function, not {what}").into());
         };
+        settle(program)?;
         let workers = look(program, |lab| {
             lab.scene::<DataCenter>().system.behind(&self.name)
         })?;
-        let mut places = Vec::new();
-        for user in NAMES {
-            let answer = program.call(rule, &[Datum::Text(user.into())])?;
-            match answer {
-                Datum::Int(place) if (1..=workers as i64).contains(&place) => places.push(place),
-                other => {
-                    return Err(format!(
-                        "your function returned {} for \"{user}\"; it must return a worker's number, \
-                         a whole number from 1 to {workers}",
-                        other.describe()
-                    )
-                    .into());
-                }
+        let (mut places, mut spreads) = (Vec::new(), Vec::new());
+        for user in (0..NAMES.len() as u16).map(User) {
+            let mut answers = Vec::new();
+            let varies = |answers: &[i64]| answers.iter().any(|one| *one != answers[0]);
+            while answers.len() < PROBES
+                || answers.len() < SAMPLES && (user == HOT_USER || varies(&answers))
+            {
+                let answer = program.call(rule, &[Datum::Text(user.to_string())])?;
+                answers.push(worker_number(&answer, user, workers)?);
+            }
+            places.push(answers[0]);
+            if varies(&answers) {
+                spreads.push(format!(
+                    "spread {} {} {}",
+                    self.name,
+                    user.0,
+                    joined(&answers)
+                ));
             }
         }
         for (from, places) in (0..).step_by(ROUTES).zip(places.chunks(ROUTES)) {
-            let places: Vec<_> = places.iter().map(ToString::to_string).collect();
-            program.command(&format!("route {} {from} {}", self.name, places.join(",")))?;
+            program.command(&format!("route {} {from} {}", self.name, joined(places)))?;
+        }
+        for spread in spreads {
+            program.command(&spread)?;
         }
         Ok(Datum::None)
     }
+}
+
+fn worker_number(answer: &Datum, user: User, workers: usize) -> Result<i64, Refusal> {
+    let hint = match answer {
+        Datum::Int(number) if (1..=workers as i64).contains(number) => return Ok(*number),
+        Datum::Int(0) => ". Workers are numbered from 1, so add 1 to a remainder",
+        _ => "",
+    };
+    Err(format!(
+        "your function returned {} for \"{user}\"; it must return a worker's number, a whole \
+         number from 1 to {workers}{hint}",
+        answer.describe()
+    )
+    .into())
+}
+
+fn joined(numbers: &[i64]) -> String {
+    let numbers: Vec<_> = numbers.iter().map(ToString::to_string).collect();
+    numbers.join(",")
 }
 
 #[derive(Debug)]
@@ -192,6 +225,15 @@ impl Object for Simulation {
                 return Err(format!("the rate must be a number from 1 to 9999, not {what}").into());
             }
         };
+        if let Some(fixed) = look(program, |lab| {
+            lab.scene::<DataCenter>().config().fixed_rate()
+        })? {
+            let survived = self.survives_once(program, fixed)?;
+            return Ok(match rate < RATE_MAX {
+                true => Datum::Bool(survived && rate <= fixed),
+                false => Datum::Int(if survived { fixed as i64 } else { 0 }),
+            });
+        }
         if rate < RATE_MAX {
             return Ok(Datum::Bool(self.survives(program, rate)?));
         }
@@ -212,6 +254,19 @@ impl Object for Simulation {
 }
 
 impl Simulation {
+    /// In a test, running an unchanged design again gives it no second chance.
+    fn survives_once(&self, program: &mut dyn Caller, rate: f64) -> Result<bool, Refusal> {
+        settle(program)?;
+        let known = look(program, |lab| {
+            let run = lab.scene::<DataCenter>();
+            let last = run.system.attempts.last()?;
+            let is_same =
+                last.design == run.system.changes && *run.name(last.entry?) == *self.entry;
+            is_same.then(|| last.survived())
+        })?;
+        known.map_or_else(|| self.survives(program, rate), Ok)
+    }
+
     /// Whether the machines keep up with so many requests a second.
     fn survives(&self, program: &mut dyn Caller, rate: f64) -> Result<bool, Refusal> {
         let before = look(program, |lab| attempts(lab).len())?;
@@ -223,13 +278,32 @@ impl Simulation {
         let over = |lab: &Lab| {
             let attempt = attempts(lab).get(before)?;
             attempt.ended?;
-            Some(Datum::Bool(attempt.survived))
+            Some(Datum::Bool(attempt.survived()))
         };
+        let schedule = look(program, |lab| {
+            crashes::schedule(lab.scene::<DataCenter>().config())
+        })?;
+        let mut elapsed = Span::ZERO;
+        for (after, command) in schedule {
+            if program
+                .wait(after - elapsed, &mut |lab| over(lab))?
+                .is_some()
+            {
+                break;
+            }
+            program.command(&command)?;
+            elapsed = after;
+        }
         match program.wait(LONGEST, &mut |lab| over(lab))? {
             Some(survived) => Ok(survived == Datum::Bool(true)),
             None => Err("the simulation did not finish within a simulated hour".into()),
         }
     }
+}
+
+/// Lets the commands that were just placed apply: they wait for the events due at this instant.
+fn settle(program: &mut dyn Caller) -> Result<(), Refusal> {
+    program.wait(Span::ZERO, &mut |_| None).map(|_| ())
 }
 
 fn attempts(lab: &Lab) -> &[Attempt] {

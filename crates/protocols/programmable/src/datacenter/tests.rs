@@ -119,3 +119,49 @@ fn only_the_design_challenge_shows_a_score() {
     assert!(has_score("rate=10000 fails_every=10s"));
     assert!(!has_score("rate=10000"));
 }
+
+/// The commands that buy one database, this many workers and a balancer, once the built-in
+/// simulation is over.
+fn behind_one_database(workers: usize) -> String {
+    let names: Vec<_> = (1..=workers).map(|number| format!("W{number}")).collect();
+    let bought = "50s worker DB1; ".repeat(workers - 1);
+    format!("{bought}50s balancer {}", names.join(","))
+}
+
+#[test]
+fn a_backlog_that_fits_into_the_queues_is_not_survived() {
+    let commands = format!("{}; 51s simulate LB1 100", behind_one_database(30));
+    let lab = play::<DataCenter>("requests=100", &commands, "60s", 1);
+    let figures = ["requests_ok", "overflowed", "max_rate"].map(|name| number(&lab, name));
+    assert_eq!(figures, [100.0, 0.0, 20.0]);
+    assert!(says(&lab.view(), "DB1 could not keep up"), "{}", lab.text());
+}
+
+#[test]
+fn a_simulation_with_crashes_has_a_fixed_duration_and_crashes_the_database() {
+    for rate in [1, 3] {
+        let set = format!("rate={rate} requests=10 fails_every=60s");
+        let during = play::<DataCenter>(&set, "", "9s", 1);
+        assert!(
+            during
+                .scene::<DataCenter>()
+                .is_down(faultline_sim::NodeId(1))
+        );
+        let lab = play::<DataCenter>(&set, "", "60s", 1);
+        assert!((20.0..25.0).contains(&number(&lab, "runtime_s")));
+        assert_eq!(number(&lab, "max_rate"), 0.0);
+    }
+}
+
+#[test]
+fn a_simulation_that_skips_the_crashes_is_not_survived() {
+    let lab = play::<DataCenter>("rate=5 fails_every=4s", "30s simulate W1 5", "60s", 1);
+    assert_eq!(number(&lab, "requests_ok"), number(&lab, "requests_sent"));
+    assert_eq!(number(&lab, "max_rate"), 0.0);
+}
+
+#[test]
+fn a_later_simulation_does_not_change_the_score_of_an_earlier_one() {
+    let score = |commands| number(&play::<DataCenter>("", commands, "60s", 1), "score");
+    assert_eq!(score("45s simulate W1 100"), score(""));
+}

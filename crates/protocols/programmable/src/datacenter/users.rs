@@ -168,7 +168,7 @@ pub const NAMES: [&str; 156] = [
     "olaf",
 ];
 /// The third user of [`NAMES`] makes more requests than anybody else.
-const ALWAYS_THERE: User = User(2);
+pub const HOT_USER: User = User(2);
 
 /// What a profile says, each with the words that users choose from.
 const FIELDS: [(&str, [&str; 4]); 3] = [
@@ -197,15 +197,17 @@ impl User {
         );
         match (number, is_busiest, User(other as u16)) {
             (1 | 2, ..) => User(number as u16 - 1),
-            (_, true, _) => ALWAYS_THERE,
-            (.., other) if other < ALWAYS_THERE => other,
+            (_, true, _) => HOT_USER,
+            (.., other) if other < HOT_USER => other,
             (.., other) => User(other.0 + 1),
         }
     }
 
-    /// The user of a name.
+    /// The user of a name, with or without capitals.
     pub fn named(name: &str) -> Option<Self> {
-        let place = NAMES.iter().position(|known| *known == name);
+        let place = NAMES
+            .iter()
+            .position(|known| known.eq_ignore_ascii_case(name));
         place.map(|place| User(place as u16))
     }
 }

@@ -1,0 +1,239 @@
+//! What test suites can ask of a design. Each checker judges the program's last simulation.
+
+mod capacity;
+
+use faultline_runtime::checker::{Checker, Violation};
+use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::{Lab, Scene};
+use faultline_sim::NodeId;
+
+use super::program::Kind;
+use super::users::{HOT_USER, User};
+use super::{DataCenter, price};
+use crate::caption::counted;
+
+/// The checkers of `datacenter`.
+pub const CHECKERS: &[Checker] = &[
+    Checker {
+        name: "keeps-up",
+        help: "The design survives its last simulation, or most of 11 repeats with other traffic. \
+               Of several rates, the lowest that reaches the limit is judged.",
+        check: capacity::keeps_up,
+    },
+    Checker {
+        name: "rate",
+        help: "The program sends at least the limit, in requests per second.",
+        check: rate,
+    },
+    Checker {
+        name: "budget",
+        help: "All machines together cost at most the limit, in dollars.",
+        check: budget,
+    },
+    Checker {
+        name: "complete",
+        help: "At least the limit, in percent, of the profiles are complete in one database, and \
+               siddiqui's is among them.",
+        check: complete,
+    },
+    Checker {
+        name: "replicated",
+        help: "Two databases each hold all of a user's acknowledged updates.",
+        check: replicated,
+    },
+    Checker {
+        name: "fails-over",
+        help: "No worker gives up a save because all its databases are down.",
+        check: fails_over,
+    },
+    Checker {
+        name: "shards",
+        help: "The requests reach at least as many shards as the limit.",
+        check: shards,
+    },
+    Checker {
+        name: "hot-key-alone",
+        help: "A worker that serves siddiqui serves nobody else.",
+        check: hot_key_alone,
+    },
+];
+
+/// The most machines or users that a sentence names.
+const NAMED_MAX: usize = 4;
+
+type Run = Scene<DataCenter>;
+
+/// "W2, W3 and W4", or "W2, W3, W4 and 7 more".
+fn some(names: impl Iterator<Item = impl ToString>) -> String {
+    let mut names: Vec<_> = names.map(|name| name.to_string()).collect();
+    if names.len() > NAMED_MAX {
+        let rest = names.split_off(NAMED_MAX - 1);
+        names.push(format!("{} more", rest.len()));
+    }
+    listed(names, "and")
+}
+
+/// A sentence about the workers that got no requests, with a space in front; empty if all did.
+fn idle_workers(run: &Run) -> String {
+    let workers = run.system.all(Kind::Worker);
+    let idle = workers.filter(|id| run.system.tally.received_by(*id) == 0);
+    match some(idle.map(|id| run.name(id))).as_str() {
+        "" => String::new(),
+        names => format!(" {names} received no requests."),
+    }
+}
+
+/// The workers that served a user in the last simulation.
+fn workers_of(run: &Run, user: User) -> impl Iterator<Item = NodeId> {
+    let pairs = run.system.tally.received.keys();
+    pairs.filter_map(move |(worker, served)| (*served == user).then_some(*worker))
+}
+
+/// A violation that shows when the last simulation ends.
+fn at_end(run: &Run, found: String) -> Violation {
+    Violation {
+        at: run.system.attempts.last().and_then(|one| one.ended),
+        ..Violation::new(found)
+    }
+}
+
+fn rate(lab: &Lab, least: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    let rates = run.system.attempts.iter().map(|one| one.rate);
+    match rates.reduce(f64::max) {
+        Some(most) if most < least => Err(at_end(
+            run,
+            format!("Your program sends only {most} requests/s. Try a higher number in sim.run()."),
+        )),
+        _ => Ok(()),
+    }
+}
+
+fn budget(lab: &Lab, most: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    let cost = run.system.cost() * 1_000;
+    if cost as f64 <= most {
+        return Ok(());
+    }
+    let items = [Kind::Database, Kind::Worker, Kind::Balancer].map(|kind| {
+        let count = run.system.all(kind).count();
+        let total = grouped(count as u64 * price(kind) * 1_000);
+        (count > 0).then(|| format!("${total} for {}", counted(count, kind.name())))
+    });
+    let items = listed(items.into_iter().flatten(), "and");
+    let found = format!("Your design costs ${}: {items}.", grouped(cost));
+    Err(at_end(run, found))
+}
+
+/// The most active user of whose profile there are fewer complete copies than this.
+fn missing_copies(run: &Run, copies: usize) -> Option<(User, u32)> {
+    let tally = &run.system.tally;
+    let users = tally.acknowledged.iter().map(|(user, all)| (*user, *all));
+    let missing = users.filter(|(user, _)| !tally.is_held(*user, copies));
+    missing.max_by_key(|(_, all)| *all)
+}
+
+/// "Of peter's 7 updates, DB1 holds 3 and DB2 holds 4."
+fn whereabouts(run: &Run, user: User, all: u32) -> String {
+    let parts = run.system.tally.parts(user);
+    let parts = parts.map(|(id, count)| format!("{} holds {}", run.name(id), count.min(all)));
+    let updates = counted(all as usize, "update");
+    format!("Of {user}'s {updates}, {}.", listed(parts, "and"))
+}
+
+fn complete(lab: &Lab, least: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    let (system, percent) = (&run.system, run.system.tally.complete_percent());
+    let is_enough = percent >= least && system.tally.is_held(HOT_USER, 1);
+    let Some((user, all)) = missing_copies(run, 1).filter(|_| !is_enough) else {
+        return Ok(());
+    };
+    let entry = system.attempts.last().and_then(|one| one.entry);
+    let routes = entry.map_or(&[][..], |id| &system.machine(id).routes);
+    let places = routes.iter().rfind(|(routed, _)| *routed == user);
+    let workers = some(workers_of(run, user).map(|id| run.name(id)));
+    let why = match places {
+        None => format!("The load balancer picked {workers} at random"),
+        Some((_, places)) if places.len() > 1 => {
+            format!("Your rule chose {workers} at different times")
+        }
+        Some(_) => format!("Because of a crash, the requests went to {workers}"),
+    };
+    let found = format!(
+        "{} {why}, and they do not all save to the same database. {:.0}% of the profiles are complete.",
+        whereabouts(run, user, all),
+        percent.floor(),
+    );
+    Err(at_end(run, found))
+}
+
+fn replicated(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    let Some((user, all)) = missing_copies(run, 2) else {
+        return Ok(());
+    };
+    let found = whereabouts(run, user, all);
+    let single = workers_of(run, user).find_map(|id| match run.system.machine(id).behind[..] {
+        [database] => Some((run.name(id), run.name(database))),
+        _ => None,
+    });
+    Err(match single {
+        Some((worker, database)) => {
+            let found = format!("{found} {worker} saves only to {database}.");
+            at_end(run, found).on_line(lab.line_of(&worker))
+        }
+        None => at_end(
+            run,
+            format!("{found} The workers use different pairs of databases."),
+        ),
+    })
+}
+
+fn fails_over(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    let Some((at, id, user)) = run.system.tally.stranded else {
+        return Ok(());
+    };
+    let why = match run.system.machine(id).behind[..] {
+        [only] => format!("its only database, {}, was down", run.name(only)),
+        _ => "both of its databases were down".to_owned(),
+    };
+    let (worker, seconds) = (run.name(id), at.as_secs_f64());
+    let found = format!("At {seconds:.1} s, {worker} gave up on {user}'s update, because {why}.");
+    Err(Violation::new(found).at(at).on_line(lab.line_of(&worker)))
+}
+
+fn shards(lab: &Lab, least: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    let workers = run.system.tally.received.keys().map(|(worker, _)| *worker);
+    let mut used: Vec<_> = workers.map(|id| run.system.machine(id).shard()).collect();
+    used.sort_unstable();
+    used.dedup();
+    if used.is_empty() || used.len() as f64 >= least {
+        return Ok(());
+    }
+    let found = format!(
+        "The requests reached only {}.{}",
+        counted(used.len(), "shard"),
+        idle_workers(run)
+    );
+    Err(at_end(run, found))
+}
+
+fn hot_key_alone(lab: &Lab, _: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    for id in workers_of(run, HOT_USER) {
+        let pairs = run.system.tally.received.keys();
+        let others = pairs.filter(|(worker, user)| *worker == id && *user != HOT_USER);
+        let others = some(others.map(|(_, user)| user));
+        if !others.is_empty() {
+            let found = format!(
+                "{} serves {HOT_USER}, but also {others}. Check the range of your last return, \
+                 and that you wrote \"{HOT_USER}\" in lower case.",
+                run.name(id)
+            );
+            return Err(at_end(run, found));
+        }
+    }
+    Ok(())
+}

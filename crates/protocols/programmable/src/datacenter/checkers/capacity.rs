@@ -1,0 +1,161 @@
+//! Whether a design keeps up with its traffic, and why not.
+//!
+//! Near its capacity, any design meets a burst that overflows a queue now and then. A failed
+//! simulation is therefore repeated with other traffic, and counts only if most repeats fail too.
+//! The repeats always have the same seeds, so a design that passes them passes every run.
+
+use std::rc::Rc;
+
+use faultline_runtime::Lab;
+use faultline_runtime::checker::Violation;
+use faultline_runtime::code::{Player, ProgramCommand};
+use faultline_sim::{NodeId, Span, Time};
+
+use super::{Run, idle_workers};
+use crate::datacenter::attempt::{Attempt, Shortfall, limit};
+use crate::datacenter::program::Kind;
+use crate::datacenter::users::HOT_USER;
+use crate::datacenter::{DESIGN_VERBS, DataCenter, crashes};
+
+/// The repeats end when this many have had the same result: a majority of 11.
+const MAJORITY: u64 = 6;
+
+pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Violation> {
+    let run = lab.scene::<DataCenter>();
+    let Some(last) = run.system.attempts.last() else {
+        return Err(Violation::new(
+            "No simulation ran. End your program with sim.run().",
+        ));
+    };
+    let attempts =
+        run.system.attempts.iter().filter(|one| {
+            (one.design, one.entry) == (last.design, last.entry) && one.rate >= least
+        });
+    let attempt = attempts.min_by(|a, b| a.rate.total_cmp(&b.rate));
+    let attempt = attempt.unwrap_or(last);
+    let Some(ended) = attempt.ended else {
+        return Err(Violation::new(
+            "The last simulation was still running when the test ended. Remove the earlier ones.",
+        ));
+    };
+    if attempt.survived() {
+        return Ok(());
+    }
+    let (mut survived, mut failed) = (0, 0);
+    while survived.max(failed) < MAJORITY {
+        match survives_repeat(lab, attempt, survived + failed + 1) {
+            true => survived += 1,
+            false => failed += 1,
+        }
+    }
+    if survived == MAJORITY {
+        return Ok(());
+    }
+    // Only the latest simulation has a tally, so look at the run as it was then.
+    let mut then = lab.clone();
+    then.seek(ended, u64::MAX);
+    let (what, machine) = explain(then.scene(), attempt);
+    let found = format!(
+        "At {} requests/s, {what} The design also failed {failed} of {} repeats.",
+        attempt.rate,
+        survived + failed
+    );
+    let line = machine.and_then(|id| lab.line_of(&run.name(id)));
+    Err(Violation::new(found).at(ended).on_line(line))
+}
+
+/// Builds the same design in a new run, and simulates it with the same rate and faults.
+fn survives_repeat(lab: &Lab, attempt: &Attempt, seed: u64) -> bool {
+    let run = lab.scene::<DataCenter>();
+    let Some(entry) = attempt.entry else {
+        return false;
+    };
+    let design = lab.program_commands().into_iter().filter(|one| {
+        let verb = one.text.split(' ').next().unwrap_or_default();
+        one.at <= attempt.began && DESIGN_VERBS.contains(&verb)
+    });
+    let simulate = format!("simulate {} {}", run.name(entry), attempt.rate);
+    let at_once = design.map(|one| one.text).chain([simulate]);
+    let commands = at_once.map(|text| (Span::ZERO, text));
+
+    let program = Rc::new(Player::new(Rc::default()));
+    let mut repeat = Lab::start_with::<DataCenter>(lab.values(), seed, program);
+    for (after, text) in commands.chain(crashes::schedule(run.config())) {
+        let (at, line) = (Time::ZERO + after, 0);
+        let placed = repeat.insert_for_program(&ProgramCommand { at, text, line });
+        if placed.is_err() {
+            return false;
+        }
+    }
+    for fault in lab.commands() {
+        if repeat.insert(fault.at, &fault.text).is_err() {
+            return false;
+        }
+    }
+    while repeat.now() < lab.now() {
+        repeat.seek(repeat.now() + Span::from_secs(1), u64::MAX);
+        let first = repeat.scene::<DataCenter>().system.attempts.first();
+        if let Some(over) = first.filter(|one| one.ended.is_some()) {
+            return over.survived();
+        }
+    }
+    false
+}
+
+/// What went wrong in the attempt that has just ended, and which machine is to blame.
+fn explain(run: &Run, attempt: &Attempt) -> (String, Option<NodeId>) {
+    let Some(overflow) = &attempt.overflow else {
+        if let Some(Shortfall::Overloaded(id)) = attempt.outcome.and_then(|one| one.shortfall) {
+            let work = workload(run, attempt, id);
+            return (format!("the queues kept growing. {work}"), Some(id));
+        }
+        let [sent, ok] = attempt.requests(run);
+        return (format!("only {ok} of {sent} requests were answered."), None);
+    };
+    let (system, worker) = (&run.system, overflow.worker);
+    let what = format!(
+        "{}'s queue overflowed after {:.1} s.",
+        run.name(worker),
+        attempt.lasted(run.now()).as_secs_f64()
+    );
+    let databases = &system.machine(worker).behind;
+    if databases.iter().all(|id| overflow.down.contains(id)) {
+        return (
+            format!("{what} It had no database to save to."),
+            Some(worker),
+        );
+    }
+    let load = |id: &NodeId| system.share(*id) / limit(system.machine(*id).kind);
+    let suspects = databases.iter().copied().chain([worker]);
+    let blamed = suspects.max_by(|a, b| load(a).total_cmp(&load(b)));
+    let mut workers = system.all(Kind::Worker);
+    let down = workers.find(|id| overflow.down.contains(id));
+    let down = down.map_or(String::new(), |id| format!(" {} was down.", run.name(id)));
+    let work = workload(run, attempt, blamed.unwrap_or(worker));
+    (format!("{what}{down} {work}"), blamed)
+}
+
+/// How much a machine had to do, against what it can.
+fn workload(run: &Run, attempt: &Attempt, id: NodeId) -> String {
+    let (system, name) = (&run.system, run.name(id));
+    let kind = system.machine(id).kind;
+    let (rate, most) = (attempt.rate * system.share(id), limit(kind).floor());
+    if kind == Kind::Database {
+        let why = match rate > most {
+            true => "and a database can save at most",
+            false => "so its workers often had to wait; it can save at most",
+        };
+        return format!("{name} got about {rate:.0} updates per second, {why} {most}.");
+    }
+    let hot = system.tally.received.get(&(id, HOT_USER)).copied();
+    let is_hot = hot.unwrap_or(0) * 2 > system.tally.received_by(id);
+    let from = match is_hot {
+        true => format!(", mostly from {HOT_USER}"),
+        false => String::new(),
+    };
+    format!(
+        "{name} got about {rate:.0} requests per second{from}. A worker can finish at most {most}, \
+         and needs spare time for bursts.{}",
+        idle_workers(run)
+    )
+}

@@ -1,9 +1,0 @@
-"""Cheap, but too slow."""
-
-from faultline import Database, LoadBalancer, Simulation, Worker
-
-db = Database()
-workers = [Worker(db) for _ in range(3)]
-balancer = LoadBalancer(workers)
-sim = Simulation(balancer)
-sim.run()

@@ -74,8 +74,19 @@ fn a_counter_in_memory_is_caught_in_a_few_runs_by_one_crash_of_a_server() {
 }
 
 #[test]
+fn a_program_that_drives_its_run_sees_the_faults_that_it_is_judged_by() {
+    let found = |file: &str| {
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/07-capstone");
+        let code = format!("--code={folder}/{file}");
+        json_of(&["check", "capstone", &code, "--runs=8", "--format=json"])["found"].take()
+    };
+    assert_eq!(found("right-abd.py"), 0);
+    assert_eq!(found("starter.py"), 1);
+}
+
+#[test]
 fn a_system_is_searched_with_some_faults() {
-    for system in ["service", "registry", "breaker"] {
+    for system in ["service", "registry", "breaker", "capstone", "datacenter"] {
         let report = search(&format!("{system} --runs 1"));
         let mut properties = report["properties"].as_array().unwrap().iter();
         assert!(properties.any(|one| one["faults"] != json!([])), "{report}");

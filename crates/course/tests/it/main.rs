@@ -1,5 +1,6 @@
 //! Lessons, sessions, links and exports, with the script engine where a run has a program.
 
+mod algorithms;
 mod driving;
 mod export;
 mod forks;

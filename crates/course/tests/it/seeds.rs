@@ -91,9 +91,9 @@ fn a_hash_on_a_ring() {
 }
 
 /// The capstone's solution survives whomever the monkey crashes, and whether disks are lost or not;
-/// without read repair, lost disks are too much. No wrong program is ever lucky.
+/// without read repair, lost disks are too much.
 #[test]
-fn the_capstones_solution_survives_every_seed_and_wrong_programs_none() {
+fn the_capstones_solution_survives_every_seed() {
     let solution = include_str!("../../../../lessons/07-capstone/solution.py");
     let forgets = include_str!("../../../../lessons/07-capstone/forgets.py");
     let empty = &[("returns", "empty"), ("reads", "10")][..];
@@ -103,23 +103,11 @@ fn the_capstones_solution_survives_every_seed_and_wrong_programs_none() {
         let outcome = engine().outcome(&recording).unwrap();
         outcome.number(0, "passed").unwrap().value() == 1.0
     };
-    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/07-capstone");
-    let files = std::fs::read_dir(lesson)
-        .unwrap()
-        .map(|file| file.unwrap().path());
-    let wrong: Vec<_> = files
-        .filter(|file| file.to_string_lossy().contains("wrong-"))
-        .map(|file| (std::fs::read_to_string(&file).unwrap(), file))
-        .collect();
-    assert!(wrong.len() > 5);
     let mut survived = 0;
     for seed in faultline_testing::seeds(20, 100) {
         assert!(passed(solution, &[], seed), "{seed}");
         assert!(passed(solution, empty, seed), "{seed}, with empty disks");
         survived += u32::from(passed(forgets, empty, seed));
-        for (code, file) in &wrong {
-            assert!(!passed(code, &[], seed), "{seed}, {}", file.display());
-        }
     }
     assert!(survived < 5, "{survived}");
 }

@@ -330,10 +330,23 @@ fn request(words: &Words, names: Names) -> Result<OwnCommand<Capstone>, CommandE
         Ask::Put { to: node, key, new }
     };
     Ok(OwnCommand::new(text, move |run: &mut Scene<Capstone>| {
+        note_silence(run);
         run.ask(CLIENT, ask.clone())?;
         run.system.asked = Some((node, run.now()));
         Ok(())
     }))
+}
+
+/// Notes a replica that has not answered the call's latest request. The pings may not show that
+/// yet, and they miss a short partition altogether.
+fn note_silence(run: &mut Scene<Capstone>) {
+    let is_answered = matches!(run.node(CLIENT), Node::Client(client) if client.reply.is_some());
+    if let (Some(call), Some((replica, at))) = (&mut run.system.call, run.system.asked)
+        && !is_answered
+        && at >= call.began
+    {
+        call.silent.push(replica);
+    }
 }
 
 /// The client calls one of the program's functions, `write 7 test_key_7 value_7` or
@@ -372,6 +385,7 @@ fn begin(
         written,
         began: run.now(),
         is_over: false,
+        silent: Vec::new(),
     };
     run.system.judge.begin(&call);
     run.system.call = Some(call);
@@ -380,6 +394,7 @@ fn begin(
 
 /// A function of the program's is over: the judge looks at what it did.
 fn end(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
+    note_silence(run);
     let begun = run.system.call.as_mut().filter(|call| !call.is_over);
     let begun = begun.ok_or_else(|| CommandError("no read or write is in progress".into()))?;
     begun.is_over = true;
@@ -391,7 +406,7 @@ fn end(run: &mut Scene<Capstone>, words: &Words) -> Result<(), CommandError> {
     // Those that the client can reach, and that were there all the time.
     let is_there = |id: &NodeId| {
         let (is_up, since) = run.system.up.current()[id.index()];
-        is_up && since <= call.began && !client.down.contains(id)
+        is_up && since <= call.began && !client.down.contains(id) && !call.silent.contains(id)
     };
     let over = Over {
         at: run.now(),

@@ -36,6 +36,9 @@ pub const CHECKERS: &[Checker] = &[
 
 /// Requests that arrive within this time arrive at once.
 const AT_ONCE: Span = Span::from_millis(5);
+/// A bucket that earns whole tokens may earn one in the middle of a burst, and rightly let one more
+/// request pass. That is rare, so a run may have only this many such bursts.
+const LUCKY_BURSTS_MAX: usize = 2;
 
 /// The server's decision on one request.
 #[derive(Clone, Copy)]
@@ -107,29 +110,35 @@ fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Violation> {
 
 fn burst_limit(lab: &Lab, _: f64) -> Result<(), Violation> {
     let quota = lab.scene::<RateLimit>().config().quota;
-    earliest(lab, |User { name, requests }| {
-        requests.iter().enumerate().find_map(|(index, first)| {
+    let mut too_large = Vec::new();
+    for User { name, requests } in users(lab)? {
+        for (index, first) in requests.iter().enumerate() {
             let before = index.checked_sub(1).map(|before| requests[before].at);
-            let rest = before.map(|before| first.at.since(before));
-            if rest.is_some_and(|rest| rest < quota.window() * 2) {
-                return None;
-            }
-            let burst = &requests[index..];
-            let burst = &burst[..burst.partition_point(|one| one.at <= first.at + AT_ONCE)];
-            let (sent, end) = (burst.len(), burst.last()?.at);
-            let passed = burst.iter().filter(|one| one.has_passed).count();
-            let when = match rest {
+            let when = match before.map(|before| first.at.since(before)) {
+                Some(rest) if rest < quota.window() * 2 => continue,
                 Some(rest) => format!("After {:.1} s without a request,", rest.as_secs_f64()),
                 None => "The new user".to_owned(),
             };
-            (passed > quota.capacity as usize).then(|| {
+            let burst = &requests[index..];
+            let burst = &burst[..burst.partition_point(|one| one.at <= first.at + AT_ONCE)];
+            let (sent, passed) = (
+                burst.len(),
+                burst.iter().filter(|one| one.has_passed).count(),
+            );
+            if let Some(extra @ 1..) = passed.checked_sub(quota.capacity as usize) {
                 let at = seconds(first.at);
                 let found =
                     format!("{when} {name} sent {sent} at once at {at}, and {passed} passed.");
-                Violation::new(found).at(end)
-            })
-        })
-    })
+                too_large.push((extra, Violation::new(found).at(burst[sent - 1].at)));
+            }
+        }
+    }
+    let is_habit = too_large.len() > LUCKY_BURSTS_MAX;
+    let proven = too_large
+        .into_iter()
+        .filter(|(extra, _)| is_habit || *extra > 1);
+    let violations = proven.map(|(_, violation)| violation);
+    violations.min_by_key(|one| one.at).map_or(Ok(()), Err)
 }
 
 fn fair_share(lab: &Lab, _: f64) -> Result<(), Violation> {

@@ -90,6 +90,17 @@ fn a_command_makes_a_client_burst() {
 }
 
 #[test]
+fn a_burst_has_the_size_that_its_command_gives() {
+    let mut lab = run("", "5500ms burst good 3", "10s");
+    assert_eq!(numbers(&lab, ["client.good.sent"]), [13.0]);
+    assert_eq!(lab.commands()[0].text, "burst good 3");
+    for size in ["0", "101", "many", "3 4"] {
+        let command = format!("burst good {size}");
+        assert!(lab.insert(Time::ZERO, &command).is_err(), "{command}");
+    }
+}
+
+#[test]
 fn a_restart_forgets_what_was_counted_and_what_was_asked() {
     let bursts = "3s burst good; 3100ms crash server; 3200ms restart server; 3300ms burst good";
     let lab = run("", bursts, "3900ms");

@@ -21,6 +21,8 @@ pub struct Call {
     pub written: Option<(Label, u64)>,
     pub began: Time,
     pub is_over: bool,
+    /// The replicas that left one of its requests unanswered.
+    pub silent: Vec<NodeId>,
 }
 
 /// How things stand when a call is over.

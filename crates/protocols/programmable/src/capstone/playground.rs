@@ -2,24 +2,26 @@
 
 use faultline_runtime::{Playground, Scenario};
 
+use crate::program::program;
+
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            code: QUORUM,
+            code: program(QUORUM),
             ..Scenario::titled("Quorums with read repair")
         },
         Scenario {
-            code: ONE_REPLICA,
+            code: program(ONE_REPLICA),
             ..Scenario::titled("A single replica")
         },
         Scenario {
             params: &[("returns", "empty"), ("reads", "10")],
-            code: QUORUM,
+            code: program(QUORUM),
             ..Scenario::titled("Replicas lose their disks")
         },
         Scenario {
             params: &[("returns", "never")],
-            code: QUORUM,
+            code: program(QUORUM),
             ..Scenario::titled("Replicas never return")
         },
     ],

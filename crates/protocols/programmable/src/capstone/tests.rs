@@ -82,6 +82,16 @@ fn a_write_is_judged_by_its_copies_and_by_who_was_up() {
 }
 
 #[test]
+fn a_read_that_a_short_partition_cuts_off_has_failed_but_is_not_wrong() {
+    let read = "4100ms read k; 4200ms get A k; 4400ms get B k; 4600ms get C k; 4800ms found";
+    let cut = "4050ms partition A,B; 4900ms heal";
+    for (faults, expected) in [(cut, [1.0, 0.0]), ("4s heal", [0.0, 1.0])] {
+        let (lab, _) = reason(&format!("{STORED}; {faults}; {read}"));
+        assert_eq!(numbers(&lab, ["reads_failed", "reads_wrong"]), expected);
+    }
+}
+
+#[test]
 fn a_machine_keeps_the_higher_version() {
     let (lab, _) = reason("1s put A 2 k new; 2s put A 1 k old");
     assert!(format!("{:?}", lab.inspect("A")).contains("new (version 2)"));

@@ -44,6 +44,8 @@ pub const CHECKERS: &[Checker] = &[
 
 /// Characters are swapped with their neighbour, and with their counterpart in the next 64-bit word.
 const SWAP_DISTANCES: [usize; 2] = [1, 8];
+/// A narrower hash is judged as if it had this many bits.
+const WIDTH_MIN_BITS: u32 = 24;
 /// The most digits of a hash that a message shows.
 const DIGITS_MAX: usize = 16;
 
@@ -166,7 +168,10 @@ fn collisions(lab: &Lab, most: f64) -> Result<(), Violation> {
 
 fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
-    let (percent, bits) = (keyspace.mean_avalanche() * 100.0, keyspace.avalanche());
+    // The ring is rounded up to a power of two, but a hash such as SHA-1 need not fill it.
+    let used = keyspace.hashes.iter().map(|hash| hash.bits()).max();
+    let bits = &keyspace.avalanche()[..used.unwrap_or(0).max(WIDTH_MIN_BITS) as usize];
+    let percent = bits.iter().sum::<f64>() / bits.len() as f64 * 100.0;
     if (percent - 50.0).abs() <= points {
         return Ok(());
     }

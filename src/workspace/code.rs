@@ -19,7 +19,6 @@ mod tabs;
 mod toolbar;
 pub mod wire;
 
-use faultline_course::designs::Designs;
 use faultline_course::{ProgramError, Session};
 use faultline_storage::draft::Draft;
 use gloo_timers::callback::Timeout;
@@ -126,10 +125,8 @@ struct Code {
     /// The text that stood there when a run ended: reading it without running it says less of it.
     ran: String,
     rest: Option<Timeout>,
-    /// Rankings, and runs with other seeds.
+    /// Recent designs, rankings, and runs with other seeds.
     measures: Measures,
-    /// The reader's last designs.
-    designs: Designs,
 }
 
 enum Msg {
@@ -199,6 +196,9 @@ impl Component for Code {
         let text = kept::first_text(*lesson, &running, &template(workspace));
         let last = kept::last();
         let has_failed = last.fault.is_some();
+        if designs::are_kept(&workspace.player) {
+            link.send_message(Msg::Measure(measures::Msg::Design(None)));
+        }
         Self {
             ran: if has_failed {
                 text.clone()
@@ -226,7 +226,6 @@ impl Component for Code {
             last,
             rest: None,
             measures: Measures::default(),
-            designs: designs::kept(&workspace.player),
         }
     }
 
@@ -351,7 +350,7 @@ impl Component for Code {
                         Some(fault) => kept::Last {
                             said: format!("Line {}", worded(&fault)),
                             fault: Some(fault),
-                            printed: Vec::new(),
+                            ..kept::Last::default()
                         },
                     };
                     self.mark();
@@ -444,9 +443,12 @@ impl Component for Code {
             Msg::Doing(doing) => self.doing = doing,
             Msg::Came => {
                 // What was measured is of another program.
-                self.measures = Measures::default();
-                self.designs = designs::kept(&workspace.player);
+                self.measures.forget();
                 self.last = kept::last();
+                if let design @ Some(_) = self.last.design.take() {
+                    let msg = measures::Msg::Design(design);
+                    self.measures.update(msg, workspace, ctx.link());
+                }
                 self.ran.clone_from(&self.text);
                 self.mark();
                 self.show_outcome();

@@ -2,12 +2,13 @@
 
 use faultline_course::Session;
 use faultline_course::designs::{Design, Designs};
+use faultline_storage::Store as _;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;
 use yew::Callback;
 
 use crate::app::el::{El, button_of, el};
-use crate::app::storage;
+use crate::app::storage::{self, Local};
 use crate::workspace::player::Player;
 
 /// The metric that is 1 if a run has passed.
@@ -23,20 +24,26 @@ fn key(player: &Player) -> String {
     format!("faultline.designs.{}", lesson.unwrap_or_default())
 }
 
-/// What the device has of this lesson.
-pub fn kept(player: &Player) -> Designs {
-    storage::read(&key(player), Designs::from_text)
+/// Whether the device has designs of this lesson to show.
+pub fn are_kept(player: &Player) -> bool {
+    !is_judged(player.read(Session::system)) && Local.get(&key(player)).is_some()
 }
 
-/// Keeps what a program that the reader has run has come to.
-pub fn keep(player: &Player, figures: Vec<f64>) {
+/// The design of a run that has just been recorded, if it was the reader who asked for that run.
+pub fn of_run(player: &Player, figures: Vec<f64>) -> Option<Design> {
     let code = player.read(|session| session.code().to_owned());
-    if !super::kept::take_attempt(&code) || figures.is_empty() {
-        return;
+    let is_compared = !figures.is_empty() && !is_judged(player.read(Session::system));
+    (super::kept::take_attempt(&code) && is_compared).then_some(Design { code, figures })
+}
+
+/// The lesson's designs on this device, after adding a new one.
+pub fn keep(player: &Player, new: Option<Design>) -> Designs {
+    let mut designs = storage::read(&key(player), Designs::from_text);
+    if let Some(design) = new {
+        designs.add(design);
+        storage::write(&key(player), &designs.to_text());
     }
-    let mut designs = kept(player);
-    designs.add(Design { code, figures });
-    storage::write(&key(player), &designs.to_text());
+    designs
 }
 
 /// The last designs, the latest first, each with a button that brings it back; none before there
@@ -44,10 +51,9 @@ pub fn keep(player: &Player, figures: Vec<f64>) {
 pub fn show(
     designs: &Designs,
     luck: Option<El>,
-    player: &Player,
+    info: &SystemInfo,
     load: &Callback<String>,
 ) -> Option<El> {
-    let info = player.read(Session::system);
     let best = designs.best();
     let head = info.compares.iter().map(|name| heading(info, name));
     let row = |(place, design): (usize, &Design)| {
@@ -64,7 +70,7 @@ pub fn show(
             .child(el("td").child(back))
     };
     let rows: Vec<_> = designs.0.iter().enumerate().rev().map(row).collect();
-    (rows.len() > 1 && !is_judged(info) || luck.is_some()).then(|| {
+    (rows.len() > 1 || luck.is_some()).then(|| {
         let caption = el("caption").text("Your recent designs");
         el("table")
             .class("designs")

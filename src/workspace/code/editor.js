@@ -126,7 +126,7 @@ function mount(host, text, system, maxBytes, tell) {
         EditorView.updateListener.of((update) => {
           if (!update.docChanged) return;
           tell("changed", update.state.doc.toString());
-          tests.edited();
+          tests.edited(update.transactions.some((one) => one.isUserEvent("input") || one.isUserEvent("delete")));
         }),
       ],
     }),

@@ -4,6 +4,7 @@
 use std::cell::{Cell, RefCell};
 
 use faultline_course::ProgramError;
+use faultline_course::designs::Design;
 use faultline_storage::history;
 use yew::Callback;
 
@@ -19,6 +20,8 @@ pub struct Last {
     pub said: String,
     /// What it printed.
     pub printed: Vec<String>,
+    /// What it built, if that is to be compared with earlier designs.
+    pub design: Option<Design>,
 }
 
 impl Last {

@@ -1,14 +1,15 @@
-//! Measuring a program on request: its rank among the built-in algorithms, and its results with
-//! other seeds. The code for both loads with the first request.
+//! Measuring a program: beside the learner's earlier designs, beside the built-in algorithms, and
+//! with other seeds. The code for all that loads when it is first needed.
 
 use faultline_course::Session;
+use faultline_course::designs::{Design, Designs};
 use faultline_systems::SystemInfo;
 use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 
 use super::ranks::{self, Ranks};
 use super::seeds::{Came, Tally};
-use super::{Code, luck};
+use super::{Code, designs, luck};
 use crate::app::dom;
 use crate::app::el::El;
 use crate::content::Unloaded;
@@ -17,6 +18,8 @@ use crate::workspace::intent::Workspace;
 
 /// What is to be measured.
 pub(super) enum Msg {
+    /// The recent designs are to be shown, perhaps with a new one.
+    Design(Option<Design>),
     Ranks(ranks::Msg),
     /// The run is to be repeated with other seeds.
     Luck,
@@ -30,6 +33,7 @@ pub(super) enum Msg {
 #[derive(Default)]
 pub(super) struct Measures {
     loaded: Option<&'static Loaded>,
+    designs: Designs,
     ranks: Ranks,
     luck: Option<Tally>,
 }
@@ -38,12 +42,12 @@ pub(super) struct Measures {
 pub(super) struct Loaded {
     update: fn(&mut Measures, Msg, &Workspace, &Scope<Code>),
     ranks: fn(&Ranks, &SystemInfo, &yew::Callback<ranks::Msg>) -> Option<El>,
-    luck: fn(&Tally, &SystemInfo) -> (El, Option<El>),
+    figures: fn(&Measures, &SystemInfo, &Scope<Code>) -> [Option<El>; 2],
 }
 
 lazy! { measures:
     fn load() -> Result<&'static Loaded, Unloaded> {
-        Ok(&Loaded { update, ranks: Ranks::show, luck: luck::show })
+        Ok(&Loaded { update, ranks: Ranks::show, figures })
     }
 }
 
@@ -77,6 +81,11 @@ impl Measures {
         self.luck.iter_mut().for_each(Tally::stop);
     }
 
+    /// Forgets what was measured of an earlier program.
+    pub fn forget(&mut self) {
+        (self.ranks, self.luck) = (Ranks::default(), None);
+    }
+
     pub fn has_luck(&self) -> bool {
         self.luck.is_some()
     }
@@ -88,10 +97,18 @@ impl Measures {
         shown.or_else(|| ranks::offer(&workspace.player, &tell))
     }
 
-    /// A sentence on the other seeds, and perhaps a row for the table of designs.
-    pub fn luck(&self, info: &SystemInfo) -> Option<(El, Option<El>)> {
-        Some((self.loaded?.luck)(self.luck.as_ref()?, info))
+    /// A sentence on the other seeds, and the table of designs.
+    pub fn figures(&self, info: &SystemInfo, link: &Scope<Code>) -> [Option<El>; 2] {
+        (self.loaded).map_or([None, None], |loaded| (loaded.figures)(self, info, link))
     }
+}
+
+fn figures(measures: &Measures, info: &SystemInfo, link: &Scope<Code>) -> [Option<El>; 2] {
+    let luck = measures.luck.as_ref();
+    let (said, range) = luck.map(|tally| luck::show(tally, info)).unzip();
+    let load = link.callback(super::Msg::Design);
+    let table = designs::show(&measures.designs, range.flatten(), info, &load);
+    [said, table]
 }
 
 fn to_ranks(link: &Scope<Code>) -> yew::Callback<ranks::Msg> {
@@ -100,6 +117,7 @@ fn to_ranks(link: &Scope<Code>) -> yew::Callback<ranks::Msg> {
 
 fn update(measures: &mut Measures, msg: Msg, workspace: &Workspace, link: &Scope<Code>) {
     match msg {
+        Msg::Design(new) => measures.designs = designs::keep(&workspace.player, new),
         Msg::Ranks(msg) => measures.ranks.update(msg, workspace, &to_ranks(link)),
         Msg::Luck => {
             let runs = |session: &Session| session.recording_of_seeds(session.end());

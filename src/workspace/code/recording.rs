@@ -40,18 +40,18 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
         Outcome::Recorded(recorded, took_ms) => {
             let steps: u64 = recorded.panes.iter().map(|pane| pane.steps).sum();
             let printed = recorded.panes.first().map(|pane| pane.printed.clone());
+            let figures = recorded.panes.last().map(|pane| pane.figures.clone());
             let last = kept::Last {
                 fault: None,
+                design: designs::of_run(player, figures.unwrap_or_default()),
                 said: match steps {
                     0 => format!("Ran in {}.", span(took_ms)),
                     _ => format!("Ran in {}, {}.", span(took_ms), counted(steps, "step")),
                 },
                 printed: printed.unwrap_or_default(),
             };
-            let figures = recorded.panes.last().map(|pane| pane.figures.clone());
-            match player.change(|session| session.play(recorded)) {
-                Ok(()) => designs::keep(player, figures.unwrap_or_default()),
-                Err(error) => on_intent.emit(Intent::Refuse(error.to_string())),
+            if let Err(error) = player.change(|session| session.play(recorded)) {
+                on_intent.emit(Intent::Refuse(error.to_string()));
             }
             kept::came(last);
             if let Some(said) = player.read(unasked) {
@@ -64,6 +64,7 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
                 printed: fault.printed.clone(),
                 fault: Some(fault),
                 said: said.clone(),
+                design: None,
             });
             give_up(player, on_intent, said);
         }

@@ -4,7 +4,7 @@
 use faultline_course::{ProgramError, Session};
 use yew::prelude::*;
 
-use super::{Code, Layout, Msg, designs};
+use super::{Code, Layout, Msg};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 
@@ -123,9 +123,7 @@ impl Code {
             let words = "Errors, and anything that you print(), appear here after a run.";
             el("p").class("muted").text(words)
         });
-        let (luck, range) = self.measures.luck(info).unzip();
-        let load = link.callback(Msg::Design);
-        let designs = designs::show(&self.designs, range.flatten(), player, &load);
+        let [luck, designs] = self.measures.figures(info, link);
         let output = panel(ALL[2])
             .child_some(error.map(|fault| self.error(ctx, fault)))
             .child_some(self.printed())

@@ -93,9 +93,10 @@ export class Tests {
     this.#tester.stop();
   }
 
-  edited() {
+  /** @param {boolean} isTyped Someone who types will soon run the tests. */
+  edited(isTyped) {
     if (!this.#exercise) return;
-    this.#tester.prepare();
+    if (isTyped) this.#tester.prepare();
     this.#changed();
   }
 

@@ -180,18 +180,18 @@ async fn load(
 ) -> Result<(LessonRef, &'static SystemInfo, Option<link::Reader>), OpenError> {
     if !lesson.is_in_course() {
         let reader = link::load().await?;
-        let (run, system) = match address {
-            Address::Lesson { slug, .. } if !address.has_codes() => {
-                let system = load_system(slug).await?;
-                ((reader.playground)(system), system)
-            }
-            // Only the link knows the system.
-            _ => {
-                let run = (reader.first_run)(address)?;
-                let system = load_system(&run.system).await?;
-                (run, system)
-            }
+        let linked = match address {
+            Address::Lesson { .. } if !address.has_codes() => None,
+            _ => Some((reader.first_run)(address)?),
         };
+        // With a run in it, only the link knows the system.
+        let name = match (&linked, address) {
+            (Some(run), _) => run.system.as_str(),
+            (None, Address::Lesson { slug, .. }) => slug,
+            (None, _) => "",
+        };
+        let system = (reader.with_programs)(load_system(name).await?).await?;
+        let run = linked.unwrap_or_else(|| (reader.playground)(system));
         let lesson = LessonRef::leak((reader.standalone)(&run, system));
         return Ok((lesson, system, Some(reader)));
     }

@@ -1,9 +1,12 @@
 //! The link decoders. They load on demand, since most visits begin without a link.
 
-use faultline_course::{Address, Lesson, LinkError, Run, RunError, SavedRun, playground};
-use faultline_systems::SystemInfo;
+use std::pin::Pin;
 
-use super::{Unloaded, systems};
+use faultline_course::{Address, Lesson, LinkError, Run, RunError, SavedRun, playground};
+use faultline_systems::code::CodeSpec;
+use faultline_systems::{Playground, Scenario, SystemInfo};
+
+use super::{Unloaded, fetch, systems};
 use crate::lazy::lazy;
 
 /// What an address holds.
@@ -16,17 +19,49 @@ pub struct Held {
     pub expected: Vec<SavedRun>,
 }
 
+type Loading = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, Unloaded>>>>;
+
 pub struct Reader {
     pub read: fn(&Address, &Lesson) -> Result<Held, LinkError>,
     pub first_run: fn(&Address) -> Result<Run, RunError>,
+    pub with_programs: fn(&'static SystemInfo) -> Loading,
     pub playground: fn(&SystemInfo) -> Run,
     pub standalone: fn(&Run, &SystemInfo) -> Lesson,
 }
 
 lazy! { link:
     pub fn load() -> Result<Reader, Unloaded> {
-        Ok(Reader { read, first_run, playground: playground::opening, standalone: Lesson::standalone })
+        Ok(Reader {
+            read,
+            first_run,
+            with_programs: |system| Box::pin(with_programs(system)),
+            playground: playground::opening,
+            standalone: Lesson::standalone,
+        })
     }
+}
+
+/// A system with the programs of its playground. They are among the course's files, so that a site
+/// without solutions can leave scenarios out.
+async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInfo, Unloaded> {
+    let scenarios = system.playground.scenarios;
+    if scenarios.iter().all(|scenario| scenario.code.is_empty()) {
+        return Ok(system);
+    }
+    let programs: Vec<Option<String>> = fetch(&format!("{}.programs.bin", system.name)).await?;
+    let scenarios = scenarios.iter().zip(programs).filter_map(|(one, code)| {
+        let code = code?.leak();
+        Some(Scenario { code, ..*one })
+    });
+    // This is a few kilobytes each time a playground opens.
+    Ok(Box::leak(Box::new(SystemInfo {
+        playground: Playground {
+            scenarios: scenarios.collect::<Vec<_>>().leak(),
+            ..system.playground
+        },
+        code: system.code.as_ref().map(|code| CodeSpec { ..*code }),
+        ..*system
+    })))
 }
 
 fn read(address: &Address, lesson: &Lesson) -> Result<Held, LinkError> {

@@ -20,7 +20,7 @@ use faultline_course::nearest::did_you_mean;
 /// Where lessons are looked for in the working directory and above it.
 pub const FOLDER: &str = "lessons";
 pub const COURSE_FILE: &str = "course.toml";
-const BUILT_IN_NAME: &str = "the built-in course";
+pub const BUILT_IN_NAME: &str = "the built-in course";
 /// The files of the built-in course, listed by `build.rs`.
 const BUILT_IN: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
@@ -36,7 +36,7 @@ pub struct LessonsFolder {
 impl LessonsFolder {
     /// The folder that was named or found; none for the built-in course.
     pub fn folder(&self) -> Option<PathBuf> {
-        self.lessons.clone().or_else(nearest_folder)
+        self.lessons.clone().map(within).or_else(nearest_folder)
     }
 
     /// The course in the lessons folder, or the built-in one if there is no such folder.
@@ -166,6 +166,15 @@ pub fn nearest_folder() -> Option<PathBuf> {
     let itself = here.join(COURSE_FILE).is_file().then(|| here.clone());
     let above = here.ancestors().map(|folder| folder.join(FOLDER));
     above.chain(itself).find(|folder| is_course(folder))
+}
+
+/// The lessons folder that a path means: itself, or the `lessons` folder in it.
+pub fn within(folder: PathBuf) -> PathBuf {
+    let inner = folder.join(FOLDER);
+    match !folder.join(COURSE_FILE).is_file() && is_course(&inner) {
+        true => inner,
+        false => folder,
+    }
 }
 
 /// Tells a course, even a broken one, from somebody's unrelated folder of the same name.

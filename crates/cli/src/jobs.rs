@@ -16,7 +16,7 @@ use crate::output::json;
 use crate::{program, watchdog};
 
 /// The hidden subcommand that runs one job.
-pub const SUBCOMMAND: &str = "run-suite";
+pub const SUBCOMMAND: &str = "__job";
 
 /// One program to be tested.
 #[derive(Deserialize, Serialize)]

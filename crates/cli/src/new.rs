@@ -8,7 +8,7 @@ use std::process::ExitCode;
 use faultline_course::MAX_TITLE;
 use faultline_course::author::Selection;
 
-use crate::course::{self, COURSE_FILE, FOLDER, nearest_folder};
+use crate::course::{self, COURSE_FILE, FOLDER, nearest_folder, within};
 use crate::failure::Failure;
 
 const COURSE: &str = include_str!("new/course.toml");
@@ -44,7 +44,7 @@ Examples:
   faultline new \"Vector clocks\" --lessons my-course";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let folder = args.lessons.clone().or_else(nearest_folder);
+    let folder = args.lessons.clone().map(within).or_else(nearest_folder);
     let folder = folder.unwrap_or_else(|| FOLDER.into());
     let mut files = match folder.exists() {
         true => course::read_files(&folder)?,

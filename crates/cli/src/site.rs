@@ -15,6 +15,7 @@ use indicatif::ProgressBar;
 
 pub use builder::{Builder, CourseArgs};
 
+use crate::course::BUILT_IN_NAME;
 use crate::failure::{Failure, one_line, say};
 use crate::lint::counted;
 
@@ -75,7 +76,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let megabytes = files.values().map(Vec::len).sum::<usize>() as f64 / 1e6;
     let lessons = counted(course.lessons.len(), "lesson");
-    writeln!(out, "Wrote {lessons} to {target} ({megabytes:.1} MB)")?;
+    let origin = builder.folder().map(|folder| folder.display().to_string());
+    let origin = origin.as_deref().unwrap_or(BUILT_IN_NAME);
+    writeln!(
+        out,
+        "Wrote {lessons} from {origin} to {target} ({megabytes:.1} MB)"
+    )?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -17,6 +17,7 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
     let names = || {
         command
             .get_subcommands()
+            .filter(|one| !one.is_hide_set())
             .map(|one| one.get_name().to_owned())
     };
     let allowed: Vec<String> = match error.kind() {

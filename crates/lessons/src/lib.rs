@@ -1,6 +1,7 @@
 //! Reading a lessons folder from the disk, and compiling it for the page.
 
 mod page_files;
+mod playgrounds;
 mod thumbnail;
 
 use std::fmt::Display;
@@ -11,6 +12,7 @@ use faultline_course::author::Files;
 use faultline_course::format::text;
 
 pub use page_files::page_files;
+pub use playgrounds::{Playgrounds, playgrounds};
 
 /// What `faultline migrate` appends to the names of the originals, which are then skipped.
 pub const ORIGINAL_SUFFIX: &str = ".orig";

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use std::{env, fs};
 
 use faultline_course::compile;
-use faultline_lessons::{page_files, read_folder};
+use faultline_lessons::{page_files, playgrounds, read_folder};
 
 fn main() -> ExitCode {
     let mut arguments = env::args_os().skip(1).map(PathBuf::from);
@@ -38,7 +38,7 @@ fn write(lessons: &Path, output: &Path) -> Result<(), String> {
             .map(|fault| format!("{}/{fault}", lessons.display()));
         lines.collect::<Vec<_>>().join("\n")
     })?;
-    let files = page_files(&sources, &course);
+    let files = page_files(&sources, &course, &playgrounds());
     fs::create_dir_all(output)
         .and_then(|()| {
             files

@@ -7,6 +7,7 @@
 //! | `SLUG.txt` | a lesson's first narration or a system's summary, for the same purpose |
 //! | `SLUG.bin` | a lesson |
 //! | `SLUG.tests.json` | the test suites of its exercises |
+//! | `SYSTEM.programs.bin` | the programs of a playground's scenarios |
 //! | `glossary.bin` | the terms |
 //! | `search.bin` | what the search reads |
 //! | `thumbnails.bin` | by lesson: its picture for the home page |
@@ -19,11 +20,15 @@ use faultline_course::author::Files;
 use faultline_course::search::Corpus;
 use faultline_course::{Course, Lesson, plain};
 
-use crate::thumbnail;
+use crate::{Playgrounds, thumbnail};
 
 /// The contents of a site's `course` folder by name, for a course and the files that it was
 /// compiled from.
-pub fn page_files(sources: &Files, course: &Course) -> BTreeMap<String, Vec<u8>> {
+pub fn page_files(
+    sources: &Files,
+    course: &Course,
+    playgrounds: &Playgrounds,
+) -> BTreeMap<String, Vec<u8>> {
     let index = Course {
         tracks: course.tracks.clone(),
         lessons: course.lessons.iter().map(entry).collect(),
@@ -46,6 +51,9 @@ pub fn page_files(sources: &Files, course: &Course) -> BTreeMap<String, Vec<u8>>
     ];
     for (slug, _, text) in &previews {
         files.push((format!("{slug}.txt"), text.clone().into_bytes()));
+    }
+    for (system, programs) in playgrounds {
+        files.push((format!("{system}.programs.bin"), encoded(programs)));
     }
     for lesson in &course.lessons {
         files.push((format!("{}.bin", lesson.slug), encoded(lesson)));

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use faultline_course::author::{Selection, title_problem};
 use faultline_course::{Course, Diagnostic};
-use faultline_lessons::page_files;
+use faultline_lessons::{page_files, playgrounds};
 use faultline_site::Site;
 
 use super::solutions::{self, Verdicts, Withheld};
@@ -72,10 +72,15 @@ impl<'a> Builder<'a> {
     /// Reads the chosen lessons' files.
     pub fn select(&self) -> Result<Selection, Failure> {
         let CourseArgs { include, only, .. } = self.args;
-        let mut selection = match self.folder() {
-            Some(folder) => course::select(folder)?,
-            None => Selection::new(Default::default(), course::built_in()?),
-        };
+        let files = self.folder().map(course::read_files).transpose()?;
+        let files = files.unwrap_or_default();
+        if files.contains_key("lesson.toml") {
+            return Err(Failure::refused(
+                "--lessons: this is one lesson's folder; name the folder that contains it, and \
+                 choose lessons with --only",
+            ));
+        }
+        let mut selection = Selection::new(files, course::built_in()?);
         if self.folder.is_none() && include.is_empty() {
             selection.include("all").map_err(Failure::Failed)?;
         }
@@ -104,14 +109,16 @@ impl<'a> Builder<'a> {
                     .to_owned(),
             ));
         }
+        let mut playgrounds = playgrounds();
         let mut withheld = match self.args.no_solutions {
-            true => solutions::withhold(&mut course, &mut self.verdicts),
+            true => solutions::withhold(&mut course, &mut playgrounds, &mut self.verdicts),
             false => Withheld::default(),
         };
         let (tapes, unrecorded) = self.tapes.record(&course, &withheld.originals);
         withheld.warnings.extend(unrecorded);
         let mut site = self.page.clone();
-        site.replace_folder("course", page_files(selection.files(), &course));
+        let files = page_files(selection.files(), &course, &playgrounds);
+        site.replace_folder("course", files);
         site.replace_folder("code/tapes", tapes);
         let title = self.args.title.clone().or_else(|| selection.title());
         site.name(title.as_deref(), selection.description().as_deref())

@@ -9,6 +9,7 @@ mod exercise;
 use std::collections::BTreeMap;
 
 use faultline_course::{Block, Course, Inline, Lesson};
+use faultline_lessons::Playgrounds;
 
 use exercise::Exercise;
 pub use exercise::Verdicts;
@@ -28,7 +29,11 @@ pub struct Withheld {
     pub warnings: Vec<String>,
 }
 
-pub fn withhold(course: &mut Course, verdicts: &mut Verdicts) -> Withheld {
+pub fn withhold(
+    course: &mut Course,
+    playgrounds: &mut Playgrounds,
+    verdicts: &mut Verdicts,
+) -> Withheld {
     let exercises = Exercise::all(course);
     let mut filter = Filter {
         exercises: &exercises,
@@ -43,6 +48,9 @@ pub fn withhold(course: &mut Course, verdicts: &mut Verdicts) -> Withheld {
             code.solution.clear();
         }
         (lesson.steps.iter_mut()).for_each(|step| step.solution.clear());
+    }
+    for (system, programs) in playgrounds {
+        filter.playground(system, programs);
     }
     filter.withheld
 }
@@ -132,20 +140,46 @@ impl<'a> Filter<'a> {
         }
     }
 
-    /// The solved exercise's starting program, under a comment that explains it.
-    fn stand_in(&mut self, program: &str, solved: &Exercise) -> String {
-        let originals = &self.withheld.originals;
-        if let Some((known, _)) = originals.iter().find(|(_, one)| *one == program) {
-            return known.clone();
+    /// Drops the scenarios of a playground that solve any exercise.
+    fn playground(&mut self, system: &str, programs: &mut [Option<String>]) {
+        let mut last = None;
+        for slot in programs.iter_mut() {
+            let program = slot.as_deref().unwrap_or_default();
+            let solved = self.copied(program);
+            if let Some(solved) = solved.or_else(|| self.passed(system, program, |_| true)) {
+                let lesson = &solved.lesson;
+                let note = format!("the {system} playground: a scenario that solves {lesson}");
+                self.withheld.notes.push(note);
+                (*slot, last) = (None, Some(solved));
+            }
         }
-        // That starter may itself be an earlier exercise's solution.
-        let mut starter = solved.starter.as_str();
+        // It cannot open without any program.
+        if let Some(solved) = last.filter(|_| programs.iter().all(Option::is_none)) {
+            let starter = self.starter(solved);
+            programs[0] = Some(format!(
+                "# This scenario's program solves an exercise, so it is not published here.\n\n{starter}"
+            ));
+        }
+    }
+
+    /// The program that an exercise starts from, or an earlier one if that is itself a solution.
+    fn starter(&self, exercise: &'a Exercise) -> &'a str {
+        let mut starter = exercise.starter.as_str();
         for earlier in self.exercises.iter().rev() {
             if earlier.is_copied_in(starter) {
                 starter = &earlier.starter;
             }
         }
-        let starter = self.copied(starter).map_or(starter, |_| "");
+        self.copied(starter).map_or(starter, |_| "")
+    }
+
+    /// The solved exercise's starting program, under a comment that explains it.
+    fn stand_in(&mut self, program: &str, solved: &'a Exercise) -> String {
+        let originals = &self.withheld.originals;
+        if let Some((known, _)) = originals.iter().find(|(_, one)| *one == program) {
+            return known.clone();
+        }
+        let starter = self.starter(solved);
         // The number keeps apart the tapes of different programs.
         let stand_in = format!(
             "# The stage plays recording {} of a program that is not published here,\n\

@@ -18,7 +18,10 @@ fn arguments_that_make_no_sense_are_refused_in_one_line() {
     let table: &[Refusal] = &[
         (
             &[],
-            &["list, run, replay, check, repl, lint, storyboard, handout, bench, history, node"],
+            &[
+                "list, run, replay, check, grade, repl, new, serve, site, lint, verify, ",
+                "storyboard, handout, bench, history, node, migrate;",
+            ],
         ),
         (&["rn"], &["rn", "replay"]),
         (&["run"], &["SYSTEM_OR_LESSON", "faultline list"]),

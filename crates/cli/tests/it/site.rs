@@ -109,7 +109,7 @@ impl Published {
 fn a_new_lesson_lints_verifies_and_grades() {
     let here = course("new");
     succeeds(here.call("lint"));
-    succeeds(here.call("verify"));
+    succeeds(here.call("verify --lessons ."));
     succeeds(here.call("grade 60-mine lessons/60-mine/solution.py"));
     fails(
         here.call("grade 60-mine lessons/60-mine/starter.py"),
@@ -342,6 +342,17 @@ fn a_second_run_replaces_the_site_and_nothing_else() {
         .filter(|name| name.starts_with(&first.version));
     assert!(old.eq([&notes]) && here.read("public/home.html") == "my home page");
 
+    fs::create_dir(here.0.join("empty")).unwrap();
+    fails(
+        here.call(&format!("{SITE} --lessons empty")),
+        1,
+        "the course has no lessons",
+    );
+    fails(
+        here.call(&format!("{SITE} --lessons lessons/60-mine")),
+        2,
+        "one lesson's folder",
+    );
     here.write("public/sw.js", "edited");
     fails(here.call(SITE), 1, "sw.js has been changed");
     fails(
@@ -355,6 +366,23 @@ fn a_second_run_replaces_the_site_and_nothing_else() {
         2,
         "did you mean \"60-mine\"",
     );
+}
+
+#[test]
+fn a_playground_loses_only_the_scenarios_that_solve_a_published_exercise() {
+    let here = course("playground");
+    let programs = |lesson: &str| -> Vec<Option<String>> {
+        succeeds(here.call(&format!("{SITE} --no-solutions --only {lesson}")));
+        postcard::from_bytes(Published::read(&here).versioned("course/lab.programs.bin")).unwrap()
+    };
+    let all = programs("60-mine");
+    assert!(all.iter().all(Option::is_some));
+    let is_counter = |code: &String| code.contains("def on_add");
+    let others = all
+        .iter()
+        .map(|one| one.clone().filter(|code| !is_counter(code)));
+    assert!(all.iter().flatten().any(is_counter));
+    assert_eq!(programs("36-counter"), others.collect::<Vec<_>>());
 }
 
 #[test]

@@ -7,3 +7,4 @@ pub mod capstone;
 mod caption;
 pub mod datacenter;
 pub mod own_nodes;
+mod program;

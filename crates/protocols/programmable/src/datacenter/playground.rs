@@ -2,6 +2,8 @@
 
 use faultline_runtime::{Playground, Scenario};
 
+use crate::program::program;
+
 /// Enough requests for a simulation to outlast anybody's patience at the playground's speed.
 const LONG: (&str, &str) = ("requests", "5000");
 
@@ -9,24 +11,30 @@ pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
             params: &[("rate", "45"), LONG],
-            code: "db = Database()\n\
-                   workers = [Worker(db) for i in range(4)]\n\
-                   Simulation(LoadBalancer(workers)).run()\n",
+            code: program(
+                "db = Database()\n\
+                 workers = [Worker(db) for i in range(4)]\n\
+                 Simulation(LoadBalancer(workers)).run()\n",
+            ),
             ..Scenario::titled("Four workers behind a load balancer")
         },
         Scenario {
             params: &[("rate", "90"), LONG],
-            code: "db = Database()\n\
-                   workers = [Worker(db) for i in range(8)]\n\
-                   Simulation(LoadBalancer(workers)).run()\n",
+            code: program(
+                "db = Database()\n\
+                 workers = [Worker(db) for i in range(8)]\n\
+                 Simulation(LoadBalancer(workers)).run()\n",
+            ),
             ..Scenario::titled("The database is the bottleneck")
         },
         Scenario {
             params: &[("rate", "50"), LONG],
-            code: "workers = [Worker(Database()) for i in range(4)]\n\
-                   balancer = LoadBalancer(workers)\n\
-                   balancer.set_hash(lambda user: len(user) % 4 + 1)\n\
-                   Simulation(balancer).run()\n",
+            code: program(
+                "workers = [Worker(Database()) for i in range(4)]\n\
+                 balancer = LoadBalancer(workers)\n\
+                 balancer.set_hash(lambda user: len(user) % 4 + 1)\n\
+                 Simulation(balancer).run()\n",
+            ),
             ..Scenario::titled("Sharding with a hot key")
         },
         Scenario {
@@ -35,10 +43,12 @@ pub const PLAYGROUND: Playground = Playground {
                 ("back_after", "1s"),
                 ("lasts", "200s"),
             ],
-            code: "a = Database()\n\
-                   b = Database()\n\
-                   workers = [Worker(a, b) for i in range(4)]\n\
-                   Simulation(LoadBalancer(workers)).run()\n",
+            code: program(
+                "a = Database()\n\
+                 b = Database()\n\
+                 workers = [Worker(a, b) for i in range(4)]\n\
+                 Simulation(LoadBalancer(workers)).run()\n",
+            ),
             ..Scenario::titled("Replicated databases, with failures")
         },
     ],

@@ -1,0 +1,20 @@
+//! The programs of the playgrounds' scenarios.
+
+use std::collections::BTreeMap;
+
+use faultline_systems::SystemInfo;
+
+/// By system, the program of each scenario; none for a scenario that a site leaves out.
+pub type Playgrounds = BTreeMap<&'static str, Vec<Option<String>>>;
+
+/// All of them, for the systems that have any.
+pub fn playgrounds() -> Playgrounds {
+    let programs = |system: &'static SystemInfo| {
+        let programs = system.playground.scenarios.iter().map(|one| one.code);
+        let has_any = programs.clone().any(|code| !code.is_empty());
+        let programs = programs.map(|code| Some(code.to_owned()));
+        has_any.then(|| (system.name, programs.collect()))
+    };
+    let systems = faultline_systems::registry().iter().copied();
+    systems.filter_map(programs).collect()
+}

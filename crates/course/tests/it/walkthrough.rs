@@ -117,7 +117,9 @@ fn exercise(course: &Course) -> (Session, usize) {
 fn only_passed_tests_complete_an_exercise_and_the_reader_chooses_when_to_leave() {
     let (mut walk, (mut session, index)) = (Walkthrough::default(), exercise(&course()));
     let id = session.current_step().unwrap().id.clone();
-    assert_eq!(take_and_skip(&mut walk, &mut session), Arrival::Failed);
+    let span = session.take_step().unwrap();
+    session.seek(walk.play(&session, span), u64::MAX);
+    assert_eq!(walk.arrive(&mut session), Arrival::Failed);
     walk.leave_exercise(&mut session).unwrap();
     assert!(session.step_index() == index && !session.is_done(&id));
 

@@ -88,7 +88,8 @@ fn a_wrong_program_that_does_the_step_is_a_fault() {
     let [fault] = &faults[..] else {
         panic!("{faults:?}")
     };
-    assert_eq!(fault.file, "15-limiter/wrong-canary.py");
+    assert_eq!(fault.file, "15-limiter/tests.toml");
+    assert!(fault.to_string().contains("wrong-canary"), "{fault}");
 }
 
 /// Has a run's program asked, if it has one, as the command line does.

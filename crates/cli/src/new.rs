@@ -12,12 +12,13 @@ use crate::course::{self, COURSE_FILE, FOLDER, nearest_folder, within};
 use crate::failure::Failure;
 
 const COURSE: &str = include_str!("new/course.toml");
-const LESSON: [(&str, &str); 5] = [
+const LESSON: [(&str, &str); 6] = [
     ("lesson.toml", include_str!("new/lesson.toml")),
     ("lesson.md", include_str!("new/lesson.md")),
     ("starter.py", include_str!("new/starter.py")),
     ("solution.py", include_str!("new/solution.py")),
     ("tests.toml", include_str!("new/tests.toml")),
+    ("thumbnail.svg", include_str!("new/thumbnail.svg")),
 ];
 /// Numbers from here on are not used by built-in lessons.
 const FIRST_NUMBER: u32 = 60;

@@ -52,6 +52,7 @@ pub fn withhold(
     for (system, programs) in playgrounds {
         filter.playground(system, programs);
     }
+    filter.withheld.notes.dedup();
     filter.withheld
 }
 
@@ -102,18 +103,19 @@ impl<'a> Filter<'a> {
     /// Replaces the starter and the steps' programs where they give a solution away.
     fn scripted_programs(&mut self, lesson: &mut Lesson) {
         let (slug, system) = (lesson.slug.clone(), lesson.opening.system.clone());
-        let last_exercise = lesson.steps.iter().rposition(|step| step.by_code);
-        let starter = lesson.opening.code.clone();
-        let mut places = vec![("the starter".to_owned(), &mut lesson.opening.code, true)];
-        for (index, step) in lesson.steps.iter_mut().enumerate() {
+        let exercises = (0..lesson.steps.len()).filter(|index| lesson.steps[*index].by_code);
+        let mut starts: Vec<_> = exercises.map(|index| lesson.moment(index).code).collect();
+        starts.push(lesson.opening.code.clone());
+        let mut places = vec![("the starter".to_owned(), &mut lesson.opening.code)];
+        for step in &mut lesson.steps {
             let place = format!("the program of step {:?}", step.id);
-            let is_start = Some(index) < last_exercise || step.action.code == starter;
-            places.push((place, &mut step.action.code, is_start));
+            places.push((place, &mut step.action.code));
         }
         let mut helps = None;
-        for (place, program, is_start) in places {
+        for (place, program) in places {
             // An exercise cannot do without its starting point, so that stays if it merely passes
             // another lesson's tests.
+            let is_start = starts.contains(program);
             let is_fatal = |one: &Exercise| !is_start || one.lesson == slug;
             let solved = self.copied(program);
             if let Some(solved) = solved.or_else(|| self.passed(&system, program, is_fatal)) {
@@ -182,9 +184,10 @@ impl<'a> Filter<'a> {
         let starter = self.starter(solved);
         // The number keeps apart the tapes of different programs.
         let stand_in = format!(
-            "# The stage plays recording {} of a program that is not published here,\n\
-             # because it solves an exercise in \"{}\".\n\
-             # To experiment, replace the code below with your own solution.\n\n{starter}",
+            "# The stage plays recording {} of a program\n\
+             # that is not published, because it solves\n\
+             # \"{}\".\n\
+             # To experiment, put your own solution here.\n\n{starter}",
             originals.len() + 1,
             solved.title,
         );

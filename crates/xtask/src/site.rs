@@ -195,7 +195,7 @@ impl<'a> Site<'a> {
                 packages.bundle(self.context, &editor, &folder.join("editor.js"))
             }
             None => {
-                println!("  npm is not installed: the editor is a plain text area");
+                println!("  npm is not installed: the editor is a plain text area, without tests");
                 Ok(())
             }
         }

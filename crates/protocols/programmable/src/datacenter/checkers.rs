@@ -141,6 +141,18 @@ fn whereabouts(run: &Run, user: User, all: u32) -> String {
     format!("Of {user}'s {updates}, {}.", listed(parts, "and"))
 }
 
+/// A worker of this user that has only one database of a pair, that database, and the other one.
+fn without_replica(run: &Run, user: User) -> Option<(NodeId, NodeId, NodeId)> {
+    let databases = |id| &run.system.machine(id).behind[..];
+    workers_of(run, user).find_map(|worker| {
+        workers_of(run, user).find_map(|other| match (databases(worker), databases(other)) {
+            (&[only], &[a, b]) if only == a => Some((worker, only, b)),
+            (&[only], &[a, b]) if only == b => Some((worker, only, a)),
+            _ => None,
+        })
+    })
+}
+
 fn complete(lab: &Lab, least: f64) -> Result<(), Violation> {
     let run = lab.scene::<DataCenter>();
     let (system, percent) = (&run.system, run.system.tally.complete_percent());
@@ -152,19 +164,34 @@ fn complete(lab: &Lab, least: f64) -> Result<(), Violation> {
     let routes = entry.map_or(&[][..], |id| &system.machine(id).routes);
     let places = routes.iter().rfind(|(routed, _)| *routed == user);
     let workers = some(workers_of(run, user).map(|id| run.name(id)));
-    let why = match places {
-        None => format!("The load balancer picked {workers} at random"),
-        Some((_, places)) if places.len() > 1 => {
-            format!("Your rule chose {workers} at different times")
+    let differ = "and they do not all save to the same database";
+    let unreplicated = without_replica(run, user);
+    // A database for each worker is a beginner's mistake, made before set_hash() is taught.
+    let shard = |id: NodeId| system.machine(id).shard();
+    let is_pooled = workers_of(run, user)
+        .any(|a| workers_of(run, user).any(|b| a != b && shard(a) == shard(b)));
+    let why = match (unreplicated, places) {
+        (Some((worker, only, replica)), _) => {
+            let [worker, only, replica] = [worker, only, replica].map(|id| run.name(id));
+            format!("{worker} saves only to {only}, while other workers also save to {replica}")
         }
-        Some(_) => format!("Because of a crash, the requests went to {workers}"),
+        (None, None) if is_pooled => format!(
+            "The load balancer has no rule from set_hash(), so it picked {workers} at random, \
+             {differ}"
+        ),
+        (None, None) => format!("The load balancer picked {workers} at random, {differ}"),
+        (None, Some((_, places))) if places.len() > 1 => {
+            format!("Your rule chose {workers} at different times, {differ}")
+        }
+        (None, Some(_)) => format!("Because of a crash, the requests went to {workers}, {differ}"),
     };
     let found = format!(
-        "{} {why}, and they do not all save to the same database. {:.0}% of the profiles are complete.",
+        "{} {why}. {:.0}% of the profiles are complete.",
         whereabouts(run, user, all),
         percent.floor(),
     );
-    Err(at_end(run, found))
+    let line = unreplicated.and_then(|(worker, ..)| lab.line_of(&run.name(worker)));
+    Err(at_end(run, found).on_line(line))
 }
 
 fn replicated(lab: &Lab, _: f64) -> Result<(), Violation> {

@@ -11,6 +11,7 @@ use faultline_linearizability::Verdict;
 use faultline_runtime::Lab;
 use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::text::grouped;
+use faultline_sim::Time;
 
 use super::OwnNodes;
 use super::finding::Finding;
@@ -23,7 +24,7 @@ pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "valid-responses",
         help: "Every response has the type and the fields that its request calls for.",
-        check: |lab, _| no_mistake(&lab.scene::<OwnNodes>().system.judge, Category::Invalid),
+        check: |lab, _| valid_responses(lab),
     },
     Checker {
         name: "correct-responses",
@@ -125,6 +126,41 @@ fn no_mistake(judge: &Judge, category: Category) -> Checked {
     judge.mistake(category).map_or(Ok(()), violation)
 }
 
+fn valid_responses(lab: &Lab) -> Checked {
+    let judge = &lab.scene::<OwnNodes>().system.judge;
+    no_mistake(judge, Category::Invalid).map_err(|violation| {
+        match violation.at.and_then(|at| unnamed_field(lab, at)) {
+            Some(found) => Violation { found, ..violation },
+            None => violation,
+        }
+    })
+}
+
+/// Explains a response, delivered at this time, whose text was passed to `reply` as its type.
+fn unnamed_field(lab: &Lab, at: Time) -> Option<String> {
+    let trace = Trace::of(lab).ok()?;
+    trace.exchanges().iter().find_map(|exchange| {
+        let response = exchange.response?;
+        let (asked, given) = (exchange.request.kind(), response.kind());
+        let field = match asked.as_str() {
+            "echo" => "echo",
+            "generate" => "id",
+            _ => return None,
+        };
+        let is_unnamed = response.delivered?.at == at
+            && given != format!("{asked}_ok")
+            && given != "error"
+            && response.field(field).is_none();
+        is_unnamed.then(|| {
+            format!(
+                "{}'s response has the type {given:?} instead of {asked}_ok. The second argument \
+                 of reply() sets the type. To send a field, name it: self.reply(msg, {field}=...).",
+                trace.run.name(response.from)
+            )
+        })
+    })
+}
+
 fn linearizable(lab: &Lab, _: f64) -> Checked {
     let run = lab.scene::<OwnNodes>();
     let mut judge = run.system.judge.clone();
@@ -182,7 +218,16 @@ fn no_storm(lab: &Lab) -> Checked {
 
 /// A storm silences its node, so it is the real cause of whatever fails to happen afterwards.
 fn unless_storm(lab: &Lab, checked: Checked) -> Checked {
-    checked.map_err(|violation| no_storm(lab).err().unwrap_or(violation))
+    checked.map_err(|violation| match no_storm(lab) {
+        Ok(()) => violation,
+        Err(storm) => Violation {
+            found: format!(
+                "{} The likely cause is a message storm. {}",
+                violation.found, storm.found
+            ),
+            ..storm
+        },
+    })
 }
 
 #[cfg(test)]

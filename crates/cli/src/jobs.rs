@@ -5,6 +5,7 @@
 
 use std::io::{self, Write};
 use std::process::{Command, ExitCode, Stdio};
+use std::time::Duration;
 
 use faultline_course::suite::{Options, Report, Suite, Testing};
 use indicatif::{ProgressBar, ProgressStyle};
@@ -17,6 +18,10 @@ use crate::{program, watchdog};
 
 /// The hidden subcommand that runs one job.
 pub const SUBCOMMAND: &str = "__job";
+
+/// How long a single operation may take. It is generous, so that an overloaded machine does not leave
+/// a correct program undecided.
+const PATIENCE: Duration = Duration::from_secs(30);
 
 /// One program to be tested.
 #[derive(Deserialize, Serialize)]
@@ -108,6 +113,7 @@ fn spawn(job: &Job) -> io::Result<Result<Report, Aborted>> {
 /// Reads a job from standard input and writes its report.
 pub fn child(out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let job: Job = serde_json::from_reader(io::stdin().lock()).map_err(Failure::refused)?;
+    watchdog::start_with(&job.file, 2, PATIENCE);
     let testing = Testing::new(job.suite, &job.code, &job.options).map_err(Failure::Refused)?;
     json::line(&testing.finish(&program::engine(&job.file)), out)?;
     Ok(ExitCode::SUCCESS)

@@ -17,20 +17,25 @@ static WATCHED: OnceLock<(String, i32)> = OnceLock::new();
 
 /// Starts watching, unless that has been done.
 pub fn start(name: &str, exit_code: i32) {
+    start_with(name, exit_code, TIME_MAX);
+}
+
+/// The same, allowing a single operation this much time.
+pub fn start_with(name: &str, exit_code: i32, patience: Duration) {
     if WATCHED.set((name.to_owned(), exit_code)).is_ok() {
         backstop::on_memory_exhausted(|line, message| fail(&format!("{line}:1: {message}")));
-        thread::spawn(watch);
+        thread::spawn(move || watch(patience));
     }
 }
 
-fn watch() {
+fn watch(patience: Duration) {
     let (mut last, mut since) = (None, Instant::now());
     loop {
         thread::sleep(Duration::from_millis(500));
         let beat = backstop::heartbeat();
         if beat.is_none() || beat != last {
             (last, since) = (beat, Instant::now());
-        } else if since.elapsed() > TIME_MAX {
+        } else if since.elapsed() > patience {
             fail(&format!("1:1: stopped: {STUCK}"));
         }
     }

@@ -48,12 +48,11 @@ fn invented_values_and_counts_violate_safety() {
 }
 
 #[test]
-fn a_missing_value_violates_only_liveness() {
+fn a_missing_value_fails_the_run() {
     let set = "workload=broadcast cables=line trouble=partition lasts=3s";
     let run = run("34-cut-cable/starter.py", set, "");
     assert_eq!(run["metrics"]["passed"], 0);
-    assert_eq!(run["properties"]["right"], "open");
-    assert_eq!(run["properties"]["converges"], "violated");
+    assert_eq!(run["properties"]["right"], "violated");
 }
 
 #[test]

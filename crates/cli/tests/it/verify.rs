@@ -173,7 +173,11 @@ fn every_exercise_of_the_course_has_a_thorough_suite() {
                 .iter()
                 .find(|suite| suite.step == step.id)
                 .expect(&name);
-            assert!(suite.scenarios.len() >= 2 && suite.seeds >= 2, "{name}");
+            assert!(suite.scenarios.len() >= 2, "{name}");
+            for scenario in &suite.scenarios {
+                let seeds = scenario.seeds.unwrap_or(suite.seeds);
+                assert!(seeds >= 2, "{name}: {} has one seed", scenario.id);
+            }
             assert!(suite.right.len() >= 2 && suite.wrong.len() >= 2, "{name}");
         }
     }

@@ -43,6 +43,12 @@ pub(super) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
     let Some(source) = &folder.tests else {
         return Vec::new();
     };
+    // Edits may span lines, and must match programs whatever the file's line endings are.
+    let text = normalize(source.text);
+    let source = &Source {
+        text: &text,
+        ..*source
+    };
     let file: Option<File> = manifest::read(source, diagnostics);
     let mut suites: Vec<Suite> = Vec::new();
     for suite in file.map(|file| file.suites).unwrap_or_default() {
@@ -117,9 +123,8 @@ fn edited(variant: &Variant, solution: &str, folder: &Folder) -> Result<String, 
         (file, None) => return Err(format!("there is no file {file:?} beside this one")),
     };
     for (old, new) in &variant.edits {
-        let old = normalize(old);
-        match code.matches(&old).count() {
-            1 => code = code.replace(&old, &normalize(new)),
+        match code.matches(old).count() {
+            1 => code = code.replace(old, new),
             count => {
                 return Err(format!(
                     "{old:?} must occur once in the program, not {count} times"

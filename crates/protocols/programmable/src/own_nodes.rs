@@ -292,15 +292,7 @@ impl System for OwnNodes {
             "right",
             "No node returns an incorrect response",
             &[FaultKind::Crash, FaultKind::Partition],
-            |run| run.system.judge.is_safe(),
-        );
-        monitor.eventually_within(
-            "converges",
-            "Every node's final read has every acknowledged value or addition",
-            &[FaultKind::Crash, FaultKind::Partition],
-            // The final reads are the deadline.
-            |_| Span::ZERO,
-            |run| run.system.judge.convergence(run.config()),
+            |run| run.system.judge.is_right(run.config()),
         );
         monitor.eventually_within(
             "passed",

@@ -177,9 +177,9 @@ impl Judge {
         self.mistakes.iter().find(|one| one.category == category)
     }
 
-    /// Whether no response has been wrong. Missing and late ones are a matter of liveness.
-    pub fn is_safe(&self) -> bool {
-        (self.mistakes.iter()).all(|one| one.category == Category::Storm)
+    /// Whether the program has made no mistake, which includes an incomplete final read.
+    pub fn is_right(&self, settings: &Settings) -> bool {
+        self.mistakes.is_empty() && self.convergence(settings) != Goal::Missed
     }
 
     /// Takes in what a client or a machine says.

@@ -71,7 +71,7 @@ impl Run {
         assert!(reason.contains(words), "{reason}");
         assert_eq!(passed, goal == Goal::Met, "{reason}");
         assert_eq!(judge.goal(&settings), goal, "{reason}");
-        assert_eq!(!judge.is_safe(), is_wrong, "{reason}");
+        assert_eq!(!judge.is_right(&settings), is_wrong, "{reason}");
         assert_eq!(judge.is_undecided(&settings), words == UNDECIDED);
     }
 
@@ -86,7 +86,6 @@ const UNDECIDED: &str = "checker ran out of budget";
 /// Outcomes: the liveness goal, and whether safety is violated.
 const WRONG: (Goal, bool) = (Goal::Missed, true);
 const UNAVAILABLE: (Goal, bool) = (Goal::Missed, false);
-const INCOMPLETE: (Goal, bool) = (Goal::Missed, false);
 const INCONCLUSIVE: (Goal, bool) = (Goal::Idle, false);
 
 #[test]
@@ -117,7 +116,7 @@ fn an_acknowledged_broadcast_must_reach_every_node() {
             .final_reads([Answer::Values(vec![7, 8]), answer])
     };
     n2_reads(Answer::Values(vec![7])).passes();
-    n2_reads(Answer::Values(vec![8])).expect(INCOMPLETE, "value 7, but n2 does not");
+    n2_reads(Answer::Values(vec![8])).expect(WRONG, "value 7, but n2 does not");
     n2_reads(Answer::Unknown).expect(UNAVAILABLE, "n2 does not say");
     let mut late_fault = n2_reads(Answer::Values(vec![8]));
     late_fault.judge.trouble = Time::from_secs(13);
@@ -163,7 +162,7 @@ fn a_counter_may_include_unanswered_additions_but_not_refused_ones() {
             .request(0, Ask::Add(1), Answer::Refused("busy".into()))
             .final_reads([20, count].map(|count| Answer::Value(Some(count))))
     };
-    n2_reads(19).expect(INCOMPLETE, "n2 says 19");
+    n2_reads(19).expect(WRONG, "n2 says 19");
     n2_reads(20).passes();
     n2_reads(22).passes();
     n2_reads(23).expect(WRONG, "n2 says 23");
@@ -220,10 +219,10 @@ fn a_tenth_of_requests_may_go_unanswered_or_a_third_for_a_store() {
 }
 
 #[test]
-fn a_storm_fails_a_run_and_a_malformed_reply_also_violates_safety() {
+fn floods_and_malformed_replies_are_errors() {
     Run::of("echo")
         .hear(NODES[1], Line::Flood(None))
-        .expect(INCOMPLETE, "n2 sends more");
+        .expect(WRONG, "n2 sends more");
     let (machine, why) = (NODES[0], "no echo field".into());
     Run::of("echo")
         .hear(CLIENTS[0], Line::Nonsense { machine, why })

@@ -182,8 +182,8 @@ fn name_hint(name: &str, code: &Code) -> String {
         "Assign it first".to_owned()
     } else if is_available(name) {
         format!("Write import {name} at the top")
-    } else if name == "Node" {
-        "Write from faultline import Node at the top".to_owned()
+    } else if let Some(module) = module_of(name) {
+        format!("Write from {module} import {name} at the top")
     } else if name == "self" {
         "Make self the method's first parameter".to_owned()
     } else if let Some(near) =
@@ -192,6 +192,17 @@ fn name_hint(name: &str, code: &Code) -> String {
         format!("Did you mean {near}?")
     } else {
         format!("Assign it first, as in {name} = 0, or add quotes if you meant a string")
+    }
+}
+
+/// The module of a name that programs often use without importing it.
+fn module_of(name: &str) -> Option<&'static str> {
+    match name {
+        "Node" | "Timeout" | "Timer" | "Message" => Some("faultline"),
+        "Counter" | "OrderedDict" | "defaultdict" | "deque" | "namedtuple" => Some("collections"),
+        "dataclass" => Some("dataclasses"),
+        "Enum" => Some("enum"),
+        _ => None,
     }
 }
 

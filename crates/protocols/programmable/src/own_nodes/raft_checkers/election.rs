@@ -42,7 +42,7 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Violation> {
         if !is_majority(reached.len(), moment.states.len()) {
             return fail(format!(
                 "{node} became the leader of term {term} at {when} without a majority's votes: \
-                 only {} had reached that term.",
+                 only {} can have voted in that term. Does each voter count once?",
                 names(&reached)
             ));
         }

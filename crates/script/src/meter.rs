@@ -134,6 +134,8 @@ pub fn begin(limits: &Limits) {
 pub fn end(vm: &VirtualMachine) -> (Vec<String>, usize) {
     muted(|| crate::vm::sandbox::dismantle(vm));
     collect();
+    // Whatever survives has leaked, and examining it again would slow down every later recording.
+    gc_state().freeze();
     let state = STATE.take();
     (state.printed, state.peak as usize)
 }

@@ -74,7 +74,9 @@ class Call:
         if not self._outcome:
             yield self
         if isinstance(self._outcome[0], Timeout):
-            raise self._outcome[0]
+            # The stored one would refer to this frame through its traceback,
+            # a cycle that RustPython's collector cannot see.
+            raise Timeout(*self._outcome[0].args)
         return self._outcome[0]
 
 

@@ -2,7 +2,7 @@
 
 use std::cell::OnceCell;
 
-use rustpython_vm::builtins::{PyDict, PyStrInterned, PyType};
+use rustpython_vm::builtins::{PyDict, PyList, PyStrInterned, PyType};
 use rustpython_vm::gc_state::gc_state;
 use rustpython_vm::types::PyTypeFlags;
 use rustpython_vm::{AsObject as _, Py, PyObjectRef, PyResult, VirtualMachine};
@@ -85,14 +85,18 @@ pub fn reset_shared_builtins(vm: &VirtualMachine) {
     }
 }
 
-/// Takes apart the classes, dictionaries and closures that a finished recording left. RustPython's collector
-/// misses some references, such as a function's to its annotations, so their cycles would leak.
+/// Takes apart the classes, dictionaries, lists and closures that a finished recording left.
+/// RustPython's collector misses some references, such as a function's to its annotations or an
+/// exception's to its frames, so their cycles would leak.
 pub fn dismantle(vm: &VirtualMachine) {
     // What the interpreter started with is frozen, and in none of these generations.
     for generation in 0..=2 {
         for object in gc_state().get_objects(Some(generation)) {
             if let Some(dict) = object.downcast_ref::<PyDict>() {
                 dict.clear();
+            } else if let Some(list) = object.downcast_ref::<PyList>() {
+                let items = std::mem::take(&mut *list.borrow_vec_mut());
+                drop(items);
             } else if object.class().is(vm.ctx.types.cell_type) {
                 // It fails only if the cell is empty already.
                 let _ = object.del_attr("cell_contents", vm);

@@ -57,11 +57,12 @@ fn complaint(text: &str, limits: &Limits, seconds_max: f64) -> Option<String> {
     });
     let bytes = memory::peak() - before;
     let lines = text.split('\n').count() as u32;
-    if seconds > seconds_max {
-        return Some(format!("{seconds} s"));
-    }
+    // Memory first, because on a busy machine a greedy program is also a slow one.
     if bytes > BYTES_MAX {
         return Some(format!("{bytes} bytes"));
+    }
+    if seconds > seconds_max {
+        return Some(format!("{seconds} s"));
     }
     for fault in checked.err().into_iter().chain(recorded.err()) {
         let placed = (1..=lines).contains(&fault.line) && fault.column > 0;

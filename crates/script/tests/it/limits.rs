@@ -264,6 +264,32 @@ def hash(key):
     link.other = [link, struct(key=key, link=link), id(link)]
     return key
 ";
+    assert_memory_stays_flat(text);
+}
+
+#[test]
+fn calls_that_time_out_leave_no_memory_behind() {
+    let text = "\
+from faultline import Call, Timeout
+
+async def wait(call):
+    try:
+        await call
+    except Timeout:
+        pass
+
+def hash(key):
+    call = Call()
+    call._finish(Timeout(key))
+    try:
+        wait(call).send(None)
+    except StopIteration:
+        return key
+";
+    assert_memory_stays_flat(text);
+}
+
+fn assert_memory_stays_flat(text: &str) {
     let source = Source {
         name: "hash.py",
         text,
@@ -285,7 +311,7 @@ def hash(key):
         memory::peak() - before
     };
     peak(1);
-    // Each answer and each unreachable link takes 2 KB.
+    // Each answer and each piece of garbage takes 2 KB.
     let (short, long) = (peak(3_000), peak(12_000));
     assert!(long < short + (2 << 20), "{short} and {long} bytes");
     let before = memory::taken();

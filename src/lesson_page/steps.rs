@@ -55,7 +55,7 @@ impl LessonPage {
     pub(super) fn begin_vote(&mut self, player: &Player) {
         if player.read(|session| self.walk.begin_vote(session)) {
             self.door = None;
-            self.said = "The keys 1 to 4 count a hand, or you can type each total.".into();
+            self.said = "Press an answer's number to count a hand, or type each total.".into();
         }
         self.focus_soon("main");
     }

@@ -45,7 +45,7 @@ impl Code {
         let solution = code.filter(|code| !code.solution.is_empty()).map(|_| {
             let title = match kept::attempted() {
                 false => "Run your own attempt first",
-                true => "Show a working solution. Your version is kept in the history",
+                true => "Show a working solution. Your version is kept in the history, and your progress will say that you viewed it",
             };
             button("code-solution", "Solution", title, || Msg::Solution)
                 .flag("disabled", !kept::attempted())

@@ -80,8 +80,8 @@ impl LessonPage {
             return;
         }
         self.stage_view.begin_step();
-        // Faults are seen in the cluster rather than in the results.
-        self.stage_view.is_live = !run.commands.is_empty();
+        // The step's own choice of cluster or results shows its failures best.
+        self.stage_view.is_live = false;
         self.said = format!("The stage shows a failed test. {heading}.").into();
         self.counterexample = Some((player.read(timeless), heading.into()));
         dom::show_soon(".lesson > .event");

@@ -379,14 +379,14 @@ async fn exercise(
             await pause(1000);
             const start = performance.now();
             by('code-run').click();
-            const shown = (host, part) => document.querySelector(host)?.shadowRoot?.querySelector(part);
-            const when = async (host, part) => {
-                while (!shown(host, part)) await pause(20);
+            const when = async (find) => {
+                while (!find()) await pause(20);
                 return performance.now() - start;
             };
+            const results = () => document.querySelector('test-results')?.shadowRoot;
             window.tested = {};
-            when('test-results', '.marks .passed').then((ms) => (tested.first = ms));
-            when('test-count', '.mark').then((ms) => (tested.all = ms));
+            when(() => results()?.querySelector('.marks .passed')).then((ms) => (tested.first = ms));
+            when(() => document.querySelector('#goal.passed')).then((ms) => (tested.all = ms));
             let hasRun = false;
             while (!hasRun || by('code-said').querySelector('progress')) {
                 hasRun ||= Boolean(by('code-said').querySelector('progress'));
@@ -414,10 +414,9 @@ async fn exercise(
         times.push(ran["ms"].clone());
         let start = Instant::now();
         while page.run("return Boolean(tested.all);").await? == false {
-            ensure!(start.elapsed() < PATIENCE, "{slug}: the tests never end");
+            ensure!(start.elapsed() < PATIENCE, "{slug}: the tests never pass");
             sleep(Duration::from_millis(200)).await;
         }
-        page.wait_for("#goal.passed").await?;
         firsts.push(page.run("return tested.first ?? tested.all;").await?);
         suites.push(page.run("return tested.all;").await?);
     }

@@ -3,8 +3,14 @@
 //! Only the allocator knows how much memory a program's values take, so a binary that runs learner
 //! code must install [`Counting`]. Without it, only the sizes of single values are limited.
 
-use std::alloc::{GlobalAlloc, Layout, System};
+#[cfg(target_arch = "wasm32")]
+use std::alloc::System as Underlying;
+use std::alloc::{GlobalAlloc, Layout};
 use std::cell::Cell;
+
+// Python allocates for nearly every value, and spends a fifth of its time in glibc's allocator.
+#[cfg(not(target_arch = "wasm32"))]
+use mimalloc::MiMalloc as Underlying;
 
 thread_local! {
     static TAKEN: Cell<isize> = const { Cell::new(0) };
@@ -13,7 +19,7 @@ thread_local! {
     static CEILING: Cell<isize> = const { Cell::new(isize::MAX) };
 }
 
-/// The system's allocator, with a count of what each thread has taken from it.
+/// An allocator with a count of what each thread has taken from it.
 ///
 /// ```
 /// use faultline_script::memory::Counting;
@@ -69,14 +75,14 @@ fn count(bytes: isize) {
     });
 }
 
-// SAFETY: every call goes to the system's allocator unchanged; counting takes no memory, because
+// SAFETY: every call goes to the underlying allocator unchanged; counting takes no memory, because
 // the counters are constants to begin with and need no dropping. The backstop's handler never returns or
 // unwinds.
 #[expect(unsafe_code, reason = "an allocator is unsafe to write")]
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         before_taking(layout.size());
-        let pointer = unsafe { System.alloc(layout) };
+        let pointer = unsafe { Underlying.alloc(layout) };
         if !pointer.is_null() {
             count(layout.size() as isize);
         }
@@ -85,7 +91,7 @@ unsafe impl GlobalAlloc for Counting {
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         before_taking(layout.size());
-        let pointer = unsafe { System.alloc_zeroed(layout) };
+        let pointer = unsafe { Underlying.alloc_zeroed(layout) };
         if !pointer.is_null() {
             count(layout.size() as isize);
         }
@@ -93,13 +99,13 @@ unsafe impl GlobalAlloc for Counting {
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        unsafe { System.dealloc(pointer, layout) };
+        unsafe { Underlying.dealloc(pointer, layout) };
         count(-(layout.size() as isize));
     }
 
     unsafe fn realloc(&self, pointer: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         before_taking(size.saturating_sub(layout.size()));
-        let moved = unsafe { System.realloc(pointer, layout, size) };
+        let moved = unsafe { Underlying.realloc(pointer, layout, size) };
         if !moved.is_null() {
             count(size as isize - layout.size() as isize);
         }

@@ -101,6 +101,13 @@ impl Case {
         commands
     }
 
+    /// Whether another case has the same parameters and the same commands in the same order.
+    #[cfg(feature = "author")]
+    pub(crate) fn differs_only_in_timing(&self, other: &Self) -> bool {
+        let texts = |case: &Self| case.commands().into_iter().map(|command| command.text);
+        self.params == other.params && texts(self).eq(texts(other))
+    }
+
     /// The run of a program, as the engine takes it.
     pub fn request(&self, suite: &Suite, code: &str) -> RecordingRequest {
         let commands = self.commands().into_iter();

@@ -96,8 +96,15 @@ fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(),
     if !(suite.requirements.iter()).any(|one| one.applies_to(&scenario.id)) {
         return Err("no requirement applies to it".to_owned());
     }
+    let mut tried: Vec<Case> = Vec::new();
     for seed in 1..=SEEDS_READ {
-        let request = Case::new(suite, scenario, seed)?.request(suite, "");
+        let case = Case::new(suite, scenario, seed)?;
+        // Every command that reads the course pays for starting these runs.
+        if tried.iter().any(|one| one.differs_only_in_timing(&case)) {
+            continue;
+        }
+        let request = case.request(suite, "");
+        tried.push(case);
         // A fault may name a machine that only a program would buy.
         let with_program = |error: faultline_run::RunError| {
             let program = Rc::new(Player::new(Rc::default()));

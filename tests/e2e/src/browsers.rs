@@ -7,12 +7,13 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
+use fantoccini::wd::WindowHandle;
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Map, Value, json};
 
-use crate::{driver, setting};
+use crate::{Site, dist, driver, is_development, setting};
 
 /// A browser of the kind that `FAULTLINE_BROWSER` names, with an empty window.
 pub async fn any() -> Result<Client> {
@@ -29,47 +30,86 @@ pub async fn any() -> Result<Client> {
 
 /// The sessions of browsers that nobody uses. A client belongs to the runtime of its test, so
 /// that it is not kept itself.
-static IDLE: Mutex<Vec<String>> = Mutex::new(Vec::new());
+static IDLE: Mutex<Vec<Idle>> = Mutex::new(Vec::new());
+
+struct Idle {
+    session: String,
+    first_tab: WindowHandle,
+}
+
+/// A browser that is in use.
+pub struct Browser {
+    pub client: Client,
+    /// No visit uses it; see [`hold_programs`].
+    first_tab: WindowHandle,
+}
 
 /// A headless Chromium with an empty tab and nothing to say to anyone.
-pub async fn take() -> Result<Client> {
+pub async fn take() -> Result<Browser> {
     let idle = IDLE.lock().unwrap_or_else(PoisonError::into_inner).pop();
-    if let Some(session) = idle
-        && let Ok(client) = again(&session).await
+    if let Some(idle) = idle
+        && let Ok(browser) = again(idle).await
     {
-        return Ok(client);
+        return Ok(browser);
     }
-    start().await
+    let client = start().await?;
+    if is_development()? {
+        hold_programs(&client).await?;
+    }
+    let first_tab = client.window().await?;
+    with_new_tab(Browser { client, first_tab }).await
 }
 
 /// Takes a browser back whose visit went well. The driver closes it when it ends.
-pub async fn give_back(client: Client) -> Result<()> {
+pub async fn give_back(Browser { client, first_tab }: Browser) -> Result<()> {
     if let Some(session) = client.session_id().await? {
         client.persist().await?;
         let mut idle = IDLE.lock().unwrap_or_else(PoisonError::into_inner);
-        idle.push(session);
+        idle.push(Idle { session, first_tab });
     }
     Ok(())
 }
 
-/// A browser with a new tab, its old ones closed and their logs forgotten.
-async fn again(session: &str) -> Result<Client> {
+async fn again(Idle { session, first_tab }: Idle) -> Result<Browser> {
     let url = setting("FAULTLINE_WEBDRIVER_URL")?;
-    let client = Client::with_existing_session(&url, session, HttpConnector::new()).await?;
+    let client = Client::with_existing_session(&url, &session, HttpConnector::new()).await?;
+    with_new_tab(Browser { client, first_tab }).await
+}
+
+/// Opens a tab, closes those of earlier visits and forgets their logs.
+async fn with_new_tab(browser: Browser) -> Result<Browser> {
+    let client = &browser.client;
     let old = client.windows().await?;
     let new = client.new_window(true).await?.handle;
-    for window in old {
+    for window in old.into_iter().filter(|one| *one != browser.first_tab) {
         client.switch_to_window(window).await?;
         client.close_window().await?;
     }
     client.switch_to_window(new).await?;
-    driver::console(&client).await?;
-    driver::requests(&client).await?;
-    Ok(client)
+    // For its log of requests, the browser would keep a copy of every response.
+    let no_bodies = json!({ "maxTotalBufferSize": 1, "maxResourceBufferSize": 1 });
+    driver::devtools(client, "Network.enable", no_bodies).await?;
+    driver::console(client).await?;
+    driver::requests(client).await?;
+    Ok(browser)
+}
+
+/// Has the current tab hold the compiled programs. V8 shares their machine code with every page of
+/// the same process that loads the same bytes, so each function is compiled once for all visits.
+async fn hold_programs(client: &Client) -> Result<()> {
+    let site = Site::new(&dist()?, "/")?;
+    client.goto(&format!("{}icon.svg", site.address())).await?;
+    let script = "const [files, done] = arguments;
+        Promise.all(files.map((file) => WebAssembly.compileStreaming(fetch(file))))
+            .then((modules) => { window.held = modules; done(null); }, (error) => done(String(error)));";
+    let files = json!(["app_bg.wasm", "code/engine_bg.wasm"]);
+    let error = client.execute_async(script, vec![files]).await?;
+    ensure!(error.is_null(), "the programs do not compile: {error}");
+    Ok(())
 }
 
 async fn start() -> Result<Client> {
-    let arguments = [
+    let mut arguments = vec![
         "--headless=new",
         // Without a sandbox it also runs as root, in a container.
         "--no-sandbox",
@@ -82,6 +122,13 @@ async fn start() -> Result<Client> {
         "--hide-scrollbars",
         "--window-size=1280,800",
     ];
+    if is_development()? {
+        // All tabs in one process; see `hold_programs`.
+        arguments.extend([
+            "--renderer-process-limit=1",
+            "--disable-site-isolation-trials",
+        ]);
+    }
     let mut options = json!({ "args": arguments });
     if let Ok(program) = std::env::var("FAULTLINE_CHROMIUM") {
         options["binary"] = program.into();

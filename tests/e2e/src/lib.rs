@@ -46,3 +46,9 @@ fn setting(name: &str) -> Result<String> {
 fn dist() -> Result<PathBuf> {
     setting("FAULTLINE_DIST").map(PathBuf::from)
 }
+
+/// Whether the site under test is the development site, for which the browser is set up to save
+/// time. The published site, whose program is in a version's folder, meets a browser as it comes.
+fn is_development() -> Result<bool> {
+    Ok(dist()?.join("app_bg.wasm").is_file())
+}

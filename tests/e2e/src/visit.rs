@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use anyhow::{Context as _, Result};
 use futures_util::FutureExt as _;
 
-use crate::{Page, Site, browsers, dist};
+use crate::{Page, Site, browsers, dist, is_development};
 
 /// How a visitor comes to the page.
 #[derive(Clone, Debug)]
@@ -118,8 +118,8 @@ where
         None => dist()?,
     };
     let site = Site::new(&folder, visit.base)?;
-    let client = browsers::take().await?;
-    let page = Page::new(client.clone(), site.address());
+    let browser = browsers::take().await?;
+    let page = Page::new(browser.client.clone(), site.address());
     let checked = async {
         page.resize(visit.size.0, visit.size.1).await?;
         let scheme = if visit.dark { "dark" } else { "light" };
@@ -135,6 +135,9 @@ where
         .await?;
         if !visit.keeps {
             page.before_load(SAVES_DATA).await?;
+        }
+        if is_development()? {
+            page.before_load(include_str!("pacing.js")).await?;
         }
         if visit.at_start {
             page.open("").await?;
@@ -154,9 +157,9 @@ where
     }
     // A browser that keeps a site on its device, or that something went wrong in, is not another's.
     let ended = if matches!(result, Ok(Ok(()))) && !visit.keeps {
-        browsers::give_back(client).await
+        browsers::give_back(browser).await
     } else {
-        client.close().await.map_err(Into::into)
+        browser.client.close().await.map_err(Into::into)
     };
     match result {
         Ok(result) => result.and(ended).with_context(|| name.to_owned()),

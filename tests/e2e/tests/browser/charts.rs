@@ -16,8 +16,7 @@ use super::support::{pixels, saved};
 async fn open(page: &Page) -> Result<()> {
     saved::catch(page).await?;
     lesson::open(page, SHARDING).await?;
-    press(page, [Key::End.into()]).await?;
-    lesson::rest(page).await?;
+    lesson::seek_to_end(page).await?;
     door(page, "#tab-charts").await?;
     page.wait_for("#chart-metric").await?;
     measured(page).await

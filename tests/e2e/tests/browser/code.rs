@@ -269,8 +269,7 @@ fn server(rate: u32) -> String {
 /// Runs what is written, to the end of the timeline; gives its score there.
 async fn score(page: &Page) -> Result<String> {
     page.run("document.activeElement.blur()").await?;
-    press(page, [Key::End.into()]).await?;
-    lesson::rest(page).await?;
+    lesson::seek_to_end(page).await?;
     lesson::content(page, "td[data-metric='score']").await
 }
 
@@ -330,8 +329,7 @@ async fn many_runs_of_a_program_come_to_what_the_command_line_comes_to() -> Resu
         lesson::open_with_figures(page, POLICY).await?;
         page.wait_for("td[data-metric='latency_ms_p95']").await?;
         // The file of a run says how far it has come.
-        press(page, [Key::End.into()]).await?;
-        lesson::rest(page).await?;
+        lesson::seek_to_end(page).await?;
         door(page, "#tab-charts").await?;
         page.wait_for("#chart-metric").await?;
         charts::many(page, "latency_ms_p95", answers).await

@@ -99,7 +99,7 @@ async fn the_slider_goes_anywhere_and_back() -> Result<()> {
         lesson::seek(page, 1_100).await?;
         let middle = moment(page).await?;
         ensure!(end.pictures != middle.pictures, "the same picture");
-        press(page, [Key::End.into()]).await?;
+        lesson::seek_to_end(page).await?;
         ensure!(moment(page).await? == end, "the end is not the end");
         lesson::seek(page, 1_100).await?;
         let again = moment(page).await?;

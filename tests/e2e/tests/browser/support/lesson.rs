@@ -6,6 +6,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use faultline_e2e::Page;
 use tokio::time::{Instant, sleep};
 
+use super::keyboard::{Key, press};
 use super::pixels;
 
 /// The lesson that these tests go through.
@@ -227,7 +228,7 @@ pub async fn plays(page: &Page) -> Result<bool> {
     Ok(page.run(script).await? == "Pause")
 }
 
-/// Waits until time rests.
+/// Waits until time rests, and the page shows where.
 pub async fn rest(page: &Page) -> Result<()> {
     let start = Instant::now();
     while plays(page).await? {
@@ -236,7 +237,15 @@ pub async fn rest(page: &Page) -> Result<()> {
         }
         sleep(Duration::from_millis(20)).await;
     }
-    Ok(())
+    frames(page).await
+}
+
+/// Presses End, and waits until the run is there, which takes a long run several frames.
+pub async fn seek_to_end(page: &Page) -> Result<()> {
+    press(page, [Key::End.into()]).await?;
+    page.until("document.getElementById('scrub').style.getPropertyValue('--filled') === '100.00%'")
+        .await?;
+    frames(page).await
 }
 
 /// Moves the cursor, as the slider does, and waits until the run is there.

@@ -14,6 +14,8 @@ use super::support::lesson::{self, SHARDING};
 
 /// The least share of the screen that pictures take, percent.
 const PICTURE_MIN: u64 = 33;
+/// The log has thousands of rows, and draws those in sight.
+const LOG_ROWS_MAX: u64 = 100;
 
 /// The pictures' share of the screen in percent.
 const SHARE: &str = "
@@ -138,6 +140,12 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
                     .await?;
                 if height.as_u64() < Some(280) {
                     faults.push(format!("{name}: the stage is {height} px high"));
+                }
+                let rows = page
+                    .run("return document.querySelectorAll('.log-row').length;")
+                    .await?;
+                if rows.as_u64() > Some(LOG_ROWS_MAX) {
+                    faults.push(format!("{name}: the log draws {rows} rows"));
                 }
                 page.run("document.activeElement.blur()").await?;
                 press(page, [key]).await?;

@@ -48,7 +48,7 @@ pub use waiting::content as waiting;
 /// How long a text rests before it is checked for errors.
 const REST_MS: u32 = 400;
 /// CodeMirror keeps the browser busy while it begins. Beside the stage it does so when the page has
-/// been drawn and is at rest; until then there is a plain field.
+/// been drawn and is at rest, or when the pointer comes to it; until then there is a plain field.
 const EDITOR_AFTER_MS: u32 = 2_500;
 
 const UNLOADED: &str = "That did not load. Check your connection, and try again.";
@@ -128,7 +128,8 @@ struct Code {
     refused: Option<String>,
     /// Whether CodeMirror is there.
     loaded: bool,
-    _load: Timeout,
+    /// Until CodeMirror has been asked for.
+    load: Option<Timeout>,
     doing: Doing,
     last: kept::Last,
     /// The text that stood there when a run ended: reading it without running it says less of it.
@@ -139,6 +140,8 @@ struct Code {
 }
 
 enum Msg {
+    /// It is time to load CodeMirror.
+    LoadEditor,
     /// CodeMirror is there, or is not to be had.
     Editor(bool),
     /// The reader wrote.
@@ -204,7 +207,7 @@ impl Component for Code {
             Layout::Beside { .. } => EDITOR_AFTER_MS,
             Layout::Drawer | Layout::Workspace | Layout::Closed => 0,
         };
-        let loaded = link.callback(Msg::Editor);
+        let load = link.callback(|()| Msg::LoadEditor);
         kept::brought(&running);
         let offered = kept::take_offer();
         let file = (workspace.player)
@@ -238,7 +241,7 @@ impl Component for Code {
             wants_tests: false,
             refused: None,
             loaded: false,
-            _load: Timeout::new(after_ms, || editor::load(loaded)),
+            load: Some(Timeout::new(after_ms, move || load.emit(()))),
             doing,
             last,
             rest: None,
@@ -344,6 +347,12 @@ impl Component for Code {
             editor.focus();
         }
         match msg {
+            Msg::LoadEditor => {
+                if self.load.take().is_some() {
+                    editor::load(ctx.link().callback(Msg::Editor));
+                }
+                return false;
+            }
             Msg::Editor(loaded) => {
                 self.loaded = loaded;
                 if !loaded && std::mem::take(&mut self.wants_tests) {
@@ -624,6 +633,7 @@ impl Code {
             .value(self.text.clone())
             .on_input(changed)
             .on_key_down(keys)
+            .on_pointer_move(ctx.link().callback(|_| Msg::LoadEditor))
     }
 
     /// Whether there is something to stop.

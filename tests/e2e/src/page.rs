@@ -5,18 +5,28 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
 use fantoccini::elements::Element;
 use fantoccini::{Client, Locator};
 use serde_json::{Value, json};
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 use url::Url;
 
 use crate::{driver, setting};
 
 /// How long a test waits for something to happen on the page.
 const PATIENCE: Duration = Duration::from_secs(20);
-/// How often it looks whether it has happened.
-const LOOK_EVERY: Duration = Duration::from_millis(30);
+
+/// Scrolls to an element, and gives its middle if a click there would reach it.
+const CLICK_POINT: &str = "
+    const [element] = arguments;
+    const middle = () => {
+        const box = element.getClientRects()[0];
+        const point = box && [Math.floor(box.x + box.width / 2), Math.floor(box.y + box.height / 2)];
+        return point && element.contains(document.elementFromPoint(...point)) ? point : null;
+    };
+    if (!middle()) element.scrollIntoView({ block: 'end', inline: 'nearest', behavior: 'instant' });
+    return middle();";
 
 /// An open page. Elements are named by CSS selectors.
 pub struct Page {
@@ -46,13 +56,15 @@ impl Page {
 
     /// The element, as soon as there is one.
     pub async fn wait_for(&self, selector: &str) -> Result<Element> {
-        self.client
-            .wait()
-            .at_most(PATIENCE)
-            .every(LOOK_EVERY)
-            .for_element(Locator::Css(selector))
-            .await
-            .with_context(|| format!("no element {selector}"))
+        let is_there = format!("document.querySelector({})", json!(selector));
+        let start = Instant::now();
+        loop {
+            match self.client.find(Locator::Css(selector)).await {
+                Err(error) if error.is_no_such_element() && start.elapsed() < PATIENCE => {}
+                found => return found.with_context(|| format!("no element {selector}")),
+            }
+            self.watch(&is_there).await;
+        }
     }
 
     /// Waits until the text of an element contains `text`, and gives it whole.
@@ -71,7 +83,10 @@ impl Page {
             if start.elapsed() > PATIENCE {
                 bail!("{selector} should say {text:?}, but says {found:?}");
             }
-            sleep(LOOK_EVERY).await;
+            let (selector, text) = (json!(selector), json!(text));
+            let element = format!("document.querySelector({selector})");
+            self.watch(&format!("{element}?.innerText.includes({text})"))
+                .await;
         }
     }
 
@@ -80,9 +95,31 @@ impl Page {
         let (script, start) = (format!("return Boolean({condition});"), Instant::now());
         while self.run(&script).await? != true {
             ensure!(start.elapsed() < PATIENCE, "still false: {condition}");
-            sleep(LOOK_EVERY).await;
+            if self.watch(condition).await {
+                break;
+            }
         }
         Ok(())
+    }
+
+    /// Whether an expression comes true within half a second. The page looks by itself, which
+    /// costs far less than asking it again and again. Errors are left to the caller's next check.
+    async fn watch(&self, condition: &str) -> bool {
+        let script = format!(
+            "const [done] = arguments, end = performance.now() + 500;
+            const look = () => {{
+                try {{
+                    if ({condition}) done(true);
+                    else if (performance.now() > end) done(false);
+                    else setTimeout(look, 10);
+                }} catch {{
+                    done(false);
+                }}
+            }};
+            setTimeout(look, 10);"
+        );
+        let answer = self.client.execute_async(&script, Vec::new()).await;
+        answer.is_ok_and(|answer| answer == true)
     }
 
     /// The visible text of an element.
@@ -93,10 +130,21 @@ impl Page {
     /// Clicks an element.
     pub async fn click(&self, selector: &str) -> Result<()> {
         let element = self.wait_for(selector).await?;
-        element
-            .click()
-            .await
-            .with_context(|| format!("clicking {selector}"))
+        let point = self.client.execute(CLICK_POINT, vec![json!(element)]);
+        let clicked = match serde_json::from_value(point.await?)? {
+            // The driver's own click takes five times as long to find the same point.
+            Some((x, y)) => {
+                let (duration, button) = (None, MOUSE_BUTTON_LEFT);
+                let mouse = MouseActions::new("mouse".to_owned())
+                    .then(PointerAction::MoveTo { duration, x, y })
+                    .then(PointerAction::Down { button })
+                    .then(PointerAction::Up { button });
+                self.client.perform_actions(mouse).await
+            }
+            // It waits for a moment, and then says what is in the way.
+            None => element.click().await,
+        };
+        clicked.with_context(|| format!("clicking {selector}"))
     }
 
     /// Types into the focused element, or into the page if none is.

@@ -35,6 +35,25 @@ async fn an_exception_is_seen() -> Result<()> {
 }
 
 #[tokio::test]
+async fn an_exception_in_a_frame_is_seen() -> Result<()> {
+    let body =
+        "<script>requestAnimationFrame(() => { throw new Error('a canary trips') })</script>";
+    must_fail("canary-frame", body, "a canary trips").await
+}
+
+#[tokio::test]
+async fn a_covered_button_cannot_be_clicked() -> Result<()> {
+    let body = "<button id='under'>Under</button><div style='position: fixed; inset: 0'></div>";
+    let canary = support::canary::page("canary-click", body)?;
+    visit("canary-click", canary, async |page| {
+        let error = page.click("#under").await.err().context("it was clicked")?;
+        ensure!(format!("{error:#}").contains("intercepted"), "{error:#}");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_missing_file_is_seen() -> Result<()> {
     must_fail("canary-missing", "<img alt='' src='none.png'>", "404").await
 }

@@ -45,8 +45,16 @@ pub async fn written(page: &Page) -> Result<String> {
         .to_owned())
 }
 
+/// Points at the plain field, if it is still there, so that the editor takes its place at once.
+async fn summon_editor(page: &Page) -> Result<()> {
+    let script = "document.getElementById('code-text')
+        ?.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));";
+    page.run(script).await.map(drop)
+}
+
 /// Waits until the editor is there, with some words in it.
 pub async fn until_written(page: &Page, words: &str) -> Result<()> {
+    summon_editor(page).await?;
     let start = Instant::now();
     loop {
         let found = written(page).await?;
@@ -72,6 +80,7 @@ pub async fn write(page: &Page, program: &str) -> Result<()> {
 pub async fn paste(page: &Page, program: &str) -> Result<()> {
     let content =
         "document.getElementById('code-editor')?.shadowRoot?.querySelector('.cm-content')";
+    summon_editor(page).await?;
     page.until(content).await?;
     page.run(&format!("{content}.focus();")).await?;
     with_control(page, 'a').await?;
@@ -352,6 +361,9 @@ async fn who_writes_before_the_editor_is_there_goes_on_writing() -> Result<()> {
             "the editor is there at once"
         );
         press(page, "# a".chars()).await?;
+        // With no pointer near, it comes by itself.
+        page.until("document.getElementById('code-editor').shadowRoot")
+            .await?;
         until_written(page, "# a").await?;
         press(page, "b ".chars()).await?;
         until_written(page, "# ab ").await

@@ -129,7 +129,7 @@ pub async fn go_on(page: &Page) -> Result<()> {
     const PRESENT: &str = "document.documentElement.requestFullscreen = async () => {};
         document.dispatchEvent(new KeyboardEvent('keydown', { key: 'f' }));
         setTimeout(() => delete document.documentElement.requestFullscreen);";
-    let (before, start) = (step(page).await?, Instant::now());
+    let before = label(page, ".dots").await?;
     if content(page, ".answer, #go").await? == "Back to the lesson" {
         page.click("#go").await?;
     }
@@ -141,13 +141,14 @@ pub async fn go_on(page: &Page) -> Result<()> {
     let button = if presents { "#offer" } else { ".answer, #go" };
     page.run(&format!("document.querySelector('{button}').click();"))
         .await?;
-    while step(page).await? == before {
-        ensure!(start.elapsed() < PATIENCE, "step {before:?} leads nowhere");
-        let skip = "const go = document.getElementById('go');
-            if (go?.textContent === 'Skip ahead') go.click();";
-        page.run(skip).await?;
-        sleep(Duration::from_millis(20)).await;
-    }
+    let has_moved = format!(
+        "(() => {{
+            if (document.querySelector('.dots').getAttribute('aria-label') !== {before:?}) return true;
+            const go = document.getElementById('go');
+            if (go?.textContent === 'Skip ahead') go.click();
+        }})()"
+    );
+    (page.until(&has_moved).await).with_context(|| format!("{before} leads nowhere"))?;
     if presents {
         page.run(PRESENT).await?;
         page.wait_for("#main:not(.room)").await?;
@@ -230,13 +231,9 @@ pub async fn plays(page: &Page) -> Result<bool> {
 
 /// Waits until time rests, and the page shows where.
 pub async fn rest(page: &Page) -> Result<()> {
-    let start = Instant::now();
-    while plays(page).await? {
-        if start.elapsed() > PATIENCE {
-            bail!("time still runs, at {}", time(page).await?);
-        }
-        sleep(Duration::from_millis(20)).await;
-    }
+    let button = "document.getElementById('press-play')";
+    let rests = format!("{button}.getAttribute('aria-label') !== 'Pause'");
+    page.until(&rests).await.context("time still runs")?;
     frames(page).await
 }
 

@@ -24,6 +24,7 @@ function painted(canvas) {
     if (first < 0) first = i;
     last = i;
     if (colours.size < 8) colours.add(all[i]);
+    else if (count > all.length / 200 && last - first > all.length / 4) break;
   }
   return colours.size >= 8 && count > all.length / 200 && last - first > all.length / 4;
 }

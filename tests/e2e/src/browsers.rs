@@ -60,7 +60,7 @@ pub async fn take() -> Result<Browser> {
     with_new_tab(Browser { client, first_tab }).await
 }
 
-/// Takes a browser back whose visit went well. The driver closes it when it ends.
+/// Takes a browser back for another visit. The driver closes it when it ends.
 pub async fn give_back(Browser { client, first_tab }: Browser) -> Result<()> {
     if let Some(session) = client.session_id().await? {
         client.persist().await?;

@@ -49,7 +49,9 @@ impl Page {
     /// link; always by a fresh load.
     pub async fn open(&self, part: &str) -> Result<()> {
         // Two addresses that differ in the fragment alone are one document.
-        self.client.goto("about:blank").await?;
+        if self.client.current_url().await?.scheme() != "about" {
+            self.client.goto("about:blank").await?;
+        }
         self.client.goto(&format!("{}{part}", self.address)).await?;
         Ok(())
     }

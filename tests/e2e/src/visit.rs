@@ -61,8 +61,8 @@ const SAVES_DATA: &str = "Object.defineProperty(NetworkInformation.prototype, 's
 /// Runs the test, and checks that the console is empty
 /// and that no other host was asked for anything.
 ///
-/// The browser has no trace of other visits, and is closed if the test fails; that leaves a
-/// picture named `failed-<name>`.
+/// The browser has no trace of other visits. A test that fails leaves a picture named
+/// `failed-<name>`.
 pub async fn visit<Test>(name: &str, visit: Visit, mut test: Test) -> Result<()>
 where
     Test: AsyncFnMut(&Page) -> Result<()>,
@@ -146,8 +146,11 @@ where
         page.assert_clean().await
     };
     let result = AssertUnwindSafe(checked).catch_unwind().await;
+    let mut responds = true;
     if !matches!(result, Ok(Ok(()))) {
-        match page.picture(&format!("failed-{name}")).await {
+        let picture = page.picture(&format!("failed-{name}")).await;
+        responds = picture.is_ok();
+        match picture {
             Ok(path) => eprintln!("{name}: a picture is in {}", path.display()),
             Err(error) => eprintln!("{name}: no picture: {error:#}"),
         }
@@ -155,8 +158,8 @@ where
             eprintln!("{name}: the console says {complaints:#?}");
         }
     }
-    // A browser that keeps a site on its device, or that something went wrong in, is not another's.
-    let ended = if matches!(result, Ok(Ok(()))) && !visit.keeps {
+    // A browser that keeps a site on its device, or whose page hangs, is not another's.
+    let ended = if responds && !visit.keeps {
         browsers::give_back(browser).await
     } else {
         browser.client.close().await.map_err(Into::into)

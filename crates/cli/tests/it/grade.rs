@@ -198,6 +198,14 @@ fn every_kind_of_hand_in_gets_its_own_verdict() {
 }
 
 #[test]
+fn a_hint_that_ends_in_code_gets_no_full_stop() {
+    let scratch = course("grade-hint");
+    scratch.write("syntax.py", "def (");
+    let said = scratch.call("grade 01-ids syntax.py").out;
+    assert!(said.contains("write def name(key): (line 1)"), "{said}");
+}
+
+#[test]
 fn a_students_text_stays_text() {
     let scratch = course("grade-text");
     scratch.write(

@@ -91,7 +91,8 @@ impl Subject {
     }
 
     fn error(&self, case: &Case, error: ProgramError) -> Failure {
-        let stop = if error.message.ends_with('?') {
+        // A hint may end in a line of code, such as "if n != 0:".
+        let stop = if error.message.ends_with(['?', ':']) {
             ""
         } else {
             "."

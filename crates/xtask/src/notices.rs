@@ -121,6 +121,13 @@ fn crates(context: &Context, platform: &str, roots: &[&str]) -> Result<Vec<Packa
         let folder = manifest.parent().context("a manifest is in a folder")?;
         let mut files = licence_files(folder)?;
         files.extend(data["license_file"].as_str().map(|file| folder.join(file)));
+        // A crate that links a C library carries it in a folder, with the library's own licence.
+        if data["links"].is_string() {
+            let entries = fs::read_dir(folder)?.flatten().map(|entry| entry.path());
+            for inner in entries.filter(|path| path.is_dir()) {
+                files.extend(licence_files(&inner)?);
+            }
+        }
         let authors: Vec<_> = items(&data["authors"]).map(text).collect();
         package(data, &authors.join(", "), &files)
     };
@@ -240,6 +247,7 @@ mod tests {
         }
         assert!(site.contains("\nyew ") && site.contains("SIL OPEN FONT LICENSE"));
         assert!(command_line.contains("\nclap ") && !command_line.contains("\nyew "));
+        assert!(command_line.contains("Daan Leijen"), "mimalloc's notice");
         let has_editor = context.root.join("node_modules").is_dir();
         assert_eq!(site.contains("\n@codemirror/view "), has_editor);
     }

@@ -23,6 +23,7 @@ impl Code {
             self.tab = tabs::TESTS;
         }
         if !self.loaded {
+            self.load = None;
             editor::load(ctx.link().callback(Msg::Editor));
         }
         dom::show_soon(".workspace > .event");

@@ -48,7 +48,7 @@ fn dist() -> Result<PathBuf> {
 }
 
 /// Whether the site under test is the development site, for which the browser is set up to save
-/// time. The published site, whose program is in a version's folder, meets a browser as it comes.
+/// time. The published site has its program in a version's folder, and is tested at full cost.
 fn is_development() -> Result<bool> {
     Ok(dist()?.join("app_bg.wasm").is_file())
 }

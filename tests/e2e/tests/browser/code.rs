@@ -372,6 +372,26 @@ async fn who_writes_before_the_editor_is_there_goes_on_writing() -> Result<()> {
 }
 
 #[tokio::test]
+async fn the_editor_loads_as_soon_as_the_pointer_comes() -> Result<()> {
+    visit("code-pointed", ROOMY, async |page| {
+        page.open(HASH).await?;
+        page.wait_for("#code-text").await?;
+        let script =
+            "const scripts = () => document.querySelectorAll('#code-editor-script').length;
+            const field = document.getElementById('code-text'), counts = [scripts()];
+            for (const move of [1, 2]) {
+                field.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
+                await new Promise((resolve) => setTimeout(resolve));
+                counts.push(scripts());
+            }
+            return counts;";
+        assert_eq!(page.run(script).await?, serde_json::json!([0, 1, 1]));
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_program_is_written_and_run_by_keyboard_alone() -> Result<()> {
     visit("code-keyboard", ROOMY, async |page| {
         lesson::open_with_figures(page, HASH).await?;

@@ -47,6 +47,7 @@ async fn times_shown(still: bool) -> Result<usize> {
         lesson::open(page, SHARDING).await?;
         // The lesson opens on a message in flight, which would play in slow motion.
         press(page, ['q']).await?;
+        page.run("window.isUnpaced = true;").await?;
         page.click("#press-play").await?;
         let count = page
             .client

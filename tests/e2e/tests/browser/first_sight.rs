@@ -1,5 +1,6 @@
 //! What a reader meets: a large picture and a sound layout, at every size of screen.
 
+use std::ops::Range;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
@@ -15,7 +16,7 @@ use super::support::lesson::{self, SHARDING};
 /// The least share of the screen that pictures take, percent.
 const PICTURE_MIN: u64 = 33;
 /// The log has thousands of rows, and draws those in sight.
-const LOG_ROWS_MAX: u64 = 100;
+const LOG_ROWS: Range<u64> = 5..100;
 
 /// The pictures' share of the screen in percent.
 const SHARE: &str = "
@@ -141,11 +142,12 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
                 if height.as_u64() < Some(280) {
                     faults.push(format!("{name}: the stage is {height} px high"));
                 }
-                let rows = page
-                    .run("return document.querySelectorAll('.log-row').length;")
-                    .await?;
-                if rows.as_u64() > Some(LOG_ROWS_MAX) {
-                    faults.push(format!("{name}: the log draws {rows} rows"));
+                if door == "log" {
+                    let count = "return document.querySelectorAll('.log-row').length;";
+                    let rows = page.run(count).await?.as_u64().context("a number")?;
+                    if !LOG_ROWS.contains(&rows) {
+                        faults.push(format!("{name}: the log draws {rows} rows"));
+                    }
                 }
                 page.run("document.activeElement.blur()").await?;
                 press(page, [key]).await?;

@@ -2,6 +2,7 @@
 
 pub mod apt;
 pub mod browser;
+mod conda;
 pub mod npm;
 pub mod python;
 mod rustpython;

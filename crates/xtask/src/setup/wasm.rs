@@ -1,5 +1,6 @@
-//! A compiler for wasm32: the active toolchain's, with the target that rustup adds; or else the
-//! distribution's, with a standard library that is built once from the source it comes with.
+//! A compiler for wasm32: the active toolchain's, with the target that rustup adds; or else
+//! conda-forge's; or else the distribution's, with a standard library that is built once from the
+//! source it comes with. The distribution's comes last because it is much slower.
 
 use std::env;
 use std::fs;
@@ -8,7 +9,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, Result, bail};
 
-use super::apt;
+use super::{apt, conda};
 use crate::context::Context;
 use crate::process;
 
@@ -30,6 +31,8 @@ const FLAG_SEPARATOR: &str = "\x1f";
 pub enum Toolchain {
     /// The active toolchain, which has the target.
     Active,
+    /// conda-forge's, whose programs are in this folder.
+    Conda { bin: PathBuf },
     /// The one in `/usr/bin`, with the folder of the standard library that was built for it.
     Distribution { sysroot: PathBuf },
 }
@@ -47,7 +50,12 @@ impl Toolchain {
             if process::run(add.args(["target", "add", TARGET])).is_ok() && has_target() {
                 return Ok(Self::Active);
             }
-            println!("  rustup could not add it; using the distribution's compiler instead");
+            println!("  rustup could not add it; looking for another compiler");
+        }
+        match conda::compiler(context) {
+            Ok(Some(bin)) => return Ok(Self::Conda { bin }),
+            Ok(None) => {}
+            Err(why) => println!("  {why:#}\n  using the distribution's compiler instead"),
         }
         let sysroot = distribution(context)?;
         Ok(Self::Distribution { sysroot })
@@ -58,26 +66,15 @@ impl Toolchain {
     pub fn cargo(&self, context: &Context, subcommand: &str) -> Result<Command> {
         let mut command = match self {
             Self::Active => process::command("cargo", &context.root),
+            Self::Conda { bin } => cargo_in(bin, context)?,
             Self::Distribution { sysroot } => {
                 let bin = Path::new(DISTRIBUTION_BIN);
-                let mut command = process::command(bin.join("cargo"), &context.root);
-                // These name or configure rustup's compiler.
-                for name in [
-                    "RUSTUP_TOOLCHAIN",
-                    "RUSTC",
-                    "RUSTDOC",
-                    "RUSTFLAGS",
-                    "LD_LIBRARY_PATH",
-                ] {
-                    command.env_remove(name);
-                }
+                let mut command = cargo_in(bin, context)?;
                 let flags = [
                     format!("--sysroot={}", sysroot.display()),
                     format!("-Clinker={}", bin.join("rust-lld").display()),
                 ];
-                command
-                    .env("PATH", process::path_with(&[bin.to_path_buf()])?)
-                    .env(FLAGS, flags.join(FLAG_SEPARATOR));
+                command.env(FLAGS, flags.join(FLAG_SEPARATOR));
                 command
             }
         };
@@ -89,6 +86,23 @@ impl Toolchain {
             .args(["--config", &super::rustpython::path_override(context)?]);
         Ok(command)
     }
+}
+
+/// The cargo in a folder, using the compiler next to it.
+fn cargo_in(bin: &Path, context: &Context) -> Result<Command> {
+    let mut command = process::command(bin.join("cargo"), &context.root);
+    // These name or configure rustup's compiler.
+    for name in [
+        "RUSTUP_TOOLCHAIN",
+        "RUSTC",
+        "RUSTDOC",
+        "RUSTFLAGS",
+        "LD_LIBRARY_PATH",
+    ] {
+        command.env_remove(name);
+    }
+    command.env("PATH", process::path_with(&[bin.to_path_buf()])?);
+    Ok(command)
 }
 
 /// Whether rustup may fetch what is missing: not where someone has switched that off.

@@ -19,6 +19,7 @@ use yew::prelude::*;
 
 use super::intent::{Intent, Selected, Workspace};
 use super::player::Beside;
+use super::watch::SizeWatch;
 use crate::app::dom;
 use crate::app::el::el;
 use book::{Book, Filter};
@@ -43,6 +44,8 @@ enum Msg {
     Read,
     /// The table was scrolled, or has another size.
     Scrolled,
+    /// Rows have another size.
+    Resized,
     /// Another filter.
     Filter(Filter),
     /// Something else is searched for.
@@ -72,6 +75,7 @@ struct Content {
     table: Table,
     body: NodeRef,
     _listeners: Vec<EventListener>,
+    _row_size: Option<SizeWatch>,
 }
 
 impl Component for Content {
@@ -97,6 +101,7 @@ impl Component for Content {
             table: Table::default(),
             body: NodeRef::default(),
             _listeners: Vec::new(),
+            _row_size: None,
         };
         content.update_book(ctx);
         content.find_selected(ctx);
@@ -121,7 +126,7 @@ impl Component for Content {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Read => {}
+            Msg::Read | Msg::Resized => {}
             Msg::Scrolled => return self.table.look(&self.body),
             Msg::Filter(filter) => {
                 let needle = self.book.borrow().needle().to_owned();
@@ -158,6 +163,7 @@ impl Component for Content {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first && let Some(body) = self.body.cast::<HtmlElement>() {
             self._listeners = listen(ctx, &body);
+            self._row_size = watch_row_size(ctx, &body);
         }
         if self.table.settle(&self.body) {
             ctx.link().send_message(Msg::Scrolled);
@@ -215,6 +221,13 @@ fn read_beside(ctx: &Context<Content>, pane: usize, book: &Rc<RefCell<Book>>) ->
         behind = more;
         more
     })
+}
+
+fn watch_row_size(ctx: &Context<Content>, body: &Element) -> Option<SizeWatch> {
+    let link = ctx.link().clone();
+    let watch = SizeWatch::new(move || link.send_message(Msg::Resized))?;
+    watch.add(&table::head(body)?);
+    Some(watch)
 }
 
 fn listen(ctx: &Context<Content>, body: &HtmlElement) -> Vec<EventListener> {

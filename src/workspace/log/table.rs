@@ -11,8 +11,8 @@ use super::row::{COLUMNS, Kinds, cells, pieces};
 use crate::app::dom;
 use crate::app::el::{El, el};
 
-/// Height of a row in root ems; the style sheet has the same.
-const ROW_REM: f64 = 1.6;
+/// A row's height in pixels until one is on the page to be measured.
+const USUAL_ROW_PX: f64 = 25.6;
 /// Rows beyond the edges, so that a quick scroll finds something.
 const SPARE: usize = 8;
 
@@ -33,7 +33,7 @@ pub struct Table {
 impl Default for Table {
     fn default() -> Self {
         Self {
-            row_px: row_px(),
+            row_px: USUAL_ROW_PX,
             moved: false,
             top: 0,
             rows: 12,
@@ -129,11 +129,12 @@ impl Table {
         let Some(body) = body.cast::<HtmlElement>() else {
             return false;
         };
-        let row_px = row_px();
+        let row_px = row_px(&body).unwrap_or(self.row_px);
         if self.row_px != row_px {
             // Letters have another size: rows are placed anew before anything is scrolled to.
             self.row_px = row_px;
             self.moved = true;
+            self.reveal = self.reveal.or((!self.at_end).then_some(self.top));
             return true;
         }
         let height = f64::from(body.client_height());
@@ -269,11 +270,18 @@ fn line(row: usize, entry: &LogEntry, shown: &Shown) -> El {
         .children(texts)
 }
 
-/// A row's height on this page.
-fn row_px() -> f64 {
-    let root: Option<Element> = dom::root().map(Into::into);
-    let style = root.and_then(|root| dom::window().get_computed_style(&root).ok().flatten());
-    let size = style.and_then(|style| style.get_property_value("font-size").ok());
-    let size = size.and_then(|size| number::read(size.strip_suffix("px")?));
-    size.unwrap_or(16.0) * ROW_REM
+/// The row of column heads, which is as high as any other row.
+pub fn head(body: &Element) -> Option<Element> {
+    body.query_selector(".log-head").ok()?
+}
+
+/// A row's height, which the style sheet chooses by the screen.
+fn row_px(body: &Element) -> Option<f64> {
+    let style = dom::window().get_computed_style(&head(body)?).ok()??;
+    number::read(
+        style
+            .get_property_value("height")
+            .ok()?
+            .strip_suffix("px")?,
+    )
 }

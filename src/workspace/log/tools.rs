@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::book::{Book, Filter};
 use super::row::Kinds;
 use super::{Content, Msg, SEARCH};
-use crate::app::el::{El, el};
+use crate::app::el::{El, el, search_field};
 use crate::workspace::tools::panes;
 
 /// What can be done with the row looked at, and which pane.
@@ -59,12 +59,7 @@ pub fn search(ctx: &Context<Content>, pane: usize, book: &Book, current: Option<
         let field = event.target_unchecked_into::<HtmlInputElement>();
         Msg::Search(field.value())
     });
-    let field = el("input")
-        .id(SEARCH)
-        .set("type", "search")
-        .set("placeholder", "Search the log")
-        .set("aria-label", "Search the log")
-        .set("autocomplete", "off")
+    let field = search_field(SEARCH, "Search the log", "Search the log")
         .value(book.needle().to_owned())
         .on_input(on_input);
     let on_submit = link.callback(|event: SubmitEvent| {

@@ -191,6 +191,7 @@ fn later(diagram: &Diagram, ctx: &Context<Content>) -> El {
         .child(el("label").set("for", LATER).text("Delay by"))
         .child(
             el("input")
+                .class("field")
                 .id(LATER)
                 .set("type", "text")
                 .set("autocomplete", "off")

@@ -275,6 +275,42 @@ async fn the_log_is_searched_and_linked_with_the_diagram() -> Result<()> {
     .await
 }
 
+/// Whether the log's last row is whole and at the bottom of the table, and the size of its text.
+const LAST_ROW: &str = "
+    const body = document.getElementById('log-body');
+    const row = body.querySelector(`[aria-rowindex='${body.ariaRowCount}']`);
+    const bottom = body.getBoundingClientRect().top + body.clientHeight;
+    const isAtEnd = Math.abs(row?.getBoundingClientRect().bottom - bottom) < 2;
+    const size = row && parseFloat(getComputedStyle(row).fontSize);";
+
+#[tokio::test]
+async fn the_log_is_legible_on_a_phone_and_in_a_room() -> Result<()> {
+    visit("log-sizes", ROOMY, async |page| {
+        open(page).await?;
+        door(page, "#tab-log").await?;
+        page.wait_for("#log-body").await?;
+        let until = async |condition: &str| {
+            let script = format!("(() => {{ {LAST_ROW} return isAtEnd && {condition}; }})()");
+            page.until(&script).await
+        };
+        until("size < 20").await?;
+
+        page.resize(390, 750).await?;
+        until(
+            "[...body.querySelectorAll('.log-time, .log-node, .log-what')]
+                .every((cell) => cell.scrollWidth <= cell.clientWidth)
+            && row.querySelector('.log-details').clientWidth > 300",
+        )
+        .await?;
+
+        page.resize(1280, 720).await?;
+        page.run("document.activeElement.blur()").await?;
+        press(page, ['f']).await?;
+        until("size >= 24").await
+    })
+    .await
+}
+
 /// Where the handle of the cursor's line is drawn on the diagram: pixels from its middle.
 const DRAWN_CURSOR: &str = "
     const canvas = document.getElementById('space-time');

@@ -3,6 +3,7 @@
 //! A clone and a Rust toolchain are all it asks for; what else a task needs is
 //! set up on the way and kept in a cache folder outside the checkout.
 
+mod background;
 mod bench;
 mod context;
 mod end_to_end;

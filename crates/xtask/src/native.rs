@@ -16,6 +16,7 @@ use std::time::Instant;
 use anyhow::{Context as _, Result, ensure};
 use serde_json::Value;
 
+use crate::background::Background;
 use crate::context::Context;
 use crate::process;
 use crate::test::{SWEEP, WORKSPACE};
@@ -39,30 +40,55 @@ struct Job {
     command: Command,
 }
 
-/// Runs all native tests, documentation examples included. Other examples are left to clippy.
-pub fn run(context: &Context, is_full: bool) -> Result<()> {
-    let build = format!("cargo test {WORKSPACE} --tests --no-run --quiet --message-format");
-    let mut build = process::parsed(&build, &context.root);
-    let mut programs = programs(&process::captured(build.arg("json-render-diagnostics"))?);
-    // The largest have the Python engine and take longest, so they must not start last.
-    programs.sort_by_cached_key(|one| Reverse(fs::metadata(&one.file).map_or(0, |it| it.len())));
+/// All native tests, documentation examples included. Other examples are left to clippy.
+pub struct Tests {
+    lint: Option<Job>,
+    others: Vec<Job>,
+}
 
-    let lint = programs.iter().find(|one| one.has_lint());
-    let lint = lint.context("no test program has the lessons' lint")?;
-    let mut jobs = vec![lint.job("the lessons".to_owned(), &[LINT_TEST])];
-    jobs.extend(programs.iter().map(|one| {
-        let name = format!("{} ({})", one.package, one.target);
-        one.job(name, &["--skip", LINT_TEST])
-    }));
-    let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
-    for (name, line) in [("documentation", &*docs), ("xtask", "cargo test -p xtask")] {
-        let (name, command) = (name.to_owned(), process::parsed(line, &context.root));
-        jobs.push(Job { name, command });
+impl Tests {
+    /// Compiles them.
+    pub fn build(context: &Context, is_full: bool) -> Result<Self> {
+        let build = format!("cargo test {WORKSPACE} --tests --no-run --quiet --message-format");
+        let mut build = process::parsed(&build, &context.root);
+        let mut programs = programs(&process::captured(build.arg("json-render-diagnostics"))?);
+        // The largest have the Python engine and take longest, so they must not start last.
+        let size = |one: &Program| fs::metadata(&one.file).map_or(0, |it| it.len());
+        programs.sort_by_cached_key(|one| Reverse(size(one)));
+
+        let lint = programs.iter().find(|one| one.has_lint());
+        let lint = lint.context("no test program has the lessons' lint")?;
+        let mut lint = lint.job("the lessons".to_owned(), &[LINT_TEST]);
+        let job = |one: &Program| {
+            let name = format!("{} ({})", one.package, one.target);
+            one.job(name, &["--skip", LINT_TEST])
+        };
+        let mut others: Vec<Job> = programs.iter().map(job).collect();
+        let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
+        for (name, line) in [("documentation", &*docs), ("xtask", "cargo test -p xtask")] {
+            let (name, command) = (name.to_owned(), process::parsed(line, &context.root));
+            others.push(Job { name, command });
+        }
+        for job in others.iter_mut().chain([&mut lint]) {
+            job.command.envs(is_full.then_some(SWEEP));
+        }
+        let lint = Some(lint);
+        Ok(Self { lint, others })
     }
-    for job in &mut jobs {
-        job.command.envs(is_full.then_some(SWEEP));
+
+    /// Starts the lessons' lint in the background, which it can afford because it has no time
+    /// limits. Where that is not possible, it stays among the tests.
+    pub fn start_lint(&mut self) -> Result<Option<Background>> {
+        let lint = self
+            .lint
+            .take_if(|_| cfg!(unix) && process::find("nice").is_some());
+        lint.map(|job| Background::start(&job.command)).transpose()
     }
-    run_all(jobs)
+
+    /// Runs those that have not been started.
+    pub fn run(self) -> Result<()> {
+        run_all(self.lint.into_iter().chain(self.others).collect())
+    }
 }
 
 /// The test programs among cargo's messages.

@@ -24,6 +24,10 @@ pub fn command(program: impl AsRef<OsStr>, folder: &Path) -> Command {
             command.env_remove(name);
         }
     }
+    // With huge pages, rustc's allocator makes it about 5% faster.
+    if cfg!(target_os = "linux") && env::var_os("MALLOC_CONF").is_none() {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     command
 }
 

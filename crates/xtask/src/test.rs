@@ -109,14 +109,28 @@ fn run_steps(context: &Context, wanted: &[Step], options: &Options) -> Result<()
                 .try_for_each(|step| step.prepare(context, options.browser))
         })?;
     }
+    let mut lint = None;
     for step in wanted {
         let name = step.name();
         let again = match step.native() {
             Some(native) => native.to_owned(),
             None => format!("cargo xtask test {name}"),
         };
-        let perform = || step.perform(context, options);
+        let perform = || match step {
+            // The browser tests wait often enough for the lint to run in their pauses.
+            Step::Native if wanted.contains(&Step::E2e) => {
+                let mut tests = native::Tests::build(context, options.full)?;
+                lint = tests.start_lint()?;
+                tests.run()
+            }
+            _ => step.perform(context, options),
+        };
         steps.run(name, step.expectation(), &again, perform)?;
+    }
+    if let Some(lint) = lint {
+        let expectation = "the lessons' lint, which has run in the background (seconds)";
+        let again = "cargo xtask test native";
+        steps.run("lessons", expectation, again, || lint.wait())?;
     }
     steps.finish()
 }
@@ -223,7 +237,7 @@ impl Step {
                 python::Linters::provide(context)?.check(context)
             }
             Self::Compile => compile(context),
-            Self::Native => native::run(context, options.full),
+            Self::Native => native::Tests::build(context, options.full)?.run(),
             Self::Lint => {
                 process::run(process::command(command_line(context)?, &context.root).arg("lint"))
             }
@@ -250,6 +264,7 @@ impl Step {
                     "faultline-worker",
                 ]);
                 test.args(["--test", "component", "--test", "platforms"]);
+                test.args(["--features", "faultline/browser"]);
                 process::run(test.args(["--profile", site::DEVELOPMENT]))
             }
             Self::E2e => in_browser(&Site::new(context).folder, Suite::Development),

@@ -11,6 +11,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 
+use crate::is_development;
+
 /// A folder served on a free port of this machine until dropped.
 pub struct Site {
     address: SocketAddr,
@@ -98,10 +100,15 @@ fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<()
             Vec::new(),
         ),
     };
+    // As `cargo xtask serve` does. Writing the large programs to the browser's cache is slow.
+    let caching = match is_development() {
+        Ok(true) => "Cache-Control: no-store\r\n",
+        _ => "",
+    };
     write!(
         connection,
         "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n\
-         Access-Control-Allow-Origin: *\r\nConnection: close\r\n\r\n",
+         Access-Control-Allow-Origin: *\r\n{caching}Connection: close\r\n\r\n",
         content.len()
     )?;
     if method != "HEAD" {

@@ -28,6 +28,8 @@ pub struct Table {
     at_end: bool,
     /// A row that is to be brought into sight.
     reveal: Option<usize>,
+    /// The row that was at the top before rows changed their height, and is to be there again.
+    kept_top: Option<usize>,
 }
 
 impl Default for Table {
@@ -39,6 +41,7 @@ impl Default for Table {
             rows: 12,
             at_end: true,
             reveal: None,
+            kept_top: None,
         }
     }
 }
@@ -134,7 +137,7 @@ impl Table {
             // Letters have another size: rows are placed anew before anything is scrolled to.
             self.row_px = row_px;
             self.moved = true;
-            self.reveal = self.reveal.or((!self.at_end).then_some(self.top));
+            self.kept_top = (!self.at_end).then_some(self.top);
             return true;
         }
         let height = f64::from(body.client_height());
@@ -143,8 +146,8 @@ impl Table {
         let scrolled = f64::from(body.scroll_top());
         let rows = (height / self.row_px) as usize + 1;
         let resized = rows != self.rows;
-        let wanted = match self.reveal.take() {
-            Some(row) => {
+        let wanted = match (self.reveal.take(), self.kept_top.take()) {
+            (Some(row), _) => {
                 self.at_end = false;
                 let place = row as f64 * self.row_px;
                 if place < scrolled {
@@ -155,8 +158,12 @@ impl Table {
                     return resized;
                 }
             }
-            None if self.at_end => f64::from(body.scroll_height()) - height,
-            None => return resized,
+            (None, Some(top)) => {
+                self.at_end = false;
+                (top as f64 * self.row_px).ceil()
+            }
+            (None, None) if self.at_end => f64::from(body.scroll_height()) - height,
+            (None, None) => return resized,
         };
         let wanted = wanted.max(0.0) as i32;
         if body.scroll_top() != wanted {

@@ -306,7 +306,29 @@ async fn the_log_is_legible_on_a_phone_and_in_a_room() -> Result<()> {
         page.resize(1280, 720).await?;
         page.run("document.activeElement.blur()").await?;
         press(page, ['f']).await?;
-        until("size >= 24").await
+        until("size >= 24").await?;
+
+        // A reader in the middle of the log keeps their place when the rows change size.
+        lesson::seek(page, 3_000).await?;
+        until("body.ariaRowCount > 1000").await?;
+        let scroll = "const body = document.getElementById('log-body');
+            body.scrollTop = Math.ceil(500 * body.querySelector('.log-head').getBoundingClientRect().height);
+            // The browser's own event comes a frame later, when the log may be back at its end.
+            body.dispatchEvent(new Event('scroll'));";
+        page.run(scroll).await?;
+        let is_on_top = |size: &str| {
+            format!(
+                "(() => {{
+                    const head = document.querySelector('.log-head');
+                    const row = document.querySelector(`.log-row[aria-rowindex='502']`);
+                    const gap = row?.getBoundingClientRect().top - head.getBoundingClientRect().bottom;
+                    return Math.abs(gap) < 3 && parseFloat(getComputedStyle(head).fontSize) {size};
+                }})()"
+            )
+        };
+        page.until(&is_on_top(">= 24")).await?;
+        press(page, ['f']).await?;
+        page.until(&is_on_top("< 20")).await
     })
     .await
 }
@@ -417,7 +439,6 @@ async fn a_store_is_told_whether_its_answers_fit_together() -> Result<()> {
         sleep(Duration::from_millis(200)).await;
         let after = pixels::hashes(page, "#space-time").await?;
         ensure!(after != before, "the diagram has not moved");
-        page.picture("messages-answers").await?;
         page.assert_accessible().await?;
         // Others have no store.
         open(page).await?;

@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::PathBuf;
+use std::sync::OnceLock;
 
 use anyhow::{Context as _, Result};
 
@@ -12,9 +13,19 @@ use crate::process;
 /// conda-forge does not have the target for every release, so the version is fixed.
 const VERSION: &str = "1.96.0";
 
-/// The folder of the compiler's programs, installed into the cache on first use.
-/// There is none if the compiler is not in the cache and micromamba is missing.
-pub fn compiler(context: &Context) -> Result<Option<PathBuf>> {
+/// The folder of the compiler's programs, if it is in the cache or micromamba can put it there.
+pub fn compiler(context: &Context) -> Option<PathBuf> {
+    // One attempt, so that all the builds of a task use the same compiler.
+    static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
+    let find = || {
+        let found = provide(context).inspect_err(|why| println!("  {why:#}"));
+        found.ok().flatten()
+    };
+    // On Windows, conda lays out its folders differently.
+    cfg!(unix).then(|| FOUND.get_or_init(find).clone())?
+}
+
+fn provide(context: &Context) -> Result<Option<PathBuf>> {
     let name = format!("rust-{VERSION}");
     let prefix = context.cache.join(&name);
     // A conda environment cannot be renamed once it is complete, so a file says that it is.

@@ -52,10 +52,8 @@ impl Toolchain {
             }
             println!("  rustup could not add it; looking for another compiler");
         }
-        match conda::compiler(context) {
-            Ok(Some(bin)) => return Ok(Self::Conda { bin }),
-            Ok(None) => {}
-            Err(why) => println!("  {why:#}\n  using the distribution's compiler instead"),
+        if let Some(bin) = conda::compiler(context) {
+            return Ok(Self::Conda { bin });
         }
         let sysroot = distribution(context)?;
         Ok(Self::Distribution { sysroot })

@@ -159,6 +159,6 @@ def diagram(cluster):
             lines.span(e.node, start, e.time, "held", "grey", solid=False)
     for e in cluster.received("post"):
         lines.arrow(e.src, e.cause.time, e.dest, e.time, e.post["author"])
-    held = sum(len(node.held) for node in cluster.running(Member))
-    note = f"{held} held back" if held else ""
-    return [Figure(posts(cluster), "posted", note=note), lines]
+    held = [p["deps"] for node in cluster.running(Member) for p in node.held]
+    note = held and f"{len(held)} held back, waiting for {written(min(held))}"
+    return [Figure(posts(cluster), "posted", note=note or ""), lines]

@@ -9,5 +9,19 @@
 /// assert_eq!(read("inf"), None);
 /// ```
 pub fn read(text: &str) -> Option<f64> {
-    text.parse().ok().filter(|number: &f64| number.is_finite())
+    parse(text).filter(|number| number.is_finite())
+}
+
+#[cfg(not(all(feature = "js", target_arch = "wasm32")))]
+fn parse(text: &str) -> Option<f64> {
+    text.parse().ok()
+}
+
+/// Rust's parser has a 10 KB table that does not compress, and the browser's rounds the same way.
+#[cfg(all(feature = "js", target_arch = "wasm32"))]
+fn parse(text: &str) -> Option<f64> {
+    // JavaScript would also accept nothing at all, spaces and hexadecimal.
+    let is_allowed = |byte: u8| byte.is_ascii_digit() || b"+-.eE".contains(&byte);
+    let is_decimal = !text.is_empty() && text.bytes().all(is_allowed);
+    is_decimal.then(|| wasm_bindgen::JsValue::from_str(text).unchecked_into_f64())
 }

@@ -3,6 +3,8 @@
 //! The same tests run natively (`cargo test -p faultline-conformance`) and in a headless
 //! browser (`cargo xtask test wasm`).
 
+mod numbers;
+
 use std::fmt::Write as _;
 
 use faultline_sim::{Fingerprint, Time};
@@ -73,7 +75,8 @@ fn run(info: &'static SystemInfo, change: Option<(&str, &str)>) -> Option<Lab> {
     Some(lab)
 }
 
-/// The results of the kernel's programs and workloads and of all systems, a line each.
+/// The results of the kernel's programs and workloads, of all systems and of reading numbers, a
+/// line each.
 #[wasm_bindgen::prelude::wasm_bindgen]
 pub fn report() -> String {
     use faultline_sim::{conformance, workloads};
@@ -86,5 +89,8 @@ pub fn report() -> String {
         let report = report.expect("a workload's name");
         format!("{name} {} {:?}\n", report.events, report.check)
     });
-    programs.chain(workloads).chain([systems()]).collect()
+    programs
+        .chain(workloads)
+        .chain([systems(), numbers::report()])
+        .collect()
 }

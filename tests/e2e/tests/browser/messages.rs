@@ -306,7 +306,7 @@ async fn the_log_is_legible_on_a_phone_and_in_a_room() -> Result<()> {
         page.resize(1280, 720).await?;
         page.run("document.activeElement.blur()").await?;
         press(page, ['f']).await?;
-        until("size >= 24").await?;
+        until("size >= 24 && bottom <= innerHeight && body.clientHeight > 4 * size").await?;
 
         // A reader in the middle of the log keeps their place when the rows change size.
         lesson::seek(page, 3_000).await?;

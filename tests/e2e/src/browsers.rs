@@ -15,6 +15,10 @@ use serde_json::{Map, Value, json};
 
 use crate::{Site, dist, driver, is_development, setting};
 
+const WINDOW: &str = "--window-size=1280,800";
+/// Pages are laid out at their visit's size all the same; see [`crate::Page::resize`].
+const TINY_WINDOW: &str = "--window-size=100,100";
+
 /// A browser of the kind that `FAULTLINE_BROWSER` names, with an empty window.
 pub async fn any() -> Result<Client> {
     let (options, value) = match setting("FAULTLINE_BROWSER")?.as_str() {
@@ -23,7 +27,7 @@ pub async fn any() -> Result<Client> {
             "webkitgtk:browserOptions",
             json!({ "args": ["--automation"] }),
         ),
-        _ => return start().await,
+        _ => return start(WINDOW).await,
     };
     connect([(options.to_owned(), value)].into_iter().collect()).await
 }
@@ -52,8 +56,9 @@ pub async fn take() -> Result<Browser> {
     {
         return Ok(browser);
     }
-    let client = start().await?;
-    if is_development()? {
+    let is_development = is_development()?;
+    let client = start(if is_development { TINY_WINDOW } else { WINDOW }).await?;
+    if is_development {
         hold_programs(&client).await?;
     }
     let first_tab = client.window().await?;
@@ -108,7 +113,7 @@ async fn hold_programs(client: &Client) -> Result<()> {
     Ok(())
 }
 
-async fn start() -> Result<Client> {
+async fn start(window: &str) -> Result<Client> {
     let mut arguments = vec![
         "--headless=new",
         // Without a sandbox it also runs as root, in a container.
@@ -120,7 +125,7 @@ async fn start() -> Result<Client> {
         "--disable-sync",
         "--no-first-run",
         "--hide-scrollbars",
-        "--window-size=1280,800",
+        window,
     ];
     if is_development()? {
         // All tabs in one process; see `hold_programs`.
@@ -129,7 +134,8 @@ async fn start() -> Result<Client> {
             "--disable-site-isolation-trials",
         ]);
     }
-    let mut options = json!({ "args": arguments });
+    // Of the performance log, only the requests are read.
+    let mut options = json!({ "args": arguments, "perfLoggingPrefs": { "enablePage": false } });
     if let Ok(program) = std::env::var("FAULTLINE_CHROMIUM") {
         options["binary"] = program.into();
     }

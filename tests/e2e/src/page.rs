@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 use url::Url;
 
-use crate::{driver, setting};
+use crate::{driver, is_development, setting};
 
 /// How long a test waits for something to happen on the page.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -226,9 +226,13 @@ impl Page {
 
     /// Makes the visible part of the page exactly this large, in CSS pixels,
     /// also below the smallest size a window can have.
+    ///
+    /// On the development site the window itself stays tiny. Layout, input and canvases are as at
+    /// full size, but the browser does not composite whole frames that nobody sees.
     pub async fn resize(&self, width: u32, height: u32) -> Result<()> {
         let metrics = json!({
             "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false,
+            "dontSetVisibleSize": is_development()?,
         });
         driver::devtools(&self.client, "Emulation.setDeviceMetricsOverride", metrics).await?;
         Ok(())

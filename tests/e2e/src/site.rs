@@ -1,6 +1,6 @@
 //! A static web server, as plain as the one that will host the page.
 
-use std::fs;
+use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
@@ -87,32 +87,36 @@ fn answer(mut connection: TcpStream, folder: &Path, base: &str) -> io::Result<()
         words.next().unwrap_or_default(),
         words.next().unwrap_or_default(),
     );
-    let file = file_of(target, folder, base).and_then(|path| Some((fs::read(&path).ok()?, path)));
-    let (status, kind, content) = match (method, file) {
-        ("GET" | "HEAD", Some((content, path))) => {
+    let path = file_of(target, folder, base).filter(|path| path.is_file());
+    let file = path.and_then(|path| Some((File::open(&path).ok()?, path)));
+    let (status, kind, file) = match (method, file) {
+        ("GET" | "HEAD", Some((file, path))) => {
             let kind = mime_guess::from_path(path).first_or_octet_stream();
-            ("200 OK", kind.to_string(), content)
+            ("200 OK", kind.to_string(), Some(file))
         }
-        ("GET" | "HEAD", None) => ("404 Not Found", "text/plain".to_owned(), Vec::new()),
-        _ => (
-            "405 Method Not Allowed",
-            "text/plain".to_owned(),
-            Vec::new(),
-        ),
+        ("GET" | "HEAD", None) => ("404 Not Found", "text/plain".to_owned(), None),
+        _ => ("405 Method Not Allowed", "text/plain".to_owned(), None),
+    };
+    let length = match &file {
+        Some(file) => file.metadata()?.len(),
+        None => 0,
     };
     // As `cargo xtask serve` does. Writing the large programs to the browser's cache is slow.
     let caching = match is_development() {
         Ok(true) => "Cache-Control: no-store\r\n",
         _ => "",
     };
-    write!(
-        connection,
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n\
-         Access-Control-Allow-Origin: *\r\n{caching}Connection: close\r\n\r\n",
-        content.len()
-    )?;
-    if method != "HEAD" {
-        connection.write_all(&content)?;
+    // In one write, because every piece would wake the browser.
+    let head = format!(
+        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\n\
+         Access-Control-Allow-Origin: *\r\n{caching}Connection: close\r\n\r\n"
+    );
+    connection.write_all(head.as_bytes())?;
+    if let Some(file) = file.filter(|_| method == "GET") {
+        io::copy(
+            &mut BufReader::with_capacity(1 << 18, file),
+            &mut connection,
+        )?;
     }
     connection.flush()
 }

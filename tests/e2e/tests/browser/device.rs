@@ -147,6 +147,7 @@ async fn two_tabs_keep_what_both_have_done() -> Result<()> {
         let first = page.client.window().await?;
         let second = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(second).await?;
+        page.resize(1280, 800).await?;
         lesson::open(page, "#/08-gossip").await?;
         lesson::go_on(page).await?;
         page.client.switch_to_window(first).await?;

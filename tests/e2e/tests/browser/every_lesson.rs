@@ -14,12 +14,13 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
         let all = course::sample().into_iter().enumerate();
         for (_, address) in all.filter(|(index, _)| (index % 2 == 1) == odd) {
             lesson::follow(page, &address).await?;
-            let (_, last) = step(page).await?;
+            let (mut at, last) = step(page).await?;
             let (mut events, mut steps) = (Vec::new(), Vec::new());
-            while step(page).await?.0 < last {
+            while at < last {
                 events.push(content(page, "#event").await?);
-                steps.push(step(page).await?.0);
+                steps.push(at);
                 go_on(page).await?;
+                at = step(page).await?.0;
             }
             events.dedup();
             steps.dedup();

@@ -23,6 +23,7 @@ async fn no_answer_keystroke_or_second_tab_destroys_a_program() -> Result<()> {
         let first = page.client.window().await?;
         let second = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(second).await?;
+        page.resize(1280, 800).await?;
         lesson::open(page, HASH).await?;
         page.click("#code-own").await?;
         until_written(page, mine).await?;

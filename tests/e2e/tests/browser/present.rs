@@ -85,6 +85,7 @@ async fn either_window_drives_and_only_the_speaker_sees_the_answer() -> Result<(
         windows.retain(|one| !before.contains(one));
         ensure!(windows.len() == 1, "new windows: {windows:?}");
         page.client.switch_to_window(windows[0].clone()).await?;
+        page.resize(1180, 760).await?;
         page.wait_for_text("#answer h3", "Three").await?;
         page.wait_for(".speaker:has(#notes p):has(#next p):has(#clock)")
             .await?;

@@ -52,9 +52,12 @@ pub fn stdout(args: &[&str]) -> String {
 
 /// The one line of JSON that a call writes.
 pub fn json_of(args: &[&str]) -> Value {
-    let text = stdout(args);
+    parse_json(args, &stdout(args))
+}
+
+fn parse_json(args: &[&str], text: &str) -> Value {
     assert_eq!(text.lines().count(), 1, "{args:?}: {text}");
-    serde_json::from_str(&text).unwrap_or_else(|error| panic!("{args:?}: {error}: {text}"))
+    serde_json::from_str(text).unwrap_or_else(|error| panic!("{args:?}: {error}: {text}"))
 }
 
 /// Calls the command and compares.
@@ -65,7 +68,7 @@ pub fn check(args: &[&str], expect: Expect) {
     let shown = format!("faultline {args:?}\n{out}\n{err}");
     let (code, texts, place) = match expect {
         Expect::Json(values) => {
-            let found = json_of(args);
+            let found = parse_json(args, &out);
             for (pointer, value) in values {
                 assert_eq!(found.pointer(pointer), Some(value), "{pointer}: {shown}");
             }

@@ -77,11 +77,10 @@ impl Packages {
 
     /// Lints and type-checks the JavaScript.
     pub fn check_scripts(&self, context: &Context) -> Result<()> {
-        ["eslint/bin/eslint.js", "typescript/bin/tsc"]
-            .iter()
-            .try_for_each(|tool| {
-                process::run(process::command("node", &context.root).arg(self.folder.join(tool)))
-            })
+        let run = |tool: &str| {
+            process::run(process::command("node", &context.root).arg(self.folder.join(tool)))
+        };
+        process::both(|| run("eslint/bin/eslint.js"), || run("typescript/bin/tsc"))
     }
 
     /// The accessibility checker that end-to-end tests load into the page.

@@ -1,13 +1,12 @@
 //! `cargo xtask test` and `cargo xtask check`: every check, cheapest first.
 
 use std::env;
-use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
-use std::thread;
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
 
+use crate::background::Background;
 use crate::context::Context;
 use crate::end_to_end::{self, Suite};
 use crate::native;
@@ -109,7 +108,7 @@ fn run_steps(context: &Context, wanted: &[Step], options: &Options) -> Result<()
                 .try_for_each(|step| step.prepare(context, options.browser))
         })?;
     }
-    let mut lint = None;
+    let mut lint: Option<Background> = None;
     for step in wanted {
         let name = step.name();
         let again = match step.native() {
@@ -125,12 +124,14 @@ fn run_steps(context: &Context, wanted: &[Step], options: &Options) -> Result<()
             }
             _ => step.perform(context, options),
         };
-        steps.run(name, step.expectation(), &again, perform)?;
-    }
-    if let Some(lint) = lint {
-        let expectation = "the lessons' lint, which has run in the background (seconds)";
-        let again = "cargo xtask test native";
-        steps.run("lessons", expectation, again, || lint.wait())?;
+        let result = steps.run(name, step.expectation(), &again, perform);
+        // After a failure too, because the lint may name its cause.
+        if let Some(lint) = lint.take_if(|_| *step == Step::E2e || result.is_err()) {
+            let expectation = "the lessons' lint, which has run in the background at low priority";
+            let again = "cargo xtask test native";
+            steps.run("native lint", expectation, again, || lint.wait())?;
+        }
+        result?;
     }
     steps.finish()
 }
@@ -158,14 +159,14 @@ impl Step {
             Self::Fmt => "the format of every file (a second)",
             Self::Scripts => "lints and types of JavaScript and Python (seconds)",
             Self::Clippy => "lints (6 minutes the first time, then seconds)",
-            Self::Compile => "the native tests and the site (30 minutes the first time)",
-            Self::Native => "native tests (3 minutes, once compiled)",
+            Self::Compile => "the native tests and the site (20 minutes the first time)",
+            Self::Native => "native tests (2 minutes, once compiled)",
             Self::Lint => "lesson folders (seconds)",
             Self::Site => "the page and its engine (seconds, once compiled)",
             Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",
             Self::E2e => "the page in a browser (5 minutes)",
             Self::Doc => "documentation (a minute the first time, then seconds)",
-            Self::Published => "the site as it is published (45 minutes the first time)",
+            Self::Published => "the site as it is published (30 minutes the first time)",
             Self::Smoke => "every lesson of the site in dist/ (3 minutes)",
         }
     }
@@ -278,17 +279,9 @@ impl Step {
     }
 }
 
-/// Does two things at once, and waits for both.
-fn both(one: impl FnOnce() -> Result<()> + Send, other: impl FnOnce() -> Result<()>) -> Result<()> {
-    thread::scope(|scope| {
-        let one = scope.spawn(one);
-        other().and(one.join().unwrap_or_else(|panic| resume_unwind(panic)))
-    })
-}
-
 fn compile(context: &Context) -> Result<()> {
     let site = || Site::new(context).build_all(&wasm::Toolchain::new(context)?);
-    both(site, || {
+    process::both(site, || {
         let tests = format!("cargo test {WORKSPACE} --tests --no-run");
         process::run(&mut process::parsed(&tests, &context.root))?;
         build_programs(context)

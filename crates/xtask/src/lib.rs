@@ -6,6 +6,7 @@
 mod background;
 mod bench;
 mod context;
+mod cores;
 mod end_to_end;
 #[cfg(feature = "publish")]
 mod imports;

@@ -42,6 +42,9 @@ const PACKAGES: [&str; 4] = [
     "faultline-conformance",
 ];
 
+/// The page's program, and the modules of the other packages.
+const ALL_TARGETS: [&str; 3] = ["--bin", "app", "--lib"];
+
 /// A folder that a web server can serve, and how its programs are compiled.
 pub struct Site<'a> {
     context: &'a Context,
@@ -155,19 +158,29 @@ impl<'a> Site<'a> {
 
     /// Builds the page, the engine and the conformance runs in one go, which keeps all cores busy.
     pub fn build_all(&self, toolchain: &Toolchain) -> Result<()> {
-        self.compile(toolchain, &PACKAGES, &["--bin", "app", "--lib"])?;
+        self.compile(toolchain, &PACKAGES, &ALL_TARGETS)?;
         self.build_program(toolchain)?;
         self.build_learner_code(toolchain)?;
         let folder = self.folder.join("conformance");
         self.bind_if_changed("faultline_conformance", "runs", &folder)
     }
 
-    fn compile(&self, toolchain: &Toolchain, packages: &[&str], targets: &[&str]) -> Result<()> {
+    /// The command that compiles everything for [`Self::build_all`].
+    pub fn cargo_for_all(&self, toolchain: &Toolchain) -> Result<Command> {
+        self.cargo(toolchain, &PACKAGES, &ALL_TARGETS)
+    }
+
+    fn cargo(&self, toolchain: &Toolchain, packages: &[&str], targets: &[&str]) -> Result<Command> {
         let mut cargo = toolchain.cargo(self.context, "build")?;
         for package in packages {
             cargo.args(["--package", package]);
         }
         cargo.args(["--profile", self.profile]).args(targets);
+        Ok(cargo)
+    }
+
+    fn compile(&self, toolchain: &Toolchain, packages: &[&str], targets: &[&str]) -> Result<()> {
+        let mut cargo = self.cargo(toolchain, packages, targets)?;
         match self.profile {
             DEVELOPMENT => process::run(&mut cargo),
             _ => process::run_for_release(&mut cargo),

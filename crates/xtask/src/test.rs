@@ -8,6 +8,7 @@ use clap::{Args, ValueEnum};
 
 use crate::background::Background;
 use crate::context::Context;
+use crate::cores::Cores;
 use crate::end_to_end::{self, Suite};
 use crate::native;
 use crate::process;
@@ -280,10 +281,15 @@ impl Step {
 }
 
 fn compile(context: &Context) -> Result<()> {
-    let site = || Site::new(context).build_all(&wasm::Toolchain::new(context)?);
+    let cores = Cores::new()?;
+    let site = || {
+        let (site, toolchain) = (Site::new(context), wasm::Toolchain::new(context)?);
+        cores.run(&mut site.cargo_for_all(&toolchain)?)?;
+        site.build_all(&toolchain)
+    };
     process::both(site, || {
         let tests = format!("cargo test {WORKSPACE} --tests --no-run");
-        process::run(&mut process::parsed(&tests, &context.root))?;
+        cores.run(&mut process::parsed(&tests, &context.root))?;
         build_programs(context)
     })
 }

@@ -1,10 +1,7 @@
 //! The keyboard: every control is reached, hot-keys work, and dialogs give the focus back.
 
-use std::time::Duration;
-
 use anyhow::{Result, ensure};
 use faultline_e2e::{Visit, visit};
-use tokio::time::sleep;
 
 use super::support::keyboard::{self, Key, is_on, press, tab_to};
 use super::support::layout;
@@ -39,7 +36,7 @@ async fn every_control_is_reached_and_dialogs_give_the_focus_back() -> Result<()
         let before = lesson::time(page).await?;
         press(page, ['q', 'k']).await?;
         ensure!(lesson::plays(page).await?, "K does not play");
-        sleep(Duration::from_millis(500)).await;
+        lesson::time_leaves(page, &before).await?;
         press(page, ['k']).await?;
         lesson::rest(page).await?;
         ensure!(lesson::time(page).await? != before, "time did not run");

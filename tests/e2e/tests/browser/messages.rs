@@ -265,11 +265,13 @@ async fn the_log_is_searched_and_linked_with_the_diagram() -> Result<()> {
         let (row, time) = current(page, "log-time").await?;
         ensure!(cause.ends_with(&row), "the cause {cause} is not {row}");
         press(page, [Key::Enter.into()]).await?;
-        sleep(Duration::from_millis(300)).await;
         // "00:00.912345" is 0.9 s on the clock.
         let seconds: f64 = time.rsplit(':').next().unwrap_or_default().parse()?;
-        let (now, wanted) = (lesson::time(page).await?, (seconds * 10.0).floor() / 10.0);
-        ensure!(now == format!("{wanted:.1} s"), "sent to {time}, time is {now}");
+        let wanted = format!("{:.1} s", (seconds * 10.0).floor() / 10.0);
+        page.wait_for_text("[data-time]", &wanted).await?;
+        lesson::rest(page).await?;
+        let now = lesson::time(page).await?;
+        ensure!(now == wanted, "sent to {time}, time is {now}");
         Ok(())
     })
     .await

@@ -41,8 +41,9 @@ async fn ten_events_forward_and_back_are_the_same_moment() -> Result<()> {
         lesson::open_with_figures(page, SHARDING).await?;
         // The lesson opens on a message in flight, which would play in slow motion.
         press(page, ['q']).await?;
+        let opened = lesson::time(page).await?;
         page.click("#press-play").await?;
-        sleep(Duration::from_millis(400)).await;
+        lesson::time_leaves(page, &opened).await?;
         ensure!(lesson::plays(page).await?, "Play does not play");
         page.click("#press-play").await?;
         lesson::rest(page).await?;

@@ -229,6 +229,12 @@ pub async fn plays(page: &Page) -> Result<bool> {
     Ok(page.run(script).await? == "Pause")
 }
 
+/// Waits until the clock shows another time. How long that takes depends on the machine's load.
+pub async fn time_leaves(page: &Page, shown: &str) -> Result<()> {
+    let moved = format!("document.querySelector('[data-time]').textContent.trim() !== {shown:?}");
+    page.until(&moved).await.context("time stands still")
+}
+
 /// Waits until time rests, and the page shows where.
 pub async fn rest(page: &Page) -> Result<()> {
     let button = "document.getElementById('press-play')";

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::context::Context;
-use crate::end_to_end;
+use crate::end_to_end::{self, Scheduling};
 use crate::process;
 use crate::setup::browser::Browser;
 use crate::setup::{browser, wasm};
@@ -122,8 +122,13 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
 /// Measures the finished page, and returns the test's output.
 fn of_page(context: &Context) -> Result<String> {
     println!("  measuring the site in dist/, which `cargo xtask build` makes (four minutes)");
-    let (_driver, mut tests) =
-        end_to_end::tests(context, &context.dist(), "figures", Browser::Chromium)?;
+    let (_driver, mut tests) = end_to_end::tests(
+        context,
+        &context.dist(),
+        "figures",
+        Browser::Chromium,
+        Scheduling::Normal,
+    )?;
     tests.args(["--", "--nocapture"]);
     process::captured(&mut tests)
 }

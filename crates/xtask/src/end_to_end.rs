@@ -26,6 +26,31 @@ pub enum Suite {
     Smoke,
 }
 
+/// How the browser's processes are scheduled.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Scheduling {
+    /// As for a user, which measurements need.
+    Normal,
+    /// Linux's batch policy, where available. A thread that wakes up does not interrupt the running
+    /// one, which saves about 5% on busy cores.
+    Batch,
+}
+
+impl Scheduling {
+    fn command(self, program: &Path) -> Command {
+        let batch = |program: &Path| {
+            let mut chrt = Command::new("chrt");
+            chrt.args(["--batch", "0"]).arg(program);
+            chrt
+        };
+        // A sandbox may forbid it even if chrt is installed.
+        if self == Self::Batch && process::output(&mut batch(Path::new("true"))).is_some() {
+            return batch(program);
+        }
+        Command::new(program)
+    }
+}
+
 /// Sets up what the tests need, so that anything missing is reported before the builds.
 pub fn prepare(context: &Context, browser: Browser) -> Result<()> {
     browser.driver(context)?;
@@ -48,8 +73,12 @@ pub fn run(context: &Context, site: &Path, browser: Browser, suite: Suite) -> Re
         ],
         Suite::Smoke => &["any_browser:: published::size"],
     };
+    let scheduling = match suite {
+        Suite::Development => Scheduling::Batch,
+        Suite::Published | Suite::Smoke => Scheduling::Normal,
+    };
     for filters in passes {
-        let (_driver, mut tests) = tests(context, site, "browser", browser)?;
+        let (_driver, mut tests) = tests(context, site, "browser", browser, scheduling)?;
         tests.envs((suite == Suite::Published).then_some(test::SWEEP));
         if suite == Suite::Development {
             tests.envs(headless_shell().map(|shell| ("FAULTLINE_CHROMIUM", shell)));
@@ -65,13 +94,14 @@ pub fn tests(
     site: &Path,
     name: &str,
     browser: Browser,
+    scheduling: Scheduling,
 ) -> Result<(Driver, Command)> {
     if !site.join("index.html").is_file() {
         bail!(
             "there is no site to test; build it first: cargo xtask test site, or cargo xtask build"
         );
     }
-    let driver = Driver::start(context, browser)?;
+    let driver = Driver::start(context, browser, scheduling)?;
     let mut tests = process::command("cargo", &context.root);
     tests
         .args(["test", "--test", name])
@@ -96,7 +126,7 @@ pub struct Driver {
 }
 
 impl Driver {
-    fn start(context: &Context, browser: Browser) -> Result<Self> {
+    fn start(context: &Context, browser: Browser, scheduling: Scheduling) -> Result<Self> {
         let program = browser.driver(context)?;
         // Nobody else takes a port that has just been free.
         let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?
@@ -104,7 +134,7 @@ impl Driver {
             .port();
         let processes = Vec::new();
         let mut driver = Self { port, processes };
-        let mut command = Command::new(program);
+        let mut command = scheduling.command(&program);
         command.arg(format!("--port={port}"));
         if browser == Browser::Webkit {
             // It has no mode without a screen.

@@ -16,12 +16,11 @@ use crate::process;
 pub struct Cores(jobserver::Client);
 
 impl Cores {
-    /// All cores, or as many as `CARGO_BUILD_JOBS` allows, which cargo ignores under a jobserver.
+    /// Cargo ignores `CARGO_BUILD_JOBS` under a jobserver, so that limit is applied here.
     pub fn new() -> Result<Self> {
-        let allowed = env::var("CARGO_BUILD_JOBS").ok();
-        let allowed = allowed.and_then(|count| count.parse().ok());
-        let count = allowed.or_else(|| thread::available_parallelism().ok());
-        Self::with(count.map_or(1, NonZero::get))
+        let cores = thread::available_parallelism().map_or(1, NonZero::get);
+        let limit = env::var("CARGO_BUILD_JOBS").unwrap_or_default();
+        Self::with(jobs(&limit, cores))
     }
 
     fn with(count: usize) -> Result<Self> {
@@ -38,16 +37,34 @@ impl Cores {
     }
 }
 
+/// As in cargo, a negative limit is the number of cores to leave free.
+fn jobs(limit: &str, cores: usize) -> usize {
+    match limit.parse::<isize>() {
+        Ok(count @ 1..) => count.unsigned_abs(),
+        Ok(count) => cores.saturating_add_signed(count).max(1),
+        Err(_) => cores,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn a_command_is_told_of_the_jobserver_and_frees_its_core_even_if_it_fails() {
-        let cores = Cores::with(2).unwrap();
-        let mut cargo = process::parsed("cargo --no-such-option", &env::temp_dir());
-        assert!(cores.run(&mut cargo).is_err());
-        assert!(cargo.get_envs().any(|(name, _)| name == "CARGO_MAKEFLAGS"));
-        assert_eq!(cores.0.available().unwrap(), 2);
+    fn the_job_limit_is_read_as_cargo_reads_it() {
+        let found = ["", "default", "3", "-1", "-20"].map(|limit| jobs(limit, 8));
+        assert_eq!(found, [8, 8, 3, 7, 1]);
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn commands_share_a_jobserver_and_take_turns_on_one_core() {
+        let cores = Cores::with(1).unwrap();
+        let lock = env::temp_dir().join(format!("xtask-cores-{}", std::process::id()));
+        let run = || {
+            let script = r#"test -n "$CARGO_MAKEFLAGS" && mkdir "$0" && sleep 0.1 && rmdir "$0""#;
+            cores.run(Command::new("sh").args(["-c", script]).arg(&lock))
+        };
+        process::both(run, run).unwrap();
     }
 }

@@ -11,7 +11,11 @@ use super::support::course::COURSE;
 use super::support::lesson::{self, door};
 
 const PAXOS: &str = "47-paxos";
-const PROMISE_CHECK: &str = r#"if msg.ballot < self.disk["promised"]:"#;
+/// The lines of `on_accept` that the lesson asks the learner to delete.
+const PROMISE_CHECK: &str = r#"
+        # The promise check. Delete it, and two values can be chosen.
+        if msg.ballot < self.disk["promised"]:
+            return self.reply(msg, "reject", promised=self.disk["promised"])"#;
 /// The page ends a search after a minute.
 const SEARCH_PATIENCE: Duration = Duration::from_secs(90);
 
@@ -28,7 +32,7 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         page.click("#door-code").await?;
         page.wait_for_text(".code-head h2", "protocol.py").await?;
         until_written(page, "class Acceptor").await?;
-        paste(page, &source.replace(PROMISE_CHECK, "if False:")).await?;
+        paste(page, &source.replace(PROMISE_CHECK, "")).await?;
         page.click("#code-run").await?;
         page.wait_for_text("#door-code", "edited").await?;
         page.wait_for("#stages:not(:has(#waiting))").await?;
@@ -46,9 +50,10 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         door(page, "#tab-figures").await?;
         lesson::expect(page, "run", &[("values_chosen", "2")]).await?;
 
-        let kept = "return [localStorage['faultline.code.protocol:paxos'].includes('if False:'),
+        let kept =
+            "return [localStorage['faultline.code.protocol:paxos'].includes('promise check'),
             Object.keys(localStorage).filter((key) => key.startsWith('faultline.code.')).length];";
-        assert_eq!(page.run(kept).await?, serde_json::json!([true, 1]));
+        assert_eq!(page.run(kept).await?, serde_json::json!([false, 1]));
         Ok(())
     })
     .await

@@ -36,7 +36,7 @@ async fn every_control_is_reached_and_dialogs_give_the_focus_back() -> Result<()
         let before = lesson::time(page).await?;
         press(page, ['q', 'k']).await?;
         ensure!(lesson::plays(page).await?, "K does not play");
-        lesson::time_leaves(page, &before).await?;
+        lesson::until_changed(page, "[data-time]", &before).await?;
         press(page, ['k']).await?;
         lesson::rest(page).await?;
         ensure!(lesson::time(page).await? != before, "time did not run");

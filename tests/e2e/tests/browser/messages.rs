@@ -247,8 +247,9 @@ async fn the_log_is_searched_and_linked_with_the_diagram() -> Result<()> {
 
         // And the other way.
         page.run("document.getElementById('space-time').focus()").await?;
+        let selected = lesson::content(page, ".st-name").await?;
         press(page, [Key::Left.into()]).await?;
-        sleep(Duration::from_millis(200)).await;
+        lesson::until_changed(page, ".st-name", &selected).await?;
         let name = page.text(".st-name").await?;
         door(page, "#tab-log").await?;
         let (_, message) = current(page, "log-message").await?;
@@ -259,9 +260,10 @@ async fn the_log_is_searched_and_linked_with_the_diagram() -> Result<()> {
         // Causes can be followed, and a moment gone to.
         page.run("document.getElementById('log-body').focus()").await?;
         press(page, [Key::End.into()]).await?;
-        let (_, cause) = current(page, "log-cause").await?;
+        let (effect, cause) = current(page, "log-cause").await?;
         press(page, ['c']).await?;
-        sleep(Duration::from_millis(200)).await;
+        page.wait_for(&format!(".log-row[aria-selected='true']:not([data-id='{effect}'])"))
+            .await?;
         let (row, time) = current(page, "log-time").await?;
         ensure!(cause.ends_with(&row), "the cause {cause} is not {row}");
         press(page, [Key::Enter.into()]).await?;

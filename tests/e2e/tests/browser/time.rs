@@ -43,7 +43,7 @@ async fn ten_events_forward_and_back_are_the_same_moment() -> Result<()> {
         press(page, ['q']).await?;
         let opened = lesson::time(page).await?;
         page.click("#press-play").await?;
-        lesson::time_leaves(page, &opened).await?;
+        lesson::until_changed(page, "[data-time]", &opened).await?;
         ensure!(lesson::plays(page).await?, "Play does not play");
         page.click("#press-play").await?;
         lesson::rest(page).await?;

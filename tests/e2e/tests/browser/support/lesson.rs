@@ -229,10 +229,10 @@ pub async fn plays(page: &Page) -> Result<bool> {
     Ok(page.run(script).await? == "Pause")
 }
 
-/// Waits until the clock shows another time. How long that takes depends on the machine's load.
-pub async fn time_leaves(page: &Page, shown: &str) -> Result<()> {
-    let moved = format!("document.querySelector('[data-time]').textContent.trim() !== {shown:?}");
-    page.until(&moved).await.context("time stands still")
+/// Waits until an element's [`content`] is no longer `old`.
+pub async fn until_changed(page: &Page, selector: &str, old: &str) -> Result<()> {
+    let text = format!("document.querySelector({selector:?}).textContent.trim()");
+    page.until(&format!("{text} !== {old:?}")).await
 }
 
 /// Waits until time rests, and the page shows where.

@@ -105,6 +105,8 @@ fn a_set_has_all_that_was_added_and_nothing_else() {
     expect("passed", SET, &[], set);
     expect("Missing value", SET, &[("every(", "after(")], set);
     expect("Invented value", SET, &[("= set()", "= {-1}")], set);
+    let flood = ("every(0.5", "every(0.001");
+    expect("Message storm", SET, &[flood], set);
     let invalid = "Invalid response from";
     expect(invalid, SET, &[("value=", "elements=")], set);
     expect(invalid, SET, &[("reply(msg)", "reply(msg, by=1)")], set);

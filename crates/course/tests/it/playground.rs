@@ -5,12 +5,12 @@ use faultline_course::{Course, Session, playground};
 use faultline_sim::{Span, Time};
 use faultline_systems::{SystemInfo, registry};
 
-use crate::lessons::settle;
+use crate::lessons::{course, settle};
 
 #[test]
 fn every_scenario_runs_legibly_and_without_a_refused_command() {
     let mut illegible = Vec::new();
-    for system in registry() {
+    for system in course().systems() {
         let scenarios = system.playground.scenarios;
         assert!(
             scenarios.len() >= 3,

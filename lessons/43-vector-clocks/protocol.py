@@ -83,6 +83,7 @@ class Member(Node):
         return Card(
             colour=self.me,
             clock=written(self.clock),
+            **({"delivered": written(self.delivered)} if CAUSAL else {}),
             chat=[Chip(post["text"], post["author"]) for post in self.chat],
             held=[Chip(p["text"], p["author"], solid=False) for p in self.held],
         )
@@ -110,7 +111,7 @@ def clocks_match_causality(cluster):
         before = cluster.happened_before(a, b)
         if less(a.clock, b.clock) != before:
             v, w = (f"{e.node}'s {written(e.clock)}" for e in (a, b))
-            assert before, f"{v} < {w}, but did not happen before it."
+            assert before, f"{v} < {w}, but no path leads that way."
             raise AssertionError(f"{v} happened before {w}, but is not lower.")
 
 

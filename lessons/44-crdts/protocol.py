@@ -98,7 +98,8 @@ class Replica(Node):
         rows = {"cart": [Chip(item, COLOURS.get(item)) for item in self.cart()]}
         if MERGE == "or-set":
             tags, dead = self.disk["tags"], self.disk["tombstones"]
-            rows["tags"] = [Chip(tag, COLOURS.get(tags[tag])) for tag in tags]
+            live = sorted(tags, key=tags.get)  # In the order of the cart.
+            rows["tags"] = [Chip(tag, COLOURS.get(tags[tag])) for tag in live]
             rows["tombstones"] = [Chip(tag, "grey") for tag in dead]
         return Card(colour="grey", leader=PRIMARY and self.id == "A", **rows)
 
@@ -133,7 +134,7 @@ def observed_remove(cluster):
     """An item is in a cart if and only if an add of it has not been undone."""
     for view in views(cluster):
         due, held = view.due, set(view.items)
-        assert held <= due, f"{view.node} holds the removed {min(held - due)}."
+        assert held <= due, f"The removed {min(held - due)} is in a cart."
         assert due <= held, f"{view.node} has lost the {min(due - held)}."
 
 

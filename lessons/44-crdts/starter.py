@@ -9,7 +9,7 @@ class Replica(protocol.Replica):
     # {"A": 3, "B": 0, "C": 1}. The tag "A3" comes from A's third edit.
 
     def apply(self, op, item):
-        """Either edit deletes the item's tags, and leaves no tombstones."""
+        """Here adding clears the item's old tags too, as removing does."""
         tags, version = self.disk["tags"], self.disk["version"]
         version[self.id] += 1
         for tag in [tag for tag in tags if tags[tag] == item]:
@@ -25,6 +25,6 @@ class Replica(protocol.Replica):
     def show(self):
         cart = [Chip(item, protocol.COLOURS.get(item)) for item in self.cart()]
         version = " ".join(f"{n}:{k}" for n, k in self.disk["version"].items())
-        live = sorted(self.disk["tags"].items())
+        live = sorted(self.disk["tags"].items(), key=lambda pair: pair[1])
         tags = [Chip(tag, protocol.COLOURS.get(item)) for tag, item in live]
         return Card(colour="grey", cart=cart, tags=tags, version=version)

@@ -83,6 +83,8 @@ class Lock(Node):
 
     def grant(self, msg):
         self.timer.restart(LEASE)
+        if not EXPIRES:
+            self.timer.cancel()
         self.expiry = self.now + LEASE
         self.reply(msg, "grant", token=self.disk["token"])
 

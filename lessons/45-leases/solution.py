@@ -12,7 +12,7 @@ class Client(protocol.Client):
         timer.cancel()
 
     async def renew(self):
-        # The lease cannot restart before we ask, but the reply may be late.
+        # Count from now: Lock restarts its countdown after we ask.
         asked = self.now
         try:
             reply = await self.call("Lock", "renew", token=self.token)

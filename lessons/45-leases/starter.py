@@ -1,7 +1,7 @@
 import protocol
 from protocol import LEASE, WORK
 
-# self.token is the lease's token, and self.expiry is when it ends by self.now.
+# self.token is the lease's token, and self.expiry is its end on our clock.
 # After work() returns, the client writes only if self.now < self.expiry.
 #
 # await self.call("Lock", "renew", token=self.token) returns a message whose

@@ -51,7 +51,7 @@ class Client(Member):
 @runs_on("A B", at=[(0.7, 0), (0.7, 1)])
 class Server(Member):
     def on_start(self):
-        # "synced" is the last view whose log we have received as its backup.
+        # "synced" is the last view in which we got a complete log.
         self.disk.update(FIRST_VIEW | {"log": [], "synced": 1} | self.disk)
         self.every(1, self.heartbeat)
 

@@ -9,7 +9,7 @@ class Server(protocol.Server):
             await super().on_read(msg)
             return
         view, log = self.disk["view"], self.disk["log"]
-        # A new backup has missed writes until the primary's log arrives.
+        # A new backup may lack writes until the primary's log arrives.
         if self.disk["synced"] != view:
             return
         try:

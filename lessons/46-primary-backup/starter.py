@@ -5,7 +5,7 @@ import protocol
 #   "primary"  that view's primary
 #   "backup"   that view's backup, or None
 #   "log"      the values written so far
-#   "synced"   the last view whose log this server received as its backup
+#   "synced"   the last view in which this server got a complete log
 #
 # A request of your own, such as self.call(node, "ask", view=3), is handled
 # by a method named on_ask. Awaiting it raises Timeout, which you can import

@@ -17,7 +17,7 @@ scenario("Normal operation")
 scenario("Lost updates", level="rc", seed=3)
 scenario("Write skew", level="si", seed=12)
 ACTIONS = ["admit", "leave", "join", "check"]
-LEVELS = {"rc": "Read committed", "si": "Snapshot", "ser": "Serializable"}
+LEVELS = {"rc": "Read committed", "si": "Snapshot isolation"}
 INITIAL = {"Alice": "on", "Bob": "on", "patients": 0}
 COLOURS = {"A": "blue", "B": "green"}
 
@@ -62,7 +62,7 @@ class Database(Node):
         for key, row in rows.items():
             for at, value, by in self.disk[key]:
                 row.append(Chip(f"v{at}: {value}", COLOURS.get(by[:1], "grey")))
-        return Card(LEVELS[LEVEL], colour="grey", **rows)
+        return Card(LEVELS.get(LEVEL, "Serializable"), colour="grey", **rows)
 
 
 @runs_on("Alice Bob", shape="client", at=[(0, 0), (0, 1)], fixed=True)

@@ -4,10 +4,10 @@ import protocol
 class Database(protocol.Database):
     # `txn`, and each committed transaction in self.history, is a dictionary:
     #   "name"      a unique name, such as "A1"
-    #   "reads"     a dictionary whose keys are the keys that it read
-    #   "writes"    the same for its writes; it reads a key before writing it
-    #   "commit"    its commit timestamp
-    #   "snapshot"  it saw the commits up to and including this timestamp
+    #   "reads"     a dictionary with a key for each row that it read
+    #   "writes"    the same for the rows that it wrote, all of which it read
+    #   "commit"    its commit number
+    #   "snapshot"  it saw the commits up to and including this number
 
     def must_precede(self, a, b):
         """Whether a has to come before b in an equivalent serial order."""

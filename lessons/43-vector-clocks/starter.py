@@ -4,8 +4,8 @@ import protocol
 class Member(protocol.Member):
     # self.chat       the delivered posts: {"text", "author", "deps"}
     # self.delivered  how many of them each author wrote, such as [2, 1, 0]
-    # post["deps"]    its author's self.delivered just before writing it, so
-    #                 post["deps"][post["author"]] numbers its posts from 0
+    # post["deps"]    the author's self.delivered just before writing it, so
+    #                 post["deps"][post["author"]] is its number, from 0
     # self.clock      goes in every message; the receiver calls self.merge
 
     def on_start(self):

@@ -12,7 +12,7 @@ class Client(protocol.Client):
         timer.cancel()
 
     async def renew(self):
-        # Count from now: Lock restarts its countdown after we ask.
+        # Count from the request, so that our lease ends before Lock's does.
         asked = self.now
         try:
             reply = await self.call("Lock", "renew", token=self.token)

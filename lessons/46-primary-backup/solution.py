@@ -19,6 +19,6 @@ class Server(protocol.Server):
         self.reply(msg, value=log[-1] if log else None)
 
     def on_ask(self, msg):
-        """While we are in this view, every write waits for its backup."""
+        """In this view, all the primary's writes wait for the backup."""
         if msg.view == self.disk["view"]:
             self.reply(msg)

@@ -5,7 +5,7 @@ class Database(protocol.Database):
     # `txn`, and each committed transaction in self.history, is a dictionary:
     #   "name"      a unique name, such as "A1"
     #   "reads"     a dictionary with a key for each row that it read
-    #   "writes"    the same for the rows that it wrote, all of which it read
+    #   "writes"    likewise for the rows that it wrote (each is in "reads" too)
     #   "commit"    its commit number
     #   "snapshot"  it saw the commits up to and including this number
 

@@ -115,7 +115,9 @@ async fn the_api_is_completed_explained_and_listed() -> Result<()> {
             press(page, typed.chars()).await?;
             until_shown(page, "[role=option][aria-selected]", offered).await?;
         }
-        page.wait_for("#code-fault").await?;
+        page.wait_for_text("#code-fault", "'Node'").await?;
+        // CodeMirror accepts no completion in the first 75 ms after its list has opened.
+        tokio::time::sleep(std::time::Duration::from_millis(150)).await;
         press(page, [Key::Tab.into()]).await?;
         until_written(page, "self.every").await?;
 

@@ -4,6 +4,7 @@ use anyhow::{Result, ensure};
 use faultline_e2e::fantoccini::actions::{InputSource as _, MouseActions, PointerAction};
 use faultline_e2e::{Page, Visit, visit};
 
+use super::support::course;
 use super::support::keyboard::{Key, press};
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, SHARDING, step};
@@ -63,6 +64,46 @@ async fn a_room_sees_the_stage_and_two_keys_lead_through_the_lesson() -> Result<
         press(page, [Key::Escape.into()]).await?;
         page.wait_for("#main:not(.room)").await?;
         ensure!(theme(page).await? == before, "the colours stay");
+        Ok(())
+    })
+    .await
+}
+
+/// How many pixels of the narration and its buttons are below the window.
+const OVERFLOW: &str = "
+    const parts = [...document.querySelectorAll('.sentence :is(.told, .go)')];
+    const bottom = Math.max(...parts.map((one) => one.getBoundingClientRect().bottom));
+    return Math.max(0, Math.round(bottom + scrollY - innerHeight));";
+
+#[tokio::test]
+async fn every_step_fits_a_low_screen() -> Result<()> {
+    let laptop = Visit {
+        size: (1366, 680),
+        still: true,
+        ..Visit::default()
+    };
+    visit("present-low", laptop, async |page| {
+        page.before_load("Element.prototype.requestFullscreen = async () => {};")
+            .await?;
+        let mut faults = Vec::new();
+        // These have the widest switches and the longest text.
+        for address in course::changed_and(&["02-scaling", "10-breaker", "47-paxos"]) {
+            lesson::open(page, &address).await?;
+            press(page, ['f']).await?;
+            page.wait_for("#main.room").await?;
+            loop {
+                let ((at, last), overflow) = (step(page).await?, page.run(OVERFLOW).await?);
+                if overflow != 0 {
+                    faults.push(format!("{address}, step {at}: {overflow} px too high"));
+                }
+                if at == last {
+                    break;
+                }
+                lesson::go_on(page).await?;
+            }
+            press(page, ['f']).await?;
+        }
+        ensure!(faults.is_empty(), "{}", faults.join("\n"));
         Ok(())
     })
     .await

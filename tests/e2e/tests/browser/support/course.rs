@@ -34,13 +34,22 @@ pub fn all() -> Vec<String> {
 /// The first lesson of each system and every changed one; all of them in a full sweep. The protocols
 /// written in Python count as one system, because the page hosts them all alike.
 pub fn sample() -> Vec<String> {
+    let mut systems = BTreeSet::new();
+    changed_or(|lesson| systems.insert((!lesson.has_protocol).then_some(&lesson.opening.system)))
+}
+
+/// These lessons and every changed one; all of them in a full sweep.
+pub fn changed_and(slugs: &[&str]) -> Vec<String> {
+    changed_or(|lesson| slugs.contains(&&*lesson.slug))
+}
+
+fn changed_or(mut is_wanted: impl FnMut(&'static Lesson) -> bool) -> Vec<String> {
     if env::var_os("FAULTLINE_SWEEP").is_some() {
         return all();
     }
-    let (changed, mut systems) = (changed_files(), BTreeSet::new());
+    let changed = changed_files();
     let lessons = COURSE.lessons.iter().filter(|lesson| {
-        systems.insert((!lesson.has_protocol).then_some(&lesson.opening.system))
-            || changed.contains(&format!("lessons/{}/", lesson.slug))
+        is_wanted(lesson) || changed.contains(&format!("lessons/{}/", lesson.slug))
     });
     lessons.map(address).collect()
 }

@@ -133,12 +133,13 @@ pub async fn go_on(page: &Page) -> Result<()> {
     if content(page, ".answer, #go").await? == "Back to the lesson" {
         page.click("#go").await?;
     }
-    let presents = is_exercise(page).await?;
+    let solves = is_exercise(page).await?;
+    let presents = solves && page.run("return !document.querySelector('.room');").await? == true;
     if presents {
         page.run(PRESENT).await?;
         page.wait_for("#offer").await?;
     }
-    let button = if presents { "#offer" } else { ".answer, #go" };
+    let button = if solves { "#offer" } else { ".answer, #go" };
     page.run(&format!("document.querySelector('{button}').click();"))
         .await?;
     let has_moved = format!(

@@ -6,6 +6,7 @@ mod common;
 mod compat;
 mod datacenter;
 mod failover;
+mod glomers;
 mod grade;
 mod hand_outs;
 mod history;

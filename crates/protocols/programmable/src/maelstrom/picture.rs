@@ -118,7 +118,14 @@ fn operations(request: &Request) -> Block {
     // Only a final read is longer.
     let more = request.operations().nth(4).map(|_| text("…"));
     let blocks = request.operations().take(4).map(operation);
-    row(blocks.chain(more)).gap(0.25).wraps()
+    let mut first: Vec<Block> = blocks.chain(more).collect();
+    let line = |blocks: Vec<Block>| row(blocks).gap(0.25).wraps();
+    if first.len() <= 2 {
+        return line(first);
+    }
+    // A row that wraps becomes a column, so two halves take two lines where it would take four.
+    let second = first.split_off(2);
+    line(vec![line(first), line(second)])
 }
 
 /// The last offsets of the first logs, as the responses up to one request describe them.

@@ -131,8 +131,22 @@ fn explain(
         }
     };
     let requests: Vec<_> = involved.iter().map(|one| places[*one]).collect();
-    let text = anomaly.text(|one| transaction_name(places[one]));
+    let name = |one: usize| transaction_name(places[one]);
+    let text = lost_update(anomaly, name).unwrap_or_else(|| anomaly.text(name));
     Finding::new(&title(anomaly), text, history, &requests)
+}
+
+/// A lost update between two transactions is easier to follow as one event than as a cycle.
+fn lost_update(anomaly: &Anomaly, name: impl Fn(usize) -> String) -> Option<String> {
+    let Anomaly::Cycle(cycle) = anomaly else {
+        return None;
+    };
+    let edge = |kind| cycle.iter().find(|one| one.kind == kind);
+    let read = edge(DependencyKind::ReadWrite)?;
+    let write = edge(DependencyKind::WriteWrite)?;
+    let (reader, writer, key) = (name(read.first), name(write.first), read.key.as_ref()?);
+    (cycle.len() == 2 && read.key == write.key)
+        .then(|| format!("{reader} updated {key} without seeing {writer}'s write"))
 }
 
 fn title(anomaly: &Anomaly) -> String {
@@ -264,4 +278,35 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
         let text = format!("{name}'s acknowledged write of {value} to k{key} is gone at the end");
         Some(Finding::new("Lost write", text, history, &[place, first]))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_isolation::Dependency;
+    use faultline_isolation::DependencyKind::{ReadWrite, WriteRead, WriteWrite};
+
+    use super::*;
+
+    #[test]
+    fn only_a_lost_update_of_two_transactions_is_told_as_one_event() {
+        let told = |edges: &[(DependencyKind, &str)]| {
+            let edges = edges.iter().zip(1..).map(|(&(kind, key), first)| {
+                let key = Some(key.to_owned());
+                Dependency { first, kind, key }
+            });
+            lost_update(&Anomaly::Cycle(edges.collect()), |one| format!("T{one}"))
+        };
+        let (read, write) = ((ReadWrite, "x"), (WriteWrite, "x"));
+        assert_eq!(
+            told(&[read, write]).unwrap(),
+            "T1 updated x without seeing T2's write"
+        );
+        assert_eq!(
+            told(&[write, read]).unwrap(),
+            "T2 updated x without seeing T1's write"
+        );
+        assert_eq!(told(&[read, (WriteWrite, "y")]), None);
+        assert_eq!(told(&[read, (WriteRead, "x")]), None);
+        assert_eq!(told(&[read, write, write]), None);
+    }
 }

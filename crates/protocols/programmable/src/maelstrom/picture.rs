@@ -89,7 +89,8 @@ fn request_row(run: &Scene<Maelstrom>, place: usize) -> [Block; 4] {
     };
     let node = run.name(request.node);
     let arrow = if is_txn { "" } else { "→\u{a0}" };
-    let outcome = text(format!("{arrow}{}", request.outcome_words()));
+    let words = request.outcome_words().replace("error ", "error\u{a0}");
+    let outcome = text(format!("{arrow}{words}"));
     [
         text(name).strong(),
         text(node.clone()).round().outlined(Tone::Ink).node(node),
@@ -118,14 +119,12 @@ fn operations(request: &Request) -> Block {
     // Only a final read is longer.
     let more = request.operations().nth(4).map(|_| text("…"));
     let blocks = request.operations().take(4).map(operation);
-    let mut first: Vec<Block> = blocks.chain(more).collect();
-    let line = |blocks: Vec<Block>| row(blocks).gap(0.25).wraps();
-    if first.len() <= 2 {
-        return line(first);
-    }
-    // A row that wraps becomes a column, so two halves take two lines where it would take four.
-    let second = first.split_off(2);
-    line(vec![line(first), line(second)])
+    let blocks: Vec<Block> = blocks.chain(more).collect();
+    let lines = |length: usize| {
+        let line = |part: &[Block]| row(part.to_vec()).gap(0.25);
+        column(blocks.chunks(length).map(line)).gap(0.25)
+    };
+    either([5, 2, 1].map(lines))
 }
 
 /// The last offsets of the first logs, as the responses up to one request describe them.

@@ -11,7 +11,8 @@ fn every_challenge_has_a_program_that_passes() {
     for row in rows {
         let cells: Vec<_> = row.split('|').map(str::trim).collect();
         let (_, file) = cells[4].trim_end_matches(')').split_once("(../").unwrap();
-        let mut args = vec!["run", "lab", "--format=json", "--code", file];
+        let file = format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"));
+        let mut args = vec!["run", "lab", "--format=json", "--code", &file];
         let settings = cells[3].trim_matches('`').split(' ');
         args.extend(settings.flat_map(|pair| ["--set", pair]));
         let (number, _) = cells[1].split_once('.').unwrap();

@@ -2,11 +2,11 @@ import protocol
 
 
 class Member(protocol.Member):
-    # self.chat       the delivered posts: {"text", "author", "deps"}
-    # self.delivered  how many of them each author wrote, such as [2, 1, 0]
-    # post["deps"]    the author's self.delivered just before writing it, so
-    #                 post["deps"][post["author"]] is its number, from 0
-    # self.clock      goes in every message; the receiver calls self.merge
+    # self.chat lists the delivered posts, each with "text", "author", "deps".
+    # self.delivered counts them by author, such as [2, 1, 0].
+    # "deps" is the author's self.delivered just before writing the post,
+    # so deps[author] is the post's number, from 0.
+    # self.clock goes in every message, and the receiver calls self.merge.
 
     def on_start(self):
         super().on_start()

@@ -57,11 +57,14 @@ fn results(run: &Scene<Maelstrom>) -> Block {
     };
     let table = |rows: usize| {
         let shown = &places[places.len().saturating_sub(rows)..];
-        grid(shown.iter().map(|place| request_row(run, *place))).gap(0.5)
+        // The smallest tables must also fit where two operations are too wide.
+        let per_line = if rows > 3 { 2 } else { 1 };
+        grid(shown.iter().map(|place| request_row(run, *place, per_line))).gap(0.5)
     };
     let cost = || {
         let cost = text(format!("{:.1}", messages_per_op(run))).strong();
-        (evidence.is_empty()).then(|| cost.and(" messages per request").quiet())
+        (evidence.is_empty() && run.config().nodes > 1)
+            .then(|| cost.and(" messages per request").quiet())
     };
     let is_kafka = run.config().workload == Workload::Kafka;
     let variant = |(offsets, rows): (i64, usize)| {
@@ -80,7 +83,7 @@ fn results(run: &Scene<Maelstrom>) -> Block {
     either(variants.iter().copied().map(variant))
 }
 
-fn request_row(run: &Scene<Maelstrom>, place: usize) -> [Block; 4] {
+fn request_row(run: &Scene<Maelstrom>, place: usize, per_line: usize) -> [Block; 4] {
     let request = &run.system.judge.history[place];
     let is_txn = request.body.kind() == "txn";
     let name = match is_txn {
@@ -95,7 +98,7 @@ fn request_row(run: &Scene<Maelstrom>, place: usize) -> [Block; 4] {
         text(name).strong(),
         text(node.clone()).round().outlined(Tone::Ink).node(node),
         match is_txn {
-            true => operations(request),
+            true => operations(request, per_line),
             false => text(request.words()),
         },
         match request.outcome {
@@ -107,7 +110,8 @@ fn request_row(run: &Scene<Maelstrom>, place: usize) -> [Block; 4] {
 }
 
 /// A transaction's operations in the colours of their keys: reads outlined, and writes filled.
-fn operations(request: &Request) -> Block {
+/// If they do not fit on one line, each line has `per_line` of them.
+fn operations(request: &Request, per_line: usize) -> Block {
     let operation = |one: (&str, i64, _)| {
         let block = text(request.operation_words(one).replace(' ', "\u{a0}"));
         let tone = Tone::Series((one.1 - 1) as u8 % 2);
@@ -119,12 +123,12 @@ fn operations(request: &Request) -> Block {
     // Only a final read is longer.
     let more = request.operations().nth(4).map(|_| text("…"));
     let blocks = request.operations().take(4).map(operation);
-    let blocks: Vec<Block> = blocks.chain(more).collect();
-    let lines = |length: usize| {
-        let line = |part: &[Block]| row(part.to_vec()).gap(0.25);
-        column(blocks.chunks(length).map(line)).gap(0.25)
-    };
-    either([5, 2, 1].map(lines))
+    let mut blocks = blocks.chain(more).peekable();
+    let mut lines = Vec::new();
+    while blocks.peek().is_some() {
+        lines.push(row(blocks.by_ref().take(per_line)).gap(0.25));
+    }
+    row(lines).gap(0.25).wraps()
 }
 
 /// The last offsets of the first logs, as the responses up to one request describe them.

@@ -1,11 +1,12 @@
 //! A static web server, as plain as the one that will host the page.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -25,7 +26,7 @@ impl Site {
     /// Serves `folder` under `base`, such as `/` or `/faultline/`; anything
     /// outside of it is not found, as on a host with several sites.
     pub fn new(folder: &Path, base: &str) -> Result<Self> {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).context("no free port")?;
+        let listener = listen_on_new_port().context("no free port")?;
         let address = listener.local_addr()?;
         let stopped = Arc::new(AtomicBool::new(false));
         let listener = thread::spawn({
@@ -69,6 +70,22 @@ impl Drop for Site {
             // It only ends by itself or by a panic that it has printed.
             let _ = listener.join();
         }
+    }
+}
+
+/// Listens on a port that no earlier site had. The system may offer a port again, and a browser
+/// would then find another test's storage under the same origin.
+fn listen_on_new_port() -> io::Result<TcpListener> {
+    static USED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+    let mut used = USED.lock().unwrap_or_else(PoisonError::into_inner);
+    // Held open, so that they are not offered again.
+    let mut rejected = Vec::new();
+    loop {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
+        if used.insert(listener.local_addr()?.port()) {
+            return Ok(listener);
+        }
+        rejected.push(listener);
     }
 }
 
@@ -134,6 +151,12 @@ fn file_of(target: &str, folder: &Path, base: &str) -> Option<PathBuf> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_port_is_used_twice() {
+        let port = |_| listen_on_new_port().unwrap().local_addr().unwrap().port();
+        assert_eq!((0..1000).map(port).collect::<BTreeSet<_>>().len(), 1000);
+    }
 
     #[test]
     fn requests_stay_inside_of_the_folder_and_the_base() {

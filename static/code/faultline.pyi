@@ -278,6 +278,22 @@ def invariant(function: Any = ..., /, survives: str = "") -> Any:
     """Decorates a function of the `Cluster` that must never return `False` or
     fail an `assert`. `survives` lists the faults that it should tolerate."""
 
+def eventually(
+    within: float, survives: str = "", recurring: bool = False
+) -> Any:
+    """Decorates a function of the `Cluster` that may be false, but never for
+    longer than `within` seconds. A `recurring` one returns a count that must
+    keep changing. `survives` lists the faults that it should recover from."""
+
+def checker(function: Any = ..., /) -> Any:
+    """Decorates a function of the `Cluster` that judges a test's run once it
+    has ended. It also receives the requirement's `value`, if there is one."""
+
+class Violation(AssertionError):  # noqa: N818
+    """Raised by a checker to say what went wrong, and at what time."""
+
+    def __init__(self, text: str, at: float | None = None) -> None: ...
+
 def metric(function: Any = ..., /, unit: str = "") -> Any:
     """Decorates a function of the `Cluster` that returns a number or a string
     to chart and check."""
@@ -298,20 +314,33 @@ class Cluster:
     def history(self) -> list[Event]:
         """Every event so far, in order."""
 
+    @property
+    def last_fault(self) -> float:
+        """In a checker, the time of the run's last fault or repair, or 0."""
+
     def all(self, cls: type[Node]) -> list[NodeView]:
         """The nodes of a class."""
 
     def running(self, cls: type[Node]) -> list[NodeView]:
         """The nodes of a class that have not crashed."""
 
-    def events(self, *kinds: str) -> list[Event]:
-        """The events of these kinds, or of any kind, in order."""
+    def events(self, *kinds: str, by: type | str | None = None) -> list[Event]:
+        """The events of these kinds, or of any kind, in order. `by` selects
+        those at one node, or at the nodes of one class."""
 
-    def sent(self, *types: str) -> list[Event]:
+    def sent(self, *types: str, by: type | str | None = None) -> list[Event]:
         """The sending of every message of these types, or of any type."""
 
-    def received(self, *types: str) -> list[Event]:
+    def received(
+        self, *types: str, by: type | str | None = None
+    ) -> list[Event]:
         """The receipt of every message of these types, or of any type."""
+
+    def commands(self, *methods: str) -> list[Event]:
+        """The commands that nodes were given, with their arguments."""
+
+    def faults(self) -> list[Event]:
+        """Every real crash, restart, pause and resumption of a node."""
 
     def happened_before(self, first: Event, second: Event) -> bool:
         """Whether `first` precedes `second` on one node or through a chain of

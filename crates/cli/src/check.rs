@@ -19,13 +19,16 @@ use crate::execute::execute;
 use crate::failure::Failure;
 use crate::output::{Plain, json};
 use crate::program;
-use crate::run::setting;
+use crate::run::{schedule, setting, time};
 
 /// Search for a fault schedule that violates an invariant, then shrink it.
 ///
 /// Each property declares the faults that it should tolerate, and the search injects only those
 /// unless you set --faults. It starts with random faults over many seeds, then also injects one
 /// extra fault in each state that no earlier run has reached.
+///
+/// A protocol in Python is also searched with the commands of its scenarios, and its liveness
+/// properties are checked after the faults have been repaired.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -34,10 +37,17 @@ pub struct Args {
     /// Set a parameter; may be repeated. `faultline list <system>` shows the parameters.
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
     set: Vec<(String, String)>,
+    /// Give every run one of the system's own commands; may be repeated.
+    #[arg(long, num_args = 2, value_names = ["TIME", "COMMAND"])]
+    at: Vec<String>,
+    /// How long each run lasts, in virtual time; defaults to the system's usual length.
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    until: Option<Time>,
     /// A program in Python syntax, for a system that accepts one.
     #[arg(long, value_name = "FILE")]
     code: Option<PathBuf>,
-    /// The invariant or liveness property to check; defaults to all invariants.
+    /// The invariant or liveness property to check; defaults to all invariants, and a Python
+    /// protocol's liveness properties.
     #[arg(long, value_name = "NAME", default_value = "")]
     property: String,
     /// The types of fault to inject, separated by commas.
@@ -67,6 +77,7 @@ const EXAMPLES: &str = "\
 Examples:
   faultline check bully --property one_leader --faults partition
   faultline check quorum --set r=1 --set w=1
+  faultline check paxos --set auto=off --at 1s \"propose P\" --at 2s \"propose Q\"
   faultline check raft --property election_safety --budget 5m --format json";
 
 /// What came of a search, as JSON shows it.
@@ -80,6 +91,8 @@ struct Report {
     /// States in which one fault more was tried.
     states: u64,
     found: u32,
+    /// Whether the nodes sent nothing without faults, so that the search proves little.
+    idle: bool,
     /// The number of the run that first violated a property; the later ones shrank it.
     #[serde(skip_serializing_if = "Option::is_none")]
     found_in: Option<u64>,
@@ -128,13 +141,28 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     crate::node::extend_lab(&mut run);
     let system = faultline_systems::find(&run.system).unwrap_or(system);
+    let start = std::mem::replace(
+        &mut run.at,
+        args.until
+            .unwrap_or(Time::ZERO + system.duration)
+            .as_nanos(),
+    );
+    schedule(&mut run, &args.at)?;
+    run.at = start;
+    if let Some(fault) = run.commands.iter().find(|command| command.is_fault()) {
+        return Err(Failure::Refused(format!(
+            "--at: {:?} is a fault, and the search chooses those; use --faults to name their kinds",
+            fault.text
+        )));
+    }
     let session = execute(&Course::default(), run, &named)?;
+    let mut calm = session.undisturbed(0);
+    calm.until = args.until.map_or(calm.until, Time::as_nanos);
     let request = ExploreRequest {
-        run: session.undisturbed(0),
+        run: calm.clone(),
         property: args.property.clone(),
         faults: args.faults.clone(),
     };
-    let calm = request.run.clone();
     let begun = program::start(&calm, &named, |lab| Exploration::new(request, lab))?;
     let mut search = begun.map_err(Failure::refused)?;
     let end = Instant::now() + Duration::from_nanos(args.budget.as_nanos());
@@ -164,6 +192,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         explored: runs,
         states,
         found: u32::from(found.is_some()),
+        idle: search.is_idle(),
         found_in,
         broken: found.map(|found| broken(&session, found)).transpose()?,
     };
@@ -211,6 +240,13 @@ fn text(report: &Report, out: &mut dyn Write) -> Result<(), Failure> {
     }
     let Some(broken) = &report.broken else {
         writeln!(out, "No counterexample found.")?;
+        if report.idle {
+            writeln!(
+                out,
+                "But the nodes send no messages by themselves, so this proves little. Give them \
+                 something to do with --at or --set."
+            )?;
+        }
         return Ok(());
     };
     if let Some(run) = report.found_in {

@@ -35,7 +35,7 @@ pub struct Args {
     /// The exercise to grade; defaults to the lesson's last one.
     #[arg(long, value_name = "ID")]
     step: Option<String>,
-    /// Selects the runs. 0 gives those of the web app, and any other number gives unseen ones.
+    /// Selects the runs. 0 gives those of the web app, and any other number adds as many unseen ones.
     #[arg(long, value_name = "NUMBER", default_value_t = 0)]
     seed: u32,
     /// The output format.

@@ -177,7 +177,15 @@ fn run_of(args: &Args, file: Option<Run>, course: &Course) -> Result<Run, Failur
         // Steps into the instant are the file's own, as long as the instant is.
         (run.at, run.steps) = (until.as_nanos(), 0);
     }
-    for [at, command] in args.at.as_chunks().0 {
+    schedule(&mut run, &args.at)?;
+    run.set(Panes::All, &args.set);
+    run.seed = args.seed.unwrap_or(run.seed);
+    Ok(run)
+}
+
+/// Places the commands of `--at` in a run whose cursor is at its end.
+pub fn schedule(run: &mut Run, pairs: &[String]) -> Result<(), Failure> {
+    for [at, command] in pairs.as_chunks().0 {
         let at = time(at).map_err(|error| Failure::refused(format!("--at: {error}")))?;
         if at.as_nanos() > run.at {
             let end = Time::from_nanos(run.at);
@@ -188,9 +196,7 @@ fn run_of(args: &Args, file: Option<Run>, course: &Course) -> Result<Run, Failur
         }
         run.place(TimedCommand::new(at.as_nanos(), command));
     }
-    run.set(Panes::All, &args.set);
-    run.seed = args.seed.unwrap_or(run.seed);
-    Ok(run)
+    Ok(())
 }
 
 /// How long a run lasts when nobody says otherwise.
@@ -211,7 +217,7 @@ pub fn setting(text: &str) -> Result<(String, String), String> {
     }
 }
 
-fn time(text: &str) -> Result<Time, faultline_sim::TimeError> {
+pub fn time(text: &str) -> Result<Time, faultline_sim::TimeError> {
     text.parse()
 }
 

@@ -11,6 +11,7 @@ mod proof;
 mod report;
 mod shrink;
 mod testing;
+mod timeline;
 mod values;
 
 use std::collections::BTreeMap;
@@ -188,13 +189,13 @@ pub struct Scenario {
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Event {
-    /// When it begins.
+    /// When it begins, and how often if more than once: `1s..9s, 3..5 times`.
     #[serde(default)]
     pub at: String,
     /// How long after the end of the previous event it begins, instead of `at`.
     #[serde(default)]
     pub after: String,
-    /// What happens then.
+    /// What happens then; `nemesis: crash loss` stands for random faults.
     pub command: Commands,
     /// How long it lasts.
     #[serde(default, rename = "for")]

@@ -53,6 +53,28 @@ fn problem_at_start(message: &str) -> Problem {
 /// # Errors
 /// A syntax error, or the first declaration that is not allowed.
 pub fn read(name: &str, source: &str) -> Result<Protocol> {
+    read_all(name, source).map(|(protocol, _)| protocol)
+}
+
+/// The functions that judge a protocol's runs, besides its invariants.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Checks {
+    /// The names of the `@eventually` functions.
+    pub liveness: Vec<String>,
+    /// The names of the `@checker` functions.
+    pub checkers: Vec<String>,
+}
+
+/// Reads a protocol's liveness properties and checkers.
+///
+/// # Errors
+/// As [`read`].
+pub fn checks(source: &str) -> Result<Checks> {
+    read_all("", source).map(|(_, checks)| checks)
+}
+
+fn read_all(name: &str, source: &str) -> Result<(Protocol, Checks)> {
     check_nesting(source)?;
     let parsed = ruff_python_parser::parse_module(source)
         .map_err(|error| problem(error.location, format!("SyntaxError: {}", error.error)))?;
@@ -61,16 +83,18 @@ pub fn read(name: &str, source: &str) -> Result<Protocol> {
     for statement in body {
         reader.statement(statement)?;
     }
+    let checks = std::mem::take(&mut reader.checks);
     let mut protocol = reader.finish()?;
     protocol.summary = docstring(body)
         .ok_or_else(|| problem_at_start("begin the file with a docstring that sums it up"))?;
     (protocol.name, protocol.source) = (name.to_owned(), source.to_owned());
-    Ok(protocol)
+    Ok((protocol, checks))
 }
 
 #[derive(Default)]
 struct Reader<'a> {
     protocol: Protocol,
+    checks: Checks,
     /// The default latency, once `system()` has been read.
     latency: Option<Span>,
     /// The variables that hold parameters, each with the parameter's index.
@@ -177,7 +201,7 @@ impl<'a> Reader<'a> {
         }
         if let Some(call) = Call::among(&function.decorator_list, "invariant") {
             let [survives] = call.bind(["survives"])?;
-            if self.protocol.invariants.iter().any(|one| one.name == name) {
+            if self.has_check(&name) {
                 return Err(repeated());
             }
             self.protocol.invariants.push(Invariant {
@@ -186,7 +210,35 @@ impl<'a> Reader<'a> {
                 survives: survives.map_or(Ok(Vec::new()), fault_kinds)?,
             });
         }
+        if let Some(call) = Call::among(&function.decorator_list, "eventually") {
+            let [within, survives, recurring] = call.bind(["within", "survives", "recurring"])?;
+            // A deadline that follows from parameters is checked when the program runs.
+            let within = call.required(within, "within")?;
+            if within.number().is_some() {
+                within.number_in(0.001, 600.0)?;
+            }
+            survives.map(fault_kinds).transpose()?;
+            recurring.map(Literal::flag).transpose()?;
+            help()?;
+            if self.has_check(&name) {
+                return Err(repeated());
+            }
+            self.checks.liveness.push(name.clone());
+        }
+        if let Some(call) = Call::among(&function.decorator_list, "checker") {
+            call.bind([])?;
+            if self.has_check(&name) {
+                return Err(repeated());
+            }
+            self.checks.checkers.push(name.clone());
+        }
         Ok(())
+    }
+
+    fn has_check(&self, name: &str) -> bool {
+        let invariants = self.protocol.invariants.iter().map(|one| &one.name);
+        let others = self.checks.liveness.iter().chain(&self.checks.checkers);
+        invariants.chain(others).any(|known| known == name)
     }
 
     fn finish(mut self) -> Result<Protocol> {

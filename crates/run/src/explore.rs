@@ -1,24 +1,29 @@
 //! Looks for faults that break what must always hold.
 //!
-//! First faults at random over many seeds, as fuzzers do: at any time, or right after a node has
-//! done something. Later, every fourth time, one more fault
+//! First faults at random over many seeds, as fuzzers do: at any time, right after a node has
+//! done something, or to single messages. Later, every fourth time, one more fault
 //! in each state that no run has been in yet, as model checkers do. What breaks the property is then
 //! made small: the fewest faults, as early as can be.
 //!
 //! An [`Exploration`] runs nothing: it gives [trials](Exploration::trials), and takes what came of
 //! them. Whoever has it may run them side by side, and finds the same.
 
+mod messages;
 mod nemesis;
+mod outages;
+mod plan;
 mod random;
 mod shrink;
 mod states;
 mod trial;
+mod turbulence;
+mod workloads;
 
 use std::collections::{BTreeSet, VecDeque};
 
 use faultline_runtime::commands::{Names, fault_text};
 use faultline_runtime::{Lab, PropertyReport};
-use faultline_sim::{Fault, FaultKind, Purpose, Stream, Time};
+use faultline_sim::{Fault, FaultKind, Link, Span, Time};
 use faultline_view::Label;
 use faultline_view::sorting::SmallSort;
 use serde::{Deserialize, Serialize};
@@ -26,9 +31,12 @@ use serde::{Deserialize, Serialize};
 use crate::SETTLE_EVENTS;
 use crate::error::listed;
 use crate::recording::RecordingRequest;
+use plan::{Plan, Strategy};
 use random::Nodes;
 use shrink::{Effort, Shrinking};
 pub use trial::{Outcome, Trial, inject_random_faults, is_driven};
+pub use turbulence::Turbulence;
+use workloads::Workload;
 
 /// Trials that are given at once.
 const BATCH: usize = 32;
@@ -44,7 +52,7 @@ const NEXT_MAX: usize = 100_000;
 pub struct ExploreRequest {
     /// A run of one pane, whose commands stay.
     pub run: RecordingRequest,
-    /// The property to be broken; empty: any that must always hold.
+    /// The property to be broken; empty: any invariant, or a Python protocol's liveness.
     pub property: String,
     /// What may happen; none: for each property what it claims to survive.
     pub faults: Option<Vec<FaultKind>>,
@@ -73,12 +81,16 @@ pub struct Exploration {
     nodes: Nodes,
     /// Whether faults must be chosen before the run, because a program drives it.
     is_driven: bool,
+    is_idle: bool,
+    /// The network without faults.
+    healthy: Link,
+    workloads: Vec<Workload>,
     events_max: u64,
     goals: Vec<Goal>,
     runs: u64,
     batches: u64,
-    /// How many trials had random faults, and how many seeds were tried without any.
-    random: u64,
+    /// How many trials each strategy has had, and how many seeds were tried without any fault.
+    random: [u64; 3],
     calm: u64,
     states: BTreeSet<u64>,
     /// Plans with one fault more than others that were tried.
@@ -103,19 +115,8 @@ pub struct Promise {
 struct Goal {
     faults: Vec<FaultKind>,
     properties: Vec<&'static str>,
-}
-
-/// What is done to a run.
-#[derive(Clone, Debug, PartialEq)]
-struct Plan {
-    /// The goal's index.
-    goal: usize,
-    seed: u64,
-    faults: Vec<(Time, Fault)>,
-    /// The seed of a nemesis that adds faults while it runs.
-    nemesis: Option<u64>,
-    /// Whether its states are of interest, for another fault in each.
-    branches: bool,
+    /// If they claim only to recover from the faults, how soon after the repair.
+    recovery: Option<Span>,
 }
 
 /// Faults that break a property.
@@ -153,20 +154,26 @@ impl Exploration {
         } = request;
         let mut checkable = lab.properties();
         checkable.retain(|report| report.kind != "sometimes");
+        let is_protocol = lab.info().protocol.is_some();
         let is_meant = |report: &&PropertyReport| match property.as_str() {
-            "" => report.kind == "always",
+            "" => report.kind == "always" || is_protocol,
             name => report.name == name,
         };
         let mut goals: Vec<Goal> = Vec::new();
         for report in checkable.iter().filter(is_meant) {
-            // A deadline may be longer than the system's usual run.
-            run.until += report.within.unwrap_or_default().as_nanos();
+            let recovery = report.within.filter(|_| is_protocol);
+            if recovery.is_none() {
+                // A deadline may be longer than the system's usual run.
+                run.until += report.within.unwrap_or_default().as_nanos();
+            }
             let faults = faults.as_deref().unwrap_or(report.survives);
-            match goals.iter_mut().find(|goal| goal.faults == faults) {
+            let is_alike = |goal: &&mut Goal| goal.faults == faults && goal.recovery == recovery;
+            match goals.iter_mut().find(is_alike) {
                 Some(goal) => goal.properties.push(report.name),
                 None => goals.push(Goal {
                     faults: faults.to_vec(),
                     properties: vec![report.name],
+                    recovery,
                 }),
             }
         }
@@ -178,16 +185,21 @@ impl Exploration {
             });
         }
         lab.seek(Time::from_nanos(run.until), SETTLE_EVENTS);
+        let workloads = workloads::of(lab);
+        let has_workload = workloads.iter().any(|one| !one.is_empty());
         Ok(Self {
             run,
             names: lab.node_names(),
             nodes: Nodes::of(lab),
             is_driven: is_driven(lab),
-            events_max: lab.events() * 4 + 1_000,
+            is_idle: !has_workload && lab.kernel().counts().sent == 0,
+            healthy: *lab.kernel().network().default_link(),
+            workloads,
+            events_max: lab.events() * 4 + if has_workload { 5_000 } else { 1_000 },
             goals,
             runs: 0,
             batches: 0,
-            random: 0,
+            random: [0; 3],
             calm: 0,
             states: BTreeSet::new(),
             next: VecDeque::new(),
@@ -202,10 +214,11 @@ impl Exploration {
         self.batches += 1;
         self.trying = match &mut self.found {
             Some(found) => found.smaller(self.run.seed),
+            None if self.batches == 1 && self.workloads.len() > 1 => self.workloads_alone(),
             None if self.batches <= RANDOM_FIRST || !self.batches.is_multiple_of(4) => {
                 let count = match self.batches {
                     1 => FIRST_BATCH,
-                    2 => BATCH - FIRST_BATCH,
+                    2 => BATCH - self.runs as usize % BATCH,
                     _ => BATCH,
                 };
                 (0..count).map(|_| self.random_plan()).collect()
@@ -246,7 +259,8 @@ impl Exploration {
                 return;
             }
             for branch in outcome.branches {
-                if self.states.insert(branch.state) && self.next.len() < NEXT_MAX {
+                let is_in_time = branch.at.as_nanos() <= self.run.until;
+                if is_in_time && self.states.insert(branch.state) && self.next.len() < NEXT_MAX {
                     let more = branch.faults.into_iter().map(|fault| Plan {
                         faults: [&plan.faults[..], &[(branch.at, fault)]].concat(),
                         ..plan.clone()
@@ -275,6 +289,11 @@ impl Exploration {
         }
     }
 
+    /// Whether the nodes send nothing without faults, so that finding nothing proves little.
+    pub fn is_idle(&self) -> bool {
+        self.is_idle
+    }
+
     /// What must hold, with what may happen.
     pub fn promises(&self) -> Vec<Promise> {
         let promises = self.goals.iter().flat_map(|goal| {
@@ -287,41 +306,30 @@ impl Exploration {
         promises.collect()
     }
 
-    /// Random faults; in every second run of a goal with another seed.
-    fn random_plan(&mut self) -> Plan {
-        // A goal has a turn for each of its properties.
-        let goals = self.goals.iter().enumerate();
-        let turns: Vec<_> = goals
-            .flat_map(|(index, goal)| goal.properties.iter().map(move |_| index))
-            .collect();
-        let (number, count) = (self.random, turns.len() as u64);
-        self.random += 1;
-        let (goal, round) = (turns[(number % count) as usize], number / count);
-        let random = &mut Stream::derive(self.run.seed, Purpose::Chaos, number);
-        let end = Time::from_nanos(self.run.until);
-        let nemesis = (round % 5 > 0 && !self.is_driven).then(|| random.range(0, u64::MAX));
-        Plan {
-            goal,
-            nemesis,
-            seed: self.run.seed.wrapping_add(round / 2 * (round % 2)),
-            faults: match nemesis {
-                Some(_) => Vec::new(),
-                None => random::faults(&self.goals[goal].faults, &self.nodes, end, random),
-            },
-            branches: false,
-        }
+    /// Each workload for each goal, without faults.
+    fn workloads_alone(&self) -> Vec<Plan> {
+        let plans = (0..self.workloads.len()).flat_map(|workload| {
+            (0..self.goals.len()).map(move |goal| Plan {
+                goal,
+                workload,
+                seed: self.run.seed,
+                ..Plan::default()
+            })
+        });
+        plans.take(BATCH).collect()
     }
 
     /// A run without any fault for each goal, with the next seed.
     fn add_calm_runs(&mut self) {
         let seed = self.run.seed.wrapping_add(self.calm);
+        let workload = self.calm as usize % self.workloads.len();
         self.calm += 1;
         let plan = |goal| Plan {
             goal,
             seed,
-            faults: Vec::new(),
-            nemesis: None,
+            workload,
             branches: true,
+            ..Plan::default()
         };
         self.next.extend((0..self.goals.len()).map(plan));
     }
@@ -336,20 +344,50 @@ impl Exploration {
         let last = plan.faults.last().map_or(Time::ZERO, |(at, _)| *at);
         // What takes much longer to break is no smaller.
         let found = self.found.as_ref().map(|found| found.broken.1.as_nanos());
-        let until = found.map_or(run.until, |at| run.until.min(at + run.until / 4));
+        let until = match self.goals[plan.goal].recovery {
+            // The system may make a little progress after the repair, and only then get stuck.
+            Some(within) => run.until + within.scaled(1.5).as_nanos(),
+            None => found.map_or(run.until, |at| run.until.min(at + run.until / 4)),
+        };
+        let events_max = self.events_max * until.div_ceil(run.until.max(1)).max(1);
         Trial {
             until: Time::from_nanos(until),
             nemesis: plan.nemesis,
+            strategy: plan.strategy,
             run,
             goal: self.goals[plan.goal].clone(),
             branches_from: plan.branches.then_some(last),
-            events_max: self.events_max,
+            events_max,
         }
     }
 
     fn commands(&self, plan: &Plan) -> Vec<(u64, String)> {
         let text =
             |(at, fault): &(Time, Fault)| (at.as_nanos(), fault_text(fault, Names(&self.names)));
-        plan.faults.iter().map(text).collect()
+        let mut commands = self.workloads[plan.workload].clone();
+        commands.extend(plan.faults.iter().chain(&self.repairs(plan)).map(text));
+        commands.small_sort_by_key(|(at, _)| *at);
+        commands
+    }
+
+    /// What a test of recovery has yet to repair when its faults end. These are not part of the
+    /// plan, or shrinking would remove them and blame the system for a fault that never ends.
+    fn repairs(&self, plan: &Plan) -> Vec<(Time, Fault)> {
+        let is_calm = plan.faults.is_empty() && plan.nemesis.is_none();
+        if self.goals[plan.goal].recovery.is_none() || is_calm {
+            return Vec::new();
+        }
+        let mut owed = Vec::new();
+        for (_, fault) in &plan.faults {
+            let repair = outages::repair(fault, &self.healthy);
+            owed.retain(|one| one != fault && Some(one) != repair.as_ref());
+            owed.extend(repair.filter(|one| *one != Fault::Heal));
+        }
+        // Healing also restarts the deadline, now that no message is held back any more.
+        owed.push(Fault::Heal);
+        // Shrinking may have rounded the last fault's time up.
+        let last = plan.faults.last().map_or(Time::ZERO, |(at, _)| *at);
+        let end = Time::from_nanos(self.run.until).max(last);
+        owed.into_iter().map(|repair| (end, repair)).collect()
     }
 }

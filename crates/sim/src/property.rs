@@ -56,6 +56,8 @@ pub struct Property<W> {
     quantifier: Quantifier,
     survives: &'static [FaultKind],
     within: fn(&W) -> Span,
+    /// A deadline that is known when it is declared, which replaces `within`.
+    deadline: Option<Span>,
     holds: Predicate<W>,
 }
 
@@ -105,7 +107,11 @@ impl<W> Property<W> {
 
     /// How long it may go without progress in this run, if it has a deadline.
     pub fn within(&self, state: &W) -> Option<Span> {
-        Some((self.within)(state)).filter(|within| *within != Span::MAX)
+        Some(self.patience(state)).filter(|within| *within != Span::MAX)
+    }
+
+    fn patience(&self, state: &W) -> Span {
+        self.deadline.unwrap_or_else(|| (self.within)(state))
     }
 }
 
@@ -171,6 +177,21 @@ impl<W> Monitor<W> {
         );
     }
 
+    /// Like [`eventually_within`](Self::eventually_within), for a deadline that is a value.
+    pub fn eventually_with_deadline(
+        &mut self,
+        name: &'static str,
+        text: &'static str,
+        survives: &'static [FaultKind],
+        deadline: Span,
+        goal: impl Fn(&W) -> Goal + Send + Sync + 'static,
+    ) {
+        self.eventually_within(name, text, survives, |_| Span::MAX, goal);
+        if let Some((property, ..)) = self.watched.last_mut() {
+            property.deadline = Some(deadline);
+        }
+    }
+
     /// What must hold when the run is [finished](Self::finish). A run that can always go on needs
     /// [`eventually_within`](Self::eventually_within).
     pub fn eventually(
@@ -221,6 +242,7 @@ impl<W> Monitor<W> {
             quantifier,
             survives,
             within,
+            deadline: None,
             holds,
         };
         self.watched.push((property, Verdict::Open, None));
@@ -231,7 +253,7 @@ impl<W> Monitor<W> {
         for (property, verdict, liveness) in &mut self.watched {
             if property.quantifier == Quantifier::Eventually {
                 let liveness =
-                    liveness.get_or_insert_with(|| Liveness::new((property.within)(state)));
+                    liveness.get_or_insert_with(|| Liveness::new(property.patience(state)));
                 liveness.observe((property.holds)(state), moment(kernel));
                 *verdict = liveness.verdict(kernel.now());
                 continue;

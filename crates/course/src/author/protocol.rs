@@ -70,6 +70,30 @@ fn read(_: &str, source: &Source, diagnostics: &mut Diagnostics) -> Option<Proto
     None
 }
 
+/// The names of a protocol's `@eventually` and `@checker` functions, which a run knows only once
+/// its program has loaded.
+#[derive(Default)]
+pub(super) struct Checks {
+    pub liveness: Vec<String>,
+    pub checkers: Vec<String>,
+}
+
+impl Checks {
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn of(system: &SystemInfo) -> Self {
+        let checks = faultline_declarations::checks(system.source()).unwrap_or_default();
+        Self {
+            liveness: checks.liveness,
+            checkers: checks.checkers,
+        }
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub fn of(_: &SystemInfo) -> Self {
+        Self::default()
+    }
+}
+
 /// Checks that the scenarios and the buttons name parameters, commands and nodes that exist.
 fn check_playground(system: &'static SystemInfo, source: &Source, diagnostics: &mut Diagnostics) {
     let scenarios = system.playground.scenarios.iter().map(|scenario| {

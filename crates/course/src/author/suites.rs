@@ -1,12 +1,15 @@
 //! `tests.toml`: reading a lesson's test suites, and trying them.
 
+mod includes;
 mod rules;
 
+use serde::Deserialize;
 use toml::Spanned;
+use toml::de::{DeTable, DeValue, Deserializer, ValueDeserializer};
 
+use self::includes::Include;
 use super::diagnostic::{Diagnostics, Source};
 use super::folder::{Folder, RIGHT_START, WRONG_START};
-use super::manifest;
 use crate::format::text::normalize;
 use crate::lesson::Lesson;
 use crate::recording::Runner;
@@ -15,10 +18,31 @@ use crate::suite::{Options, Role, Suite, Testing, Value, Variant};
 /// The file's name in a lesson folder.
 pub(super) const FILE: &str = "tests.toml";
 
-#[derive(serde::Deserialize)]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
     suites: Vec<Spanned<Suite>>,
+}
+
+/// A suite as it is written, and the stages that it includes.
+type Entry = (Spanned<Suite>, Vec<Include>);
+
+/// A [`Suite`] has no place for `includes`, so they are taken out before it is read.
+fn parse(text: &str) -> Result<Vec<Entry>, toml::de::Error> {
+    let mut root = DeTable::parse(text)?;
+    let mut includes = Vec::new();
+    if let Some(DeValue::Array(suites)) = root.get_mut().get_mut("suites").map(Spanned::get_mut) {
+        for suite in suites.iter_mut() {
+            let own = match suite.get_mut() {
+                DeValue::Table(table) => table.remove("includes"),
+                _ => None,
+            };
+            let own = own.map(|list| Vec::deserialize(ValueDeserializer::from(list)));
+            includes.push(own.transpose()?.unwrap_or_default());
+        }
+    }
+    let file = File::deserialize(Deserializer::from(root))?;
+    Ok(file.suites.into_iter().zip(includes).collect())
 }
 
 /// Reports problems of one suite.
@@ -49,9 +73,9 @@ pub(super) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
         text: &text,
         ..*source
     };
-    let file: Option<File> = manifest::read(source, diagnostics);
-    let mut suites: Vec<Suite> = Vec::new();
-    for suite in file.map(|file| file.suites).unwrap_or_default() {
+    let entries = parse(source.text).map_err(|error| diagnostics.add_toml_error(source, &error));
+    let (mut suites, mut written): (Vec<Suite>, Vec<Suite>) = Default::default();
+    for (suite, included) in entries.unwrap_or_default() {
         let place = &mut Place {
             source,
             start: suite.span().start,
@@ -98,6 +122,10 @@ pub(super) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
             }
         }
         rules::check(&suite, place);
+        let own = suite.clone();
+        includes::apply(&mut suite, &included, &written, place);
+        rules::check_variants(&suite, place);
+        written.push(own);
         suites.push(suite);
     }
     suites

@@ -42,7 +42,7 @@ pub(super) struct Outcome {
 
 impl Subject {
     /// Runs a case of a scenario. With `attempt`, that attempt of the search adds its random faults
-    /// to the case.
+    /// to the case, as does the case's own nemesis.
     pub fn run(
         &self,
         runner: &dyn Runner,
@@ -60,16 +60,24 @@ impl Subject {
                 inject_random_faults(lab, &search.faults, attempt, until, EVENTS_MAX);
                 case.events = lab_commands(lab);
                 must_repeat = is_driven(lab);
-                if must_repeat {
-                    return;
-                }
+            } else if let Some(nemesis) = case.nemesis.take() {
+                let faults = nemesis.inject(lab, case.seed, EVENTS_MAX).into_iter();
+                case.events.extend(faults.map(|commands| CaseEvent {
+                    commands,
+                    is_repaired: true,
+                }));
+                must_repeat = is_driven(lab);
+            }
+            if must_repeat {
+                return;
             }
             let events = EVENTS_MAX.saturating_sub(lab.events());
             is_finished = lab.seek(until, events).reached;
             let readings = Readings::of(lab);
+            let mut protocol = hosted::Judge::new(lab, case.last_fault());
             let requirements = self.suite.requirements.iter();
             for requirement in requirements.filter(|one| one.applies_to(scenario)) {
-                if let Err(violation) = check(requirement, lab, &readings) {
+                if let Err(violation) = check(requirement, lab, &readings, protocol.as_mut()) {
                     violations.push((requirement, violation));
                 }
             }
@@ -166,22 +174,20 @@ fn lab_commands(lab: &Lab) -> Vec<CaseEvent> {
     events.collect()
 }
 
-fn check(requirement: &Requirement, lab: &Lab, readings: &Readings) -> Result<(), Violation> {
+fn check(
+    requirement: &Requirement,
+    lab: &Lab,
+    readings: &Readings,
+    protocol: Option<&mut hosted::Judge>,
+) -> Result<(), Violation> {
     let Requirement {
         checker,
         metric,
         value,
         ..
     } = requirement;
-    // A protocol's invariants are its checkers.
-    if let Some(why) = hosted::violation(lab, checker) {
-        let at = violated_at(lab, checker).unwrap_or(lab.now());
-        return Err(Violation::new(why).at(at));
-    }
-    if !checker.is_empty() && lab.info().protocol.is_some() {
-        let missing = || Violation::undecided(format!("The run has no invariant {checker}."));
-        let is_checked = lab.properties().iter().any(|one| one.name == checker);
-        return is_checked.then_some(()).ok_or_else(missing);
+    if let Some(judge) = protocol.filter(|_| !checker.is_empty()) {
+        return judge.check(checker, number::read(&value.0));
     }
     if !checker.is_empty() {
         let known = checkers(lab.info().name).find(|one| one.name == checker);

@@ -20,7 +20,8 @@ const SEEDS_PER_ROUND: u64 = 1_000;
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Options {
-    /// Chooses the seeds. The page uses round 0, whose seeds begin at 1; round 7's begin at 7001.
+    /// Adds private runs. The page uses round 0, whose seeds begin at 1; round 7 has those, and as
+    /// many again from 7001.
     pub round: u32,
     /// Seeds for each scenario, instead of the suite's numbers.
     pub seeds: Option<u32>,
@@ -53,15 +54,16 @@ impl Testing {
         let mut scenarios = suite.scenarios.clone();
         scenarios.extend(suite.search_scenario().filter(|_| !options.skip_search));
         scenarios.retain(|scenario| options.only.is_empty() || scenario.id == options.only);
-        let first = u64::from(options.round) * SEEDS_PER_ROUND + 1;
+        let mut firsts = vec![1, u64::from(options.round) * SEEDS_PER_ROUND + 1];
+        firsts.dedup();
         let (mut rows, mut queue) = (Vec::new(), Vec::new());
         for (index, scenario) in scenarios.into_iter().enumerate() {
             let is_search = scenario.id == SEARCH;
             let count = options.seeds.filter(|_| !is_search).or(scenario.seeds);
             let seeds: Vec<u64> = match scenario.seed {
                 Some(seed) => vec![seed],
-                None => (first..)
-                    .take(count.unwrap_or(suite.seeds) as usize)
+                None => (firsts.iter())
+                    .flat_map(|first| (*first..).take(count.unwrap_or(suite.seeds) as usize))
                     .collect(),
             };
             for (column, seed) in seeds.iter().enumerate() {

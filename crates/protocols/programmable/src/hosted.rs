@@ -6,6 +6,8 @@
 
 mod catalogue;
 mod commands;
+mod judge;
+mod liveness;
 mod mechanism;
 mod observer;
 mod process;
@@ -17,6 +19,7 @@ use std::rc::Rc;
 
 use faultline_runtime::code::{Datum, Program};
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::protocol::Invariant;
 use faultline_runtime::{
     Interest, Lab, Latest, MetricSpec, Metrics, NodeState, Programmable, ReadCommand, Scene,
     System, SystemInfo, Values,
@@ -25,6 +28,7 @@ use faultline_sim::{Flight, Monitor, Network, NodeId, World};
 use faultline_view::{Label, View};
 
 pub use catalogue::install;
+pub use judge::Judge;
 use observer::Observer;
 use process::{Line, Machine, Packet, Setup};
 
@@ -129,6 +133,15 @@ impl System for Hosted {
                 |run: &Scene<Self>| run.system.observer.violation(&invariant.name).is_none();
             monitor.always(&invariant.name, &invariant.text, &invariant.survives, holds);
         }
+        for (index, one) in self.observer.liveness.iter().enumerate() {
+            let goal = move |run: &Scene<Self>| run.system.observer.liveness[index].goal();
+            let Invariant {
+                name,
+                text,
+                survives,
+            } = one.declared;
+            monitor.eventually_with_deadline(name, text, survives, one.within, goal);
+        }
     }
 
     fn view(run: &Scene<Self>) -> View {
@@ -164,7 +177,7 @@ impl System for Hosted {
         own.chain(names.zip(values)).collect()
     }
 
-    /// What the nodes logged, then the metrics and the invariants.
+    /// What the nodes logged, then the metrics and the properties.
     fn text(run: &Scene<Self>) -> String {
         let (mut out, observer) = (String::new(), &run.system.observer);
         // Writing to a string cannot fail.
@@ -180,6 +193,9 @@ impl System for Hosted {
                 Some(why) => writeln!(out, "{} is violated. {why}", invariant.name),
                 None => writeln!(out, "{} holds.", invariant.name),
             };
+        }
+        for property in &observer.liveness {
+            let _ = writeln!(out, "{}", property.summary());
         }
         out
     }

@@ -5,10 +5,10 @@ use faultline_sim::{Fault, FaultKind, LinkChange, NodeId, Span, Stream, Time};
 
 /// The most faults in a run.
 pub const FAULTS_MAX: usize = 64;
-const SHARES: [f64; 4] = [10.0, 30.0, 60.0, 100.0];
-const SLOWNESS: [f64; 4] = [1.0, 3.0, 10.0, 100.0];
-const SPEEDS: [f64; 4] = [1.0, 0.1, 0.5, 3.0];
-const OFFSETS_MS: [i64; 4] = [-300, 300, -3_000, 3_000];
+pub const SHARES: [f64; 4] = [10.0, 30.0, 60.0, 100.0];
+pub const SLOWNESS: [f64; 4] = [1.0, 3.0, 10.0, 100.0];
+pub const SPEEDS: [f64; 4] = [1.0, 0.1, 0.5, 3.0];
+pub const OFFSETS_MS: [i64; 4] = [-300, 300, -3_000, 3_000];
 
 /// The nodes of a run.
 #[derive(Clone)]

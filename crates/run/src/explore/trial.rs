@@ -2,13 +2,14 @@
 
 use faultline_runtime::commands::{Names, fault_text};
 use faultline_runtime::{Lab, PropertyState};
-use faultline_sim::{Fault, FaultKind, Purpose, Stream, Time};
+use faultline_sim::{Entry, Fault, FaultKind, Purpose, Stream, Time};
 use faultline_view::sorting::SmallSort;
 
-use super::Goal;
+use super::messages::Adversary;
 use super::nemesis::Nemesis;
 use super::random::{self, FAULTS_MAX, Nodes};
 use super::states::{self, Branch};
+use super::{Goal, Strategy, Turbulence};
 use crate::recording::RecordingRequest;
 
 /// A run to be tried.
@@ -18,6 +19,7 @@ pub struct Trial {
     pub(super) goal: Goal,
     pub(super) until: Time,
     pub(super) nemesis: Option<u64>,
+    pub(super) strategy: Strategy,
     /// From when on its states are of interest.
     pub(super) branches_from: Option<Time>,
     /// The most events that it may take. Some faults make messages without end.
@@ -36,17 +38,16 @@ pub struct Outcome {
 impl Trial {
     /// Tries it; `lab` is [its run](Trial::run), started.
     pub fn outcome(&self, lab: &mut Lab) -> Outcome {
-        let struck = self.nemesis.map(|seed| {
-            let (nodes, end) = (Nodes::of(lab), Time::from_nanos(self.run.until));
-            let nemesis = Nemesis::new(seed, self.run.seed, &self.goal.faults, nodes, end);
-            run_with_nemesis(lab, nemesis, self.until, self.events_max)
-        });
+        let struck = self.nemesis.map(|seed| self.disturb(lab, seed));
         let events = self.events_max.saturating_sub(lab.events());
         lab.seek(self.until.max(lab.now()), events);
-        let reports = lab.properties().into_iter();
+        // Until it has had time to recover, a system may be stuck through no fault of its own.
+        let due = self.goal.recovery.map(|within| self.end() + within);
+        let due = due.unwrap_or(Time::ZERO);
+        let reports = lab.properties().into_iter().filter(|_| due <= lab.now());
         let broken = reports.filter_map(|report| match report.state {
             PropertyState::Violated { at } if self.goal.properties.contains(&report.name) => {
-                Some((report.name, at))
+                Some((report.name, at.max(due)))
             }
             _ => None,
         });
@@ -56,6 +57,29 @@ impl Trial {
             struck: struck.unwrap_or_default(),
             branches: self.branches_from.map(branches).unwrap_or_default(),
         }
+    }
+
+    /// When its faults end.
+    fn end(&self) -> Time {
+        Time::from_nanos(self.run.until)
+    }
+
+    /// Adds faults while it runs, and returns them in the order they apply.
+    fn disturb(&self, lab: &mut Lab, seed: u64) -> Vec<(Time, Fault)> {
+        let (kinds, nodes, end) = (&self.goal.faults, Nodes::of(lab), self.end());
+        let mut faults = match self.strategy {
+            Strategy::Nemesis => {
+                let nemesis = Nemesis::new(seed, self.run.seed, kinds, nodes, end);
+                run_with_nemesis(lab, nemesis, self.until, self.events_max)
+            }
+            Strategy::Messages => Adversary::new(seed, kinds, &nodes.targets, Time::ZERO..end)
+                .run(lab, self.events_max),
+            Strategy::Turbulence => Turbulence::new(kinds.clone(), Vec::new(), Time::ZERO..end)
+                .episodes(lab, seed, self.events_max)
+                .concat(),
+        };
+        faults.small_sort_by_key(|(at, _)| *at);
+        faults
     }
 }
 
@@ -88,32 +112,47 @@ pub fn is_driven(lab: &Lab) -> bool {
     !lab.program_commands().is_empty()
 }
 
-/// Goes on instant by instant. The faults are commands like any, so the run replays without its
-/// nemesis.
 fn run_with_nemesis(
     lab: &mut Lab,
     mut nemesis: Nemesis,
     until: Time,
     events_max: u64,
 ) -> Vec<(Time, Fault)> {
-    let mut struck = strike(lab, nemesis.opening());
+    let opening = strike(lab, nemesis.opening());
+    let answers = react(lab, until, events_max, opening.len(), |entries| {
+        nemesis.answer(entries)
+    });
+    [opening, answers.concat()].concat()
+}
+
+/// Goes on instant by instant, and places the answers to each until the run has its most faults,
+/// of which it has `count` already. They are commands like any, so the run replays without `answer`.
+pub(super) fn react(
+    lab: &mut Lab,
+    until: Time,
+    events_max: u64,
+    mut count: usize,
+    mut answer: impl FnMut(&[&Entry]) -> Option<Vec<(Time, Fault)>>,
+) -> Vec<Vec<(Time, Fault)>> {
+    let mut answers = Vec::new();
     while let Some(next) = lab.next_time().filter(|next| *next <= until)
-        && struck.len() < FAULTS_MAX
+        && count < FAULTS_MAX
         && lab.events() < events_max
     {
         let first = lab.last_entry() + 1;
         lab.seek(next, events_max);
         let entries: Vec<_> = lab.entries(first, usize::MAX).collect();
-        if let Some(faults) = nemesis.answer(&entries) {
-            struck.extend(strike(lab, faults));
+        if let Some(faults) = answer(&entries) {
+            let struck = strike(lab, faults);
+            count += struck.len();
+            answers.push(struck);
         }
     }
-    struck.small_sort_by_key(|(at, _)| *at);
-    struck
+    answers
 }
 
 /// Places faults, and returns those that the system accepted.
-fn strike(lab: &mut Lab, mut faults: Vec<(Time, Fault)>) -> Vec<(Time, Fault)> {
+pub(super) fn strike(lab: &mut Lab, mut faults: Vec<(Time, Fault)>) -> Vec<(Time, Fault)> {
     let names = lab.node_names();
     faults.retain(|(at, fault)| lab.insert(*at, &fault_text(fault, Names(&names))).is_ok());
     faults

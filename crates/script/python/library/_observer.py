@@ -1,4 +1,4 @@
-"""Evaluates a protocol's invariants, metrics and results after every event.
+"""Evaluates a protocol's properties, metrics and results after every event.
 
 `hosted/observer.rs` is the other side.
 """
@@ -9,7 +9,12 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any
 
+    type Origin = type | str | None
+
 _ALWAYS = ("always",)
+# Keys of events that no program can record, since its kinds are strings.
+_COMMAND, _FAULT = ("command",), ("fault",)
+_ROLES = ("invariant", "eventually", "checker", "metric", "results")
 _FAULTS = {"down": "crash", "paused": "pause", "up": "resume"}
 
 
@@ -46,6 +51,9 @@ class NodeView:
 
 
 class Cluster:
+    # Only checkers have it.
+    last_fault: float
+
     def __init__(self, classes: dict[str, list[str]]) -> None:
         self._classes = classes
         self._now = 0.0
@@ -83,14 +91,24 @@ class Cluster:
     def running(self, cls: type) -> list[NodeView]:
         return [node for node in self.all(cls) if node._status != "down"]
 
-    def events(self, *kinds: str) -> list[Event]:
-        return self._select(kinds) if kinds else list(self.history)
+    def events(self, *kinds: str, by: Origin = None) -> list[Event]:
+        found = self._select(kinds) if kinds else list(self.history)
+        return self._at(by, found)
 
-    def sent(self, *types: str) -> list[Event]:
-        return self._select([("send", one) for one in types] or ["send"])
+    def sent(self, *types: str, by: Origin = None) -> list[Event]:
+        keys = [("send", one) for one in types]
+        return self._at(by, self._select(keys or ["send"]))
 
-    def received(self, *types: str) -> list[Event]:
-        return self._select([("receive", one) for one in types] or ["receive"])
+    def received(self, *types: str, by: Origin = None) -> list[Event]:
+        keys = [("receive", one) for one in types]
+        return self._at(by, self._select(keys or ["receive"]))
+
+    def commands(self, *methods: str) -> list[Event]:
+        found = self._select([_COMMAND])
+        return [one for one in found if not methods or one.kind in methods]
+
+    def faults(self) -> list[Event]:
+        return self._select([_FAULT])
 
     def happened_before(self, first: Event, second: Event) -> bool:
         for event in self._history[len(self._clocks) : second.index + 1]:
@@ -112,22 +130,42 @@ class Cluster:
             found.sort(key=lambda event: event.index)
         return found
 
-    def _add(self, node: str, kind: str, fields: dict[str, Any]) -> Event:
+    def _at(self, origin: Origin, events: list[Event]) -> list[Event]:
+        if origin is None:
+            return events
+        if isinstance(origin, type):
+            names = self._classes[origin.__name__]
+        elif origin in self._nodes:
+            names = [origin]
+        else:
+            raise ValueError(f"by= takes a class or a node, not {origin!r}")
+        return [event for event in events if event.node in names]
+
+    def _new(self, node: str, kind: str, fields: dict[str, Any]) -> Event:
         event = Event()
         event.__dict__ = fields
         event.index, event.time = len(self._history), self._now
         event.node, event.kind = node, kind
-        self._history.append(event)
-        self._changed.add(kind)
-        self._kinds.setdefault(kind, []).append(event)
         return event
+
+    def _file(self, key: object, event: Event) -> None:
+        self._changed.add(key)
+        self._kinds.setdefault(key, []).append(event)
+
+    def _add(self, node: str, kind: str, fields: dict[str, Any]) -> Event:
+        event = self._new(node, kind, fields)
+        self._history.append(event)
+        self._file(kind, event)
+        return event
+
+    def _add_command(self, node: str, order: dict[str, Any]) -> None:
+        self._file(_COMMAND, self._new(node, order["type"], order["arguments"]))
 
     def _add_message(
         self, node: str, kind: str, fields: Any, other: str, serial: int
     ) -> None:
         event = self._add(node, kind, fields)
-        self._kinds.setdefault((kind, fields["type"]), []).append(event)
-        self._changed.add((kind, fields["type"]))
+        self._file((kind, fields["type"]), event)
         if kind == "send":
             fields.update(src=node, dest=other)
             self._sends[node, serial] = event
@@ -140,9 +178,9 @@ class Cluster:
     ) -> None:
         before = self._nodes.get(name)
         if before is not None and life != self._lives[name]:
-            self._add(name, "restart", {})
+            self._file(_FAULT, self._add(name, "restart", {}))
         elif before is not None and status != before._status:
-            self._add(name, _FAULTS[status], {})
+            self._file(_FAULT, self._add(name, _FAULTS[status], {}))
         node = self._nodes[name] = NodeView()
         if status != "down":
             node.__dict__ = state
@@ -165,9 +203,11 @@ class Watched:
         if self.reads.isdisjoint(cluster._changed):
             return False
         cluster._read = self.reads = set()
-        self.value = self.function(cluster)
-        # One that reads nothing may be using a cache that another has filled.
-        self.reads = self.reads or {_ALWAYS}
+        try:
+            self.value = self.function(cluster)
+        finally:
+            # One that reads nothing may be using a cache that another fills.
+            self.reads = self.reads or {_ALWAYS}
         return True
 
 
@@ -180,7 +220,7 @@ class Observer:
     ) -> None:
         self.cluster, self.is_watched = Cluster(classes), is_watched
         self.roles: dict[str, dict[str, Watched]] = {
-            role: {} for role in ("invariant", "metric", "results")
+            role: {} for role in _ROLES
         }
         seen: list[object] = []
         for name, value in definitions.items():
@@ -189,13 +229,18 @@ class Observer:
             if isinstance(role, tuple) and value not in seen:
                 seen.append(value)
                 self.roles[role[0]][name] = Watched(value)
+        self.progress: dict[str, object] = {}
         self.metrics: object = None
         self.results: object = None
 
-    def listed(self) -> list[list[str]]:
+    def listed(self) -> object:
+        """The invariants, then the liveness properties."""
         return [
-            [name, _sentence(one.function), one.function.faultline_role[1]]
-            for name, one in self.roles["invariant"].items()
+            [
+                [name, _sentence(one.function), one.function.faultline_role[1]]
+                for name, one in self.roles[role].items()
+            ]
+            for role in ("invariant", "eventually")
         ]
 
     def observe(self, now: float, nodes: Any, events: Any) -> object:
@@ -208,31 +253,62 @@ class Observer:
         for event in events:
             if len(event) == 3:
                 cluster._add(*event)
+            elif len(event) == 2:
+                cluster._add_command(*event)
             else:
                 cluster._add_message(*event)
-        answer = [self.violations(), self.new_metrics(), self.new_results()]
-        return None if answer == [None, None, None] else answer
+        answer = [
+            self.violations(),
+            self.new_progress(),
+            self.new_metrics(),
+            self.new_results(),
+        ]
+        return None if answer == [None, None, None, None] else answer
 
     def violations(self) -> object:
         found, invariants = {}, self.roles["invariant"]
         for name, one in list(invariants.items()):
             try:
-                one.update(self.cluster)
-                if one.value is None or one.value is True:
-                    continue
-                if one.value is not False:
-                    kind = type(one.value).__name__
-                    raise TypeError(
-                        f"the invariant {name} returned a {kind}: "
-                        "return True or False, or use assert"
-                    )
-                why = ""
+                if one.update(self.cluster):
+                    _require(one.value, "invariant", name)
             except AssertionError as error:
-                why = str(error)
-            found[name] = why or f"Violated: {_sentence(one.function)}."
-            # A violation is final, so there is no need to look again.
-            del invariants[name]
+                found[name] = _reason(error, one.function)
+                # A violation is final, so there is no need to look again.
+                del invariants[name]
         return found or None
+
+    def new_progress(self) -> object:
+        """The liveness properties whose state has changed, by name.
+
+        A state is True, False or a count, with what is being waited for.
+        """
+        changed = []
+        for name, one in self.roles["eventually"].items():
+            try:
+                if not one.update(self.cluster):
+                    continue
+                progress = _progress(name, one)
+            except AssertionError as error:
+                progress = [name, False, str(error)]
+            if progress != self.progress.get(name):
+                self.progress[name] = progress
+                changed.append(progress)
+        return changed or None
+
+    def check(
+        self, name: str, limit: float | None, now: float, last_fault: float
+    ) -> object:
+        """True, or what went wrong and when; None if it is not a checker."""
+        if name not in self.roles["checker"]:
+            return None
+        function, cluster = self.roles["checker"][name].function, self.cluster
+        cluster._now, cluster.last_fault = now, last_fault
+        limits = [] if limit is None else [limit]
+        try:
+            _require(function(cluster, *limits), "checker", name)
+        except AssertionError as error:
+            return [_reason(error, function), getattr(error, "at", None)]
+        return True
 
     def new_metrics(self) -> object:
         metrics = {}
@@ -256,6 +332,32 @@ class Observer:
             return None
         self.results = results
         return results
+
+
+def _require(value: object, role: str, name: str) -> None:
+    """Makes returning False the same as failing an assertion."""
+    if value is False:
+        raise AssertionError
+    if value is not None and value is not True:
+        raise TypeError(
+            f"the {role} {name} returned a {type(value).__name__}: "
+            "return True or False, or use assert"
+        )
+
+
+def _reason(error: AssertionError, function: Any) -> str:
+    return str(error) or f"Violated: {_sentence(function)}."
+
+
+def _progress(name: str, one: Watched) -> list[object]:
+    *_, is_recurring = one.function.faultline_role[1]
+    if not is_recurring:
+        _require(one.value, "property", name)
+        return [name, True, ""]
+    count, why = one.value if isinstance(one.value, tuple) else (one.value, "")
+    if type(count) is not int:
+        raise TypeError(f"{name} is recurring, so it must return a count")
+    return [name, count, str(why)]
 
 
 def _sentence(function: Any) -> str:

@@ -59,7 +59,7 @@ def command(label: str, example: str = "") -> Callable[[Function], Function]:
     return lambda method: method
 
 
-def _marker(role: str, first: Any, detail: str) -> Any:
+def _marker(role: str, first: Any, detail: object) -> Any:
     """A decorator that works with or without brackets."""
 
     def mark(function: Any) -> Any:
@@ -76,6 +76,27 @@ def _marker(role: str, first: Any, detail: str) -> Any:
 
 def invariant(function: Any = "", /, survives: str = "") -> Any:
     return _marker("invariant", function, survives)
+
+
+def eventually(
+    within: float, survives: str = "", recurring: bool = False
+) -> Any:
+    if not (isinstance(within, (int, float)) and 0 < within <= 600):
+        raise ValueError(
+            "@eventually needs a deadline of up to 600 seconds, "
+            "as in @eventually(within=10)"
+        )
+    return _marker("eventually", "", (survives, within, recurring))
+
+
+def checker(function: Any = "", /) -> Any:
+    return _marker("checker", function, "")
+
+
+class Violation(AssertionError):  # noqa: N818
+    def __init__(self, text: str, at: float | None = None) -> None:
+        super().__init__(text)
+        self.at = at
 
 
 def metric(function: Any = "", /, unit: str = "") -> Any:
@@ -153,7 +174,11 @@ def install(
     if is_observer:
         module = load_library("_observer")
         observer = module.Observer(definitions, CLASSES, IS_WATCHED)
-        return {"_invariants": observer.listed, "_observe": observer.observe}
+        return {
+            "_properties": observer.listed,
+            "_observe": observer.observe,
+            "_check": observer.check,
+        }
     host = _Host(definitions)
     names = ("on_start", "on_message", "on_timer", "on_command")
     return {name: getattr(host, name) for name in names}

@@ -209,8 +209,6 @@ class Node:
         for name in ("index", "kind", "node", "time"):
             if name in fields:
                 raise ValueError(f"every event already has a {name}")
-        if kind in ("send", "receive"):
-            raise ValueError(f"every {kind} is recorded already")
         self._runtime.node.record(kind, fields)
 
     def show(self) -> object:
@@ -346,7 +344,10 @@ def _install_handlers(program: dict[str, Any]) -> None:
 
 # A protocol's API, by module. A node loads only the modules that it calls,
 # because loading is most of what a short run costs.
-_DECLARATIONS = "command invariant metric param results runs_on scenario system"
+_DECLARATIONS = (
+    "Violation checker command eventually invariant metric param results "
+    "runs_on scenario system"
+)
 _ON_DEMAND = {
     "_widgets": "Bar Card Chip Clock Countdown Figure Table Text Timeline",
     "_checkers": "check_isolation check_linearizable",

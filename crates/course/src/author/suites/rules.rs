@@ -3,9 +3,12 @@
 use std::rc::Rc;
 
 use faultline_systems::code::Player;
+use faultline_systems::commands::Names;
 use faultline_systems::{SystemInfo, Values, checkers, find, number, registry};
 
 use super::Place;
+use super::includes::ids;
+use crate::author::protocol::Checks;
 use crate::lesson::{Comparison, text_problem};
 use crate::link::is_name;
 use crate::session::listed;
@@ -45,41 +48,50 @@ pub(super) fn check(suite: &Suite, place: &mut Place) {
         }
         ids.push(id);
     }
-    if let Some(search) = &suite.search {
-        if search.faults.is_empty() {
-            place.near("", "the search needs at least one kind of fault");
-        }
-        ids.push(SEARCH);
+    if suite
+        .search
+        .as_ref()
+        .is_some_and(|search| search.faults.is_empty())
+    {
+        place.near("", "the search needs at least one kind of fault");
     }
     for one in suite.scenarios.iter().chain(&suite.search_scenario()) {
         if let Err(problem) = scenario(suite, one, place) {
             place.near(&one.id, format!("in {:?}: {problem}", one.id));
         }
     }
+    let checks = Checks::of(system);
     for one in &suite.requirements {
         text(place, "a requirement", &one.text, 200);
-        if let Err(problem) = requirement(one, system) {
+        if let Err(problem) = requirement(one, system, &checks) {
             place.near(&one.text, problem);
         }
     }
     let limited = suite.requirements.iter();
     let limited = limited.flat_map(|one| one.only.iter().chain(&one.except));
+    check_ids(suite, limited, place);
+}
+
+/// A wrong program may name an included scenario, so this comes after those have been added.
+pub(super) fn check_variants(suite: &Suite, place: &mut Place) {
     let catching = suite.wrong.iter().map(|variant| &variant.fails);
-    for id in limited.chain(catching.filter(|id| !id.is_empty())) {
-        if !ids.contains(&id.as_str()) {
-            let allowed = listed(ids.iter().copied());
-            place.near(
-                id,
-                format!("there is no scenario {id:?}; allowed: {allowed}"),
-            );
-        }
-    }
+    check_ids(suite, catching.filter(|id| !id.is_empty()), place);
     for variant in suite.right.iter().filter(|one| !one.fails.is_empty()) {
         place.near(&variant.name, "only a wrong program can have fails");
     }
 }
 
-fn text(place: &mut Place, what: &str, text: &str, most: usize) {
+fn check_ids<'a>(suite: &Suite, named: impl Iterator<Item = &'a String>, place: &mut Place) {
+    for id in named.filter(|id| !ids(suite).any(|known| known == *id)) {
+        let allowed = listed(ids(suite));
+        place.near(
+            id,
+            format!("there is no scenario {id:?}; allowed: {allowed}"),
+        );
+    }
+}
+
+pub(super) fn text(place: &mut Place, what: &str, text: &str, most: usize) {
     if let Some(problem) = text_problem(text, most) {
         place.near(text, format!("{what} {problem}"));
     }
@@ -104,18 +116,27 @@ fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(),
             continue;
         }
         let request = case.request(suite, "");
-        tried.push(case);
         // A fault may name a machine that only a program would buy.
         let with_program = |error: faultline_run::RunError| {
             let program = Rc::new(Player::new(Rc::default()));
             (request.start(registry(), 0, Some(program))).map_err(|_| error.to_string())
         };
-        request.start(registry(), 0, None).or_else(with_program)?;
+        let lab = request.start(registry(), 0, None).or_else(with_program)?;
+        for target in case.nemesis.iter().flat_map(|nemesis| nemesis.targets()) {
+            Names(&lab.node_names())
+                .node(target)
+                .map_err(|why| why.to_string())?;
+        }
+        tried.push(case);
     }
     Ok(())
 }
 
-fn requirement(requirement: &Requirement, system: &SystemInfo) -> Result<(), String> {
+fn requirement(
+    requirement: &Requirement,
+    system: &SystemInfo,
+    checks: &Checks,
+) -> Result<(), String> {
     let (checker, metric) = (requirement.checker.as_str(), requirement.metric.as_str());
     let value = requirement.value.0.as_str();
     if matches!(requirement.kind, Kind::Error | Kind::Goal) {
@@ -141,12 +162,18 @@ fn requirement(requirement: &Requirement, system: &SystemInfo) -> Result<(), Str
         let invariants = system.protocol.iter().flat_map(|one| &one.invariants);
         let names = checkers(system.name).map(|one| one.name);
         let names = names.chain(invariants.map(|one| &*one.name));
-        one_of("checker", checker, names.collect())
+        let others = checks.liveness.iter().chain(&checks.checkers);
+        one_of(
+            "checker",
+            checker,
+            names.chain(others.map(|name| &**name)).collect(),
+        )
     } else if value.is_empty() {
         Err("a metric needs a value to be compared with".to_owned())
     } else if let Some(name) = metric.strip_prefix("property.") {
         let lab = (system.start)(&Values::defaults(system.params), 1);
         let names = lab.properties().into_iter().map(|one| one.name);
+        let names = names.chain(checks.liveness.iter().map(|name| &**name));
         one_of("property", name, names.collect())?;
         one_of("property state", value, vec!["open", "held", "violated"])
     } else if system.metrics.iter().any(|spec| spec.describes(metric)) {

@@ -7,8 +7,9 @@ use std::rc::Rc;
 use faultline_runtime::code::{Datum, Entries, ProtocolRun, Turn};
 use faultline_runtime::protocol::Invariant;
 use faultline_runtime::{MetricValue, Metrics};
-use faultline_sim::{NodeId, Status, Time, World};
+use faultline_sim::{Goal, NodeId, Span, Status, Time, World};
 
+use super::liveness::Liveness;
 use super::process::{Line, Machine, Setup};
 use super::widgets::{Fields, interned};
 use super::{plain, text};
@@ -27,6 +28,7 @@ struct Seen {
 pub struct Observer {
     /// Those of the program that runs, which may be an edited copy of the lesson's.
     pub invariants: &'static [Invariant],
+    pub liveness: Vec<Liveness>,
     pub metrics: Rc<Metrics>,
     /// The blocks that the `@results` function returned last.
     pub results: Rc<Datum>,
@@ -43,6 +45,7 @@ impl Observer {
         let metrics = setup.protocol.metrics.iter();
         let mut observer = Self {
             invariants: &setup.protocol.invariants,
+            liveness: Vec::new(),
             metrics: Rc::new(metrics.map(|metric| zero(&metric.name)).collect()),
             results: Rc::new(Datum::None),
             violations: Vec::new(),
@@ -54,9 +57,11 @@ impl Observer {
             seen: vec![Seen::default(); setup.names.len()],
             pending: Vec::new(),
         };
-        if let Some(listed) = observer.ask(setup, "_invariants", &Vec::new) {
-            let invariants = Fields::of(&listed).each().map(invariant);
+        if let Some(listed) = observer.ask(setup, "_properties", &Vec::new) {
+            let [invariants, liveness] = [0, 1].map(|role| Fields::of(&listed).list(role).each());
+            let invariants = invariants.map(|one| declared(one, one.text(2)));
             observer.invariants = interned(invariants.collect());
+            observer.liveness = liveness.map(eventually).collect();
         }
         observer
     }
@@ -98,11 +103,11 @@ impl Observer {
             ]
         };
         if let Some(Datum::List(answer)) = self.ask(setup, "_observe", &arguments) {
-            self.take(answer);
+            self.take(answer, world.now());
         }
     }
 
-    fn ask(
+    pub fn ask(
         &mut self,
         setup: &Setup,
         function: &'static str,
@@ -134,14 +139,23 @@ impl Observer {
             || !Rc::ptr_eq(&before.disk, &now.disk)
     }
 
-    /// An answer has new violations, the metrics and the results, each None if it is unchanged.
-    fn take(&mut self, answer: Vec<Datum>) {
-        let Ok([violations, metrics, results]) = <[Datum; 3]>::try_from(answer) else {
+    /// An answer has new violations, progress, the metrics and the results, each None if it is
+    /// unchanged.
+    fn take(&mut self, answer: Vec<Datum>, now: Time) {
+        let Ok([violations, progress, metrics, results]) = <[Datum; 4]>::try_from(answer) else {
             return;
         };
         if let Datum::Dict(violations) = violations {
             let found = violations.iter();
             (self.violations).extend(found.map(|(name, why)| (plain(name), plain(why))));
+        }
+        for change in Fields::of(&progress).each() {
+            let mut all = self.liveness.iter_mut();
+            if let Some(property) = all.find(|one| one.declared.name == change.text(0)) {
+                let count = change.number(1).map(|count| Goal::Ongoing(count.to_bits()));
+                let goal = count.unwrap_or(Goal::met_if(change.flag(1)));
+                property.note(now, goal, change.text(2));
+            }
         }
         if let Datum::Dict(metrics) = metrics {
             let metric = |(name, value): &(Datum, Datum)| (plain(name).into(), measured(value));
@@ -170,6 +184,7 @@ fn node(world: &World<Machine>, id: NodeId, seen: &Seen, has_changed: bool) -> D
 }
 
 /// An event's node, kind and fields; for a message, also the other node and its serial number.
+/// A command has only its node and its body.
 fn event(setup: &Setup, id: NodeId, line: &Line) -> Datum {
     let name = |id: NodeId| text(&setup.names[id.index()]);
     let mut parts = vec![name(id)];
@@ -184,14 +199,24 @@ fn event(setup: &Setup, id: NodeId, line: &Line) -> Datum {
             name(*other),
             Datum::Int(packet.serial.into()),
         ]),
+        Line::Commanded(body) => parts.push(Datum::Dict(Entries::clone(&body.0))),
         Line::Recorded(event) => parts.extend_from_slice(event),
         Line::Text(_) => {}
     }
     Datum::List(parts)
 }
 
-fn invariant(fields: Fields) -> Invariant {
-    let kinds = fields.text(2).split_whitespace();
+fn eventually(fields: Fields) -> Liveness {
+    let options = fields.list(2);
+    let within = Span::from_secs(1).scaled(options.number(1).unwrap_or_default());
+    Liveness::new(
+        &interned(vec![declared(fields, options.text(0))])[0],
+        within,
+    )
+}
+
+fn declared(fields: Fields, survives: &str) -> Invariant {
+    let kinds = survives.split_whitespace();
     Invariant {
         name: fields.text(0).to_owned(),
         text: fields.text(1).to_owned(),

@@ -33,6 +33,12 @@ pub fn builtins() -> Vec<Builtin> {
             if let Some(what) = arguments.iter().find_map(unfit) {
                 return Err(format!("an event holds only JSON data, so not {what}").into());
             }
+            // Verdicts rest on these two, so a program must not be able to forge them.
+            if let Some(Datum::Text(kind)) = arguments.first()
+                && matches!(kind.as_str(), "send" | "receive")
+            {
+                return Err(format!("every {kind} is recorded already").into());
+            }
             program.tell(Datum::List([&[text(RECORD)], arguments].concat()));
             Ok(Datum::None)
         },
@@ -169,6 +175,7 @@ pub enum Line {
     Text(String),
     Sent(NodeId, Packet),
     Received(NodeId, Packet),
+    Commanded(Body),
     /// An event's kind and fields.
     Recorded(Rc<[Datum]>),
 }
@@ -331,6 +338,7 @@ impl Process for Machine {
     }
 
     fn on_command(&mut self, body: Body, out: &mut Out) {
+        out.report(Line::Commanded(body.clone()));
         self.call(ON_COMMAND, &|| Datum::Dict(Entries::clone(&body.0)), out);
     }
 }

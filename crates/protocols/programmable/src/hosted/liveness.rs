@@ -1,0 +1,125 @@
+//! An `@eventually` function, and what it has returned in the course of a run.
+
+use std::rc::Rc;
+
+use faultline_runtime::protocol::Invariant;
+use faultline_sim::{Goal, Span, Time};
+
+#[derive(Clone)]
+pub struct Liveness {
+    /// Its name, sentence and faults, which it declares as an invariant does.
+    pub declared: &'static Invariant,
+    pub within: Span,
+    states: Rc<Vec<State>>,
+}
+
+#[derive(Clone)]
+struct State {
+    at: Time,
+    goal: Goal,
+    /// When the goal last changed. A new reason alone is not progress.
+    since: Time,
+    reason: Rc<str>,
+}
+
+/// A deadline that has passed.
+#[derive(Debug, PartialEq)]
+pub struct Overdue<'a> {
+    pub since: Time,
+    pub deadline: Time,
+    /// What was being waited for at the deadline; it may be empty.
+    pub reason: &'a str,
+}
+
+impl Liveness {
+    pub fn new(declared: &'static Invariant, within: Span) -> Self {
+        Self {
+            declared,
+            within,
+            states: Rc::default(),
+        }
+    }
+
+    pub fn goal(&self) -> Goal {
+        self.states.last().map_or(Goal::Idle, |state| state.goal)
+    }
+
+    pub fn note(&mut self, at: Time, goal: Goal, reason: &str) {
+        let unchanged = self.states.last().filter(|state| state.goal == goal);
+        let state = State {
+            at,
+            goal,
+            since: unchanged.map_or(at, |state| state.since),
+            reason: reason.into(),
+        };
+        Rc::make_mut(&mut self.states).push(state);
+    }
+
+    /// The first deadline that it missed, if time counts only between `from` and `end`.
+    pub fn overdue(&self, from: Time, end: Time, within: Span) -> Option<Overdue<'_>> {
+        self.states.iter().enumerate().find_map(|(index, state)| {
+            let since = state.since.max(from);
+            let deadline = since + within;
+            let next = self.states.get(index + 1);
+            let has_passed = next.map_or(deadline <= end, |next| deadline < next.at);
+            (state.goal != Goal::Met && has_passed).then_some(Overdue {
+                since,
+                deadline,
+                reason: &state.reason,
+            })
+        })
+    }
+
+    /// How it stands, for the command line.
+    pub fn summary(&self) -> String {
+        let name = &self.declared.name;
+        let Some(state) = self.states.last() else {
+            return format!("{name} has not been evaluated yet.");
+        };
+        let since = state.since.as_secs_f64();
+        match state.goal {
+            Goal::Met => format!("{name} holds."),
+            Goal::Ongoing(_) => format!("{name} last made progress at {since:.2} s."),
+            _ => format!("{name} has been false since {since:.2} s. {}", state.reason)
+                .trim_end()
+                .to_owned(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_sim::Goal::{Met, Ongoing, Pending};
+
+    use super::*;
+
+    #[test]
+    fn a_deadline_counts_from_the_last_fault_or_the_last_progress() {
+        let waits = Pending(0);
+        for (states, last_fault, expected) in [
+            (&[(0, waits, "a"), (10, Met, "")][..], 0, None),
+            (&[(0, waits, "a"), (11, Met, "")], 0, Some((10, "a"))),
+            (&[(0, waits, "a"), (11, Met, "")], 5, None),
+            (&[(0, waits, "a"), (6, waits, "b")], 0, Some((10, "b"))),
+            (&[(0, waits, "a")], 20, Some((30, "a"))),
+            (&[(0, Met, ""), (21, waits, "a")], 0, None),
+            (
+                &[(0, Ongoing(1), ""), (9, Ongoing(2), "")],
+                0,
+                Some((19, "")),
+            ),
+        ] {
+            let mut property = Liveness::new(Box::leak(Box::default()), Span::from_secs(10));
+            for &(second, goal, reason) in states {
+                property.note(Time::from_secs(second), goal, reason);
+            }
+            let [from, end] = [last_fault, 30].map(Time::from_secs);
+            let found = property.overdue(from, end, property.within);
+            assert_eq!(
+                found.map(|one| (one.deadline, one.reason)),
+                expected.map(|(second, reason)| (Time::from_secs(second), reason)),
+                "{states:?}"
+            );
+        }
+    }
+}

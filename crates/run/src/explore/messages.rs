@@ -1,0 +1,306 @@
+//! Faults of single messages: dropping them, holding them back and reordering them.
+//!
+//! Some bugs need several particular messages to go astray while all the others arrive, which
+//! uniform loss almost never brings about. The adversary therefore follows one pattern for a whole
+//! run, and releases what it holds just when an old message could be mistaken for a new one. Like
+//! the nemesis, it knows no protocol.
+
+use std::ops::Range;
+
+use faultline_runtime::Lab;
+use faultline_runtime::commands::{Names, fault_text};
+use faultline_sim::{
+    Entry, EntryId, Fault, FaultKind, Fingerprint, Kind, MessageAction, MessageId, NodeId, Purpose,
+    Span, Stream, Time,
+};
+
+use super::random::FAULTS_MAX;
+
+const MILLISECOND_NS: u64 = 1_000_000;
+/// The shares of all messages that [`Pattern::Scattered`] may disturb.
+const SHARES: [f64; 3] = [0.05, 0.15, 0.3];
+
+/// Whether a kind of fault can happen to a single message.
+pub fn applies(kind: &FaultKind) -> bool {
+    matches!(
+        kind,
+        FaultKind::Loss | FaultKind::Latency | FaultKind::Duplicate
+    )
+}
+
+/// Which messages are disturbed.
+#[derive(Clone, Copy)]
+enum Pattern {
+    /// A minority of every broadcast, so that quorums overlap as little as they can.
+    BareQuorums,
+    /// Some types of message to and from one node; by default the first that sends anything.
+    Around(Option<NodeId>),
+    /// This share of all messages.
+    Scattered(f64),
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Fate {
+    Dropped,
+    /// It arrives at a random time.
+    Delayed,
+    /// It is held back until it is stale.
+    Held,
+    /// It arrives on time, and once more when it is stale.
+    Repeated,
+}
+
+/// A message that has just been sent.
+#[derive(Clone, Copy)]
+struct Message {
+    entry: EntryId,
+    id: MessageId,
+    to: NodeId,
+    sent: Time,
+    arrives: Time,
+    class: u64,
+    /// The class of the request that it answers, if it goes back to where that came from.
+    answers: Option<u64>,
+}
+
+impl Message {
+    /// A reply is stale once its request is sent again, and anything else once it is overtaken.
+    fn is_made_stale_by(&self, entry: &Entry) -> bool {
+        entry.node == Some(self.to)
+            && match (&entry.kind, self.answers) {
+                (Kind::Sent { .. }, Some(request)) => class(entry) == request,
+                (Kind::Delivered { .. }, None) => {
+                    entry.cause > Some(self.entry) && class(entry) == self.class
+                }
+                _ => false,
+            }
+    }
+
+    /// The fault that makes it arrive in the millisecond after a time.
+    fn delayed_past(&self, time: Time) -> Fault {
+        let millis = time.since(self.arrives).as_nanos() / MILLISECOND_NS + 1;
+        self.fault(MessageAction::Delay(Span::from_millis(millis)))
+    }
+
+    fn fault(&self, action: MessageAction) -> Fault {
+        Fault::Message {
+            id: self.id,
+            action,
+        }
+    }
+}
+
+/// Watches a run, and decides what becomes of each message.
+pub struct Adversary<'a> {
+    seed: u64,
+    kinds: &'a [FaultKind],
+    /// It disturbs only messages to or from these.
+    targets: &'a [NodeId],
+    /// When it is active. Everything that it holds back arrives by the end.
+    window: Range<Time>,
+    pattern: Pattern,
+    random: Stream,
+    /// The messages that it holds, each with the id of the command that delays it.
+    held: Vec<(u64, Message)>,
+    /// Its faults with their commands' ids, in the order that the timeline has for equal times.
+    placed: Vec<(u64, Time, Fault)>,
+}
+
+impl<'a> Adversary<'a> {
+    pub fn new(
+        seed: u64,
+        kinds: &'a [FaultKind],
+        targets: &'a [NodeId],
+        mut window: Range<Time>,
+    ) -> Self {
+        let mut random = Stream::derive(seed, Purpose::Chaos, 0);
+        // A busy run uses up the faults quickly, and its later part needs testing too.
+        if random.chance(0.3) {
+            let latest = window.end.since(window.start).scaled(0.8);
+            window.start += random.span(Span::ZERO, latest);
+        }
+        let pattern = match random.index(10) {
+            0..4 => Pattern::BareQuorums,
+            4..7 => Pattern::Around(None),
+            7 => Pattern::Around(targets.get(random.index(targets.len().max(1))).copied()),
+            _ => Pattern::Scattered(SHARES[random.index(SHARES.len())]),
+        };
+        Self {
+            seed,
+            kinds,
+            targets,
+            window,
+            pattern,
+            random,
+            held: Vec::new(),
+            placed: Vec::new(),
+        }
+    }
+
+    /// Runs `lab` for as long as there is something to do, and returns the faults that it placed.
+    pub fn run(mut self, lab: &mut Lab, events_max: u64) -> Vec<(Time, Fault)> {
+        while let Some(next) = lab.next_time().filter(|next| *next < self.window.end)
+            && (self.placed.len() < FAULTS_MAX || !self.held.is_empty())
+            && lab.events() < events_max
+        {
+            let first = lab.last_entry() + 1;
+            if !lab.seek(next, events_max).reached || next < self.window.start {
+                continue;
+            }
+            let entries: Vec<Entry> = lab.entries(first, usize::MAX).cloned().collect();
+            self.release(lab, &entries);
+            let mut sent = sent(&entries);
+            sent.retain(|one| {
+                let is_target = |node| self.targets.contains(node);
+                one.arrives < self.window.end && (is_target(&one.id.from) || is_target(&one.to))
+            });
+            for broadcast in sent.chunk_by(|a, b| (a.id.from, a.class) == (b.id.from, b.class)) {
+                for (message, fate) in self.choose(broadcast) {
+                    self.disturb(lab, message, fate);
+                }
+            }
+        }
+        let placed = self.placed.into_iter();
+        placed.map(|(_, at, fault)| (at, fault)).collect()
+    }
+
+    /// The victims among the messages of one type that a node has sent at once.
+    fn choose(&mut self, broadcast: &[Message]) -> Vec<(Message, Fate)> {
+        let (first, mut victims) = (broadcast[0], broadcast.to_vec());
+        // Messages of one type share their fate.
+        let rule = &mut Stream::derive(self.seed, Purpose::Chaos, first.class);
+        match &mut self.pattern {
+            Pattern::BareQuorums => {
+                self.random.shuffle(&mut victims);
+                victims.truncate(broadcast.len() / 2);
+            }
+            Pattern::Around(node) => {
+                let node = *node.get_or_insert(first.id.from);
+                // Without its broadcasts, a protocol mostly stands still.
+                let is_chosen = rule.chance(if broadcast.len() > 1 { 0.2 } else { 0.6 });
+                victims.retain(|one| is_chosen && (one.id.from == node || one.to == node));
+            }
+            Pattern::Scattered(share) => victims.retain(|_| self.random.chance(*share)),
+        }
+        let fate = match self.pattern {
+            Pattern::Scattered(_) => fate(self.kinds, &mut self.random),
+            _ => fate(self.kinds, rule),
+        };
+        let victims = victims.into_iter();
+        victims.filter_map(|one| Some((one, fate?))).collect()
+    }
+
+    fn disturb(&mut self, lab: &mut Lab, message: Message, fate: Fate) {
+        if self.placed.len() >= FAULTS_MAX {
+            return;
+        }
+        match fate {
+            Fate::Dropped => _ = self.place(lab, message.fault(MessageAction::Drop)),
+            Fate::Delayed => {
+                let room = self.window.end.since(message.arrives);
+                let longest = room.scaled(self.random.unit());
+                let arrival = message.arrives + self.random.span(Span::ZERO, longest);
+                self.place(lab, message.delayed_past(arrival));
+            }
+            Fate::Held => self.hold(lab, message),
+            Fate::Repeated => {
+                // A test's clients and services take every copy for an operation of its own.
+                let servers = lab.fault_targets();
+                if servers.contains(&message.id.from) && servers.contains(&message.to) {
+                    self.place(lab, message.fault(MessageAction::Duplicate));
+                    if self.kinds.contains(&FaultKind::Latency) {
+                        self.hold(lab, message);
+                    }
+                }
+            }
+        }
+    }
+
+    fn hold(&mut self, lab: &mut Lab, message: Message) {
+        let command = self.place(lab, message.delayed_past(self.window.end));
+        self.held.extend(command.map(|id| (id, message)));
+    }
+
+    /// Delivers what has just become stale, by shortening its delay. The message has not arrived
+    /// yet, so nothing that a node has seen changes, and a program's recorded answers stay valid.
+    fn release(&mut self, lab: &mut Lab, entries: &[Entry]) {
+        let is_stale = |(_, message): &mut (u64, Message)| {
+            entries.iter().any(|entry| message.is_made_stale_by(entry))
+        };
+        for (command, message) in self.held.extract_if(.., is_stale) {
+            let fault = message.delayed_past(lab.now());
+            let text = fault_text(&fault, Names(&lab.node_names()));
+            if lab.edit(command, message.sent, &text).is_ok() {
+                self.placed.retain(|(id, ..)| *id != command);
+                self.placed.push((command, message.sent, fault));
+            }
+        }
+    }
+
+    fn place(&mut self, lab: &mut Lab, fault: Fault) -> Option<u64> {
+        let (now, text) = (lab.now(), fault_text(&fault, Names(&lab.node_names())));
+        let command = lab.insert(now, &text).ok()?;
+        self.placed.push((command, now, fault));
+        Some(command)
+    }
+}
+
+/// A fate that these kinds of fault allow. Holding is the likeliest, as no other strategy does it.
+fn fate(kinds: &[FaultKind], random: &mut Stream) -> Option<Fate> {
+    let fates = kinds.iter().flat_map(|kind| match kind {
+        FaultKind::Loss => &[Fate::Dropped, Fate::Dropped][..],
+        FaultKind::Latency => &[
+            Fate::Held,
+            Fate::Held,
+            Fate::Held,
+            Fate::Held,
+            Fate::Delayed,
+        ],
+        FaultKind::Duplicate => &[Fate::Repeated],
+        _ => &[],
+    });
+    let fates: Vec<Fate> = fates.copied().collect();
+    fates.get(random.index(fates.len().max(1))).copied()
+}
+
+/// The messages that the entries of one instant have put in flight.
+fn sent(entries: &[Entry]) -> Vec<Message> {
+    let message = |entry: &Entry| {
+        let Kind::Sent { id, to, arrives } = entry.kind else {
+            return None;
+        };
+        let is_request = |one: &&Entry| {
+            Some(one.id) == entry.cause
+                && matches!(one.kind, Kind::Delivered { from, .. } if from == to)
+        };
+        // A broadcast is no reply, even to the node that prompted it.
+        let is_sibling = |one: &Entry| {
+            one.id != entry.id
+                && one.cause == entry.cause
+                && matches!(one.kind, Kind::Sent { .. })
+                && class(one) == class(entry)
+        };
+        let request = entries.iter().find(is_request);
+        Some(Message {
+            entry: entry.id,
+            id,
+            to,
+            sent: entry.time,
+            arrives: arrives.filter(|arrives| *arrives > entry.time)?,
+            class: class(entry),
+            answers: request
+                .filter(|_| !entries.iter().any(is_sibling))
+                .map(class),
+        })
+    };
+    entries.iter().filter_map(message).collect()
+}
+
+/// Stands for the type of an entry's message.
+fn class(entry: &Entry) -> u64 {
+    let mut class = Fingerprint::new();
+    if let Some(payload) = &entry.payload {
+        class.text(payload.label().split(' ').next().unwrap_or_default());
+    }
+    class.value()
+}

@@ -1,0 +1,99 @@
+//! What a search does to each of its random runs.
+
+use faultline_sim::{Fault, Purpose, Stream, Time};
+
+use super::{Exploration, Goal, messages, random};
+
+/// One in so many runs tests recovery, which takes several times as long as the others.
+const RECOVERY_EVERY: u64 = 12;
+/// One in so many runs of a built-in system disturbs single messages, once the first have been made.
+const MESSAGES_EVERY: u64 = 8;
+const MESSAGES_AFTER: u64 = 32;
+
+/// What is done to a run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Plan {
+    /// The goal's index.
+    pub goal: usize,
+    /// The workload's index.
+    pub workload: usize,
+    pub seed: u64,
+    pub faults: Vec<(Time, Fault)>,
+    /// The seed with which its strategy adds faults while it runs.
+    pub nemesis: Option<u64>,
+    pub strategy: Strategy,
+    /// Whether its states are of interest, for another fault in each.
+    pub branches: bool,
+}
+
+/// How a run gets its faults.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub enum Strategy {
+    /// Just after a node has acted or, without a nemesis, at random times.
+    #[default]
+    Nemesis,
+    /// Single messages are dropped, held back and reordered.
+    Messages,
+    /// Any of those, all repaired in the end.
+    Turbulence,
+}
+
+impl Exploration {
+    /// Random faults; in every second run of a goal with another seed.
+    pub(super) fn random_plan(&mut self) -> Plan {
+        let strategy = self.next_strategy();
+        let turns = self.turns(strategy);
+        let (number, count) = (self.random[strategy as usize], turns.len() as u64);
+        self.random[strategy as usize] += 1;
+        let (goal, round) = (turns[(number % count) as usize], number / count);
+        let random = &mut Stream::derive(self.run.seed, Purpose::Chaos, number);
+        let end = Time::from_nanos(self.run.until);
+        let watches = strategy != Strategy::Nemesis || round % 5 > 0 && !self.is_driven;
+        let nemesis = watches.then(|| random.range(0, u64::MAX));
+        Plan {
+            goal,
+            nemesis,
+            strategy,
+            seed: self.run.seed.wrapping_add(round / 2 * (round % 2)),
+            faults: match nemesis {
+                Some(_) => Vec::new(),
+                None => random::faults(&self.goals[goal].faults, &self.nodes, end, random),
+            },
+            workload: random.index(self.workloads.len()),
+            branches: false,
+        }
+    }
+
+    fn next_strategy(&self) -> Strategy {
+        let number = self.random.iter().sum::<u64>() + 1;
+        // A protocol in Python sends so few messages that each of them matters.
+        let intercepts = match self.run.protocol.is_empty() {
+            true => number > MESSAGES_AFTER && number.is_multiple_of(MESSAGES_EVERY),
+            false => number % 5 >= 2,
+        };
+        let wanted = [
+            (Strategy::Turbulence, number.is_multiple_of(RECOVERY_EVERY)),
+            (Strategy::Messages, intercepts && !self.is_driven),
+            (Strategy::Nemesis, true),
+        ];
+        let mut wanted = wanted.into_iter();
+        let possible = wanted.find(|(one, is_due)| *is_due && !self.turns(*one).is_empty());
+        possible.map_or(Strategy::Turbulence, |(strategy, _)| strategy)
+    }
+
+    /// The indexes of the goals that a strategy suits, once for each of their properties.
+    fn turns(&self, strategy: Strategy) -> Vec<usize> {
+        let suits = |goal: &Goal| match strategy {
+            Strategy::Nemesis => goal.recovery.is_none(),
+            Strategy::Messages => {
+                goal.recovery.is_none() && goal.faults.iter().any(messages::applies)
+            }
+            Strategy::Turbulence => goal.recovery.is_some(),
+        };
+        let goals = self.goals.iter().enumerate();
+        goals
+            .filter(|(_, goal)| suits(goal))
+            .flat_map(|(index, goal)| goal.properties.iter().map(move |_| index))
+            .collect()
+    }
+}

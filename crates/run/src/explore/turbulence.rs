@@ -1,0 +1,159 @@
+//! Random faults for a while, all of which are then repaired, so that liveness can be checked.
+
+use std::ops::Range;
+
+use faultline_runtime::Lab;
+use faultline_runtime::commands::{Names, fault_text};
+use faultline_sim::{Fault, FaultKind, NodeId, Purpose, Span, Stream, Time};
+use faultline_view::sorting::SmallSort;
+
+use super::messages::{self, Adversary};
+use super::nemesis::Nemesis;
+use super::outages::{Episode, Outages, STEP};
+use super::random::Nodes;
+use super::trial::{is_driven, react, strike};
+use crate::run::TimedCommand;
+
+/// The most outages at random times in a run that has nothing else, and in one that has.
+const OUTAGES_MAX: u64 = 8;
+const BACKGROUND_MAX: u64 = 2;
+
+/// A period of random faults, by the end of which every one has been repaired.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Turbulence {
+    kinds: Vec<FaultKind>,
+    targets: Vec<String>,
+    window: Range<Time>,
+}
+
+impl Turbulence {
+    /// Faults of these kinds, aimed at the named nodes, or at all under test if none is named.
+    pub fn new(kinds: Vec<FaultKind>, targets: Vec<String>, window: Range<Time>) -> Self {
+        Self {
+            kinds,
+            targets,
+            window,
+        }
+    }
+
+    /// The names of the nodes that it is aimed at.
+    pub fn targets(&self) -> &[String] {
+        &self.targets
+    }
+
+    /// Injects the faults that follow from a seed, running `lab` as far as that takes. Consecutive
+    /// seeds take turns at the strategies. Returns each fault together with its repair.
+    ///
+    /// If a program [drives](is_driven) the run, the caller must start it again with those commands.
+    pub fn inject(&self, lab: &mut Lab, seed: u64, events_max: u64) -> Vec<Vec<TimedCommand>> {
+        let episodes = self.episodes(lab, seed, events_max).into_iter();
+        let names = lab.node_names();
+        let command = |(at, fault): &(Time, Fault)| {
+            TimedCommand::new(at.as_nanos(), fault_text(fault, Names(&names)))
+        };
+        episodes
+            .map(|one| one.iter().map(command).collect())
+            .collect()
+    }
+
+    pub(super) fn episodes(&self, lab: &mut Lab, seed: u64, events_max: u64) -> Vec<Episode> {
+        let random = &mut Stream::derive(seed, Purpose::Chaos, self.window.end.as_nanos());
+        let nodes = self.nodes(lab);
+        lab.seek(self.window.start, events_max);
+        // Whatever is scheduled for the end of the window must find the cluster repaired.
+        let window = self.window.start..self.window.end - STEP;
+        let timed = self.swarm(|kind| *kind != FaultKind::Duplicate, random);
+        let reactive = self.swarm(can_follow_an_action, random);
+        let of_messages = self.swarm(messages::applies, random);
+        let can_watch = !is_driven(lab);
+        let reacts = can_watch && seed % 3 == 2 && !reactive.is_empty();
+        let intercepts =
+            can_watch && (seed.is_multiple_of(3) || timed.is_empty()) && !of_messages.is_empty();
+        let count = match reacts || intercepts {
+            true => random.range(1, BACKGROUND_MAX),
+            false => random.range(2, OUTAGES_MAX),
+        };
+        let outages = Outages {
+            kinds: &timed,
+            nodes: &nodes,
+            healthy: *lab.kernel().network().default_link(),
+            window: window.clone(),
+        };
+        let mut episodes = outages.draw(count, random);
+        episodes.small_sort_by_key(|episode| episode[0].0);
+        let mut episodes: Vec<_> = episodes.into_iter().map(|one| strike(lab, one)).collect();
+        if reacts {
+            episodes.extend(reactions(
+                lab, &reactive, &nodes, window, random, events_max,
+            ));
+        } else if intercepts {
+            let seed = random.range(0, u64::MAX);
+            let adversary = Adversary::new(seed, &of_messages, &nodes.targets, window);
+            let faults = adversary.run(lab, events_max);
+            episodes.extend(faults.into_iter().map(|fault| vec![fault]));
+        }
+        episodes
+    }
+
+    fn nodes(&self, lab: &Lab) -> Nodes {
+        let (mut nodes, names) = (Nodes::of(lab), lab.node_names());
+        if !self.targets.is_empty() {
+            let named = self.targets.iter().map(|name| Names(&names).node(name));
+            nodes.targets = named.flatten().collect();
+        }
+        nodes
+    }
+
+    /// Some of the kinds that a strategy can use, and at least one if there is any.
+    fn swarm(&self, is_usable: fn(&FaultKind) -> bool, random: &mut Stream) -> Vec<FaultKind> {
+        let mut kinds: Vec<_> = self.kinds.iter().copied().filter(is_usable).collect();
+        random.shuffle(&mut kinds);
+        kinds.truncate(1 + random.index(kinds.len().max(1)));
+        kinds
+    }
+}
+
+fn can_follow_an_action(kind: &FaultKind) -> bool {
+    matches!(
+        kind,
+        FaultKind::Crash | FaultKind::Pause | FaultKind::Partition | FaultKind::Loss
+    )
+}
+
+/// Lets a nemesis answer what the nodes do, from some time on, and ends its faults in the window.
+fn reactions(
+    lab: &mut Lab,
+    kinds: &[FaultKind],
+    nodes: &Nodes,
+    window: Range<Time>,
+    random: &mut Stream,
+    events_max: u64,
+) -> Vec<Episode> {
+    let (seed, length) = (random.range(0, u64::MAX), window.end.since(window.start));
+    let mut nemesis = Nemesis::new(seed, lab.seed(), kinds, nodes.clone(), Time::ZERO + length);
+    if random.chance(0.5) {
+        lab.seek(
+            window.start + random.span(Span::ZERO, length.scaled(0.7)),
+            events_max,
+        );
+    }
+    let is_target = |node: &NodeId| nodes.targets.contains(node);
+    react(lab, window.end - STEP, events_max, 0, |entries| {
+        let mut faults = nemesis.answer(entries)?;
+        let (now, first) = faults.first()?.clone();
+        match first {
+            Fault::Message { id, .. } => return is_target(&id.from).then_some(faults),
+            Fault::Partition { .. } => {
+                faults.push((
+                    now + random.span(Span::ZERO, length.scaled(0.25)),
+                    Fault::Heal,
+                ));
+            }
+            _ => {}
+        }
+        let (repaired, _) = faults.last_mut()?;
+        let rounded = (repaired.as_nanos() + 1).next_multiple_of(STEP.as_nanos());
+        *repaired = Time::from_nanos(rounded).min(window.end);
+        Some(faults)
+    })
+}

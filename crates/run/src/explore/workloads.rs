@@ -1,0 +1,75 @@
+//! Commands that give a protocol something to do while it is searched.
+
+use faultline_runtime::Lab;
+use faultline_runtime::protocol::{Protocol, Scenario};
+use faultline_sim::{Purpose, Stream, Time};
+
+use crate::run::TimedCommand;
+
+/// How many workloads are made up for a protocol that does nothing by itself.
+const INVENTED: u64 = 8;
+const COMMANDS_MAX: u64 = 6;
+/// Their commands come at so few different times that some coincide.
+const SLOTS: u64 = 10;
+
+/// Commands, each after its time in nanoseconds.
+pub type Workload = Vec<(u64, String)>;
+
+/// The workloads that the runs of a search take turns at; `lab` has run to its end without faults.
+///
+/// A scenario's parameters and faults are left out, since they often break the protocol on purpose.
+pub fn of(lab: &Lab) -> Vec<Workload> {
+    let Some(protocol) = lab.info().protocol.filter(|_| lab.commands().is_empty()) else {
+        return vec![Workload::new()];
+    };
+    let mut all: Vec<_> = protocol.scenarios.iter().map(of_scenario).collect();
+    let is_idle = lab.kernel().counts().sent == 0;
+    if is_idle {
+        let random = &mut Stream::derive(lab.seed(), Purpose::Chaos, u64::MAX);
+        let commands = examples(protocol, lab);
+        all.extend((0..INVENTED).map(|_| invented(&commands, lab.now(), random)));
+    }
+    for workload in &mut all {
+        workload.retain(|(at, text)| {
+            *at <= lab.now().as_nanos()
+                && lab.can_read(text)
+                && !TimedCommand::new(*at, text).is_fault()
+        });
+    }
+    all.retain(|workload| !workload.is_empty());
+    if !is_idle || all.is_empty() {
+        all.insert(0, Workload::new());
+    }
+    all
+}
+
+fn of_scenario(scenario: &Scenario) -> Workload {
+    let commands = scenario.commands.iter().cloned();
+    commands
+        .map(|(millis, text)| (Time::from_millis(millis).as_nanos(), text))
+        .collect()
+}
+
+/// Each command with its example's arguments, for every node that takes it.
+fn examples(protocol: &Protocol, lab: &Lab) -> Vec<String> {
+    let lines = protocol.commands.iter().flat_map(|command| {
+        let (_, arguments) = command.example.split_once(' ').unwrap_or_default();
+        let nodes = protocol.classes[command.class].nodes.iter();
+        nodes.map(move |node| format!("{} {node} {arguments}", command.verb()))
+    });
+    let lines = lines.filter(|line| lab.can_read(line));
+    lines.map(|line| line.trim_end().to_owned()).collect()
+}
+
+/// A few of the commands, in the first half of the run.
+fn invented(commands: &[String], end: Time, random: &mut Stream) -> Workload {
+    let count = random.range(2, COMMANDS_MAX);
+    let command = |_| {
+        let text = commands.get(random.index(commands.len().max(1)))?;
+        Some((
+            end.as_nanos() / (2 * SLOTS) * random.range(1, SLOTS),
+            text.clone(),
+        ))
+    };
+    (0..count).filter_map(command).collect()
+}

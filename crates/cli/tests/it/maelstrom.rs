@@ -23,6 +23,12 @@ const LISTS: (&str, &str) = (
 /// Runs an edited program, and expects "passed" or the start of the reason for its failure.
 #[track_caller]
 fn expect(outcome: &str, file: &str, edits: &[(&str, &str)], set: &str) {
+    expect_with(outcome, file, edits, set, &[]);
+}
+
+/// The same with more arguments.
+#[track_caller]
+fn expect_with(outcome: &str, file: &str, edits: &[(&str, &str)], set: &str, more: &[&str]) {
     static RUNS: AtomicU32 = AtomicU32::new(0);
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut program = std::fs::read_to_string(root.join(file)).unwrap();
@@ -38,6 +44,7 @@ fn expect(outcome: &str, file: &str, edits: &[(&str, &str)], set: &str) {
     args.push(path.to_str().unwrap());
     let set = format!("lasts=2s rate=30 concurrency=2 {set}");
     args.extend(set.split(' ').flat_map(|pair| ["--set", pair]));
+    args.extend(more);
     let metrics = json_of(&args)["metrics"].take();
     std::fs::remove_file(path).unwrap();
     assert_eq!(metrics["passed"] == 1, outcome == "passed", "{metrics}");
@@ -164,6 +171,52 @@ fn each_anomaly_of_a_log_is_named() {
     expect("passed", LOG, &from_one, set);
     let rejects = ("offset=len(log) - 1", "\"error\", code=11");
     expect("Aborted read", LOG, &[rejects], set);
+}
+
+#[test]
+fn the_logs_of_the_lesson_take_other_keys() {
+    for names in ["numbers", "words"] {
+        for (file, nodes) in [("single", 1), ("cas", 2), ("solution", 3)] {
+            let file = format!("lessons/49-kafka-log/{file}.py");
+            let set = format!("workload=kafka keys=8 nodes={nodes} log_names={names}");
+            expect("passed", &file, &[], &set);
+        }
+    }
+}
+
+#[test]
+fn a_message_in_one_log_does_not_stand_in_for_the_same_in_another() {
+    // Hides any log that shares a message with the log "0".
+    let hides = (
+        "            msgs[key] =",
+        "            if key != '0' and set(log) & set(self.disk.get('0', [])):\n                continue\n            msgs[key] =",
+    );
+    let set = "workload=kafka nodes=1 concurrency=1 log_names=numbers";
+    let lost = "Lost write: n1 acknowledged message 1 at offset 0";
+    expect(lost, LOG, &[hides], set);
+}
+
+#[test]
+fn the_final_reads_can_include_the_committed_offsets() {
+    let late = (
+        "key: committed[key]",
+        "key: committed[key] + 9 * (self.now > 4)",
+    );
+    let set = "workload=kafka nodes=1";
+    expect("passed", LOG, &[late], set);
+    let set = format!("{set} final_offsets=true");
+    expect("passed", LOG, &[], &set);
+    expect("Invented commit", LOG, &[late], &set);
+}
+
+#[test]
+fn a_request_after_the_end_of_the_workload_counts() {
+    let late = ("value=sum", "value=(self.now > 7) + sum");
+    let set = "workload=pn-counter";
+    let again = ["--at", "8s", "crash c1", "--at", "9s", "restart c1"];
+    expect("passed", PN_COUNTER, &[late], set);
+    expect_with("passed", PN_COUNTER, &[], set, &again);
+    expect_with("Wrong total", PN_COUNTER, &[late], set, &again);
 }
 
 #[test]

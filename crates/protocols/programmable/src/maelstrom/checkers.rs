@@ -8,12 +8,11 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::Maelstrom;
-use super::history::{History, describe, items, seconds, transaction_name};
+use super::history::{History, Request, describe, items, log_words, seconds, transaction_name};
 use super::judge::OUT_OF_BUDGET;
 use super::rules::kafka::offset_of;
 use super::rules::{self, Finding, Safety};
 use super::settings::Settings;
-use crate::own_nodes::plain;
 
 /// The checkers of the system `maelstrom`.
 pub const CHECKERS: &[Checker] = &[
@@ -55,6 +54,12 @@ pub const CHECKERS: &[Checker] = &[
         check: succeeds,
     },
     Checker {
+        name: "recovers",
+        help: "Every request in the workload's last `limit` seconds succeeds. Transactions may \
+               conflict, so each node need only commit one that writes.",
+        check: recovers,
+    },
+    Checker {
         name: "converges",
         help: "Every node answers its final read, which has every acknowledged write and agrees \
                with the others.",
@@ -63,10 +68,7 @@ pub const CHECKERS: &[Checker] = &[
     Checker {
         name: "no-storm",
         help: "No node exceeds the limit on messages per second.",
-        check: |lab, _| {
-            let storm = &lab.scene::<Maelstrom>().system.judge.storm;
-            report(lab, |_, _| storm.as_deref().cloned())
-        },
+        check: |lab, _| no_storm(lab),
     },
 ];
 
@@ -81,9 +83,20 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
     };
     let mut found = finding.sentence();
     for place in finding.requests.iter().take(4) {
-        if !history[*place].is_final {
-            found += &format!(" {}.", describe(history, *place, settings));
-        }
+        let request = &history[*place];
+        // A final transaction reads too many keys to quote.
+        let line = match request.is_final && settings.workload.is_transactional() {
+            true => format!(
+                "{}, {} to {} at {}: the final read of every key ({})",
+                transaction_name(*place),
+                settings.name(request.client),
+                settings.name(request.node),
+                seconds(request.start),
+                request.outcome_words()
+            ),
+            false => describe(history, *place, settings),
+        };
+        found += &format!(" {line}.");
     }
     Err(Violation {
         at: finding.at,
@@ -154,6 +167,42 @@ fn succeeds(lab: &Lab, limit: f64) -> Checked {
     })
 }
 
+fn recovers(lab: &Lab, limit: f64) -> Checked {
+    report(lab, |history, settings| {
+        let may_conflict = settings.workload.is_transactional();
+        let window = Span::from_secs(1).scaled(limit);
+        let counts = |one: &Request| {
+            let writes = one.operations().any(|(function, ..)| function != "r");
+            !one.is_final && one.start + window >= settings.ends() && (writes || !may_conflict)
+        };
+        let is_excused = |node: NodeId| {
+            let mut all = history.iter();
+            may_conflict && all.any(|one| one.node == node && one.is_ok() && counts(one))
+        };
+        let mut all = history.iter();
+        let place = all.position(|one| !one.is_ok() && counts(one) && !is_excused(one.node))?;
+        let request = &history[place];
+        let (node, start) = (settings.name(request.node), seconds(request.start));
+        let what = match may_conflict {
+            true => format!("{node} acknowledged no write from {start} onwards"),
+            false => format!("a {} request to {node} failed", request.body.kind()),
+        };
+        let text = format!("{what}, although the faults were over");
+        Some(Finding::new("No recovery", text, history, &[place]))
+    })
+}
+
+fn no_storm(lab: &Lab) -> Checked {
+    let storm = &lab.scene::<Maelstrom>().system.judge.storm;
+    report(lab, |_, _| {
+        let mut finding = storm.as_deref().cloned()?;
+        if let Some(at) = finding.at {
+            finding.text = format!("at {}, {}", seconds(at), finding.text);
+        }
+        Some(finding)
+    })
+}
+
 fn keeps_commits(history: &History, settings: &Settings) -> Option<Finding> {
     let mut lists = history.iter().enumerate().filter(|(_, one)| one.is_ok());
     lists.find_map(|(place, list)| {
@@ -169,7 +218,7 @@ fn keeps_commits(history: &History, settings: &Settings) -> Option<Finding> {
                 Some(offset) => format!("offset {offset}"),
                 None => "no offset".into(),
             };
-            let (node, key) = (settings.name(list.node), plain(key));
+            let (node, key) = (settings.name(list.node), log_words(key));
             let text = format!("{node} listed {listed} for {key} after {highest} was committed");
             Some(Finding::new("Lost commit", text, history, &[commit, place]))
         })

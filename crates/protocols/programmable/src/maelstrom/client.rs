@@ -6,7 +6,7 @@ use faultline_sim::{OperationId, Span, Stream, TimerId};
 use super::history::{Outcome, entries, int, items, log_name, log_number};
 use super::process::{Line, Out, Timer};
 use super::schema;
-use super::settings::{Settings, Workload};
+use super::settings::{LogNames, Settings, Workload};
 use crate::own_nodes::message::Body;
 use crate::own_nodes::{Answer, Ask, STARTS, settled};
 
@@ -23,6 +23,10 @@ pub struct Client {
     /// Values used so far.
     values: i64,
     open: Option<Open>,
+    /// The number of the log that comes first in `sent` and `positions`.
+    first_log: usize,
+    /// For each log, how many messages it has sent in this incarnation.
+    sent: Vec<i64>,
     /// For each log, the offset that it polls next.
     positions: Vec<i64>,
     /// How often it has tried its final read.
@@ -44,6 +48,8 @@ impl Client {
             requests: 0,
             values: 0,
             open: None,
+            first_log: settings.logs().start,
+            sent: vec![0; settings.keys as usize],
             positions: vec![0; settings.keys as usize],
             final_attempts: 0,
         }
@@ -82,7 +88,12 @@ impl Client {
     /// A number that no client has used.
     fn fresh(&mut self, settings: &Settings) -> Datum {
         self.values += 1;
-        let before = (self.values - 1) * i64::from(settings.clients());
+        self.value(self.values, settings)
+    }
+
+    /// The `nth` of the numbers that only this client uses, from 1.
+    fn value(&self, nth: i64, settings: &Settings) -> Datum {
+        let before = (nth - 1) * i64::from(settings.clients());
         Datum::Int(before + i64::from(self.number) + 1)
     }
 
@@ -106,15 +117,18 @@ impl Client {
             }
             Workload::Kafka => match roll {
                 ..5 => {
-                    let key = log_name(random.index(self.positions.len()));
-                    Body::new("send", [("key", key), ("msg", self.fresh(settings))])
+                    let place = random.index(self.positions.len());
+                    self.sent[place] += 1;
+                    let message = match settings.log_names {
+                        LogNames::Short => self.fresh(settings),
+                        _ => self.value(self.values + self.sent[place], settings),
+                    };
+                    let key = log_name(self.first_log + place);
+                    Body::new("send", [("key", key), ("msg", message)])
                 }
                 5..9 => self.poll(),
                 // It acts as a consumer that has restarted and lost its place.
-                _ => {
-                    let keys = (0..self.positions.len()).map(log_name).collect();
-                    Body::new("list_committed_offsets", [("keys", Datum::List(keys))])
-                }
+                _ => list_offsets(settings),
             },
             _ if roll < 5 => Body::new("read", []),
             Workload::Broadcast => Body::new("broadcast", [("message", self.fresh(settings))]),
@@ -135,7 +149,7 @@ impl Client {
     }
 
     fn poll(&self) -> Body {
-        let positions = self.positions.iter().enumerate();
+        let positions = (self.first_log..).zip(&self.positions);
         let offsets = positions.map(|(log, next)| (log_name(log), Datum::Int(*next)));
         Body::new("poll", [("offsets", Datum::Dict(offsets.collect()))])
     }
@@ -199,9 +213,18 @@ impl Client {
             (_, 0) => {}
             // A node may return a log in pages.
             (Some(offsets), _) if !offsets.is_empty() => self.send(self.poll(), None, out),
+            (Some(_), _) if out.config().final_offsets && open.request.kind() == "poll" => {
+                let list = list_offsets(out.config());
+                self.send(list, None, out);
+            }
             (None, ..FINAL_ATTEMPTS) => _ = out.set_timer(Timer::Next, RETRY),
             _ => out.report(Line::Done),
         }
+    }
+
+    fn position(&mut self, key: &Datum) -> Option<&mut i64> {
+        let place = log_number(key).checked_sub(self.first_log)?;
+        self.positions.get_mut(place)
     }
 
     /// Moves a consumer's positions, and returns the last offset of each log that it has just read.
@@ -209,7 +232,7 @@ impl Client {
         if response.kind() == "list_committed_offsets_ok" {
             self.positions.fill(0);
             for (key, offset) in entries(response.get("offsets")) {
-                if let Some(next) = self.positions.get_mut(log_number(key)) {
+                if let Some(next) = self.position(key) {
                     *next = int(offset).unwrap_or(0);
                 }
             }
@@ -217,7 +240,7 @@ impl Client {
         let mut polled = Vec::new();
         for (key, pairs) in entries(response.get("msgs")) {
             let last = items(items(Some(pairs)).last()).first().and_then(int);
-            if let (Some(next), Some(last)) = (self.positions.get_mut(log_number(key)), last)
+            if let (Some(next), Some(last)) = (self.position(key), last)
                 && last >= *next
             {
                 *next = last.saturating_add(1);
@@ -232,6 +255,11 @@ impl Client {
 fn pause(out: &mut Out) -> Span {
     let mean = f64::from(out.config().clients()) / f64::from(out.config().rate);
     Span::from_secs(1).scaled(mean * (0.5 + out.random().unit()))
+}
+
+fn list_offsets(settings: &Settings) -> Body {
+    let keys = settings.logs().map(log_name).collect();
+    Body::new("list_committed_offsets", [("keys", Datum::List(keys))])
 }
 
 fn add(delta: i64) -> Body {

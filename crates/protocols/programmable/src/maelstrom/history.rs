@@ -96,7 +96,10 @@ impl Request {
                 let words = self.operations().map(|one| self.operation_words(one));
                 shortened(&words.take(8).collect::<Vec<_>>().join(", "), 100)
             }
-            "send" => format!("send {} to {}", field("msg"), field("key")),
+            "send" => {
+                let key = self.body.get("key").map(log_words).unwrap_or_default();
+                format!("send {} to {key}", field("msg"))
+            }
             "poll" => format!("poll {}", offsets("from")),
             "commit_offsets" => format!("commit {}", offsets("at")),
             "list_committed_offsets" => "list commits".into(),
@@ -141,7 +144,7 @@ impl Request {
 
 /// A dictionary as "k1 at 2, k2 at 0".
 fn keyed(dict: Option<&Datum>, words: &dyn Fn(&Datum) -> String) -> String {
-    let entry = |(key, value): &(Datum, Datum)| format!("{} {}", plain(key), words(value));
+    let entry = |(key, value): &(Datum, Datum)| format!("{} {}", log_words(key), words(value));
     match entries(dict) {
         [] => "nothing".into(),
         all => all.iter().map(entry).collect::<Vec<_>>().join(", "),
@@ -185,19 +188,32 @@ pub fn seconds(time: Time) -> String {
     format!("{:.2} s", time.as_secs_f64())
 }
 
-/// The key of the log with this number, from 0.
+pub const LOGS_MAX: usize = 8;
+
+/// [`LOGS_MAX`] names for each choice of the parameter `log_names`.
+const LOG_NAMES: [&str; 3 * LOGS_MAX] = [
+    "k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "0", "1", "10", "11", "2", "3", "12", "13",
+    "orders", "eu/sales", "x", "Orders", "ad_views", "a:b", "re-tries", "app.log",
+];
+
+/// The key of the log with this number, which is one of [`Settings::logs`].
 pub fn log_name(log: usize) -> Datum {
-    Datum::Text(format!("k{}", log + 1))
+    Datum::Text(LOG_NAMES[log].into())
 }
 
 /// The reverse of [`log_name`]. Any other key gets a number that no log has.
 pub fn log_number(key: &Datum) -> usize {
-    match key {
-        Datum::Text(key) => match key.as_bytes() {
-            [b'k', digit @ b'1'..=b'9'] => usize::from(digit - b'1'),
-            _ => 9,
-        },
-        _ => 9,
+    let is_it = |name: &&str| matches!(key, Datum::Text(key) if key.as_str() == *name);
+    LOG_NAMES.iter().position(is_it).unwrap_or(LOG_NAMES.len())
+}
+
+/// A log's key in a sentence. A numeric one keeps its quotes, to set it apart from offsets and
+/// messages.
+pub fn log_words(key: &Datum) -> String {
+    let name = plain(key);
+    match name.as_bytes() {
+        [b'0'..=b'9'] | [b'0'..=b'9', _] => key.to_string(),
+        _ => shortened(&name, 24),
     }
 }
 

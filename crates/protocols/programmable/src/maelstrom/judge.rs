@@ -93,6 +93,11 @@ impl Judge {
         let (now, settings) = (world.now(), world.config());
         match (line, settings.role(node)) {
             (Line::Invoked(body, is_final), Role::Client(number)) => {
+                // A client that restarts after the end repeats its final read, which counts too.
+                if matches!(self.verdict, Verdict::Running | Verdict::Passed) {
+                    self.verdict = Verdict::Running;
+                    self.working |= 1 << number;
+                }
                 Rc::make_mut(&mut self.history).push(Rc::new(Request {
                     client: node,
                     node: settings.server_of(number),

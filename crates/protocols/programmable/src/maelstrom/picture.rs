@@ -6,7 +6,7 @@ use faultline_view::picture::*;
 use faultline_view::sorting::SmallSort;
 use faultline_view::{Tone, View};
 
-use super::history::{Outcome, Request, log_number, transaction_name};
+use super::history::{Outcome, Request, log_name, log_number, transaction_name};
 use super::judge::Verdict;
 use super::rules::kafka::records;
 use super::settings::Workload;
@@ -145,14 +145,14 @@ fn logs(run: &Scene<Maelstrom>, last: usize, columns: i64) -> Option<Block> {
         }
     }
     let mut rows = Vec::new();
-    for log in 0..run.config().keys.min(2) as usize {
+    for (series, log) in (0..2).zip(run.config().logs()) {
         let of_log = || known.iter().filter(move |one| one.0 == log);
         let mut offsets: Vec<i64> = of_log().map(|one| one.1).collect();
         offsets.small_sort();
         offsets.dedup();
         let offsets = &offsets[offsets.len().saturating_sub(columns as usize)..];
         let mut heads = vec![text("offset").quiet()];
-        let mut cells = vec![text(format!("log\u{a0}k{}", log + 1)).strong()];
+        let mut cells = vec![text(format!("log\u{a0}{}", plain(&log_name(log)))).strong()];
         if offsets.is_empty() {
             continue;
         }
@@ -160,7 +160,7 @@ fn logs(run: &Scene<Maelstrom>, last: usize, columns: i64) -> Option<Block> {
             let here = of_log().filter(|one| one.1 == *offset);
             let messages: Vec<&str> = here.rev().take(2).map(|one| &*one.2).collect();
             let tone = match messages.len() {
-                1 => Tone::Series(log as u8),
+                1 => Tone::Series(series),
                 _ => Tone::Bad,
             };
             heads.push(text(offset.to_string()).quiet().centred());

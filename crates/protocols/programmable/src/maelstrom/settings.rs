@@ -1,5 +1,6 @@
 //! The parameters, and who is who in the cluster.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_derive::{Choice, Params};
@@ -7,6 +8,7 @@ use faultline_runtime::code::Program;
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::Label;
 
+use super::history::LOGS_MAX;
 use super::services::Service;
 use crate::own_nodes::message::SERVICES;
 use crate::own_nodes::{STARTS, Trouble};
@@ -55,6 +57,12 @@ pub struct Settings {
     /// The number in the first node's name. Maelstrom itself starts at n0.
     #[param("First node", default = 1, range = 0..=1)]
     pub first_node: u32,
+    /// The keys of the kafka workload. With numbers or words, messages repeat across logs.
+    #[param("Log names", default = LogNames::Short)]
+    pub log_names: LogNames,
+    /// Whether the final reads of the kafka workload include the committed offsets.
+    #[param("Final offsets", default = false)]
+    pub final_offsets: bool,
     /// What every node runs. Without one, a node only echoes.
     #[param(from = None)]
     pub program: Option<Rc<dyn Program>>,
@@ -138,6 +146,17 @@ pub enum Availability {
     Total,
 }
 
+/// In the order of the names in [`history`](super::history).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum LogNames {
+    #[choice("k1, k2 and so on")]
+    Short,
+    #[choice("Numbers, as in Maelstrom")]
+    Numbers,
+    #[choice("Words")]
+    Words,
+}
+
 /// Node ids are given to the servers first, then to the services, then to the clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
@@ -196,6 +215,12 @@ impl Settings {
 
     pub fn final_reads(&self) -> Time {
         self.ends() + self.settle
+    }
+
+    /// The numbers of the logs that the kafka workload uses.
+    pub const fn logs(&self) -> Range<usize> {
+        let first = self.log_names as usize * LOGS_MAX;
+        first..first + self.keys as usize
     }
 
     /// How many messages a node may send in a second.

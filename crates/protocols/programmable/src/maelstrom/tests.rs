@@ -3,6 +3,7 @@
 use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, Purpose, Stream};
 
+use super::history::{LOGS_MAX, log_name, log_number, log_words};
 use super::is_needed;
 use super::services::{Service, Store};
 use crate::own_nodes::message::Body;
@@ -107,6 +108,16 @@ fn a_service_rejects_what_it_does_not_understand() {
     assert_eq!(code(Service::LinTso, "read"), Some(10));
     assert_eq!(code(Service::SeqKv, "ts"), Some(10));
     assert_eq!(code(Service::LinKv, "write"), Some(12));
+}
+
+#[test]
+fn every_log_has_a_name_of_its_own() {
+    for log in 0..3 * LOGS_MAX {
+        assert_eq!(log_number(&log_name(log)), log);
+    }
+    assert_eq!(log_number(&Datum::Int(0)), 3 * LOGS_MAX);
+    let firsts = [0, 1, 2].map(|choice| log_words(&log_name(choice * LOGS_MAX)));
+    assert_eq!(firsts, ["k1", "\"0\"", "orders"]);
 }
 
 #[test]

@@ -1,11 +1,12 @@
 //! `kafka`: each log gives every message one offset, and polls return them in order without gaps.
+//!
+//! As in Maelstrom, a message need only be unique within its log.
 
 use faultline_runtime::code::Datum;
 
-use super::super::history::{History, Request, entries, int, items, log_number};
+use super::super::history::{History, Request, entries, int, items, log_number, log_words};
 use super::super::settings::Settings;
 use super::{Finding, Index, brief, final_reads, numbered};
-use crate::own_nodes::plain;
 
 /// A message that a response has placed at an offset.
 pub struct Record<'a> {
@@ -64,7 +65,7 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Finding> {
             let sent = int(record.message).and_then(|it| Some((it, sends.get(&(it, log(key)))?.1)));
             let Some((message, send)) = sent else {
                 let (node, message) = (settings.name(request.node), brief(record.message));
-                let key = brief(key);
+                let key = log_words(key);
                 let text = format!("{node} returned {message}, which nobody had sent to {key}");
                 return fail("Invented message", text, place);
             };
@@ -75,14 +76,16 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Finding> {
             }
             let (other, first) = *logs.entry((log(key), offset)).or_insert((message, place));
             if other != message {
-                let key = plain(key);
+                let key = log_words(key);
                 let text =
                     format!("messages {other} and {message} both have offset {offset} in {key}");
                 return fail("Offset conflict", text, first);
             }
-            let (other, first) = *offsets.entry((message, 0)).or_insert((offset, place));
+            let (other, first) = *offsets
+                .entry((message, log(key)))
+                .or_insert((offset, place));
             if other != offset {
-                let key = plain(key);
+                let key = log_words(key);
                 let text = format!("message {message} is at offsets {other} and {offset} in {key}");
                 return fail("Duplicate", text, first);
             }
@@ -100,7 +103,7 @@ fn ordered_sends(history: &History, settings: &Settings) -> Result<(), Finding> 
                 latest.insert((request.client.0.into(), log(key)), (offset, place))
             && offset < before
         {
-            let (client, key) = (settings.name(request.client), plain(key));
+            let (client, key) = (settings.name(request.client), log_words(key));
             let text = format!("{client}'s sends to {key} got offset {before} and then {offset}");
             return Err(Finding::new(
                 "Out of order",
@@ -129,7 +132,7 @@ fn contiguous(
     for (key, pairs) in entries(poll.result("msgs")) {
         let from = offset_of(poll.body.get("offsets"), key).unwrap_or(0);
         let fail = |name, what: String, other| {
-            let (node, key) = (settings.name(poll.node), plain(key));
+            let (node, key) = (settings.name(poll.node), log_words(key));
             let text = format!("{node}'s poll of {key} from offset {from} {what}");
             Err(Finding::new(name, text, history, &[other, place]))
         };
@@ -175,7 +178,7 @@ fn committed(history: &History, logs: &Index, settings: &Settings) -> Result<(),
             // A log's offsets need not start at 0.
             let is_missed = |&(other, at): &(i64, i64)| other == log(key) && at < offset;
             if !history[..sent].iter().rev().any(covers) && logs.keys().any(is_missed) {
-                let (node, key) = (settings.name(list.node), brief(key));
+                let (node, key) = (settings.name(list.node), log_words(key));
                 let text =
                     format!("{node} listed offset {offset} for {key}, which nobody had reached");
                 return Err(Finding::new("Invented commit", text, history, &[place]));
@@ -195,14 +198,17 @@ pub fn unseen(history: &History, settings: &Settings) -> Option<Finding> {
         );
         let mut seen = Index::new();
         for (place, poll) in final_reads(history).filter(is_its) {
-            for message in records(poll).iter().filter_map(|one| int(one.message)) {
-                seen.insert((message, 0), (0, place));
+            for record in records(poll) {
+                if let Some(message) = int(record.message) {
+                    seen.insert((message, log(record.key)), (0, place));
+                }
             }
         }
         numbered(history).find_map(|(place, send)| {
             let (message, offset) = (send.body.number("msg")?, send.result("offset")?);
+            let key = send.body.get("key")?;
             let is_due = last.1.is_ok() && send.end <= Some(first.1.start);
-            (is_due && seen.get(&(message, 0)).is_none()).then(|| {
+            (is_due && seen.get(&(message, log(key))).is_none()).then(|| {
                 let text = format!(
                     "{} acknowledged message {message} at offset {offset}, but the final polls at \
                      {} never return it",

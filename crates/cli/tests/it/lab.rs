@@ -112,3 +112,29 @@ fn a_field_that_maelstrom_would_reject_passes_with_a_note() {
     let note = "note: Maelstrom would reject the extra field by in echo_ok.\npassed";
     assert!(text.contains(note), "{text}");
 }
+
+#[test]
+fn requests_after_the_workload_count_towards_the_verdict() {
+    let (program, set) = ("40-own-store/starter.py", "workload=lin-kv rate=1 lasts=1s");
+    passes(program, set, "5s ask c1 n1 write x 7; 6s ask c2 n1 read x");
+    let stale = run(program, set, "5s ask c1 n1 write x 7; 6s ask c2 n2 read x");
+    assert_eq!(stale["linearizable"], false, "{stale}");
+    assert_eq!(stale["metrics"]["passed"], 0, "{stale}");
+    assert_eq!(stale["properties"]["right"], "violated", "{stale}");
+    assert_eq!(stale["properties"]["passed"], "violated", "{stale}");
+}
+
+#[test]
+fn faults_after_the_final_reads_do_not_excuse_them() {
+    for (program, workload) in [
+        ("33-broadcast/starter.py", "broadcast"),
+        ("36-counter/starter.py", "g-counter"),
+    ] {
+        let set = format!("workload={workload} nodes=2 lasts=2s");
+        let calm = run(program, &set, "");
+        let crashed = run(program, &set, "10s crash n1; 10s crash n2");
+        assert_eq!(crashed["metrics"]["passed"], 0, "{crashed}");
+        assert_eq!(crashed["metrics"]["reason"], calm["metrics"]["reason"]);
+        assert_eq!(crashed["properties"], calm["properties"]);
+    }
+}

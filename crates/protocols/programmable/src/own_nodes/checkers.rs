@@ -5,6 +5,7 @@ mod ball;
 mod broadcast;
 mod counter;
 mod orders;
+mod retries;
 mod trace;
 
 use faultline_linearizability::Verdict;
@@ -30,7 +31,13 @@ pub const CHECKERS: &[Checker] = &[
         name: "correct-responses",
         help: "No response has a wrong echo, a repeated ID, a value that nobody broadcast, or a \
                count above what was added.",
-        check: |lab, _| no_mistake(&lab.scene::<OwnNodes>().system.judge, Category::Incorrect),
+        check: |lab, _| {
+            no_mistake(
+                lab,
+                &lab.scene::<OwnNodes>().system.judge,
+                Category::Incorrect,
+            )
+        },
     },
     Checker {
         name: "linearizable",
@@ -58,6 +65,12 @@ pub const CHECKERS: &[Checker] = &[
         name: "no-storm",
         help: "No node exceeds the lab's limit on messages per second.",
         check: |lab, _| no_storm(lab),
+    },
+    Checker {
+        name: "retries-stop",
+        help: "After the last fault, no node retries a broadcast value `limit` seconds after it \
+               has arrived. Periodic anti-entropy is allowed. Needs numbers=random.",
+        check: retries::retries_stop,
     },
     Checker {
         name: "median-latency",
@@ -114,21 +127,46 @@ pub const CHECKERS: &[Checker] = &[
         help: "The client n1 sends at most `limit` messages of type order.",
         check: orders::orders_sent,
     },
+    Checker {
+        name: "orders-stop",
+        help: "The client n1 stops sending an order within `limit` seconds of its response, or of \
+               the last fault if that is later.",
+        check: orders::orders_stop,
+    },
 ];
 
 type Checked = Result<(), Violation>;
 
-fn no_mistake(judge: &Judge, category: Category) -> Checked {
-    let violation = |mistake: &Mistake| {
-        let found = Violation::new(&mistake.finding.sentence);
-        Err(found.at(mistake.at).on_line(mistake.line))
+fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> Checked {
+    let Some(mistake) = judge.mistake(category) else {
+        return Ok(());
     };
-    judge.mistake(category).map_or(Ok(()), violation)
+    let response = offending_response(lab, mistake).unwrap_or_else(|| "The response".into());
+    let (sentence, at) = (&mistake.finding.sentence, seconds(mistake.at));
+    let found = format!("{sentence} {response} arrived at {at}.");
+    Err(Violation::new(found).at(mistake.at).on_line(mistake.line))
+}
+
+/// E.g. "The response from n2 to c1's read request".
+fn offending_response(lab: &Lab, mistake: &Mistake) -> Option<String> {
+    let trace = Trace::of(lab).ok()?;
+    let response = trace.messages.iter().find(|one| {
+        trace.is_client(one.to)
+            && [one.from, one.to].contains(&mistake.node)
+            && one.delivered.is_some_and(|moment| moment.at == mistake.at)
+    })?;
+    let id = response.number("in_reply_to");
+    let mut requests = trace.messages.iter().filter(|one| one.from == response.to);
+    let kind = requests.find(|one| one.number("msg_id") == id)?.kind();
+    let (node, client) = (trace.run.name(response.from), trace.run.name(response.to));
+    Some(format!(
+        "The response from {node} to {client}'s {kind} request"
+    ))
 }
 
 fn valid_responses(lab: &Lab) -> Checked {
     let judge = &lab.scene::<OwnNodes>().system.judge;
-    no_mistake(judge, Category::Invalid).map_err(|violation| {
+    no_mistake(lab, judge, Category::Invalid).map_err(|violation| {
         match violation.at.and_then(|at| unnamed_field(lab, at)) {
             Some(found) => Violation { found, ..violation },
             None => violation,
@@ -153,8 +191,10 @@ fn unnamed_field(lab: &Lab, at: Time) -> Option<String> {
             && response.field(field).is_none();
         is_unnamed.then(|| {
             format!(
-                "{}'s response has the type {given:?} instead of {asked}_ok. The second argument \
-                 of reply() sets the type. To send a field, name it: self.reply(msg, {field}=...).",
+                "At {}, {}'s response has the type {given:?} instead of {asked}_ok. The second \
+                 argument of reply() sets the type. To send a field, name it: \
+                 self.reply(msg, {field}=...).",
+                seconds(at),
                 trace.run.name(response.from)
             )
         })
@@ -170,7 +210,7 @@ fn linearizable(lab: &Lab, _: f64) -> Checked {
     }
     match judge.linearizability {
         Some(Verdict::Undecided) => Err(Violation::undecided(Finding::undecided().sentence)),
-        _ => no_mistake(&judge, Category::NotLinearizable),
+        _ => no_mistake(lab, &judge, Category::NotLinearizable),
     }
 }
 
@@ -178,10 +218,9 @@ fn converges(lab: &Lab) -> Checked {
     let run = lab.scene::<OwnNodes>();
     let (judge, settings) = (&run.system.judge, run.config());
     if let Some(node) = judge.silent {
-        let name = run.name(node);
-        return Err(Violation::new(format!(
-            "{name} did not answer the final read."
-        )));
+        let (name, at) = (run.name(node), settings.final_reads());
+        let found = format!("{name} did not answer the final read at {}.", seconds(at));
+        return Err(Violation::new(found).at(at));
     }
     if !judge.is_over(settings) {
         return Err(Violation::undecided(

@@ -59,7 +59,9 @@ pub enum Category {
     /// A response says something that cannot be true.
     Incorrect,
     NotLinearizable,
-    /// A node sent too many messages. Unlike the others, this does not violate safety.
+    /// A final read lacks something that was acknowledged.
+    Incomplete,
+    /// A node sent too many messages. This does not violate safety.
     Storm,
 }
 
@@ -230,6 +232,10 @@ impl Judge {
                     self.answered += 1;
                     self.last_success = self.last_success.max(Some(*since));
                     self.latencies.record(now, now.since(*since));
+                    // A response after the end of the workload calls for a new verdict.
+                    if self.unexplained.is_none() {
+                        self.linearizability = None;
+                    }
                 }
                 // The machine heard the question about half-way.
                 let heard = *since + now.since(*since).scaled(0.5);
@@ -457,6 +463,17 @@ impl Judge {
             if self.known.keys().any(gone) {
                 Rc::make_mut(&mut self.known).retain(|node, _| !gone(node));
             }
+        }
+        self.keep_shortfall(world.now(), world.config());
+    }
+
+    /// Records incomplete final reads, so that no later fault or read can make up for them.
+    fn keep_shortfall(&mut self, now: Time, settings: &Settings) {
+        if self.mistakes.is_empty()
+            && self.convergence(settings) == Goal::Missed
+            && let Some(finding) = self.shortfall(settings)
+        {
+            self.record(Category::Incomplete, finding, (self.response.0, now, None));
         }
     }
 

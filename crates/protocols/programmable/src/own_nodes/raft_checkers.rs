@@ -1,7 +1,8 @@
 //! Checkers for the stages of a learner's Raft.
 //!
 //! Those named `raft-…` read the attributes that the task prescribes. Those named `store-…` see
-//! only what clients see, so they suit any replicated store.
+//! only what clients see, so they suit any replicated store. Those named `optional-raft-…` let a
+//! stage accept any store, and still hold one that has Raft's attributes to Raft's rules.
 
 mod election;
 mod history;
@@ -9,8 +10,11 @@ mod log;
 mod period;
 mod store;
 
-use faultline_runtime::checker::Checker;
+use faultline_runtime::Lab;
+use faultline_runtime::checker::{Checker, Violation};
 use faultline_sim::{NodeId, Time};
+
+use history::{Attributes, History};
 
 /// The checkers, for the catalogue.
 pub const CHECKERS: &[Checker] = &[
@@ -47,6 +51,46 @@ pub const CHECKERS: &[Checker] = &[
         check: log::commits_advance,
     },
     Checker {
+        name: "raft-election-attributes",
+        help: "Every node has the attributes term and leader, with the right types.",
+        check: |lab, _| History::of(lab, Attributes::Election).map(drop),
+    },
+    Checker {
+        name: "raft-log-attributes",
+        help: "Every node has term, leader, entries and committed, with the right types.",
+        check: |lab, _| History::of(lab, Attributes::Log).map(drop),
+    },
+    Checker {
+        name: "optional-raft-election-safety",
+        help: "Like raft-election-safety, but a program without the attributes passes.",
+        check: |lab, limit| optional(lab, Attributes::Election, election::is_safe(lab, limit)),
+    },
+    Checker {
+        name: "optional-raft-leader-elected",
+        help: "Like raft-leader-elected, but a program without the attributes passes.",
+        check: |lab, limit| optional(lab, Attributes::Election, election::has_leader(lab, limit)),
+    },
+    Checker {
+        name: "optional-raft-leader-stable",
+        help: "Like raft-leader-stable, but a program without the attributes passes.",
+        check: |lab, limit| optional(lab, Attributes::Election, election::is_stable(lab, limit)),
+    },
+    Checker {
+        name: "optional-raft-log-matching",
+        help: "Like raft-log-matching, but a program without the attributes passes.",
+        check: |lab, limit| optional(lab, Attributes::Log, log::logs_match(lab, limit)),
+    },
+    Checker {
+        name: "optional-raft-commit-safety",
+        help: "Like raft-commit-safety, but a program without the attributes passes.",
+        check: |lab, limit| optional(lab, Attributes::Log, log::commits_last(lab, limit)),
+    },
+    Checker {
+        name: "optional-raft-commit-progress",
+        help: "Like raft-commit-progress, but a program without the attributes passes.",
+        check: |lab, limit| optional(lab, Attributes::Log, log::commits_advance(lab, limit)),
+    },
+    Checker {
         name: "store-needs-majority",
         help: "No write is acknowledged while no majority is connected.",
         check: store::needs_majority,
@@ -57,6 +101,16 @@ pub const CHECKERS: &[Checker] = &[
         check: store::is_available,
     },
 ];
+
+type Checked = Result<(), Violation>;
+
+/// Excuses a program whose attributes cannot be read.
+fn optional(lab: &Lab, attributes: Attributes, checked: Checked) -> Checked {
+    match checked {
+        Err(_) if History::of(lab, attributes).is_err() => Ok(()),
+        checked => checked,
+    }
+}
 
 fn name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)

@@ -59,7 +59,7 @@ pub fn responds(lab: &Lab, limit: f64) -> Checked {
 pub fn available(lab: &Lab, limit: f64) -> Checked {
     let run = lab.scene::<OwnNodes>();
     let judge = &run.system.judge;
-    let last_fault = Trace::of(lab)?.faults.last().map(|(at, _)| *at);
+    let last_fault = Trace::of(lab)?.last_fault();
     let from = last_fault.unwrap_or(Time::ZERO) + span(limit);
     let is_late = |(_, failure): &&(Time, Failure)| failure.sent >= from;
     let mut failures = judge.failures.iter().filter(is_late);

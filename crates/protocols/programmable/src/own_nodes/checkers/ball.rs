@@ -63,7 +63,8 @@ pub fn keeps_playing(lab: &Lab, limit: f64) -> Checked {
     let throws = throws(&trace);
     if (throws.first()).is_none_or(|first| first.sent.at > Time::ZERO + span(limit)) {
         let found = format!("Nobody threw a ball in the first {limit} s.");
-        return Err(Violation::new(found));
+        let deadline = Time::ZERO + span(limit);
+        return Err(Violation::new(found).at(deadline.min(lab.now())));
     }
     for (place, ball) in throws.iter().enumerate() {
         let next = throws.get(place + 1).map(|next| next.sent.at);

@@ -37,7 +37,7 @@ fn explain(trace: &Trace, told: &Told, lacking: &[NodeId]) -> Violation {
             Some(crash) => Violation::new(format!(
                 "{name} received {value} at {received}, but no longer had it after its crash at {}.",
                 seconds(crash)
-            )),
+            )).at(crash),
             None => Violation::new(format!(
                 "{name} received {value} at {received}, but its final read does not include it."
             ))
@@ -72,18 +72,25 @@ fn explain(trace: &Trace, told: &Told, lacking: &[NodeId]) -> Violation {
             run.name(told.machine),
             seconds(told.taken),
             if lacking.len() == 1 { &names } else { "them" }
-        )),
+        ))
+        .at(told.taken),
     }
 }
 
 pub fn median_latency(lab: &Lab, limit: f64) -> Checked {
     let judge = &lab.scene::<OwnNodes>().system.judge;
-    match judge.latency(0.5).as_millis_f64() {
-        median if median < limit => Ok(()),
-        median => Err(Violation::new(format!(
-            "The median value took {median:.0} ms to reach every node."
-        ))),
-    }
+    let median = judge.latency(0.5);
+    let told = judge.confirmed().find(|told| told.latency() == median);
+    let Some(told) = told.filter(|_| median.as_millis_f64() >= limit) else {
+        return Ok(());
+    };
+    let example = too_slow(lab, told);
+    let found = format!(
+        "The median value took {:.0} ms to reach every node. {}",
+        median.as_millis_f64(),
+        example.found
+    );
+    Err(Violation { found, ..example })
 }
 
 pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
@@ -96,6 +103,11 @@ pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
     let Some(told) = slowest.filter(|told| told.latency().as_millis_f64() >= limit) else {
         return Ok(());
     };
+    Err(too_slow(lab, told))
+}
+
+fn too_slow(lab: &Lab, told: &Told) -> Violation {
+    let run = lab.scene::<OwnNodes>();
     let found = format!(
         "{} got {} from a client at {}, but {} was still without it {:.0} ms later.",
         run.name(told.machine),
@@ -104,5 +116,5 @@ pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
         run.name(told.straggler),
         told.latency().as_millis_f64()
     );
-    Err(Violation::new(found).at(told.taken + told.latency().scaled(0.99)))
+    Violation::new(found).at(told.taken + told.latency().scaled(0.99))
 }

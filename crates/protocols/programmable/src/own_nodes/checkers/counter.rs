@@ -89,10 +89,15 @@ pub fn converges(lab: &Lab) -> Checked {
         return Ok(());
     };
     let (name, added) = (run.name(node), judge.added());
-    let mut found = format!(
-        "The final read at {name} returned {count}, but the acknowledged additions come to {added}."
-    );
     let trace = Trace::of(lab)?;
+    let mut responses = trace.messages.iter();
+    let response = responses.rfind(|one| one.from == node && trace.is_client(one.to));
+    let read_at = response.map_or(lab.now(), |one| one.sent.at);
+    let mut found = format!(
+        "The final read at {name} returned {count} at {}, but the acknowledged additions come to \
+         {added}.",
+        seconds(read_at)
+    );
     let mut inbound = trace.messages.iter();
     match inbound.rfind(|one| one.to == node && !trace.is_client(one.from)) {
         None => found += &format!(" No other node sent {name} anything."),
@@ -111,5 +116,5 @@ pub fn converges(lab: &Lab) -> Checked {
             }
         }
     }
-    Err(Violation::new(found))
+    Err(Violation::new(found).at(read_at))
 }

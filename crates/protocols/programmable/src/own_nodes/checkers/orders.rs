@@ -1,13 +1,13 @@
 //! A client that sends numbered orders to a server, through the gateways n2 and n3.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_runtime::Lab;
 use faultline_runtime::checker::Violation;
-use faultline_sim::{NodeId, Span};
+use faultline_sim::{NodeId, Span, Time};
 
 use super::Checked;
-use super::trace::{Message, Trace, seconds};
+use super::trace::{Message, Trace, seconds, span};
 
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(3);
@@ -64,18 +64,65 @@ pub fn uses_gateways(lab: &Lab) -> Checked {
 pub fn orders_sent(lab: &Lab, limit: f64) -> Checked {
     let trace = Trace::of(lab)?;
     let sent: Vec<_> = orders(&trace).collect();
-    let Some((excess, _)) = sent.get(limit as usize) else {
+    let Some((excess, order)) = sent.get(limit as usize) else {
         return Ok(());
     };
-    let found = format!("n1 sent {} order messages.", sent.len());
+    let found = format!(
+        "n1 sent {} order messages. It went over the limit at {}, with order {order}.",
+        sent.len(),
+        seconds(excess.sent.at)
+    );
     blame(excess, found)
+}
+
+/// When the client received an acknowledgement of each order.
+fn acknowledgements(trace: &Trace) -> BTreeMap<String, Time> {
+    let mut times = BTreeMap::new();
+    for message in trace.messages.iter().filter(|one| one.to == CLIENT) {
+        if let (Some(order), Some(delivered)) = (number(message, "done"), message.delivered) {
+            times.entry(order).or_insert(delivered.at);
+        }
+    }
+    times
+}
+
+pub fn orders_stop(lab: &Lab, limit: f64) -> Checked {
+    let trace = Trace::of(lab)?;
+    let recovered = trace.last_fault().unwrap_or(Time::ZERO);
+    let acknowledged = acknowledgements(&trace);
+    for (message, order) in orders(&trace) {
+        if let Some(&at) = acknowledged.get(&order)
+            && message.sent.at > at.max(recovered) + span(limit)
+        {
+            let found = format!(
+                "n1 was still resending order {order} at {}, although it had received the \
+                 response at {}.",
+                seconds(message.sent.at),
+                seconds(at)
+            );
+            return blame(message, found);
+        }
+    }
+    Ok(())
+}
+
+/// The orders that reached the server, without any that another node made up.
+fn stored(trace: &Trace) -> BTreeSet<String> {
+    let mut holders = BTreeSet::new();
+    for message in trace.messages.iter().filter(|one| one.delivered.is_some()) {
+        if let Some(order) = number(message, "order")
+            && (message.from == CLIENT || holders.contains(&(message.from, order.clone())))
+        {
+            holders.insert((message.to, order));
+        }
+    }
+    let at_server = holders.into_iter().filter(|(node, _)| *node == SERVER);
+    at_server.map(|(_, order)| order).collect()
 }
 
 pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
     let trace = Trace::of(lab)?;
-    let delivered = || trace.messages.iter().filter(|one| one.delivered.is_some());
-    let at_server = delivered().filter(|one| one.to == SERVER);
-    let stored: BTreeSet<_> = at_server.filter_map(|one| number(one, "order")).collect();
+    let stored = stored(&trace);
     if stored.len() as f64 >= limit {
         return Ok(());
     }
@@ -83,12 +130,16 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
     let lost = orders(&trace).find(|(_, number)| !stored.contains(number));
     let latest = || orders(&trace).last();
     let Some((_, order)) = lost.or_else(latest) else {
-        return Err(Violation::new("n1 never sent an order."));
+        let found = format!("n1 had not sent any order by {}.", seconds(lab.now()));
+        return Err(Violation::new(found));
     };
     let is_it = |one: &&Message, kind| number(one, kind).as_ref() == Some(&order);
-    if delivered().any(|one| one.to == CLIENT && is_it(&one, "done")) {
-        let found = format!("{count} n1 sent no new order after order {order} was acknowledged.");
-        return Err(Violation::new(found));
+    if let Some(&at) = acknowledgements(&trace).get(&order) {
+        let found = format!(
+            "{count} n1 sent no new order after order {order} was acknowledged at {}.",
+            seconds(at)
+        );
+        return Err(Violation::new(found).at(at));
     }
     let attempts = orders(&trace).filter(|(_, number)| *number == order);
     // An attempt that is still under way at the end explains nothing.

@@ -33,5 +33,6 @@ fn a_history_is_checked_even_if_a_client_never_finishes() {
     // Acknowledging every compare-and-set cannot be linearizable.
     let found = check("linearizable", 0.0, "workload=lin-kv", "9s crash c1").unwrap_err();
     assert!(found.found.starts_with("Not linearizable"), "{found:?}");
-    assert!(found.at.is_some());
+    let when = format!("request arrived at {}.", seconds(found.at.unwrap()));
+    assert!(found.found.ends_with(&when), "{found:?}");
 }

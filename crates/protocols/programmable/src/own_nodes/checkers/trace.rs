@@ -1,6 +1,6 @@
 //! A finished run's messages and faults, collected from its trace.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use faultline_runtime::checker::Violation;
@@ -53,16 +53,21 @@ impl Message {
         self.field(name)?.parse().ok()
     }
 
-    /// Whether a number occurs anywhere in its contents, even within a string.
-    pub fn mentions(&self, number: i64) -> bool {
-        let (digits, mut is_found) = (number.to_string(), false);
+    /// The numbers that occur anywhere in its contents, even within a string.
+    pub fn numbers(&self) -> BTreeSet<i64> {
+        let mut numbers = BTreeSet::new();
         self.payload.details(&mut |name, value| {
-            let text = value.to_string();
-            let mut numbers = text.split(|one: char| !one.is_ascii_digit());
-            is_found |=
-                !matches!(name, "msg_id" | "in_reply_to") && numbers.any(|one| one == digits);
+            if !matches!(name, "msg_id" | "in_reply_to") {
+                let text = value.to_string();
+                let digits = text.split(|one: char| !one.is_ascii_digit());
+                numbers.extend(digits.filter_map(|one| one.parse::<i64>().ok()));
+            }
         });
-        is_found
+        numbers
+    }
+
+    pub fn mentions(&self, number: i64) -> bool {
+        self.numbers().contains(&number)
     }
 }
 
@@ -163,6 +168,11 @@ impl<'a> Trace<'a> {
                 })
             });
         exchanges.collect()
+    }
+
+    /// The time of the last fault or repair.
+    pub fn last_fault(&self) -> Option<Time> {
+        self.faults.last().map(|(at, _)| *at)
     }
 
     /// The first time in a period that a node crashed, restarted or was paused.

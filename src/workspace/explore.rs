@@ -3,7 +3,7 @@
 
 use faultline_course::explore::{ExploreRequest, Explored};
 use faultline_course::puzzle::Puzzles;
-use faultline_course::{EngineReply, EngineRequest, Session};
+use faultline_course::{EngineReply, EngineRequest, Session, TimedCommand};
 use faultline_sim::FaultKind;
 use faultline_systems::PropertyReport;
 use faultline_systems::text::grouped;
@@ -147,7 +147,7 @@ impl Component for Explore {
         });
         let properties = list(
             "explore-rule",
-            "Invariant to check",
+            "Property to check",
             (&texts, self.property),
             link.callback(Msg::Property),
         );
@@ -181,12 +181,13 @@ impl Component for Explore {
 }
 
 impl Explore {
-    /// What must always hold in the run.
+    /// What must always hold in the run, and what a protocol must recover from.
     fn rules(&self, workspace: &Workspace) -> Vec<PropertyReport> {
         let mut rules = workspace
             .player
             .read(|session| session.lab(self.pane).properties());
-        rules.retain(|rule| rule.kind == "always");
+        let is_protocol = workspace.player.read(Session::system).protocol.is_some();
+        rules.retain(|rule| rule.kind == "always" || is_protocol);
         rules
     }
 
@@ -314,7 +315,7 @@ impl Explore {
         });
         let said = match (&self.state, found) {
             (State::Idle, _) => {
-                "Tries fault schedules until it finds one that violates the invariant.".to_owned()
+                "Tries fault schedules until it finds one that violates the property.".to_owned()
             }
             (State::Searching(..), None) => tried,
             (State::Searching(..), Some(_)) => {
@@ -323,10 +324,13 @@ impl Explore {
             (State::Failed(why), _) => why.clone(),
             (State::Over, None) => format!("{tried} and found no counterexample."),
             (State::Over, Some(found)) => {
-                let faults = match found.commands.len() {
-                    0 => "The invariant is violated without any faults".to_owned(),
-                    1 => "One fault violates the invariant".to_owned(),
-                    count => format!("{count} faults violate the invariant"),
+                // A search of a protocol may have given its nodes commands too.
+                let commands = found.commands.iter();
+                let faults = commands.filter(|(at, text)| TimedCommand::new(*at, text).is_fault());
+                let faults = match faults.count() {
+                    0 => "The property is violated without any faults".to_owned(),
+                    1 => "One fault violates the property".to_owned(),
+                    count => format!("{count} faults violate the property"),
                 };
                 format!(
                     "{faults} at {}: see the timeline. {tried}.",

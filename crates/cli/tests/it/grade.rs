@@ -101,10 +101,10 @@ fn silence_is_safe_but_not_live() {
 }
 
 #[test]
-fn a_seed_gives_other_runs_and_the_same_ones_again() {
+fn a_seed_adds_other_runs_and_gives_the_same_ones_again() {
     let scratch = course("grade-seed");
     let grade = only_hand_in(&scratch, "forgets.py --seed 7");
-    assert_eq!(grade["scenarios"][0]["seeds"], json!([7001, 7002]));
+    assert_eq!(grade["scenarios"][0]["seeds"], json!([1, 2, 7001, 7002]));
     assert_eq!(
         grade,
         only_hand_in(&scratch, "forgets.py --seed 7 --jobs 1")

@@ -21,6 +21,7 @@ mod migrate;
 mod node;
 mod protocol;
 mod raft;
+mod recovery;
 mod runs;
 mod saved;
 mod scratch;

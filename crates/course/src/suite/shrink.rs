@@ -1,5 +1,7 @@
 //! Removing the faults that a failure does not need, in the manner of delta debugging.
 
+use faultline_sim::Time;
+
 use super::case::{Case, CaseEvent};
 use super::{Failure, Kind};
 
@@ -14,6 +16,8 @@ pub(super) struct Shrinking {
     from: usize,
     size: usize,
     runs: u32,
+    /// When it fails, until the events that begin later have been tried.
+    failed_at: Option<u64>,
 }
 
 impl Shrinking {
@@ -24,6 +28,7 @@ impl Shrinking {
             from: 0,
             size: 0,
             runs: 0,
+            failed_at: Some(Time::from_millis(failure.at_ms).as_nanos()),
         };
         shrinking.size = shrinking.removable().len();
         shrinking
@@ -42,8 +47,28 @@ impl Shrinking {
         removable.map(|(index, _)| index).rev().collect()
     }
 
+    /// Random faults go on long after a failure, and one run can remove all of those.
+    fn without_later_events(&self) -> Option<Case> {
+        let (failed_at, mut smaller) = (self.failed_at?, self.case.clone());
+        for index in self.removable() {
+            if smaller.events[index]
+                .commands
+                .iter()
+                .all(|one| one.at > failed_at)
+            {
+                smaller.events.remove(index);
+            }
+        }
+        (smaller != self.case).then_some(smaller)
+    }
+
     /// The next case to try; none if this is as small as it gets.
     pub fn next(&mut self) -> Option<Case> {
+        if let Some(smaller) = self.without_later_events() {
+            self.runs += 1;
+            return Some(smaller);
+        }
+        self.failed_at = None;
         let removable = self.removable();
         if self.from >= removable.len() {
             self.from = 0;
@@ -65,8 +90,10 @@ impl Shrinking {
 
     /// Takes the case from [`next`](Self::next) if it failed in the same way.
     pub fn take(&mut self, still_failing: Option<Case>) {
+        let was_trimming = self.failed_at.take().is_some();
         match still_failing {
             Some(smaller) => self.case = smaller,
+            None if was_trimming => {}
             None => self.from += self.size,
         }
     }

@@ -26,6 +26,7 @@ mod stored;
 mod story;
 mod text;
 mod tiny;
+mod turbulence;
 mod walkthrough;
 
 use faultline_script::memory::Counting;

@@ -5,6 +5,7 @@
 //! run, and releases what it holds just when an old message could be mistaken for a new one. Like
 //! the nemesis, it knows no protocol.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use faultline_runtime::Lab;
@@ -19,6 +20,8 @@ use super::random::FAULTS_MAX;
 const MILLISECOND_NS: u64 = 1_000_000;
 /// The shares of all messages that [`Pattern::Scattered`] may disturb.
 const SHARES: [f64; 3] = [0.05, 0.15, 0.3];
+/// How many messages a pattern of quorums waits for a broadcast.
+const LONE_MESSAGES_MAX: u32 = 12;
 
 /// Whether a kind of fault can happen to a single message.
 pub fn applies(kind: &FaultKind) -> bool {
@@ -31,8 +34,11 @@ pub fn applies(kind: &FaultKind) -> bool {
 /// Which messages are disturbed.
 #[derive(Clone, Copy)]
 enum Pattern {
-    /// A minority of every broadcast, so that quorums overlap as little as they can.
+    /// A random minority of every broadcast, so that every quorum is as small as it can be.
     BareQuorums,
+    /// The same, but the minority moves on whenever a type of broadcast is repeated, so that
+    /// successive quorums overlap as little as they can. This is where it begins.
+    RotatingQuorums(usize),
     /// Some types of message to and from one node; by default the first that sends anything.
     Around(Option<NodeId>),
     /// This share of all messages.
@@ -100,6 +106,10 @@ pub struct Adversary<'a> {
     window: Range<Time>,
     pattern: Pattern,
     random: Stream,
+    /// The classes of the broadcasts so far.
+    broadcasts: BTreeSet<u64>,
+    /// How many messages have been sent since the last of them.
+    lone_messages: u32,
     /// The messages that it holds, each with the id of the command that delays it.
     held: Vec<(u64, Message)>,
     /// Its faults with their commands' ids, in the order that the timeline has for equal times.
@@ -115,12 +125,13 @@ impl<'a> Adversary<'a> {
     ) -> Self {
         let mut random = Stream::derive(seed, Purpose::Chaos, 0);
         // A busy run uses up the faults quickly, and its later part needs testing too.
-        if random.chance(0.3) {
+        if random.chance(0.2) {
             let latest = window.end.since(window.start).scaled(0.8);
             window.start += random.span(Span::ZERO, latest);
         }
         let pattern = match random.index(10) {
-            0..4 => Pattern::BareQuorums,
+            0 => Pattern::BareQuorums,
+            1..4 => Pattern::RotatingQuorums(random.index(targets.len().max(1))),
             4..7 => Pattern::Around(None),
             7 => Pattern::Around(targets.get(random.index(targets.len().max(1))).copied()),
             _ => Pattern::Scattered(SHARES[random.index(SHARES.len())]),
@@ -132,6 +143,8 @@ impl<'a> Adversary<'a> {
             window,
             pattern,
             random,
+            broadcasts: BTreeSet::new(),
+            lone_messages: 0,
             held: Vec::new(),
             placed: Vec::new(),
         }
@@ -174,13 +187,34 @@ impl<'a> Adversary<'a> {
                 self.random.shuffle(&mut victims);
                 victims.truncate(broadcast.len() / 2);
             }
+            Pattern::RotatingQuorums(start) => {
+                let minority = broadcast.len() / 2;
+                if !self.broadcasts.insert(first.class) {
+                    *start += minority;
+                }
+                victims.rotate_left(*start % broadcast.len());
+                victims.truncate(minority);
+            }
             Pattern::Around(node) => {
                 let node = *node.get_or_insert(first.id.from);
                 // Without its broadcasts, a protocol mostly stands still.
-                let is_chosen = rule.chance(if broadcast.len() > 1 { 0.2 } else { 0.6 });
+                let is_chosen = rule.chance(if broadcast.len() > 1 { 0.15 } else { 0.7 });
                 victims.retain(|one| is_chosen && (one.id.from == node || one.to == node));
             }
             Pattern::Scattered(share) => victims.retain(|_| self.random.chance(*share)),
+        }
+        // A protocol without broadcasts has no quorums to aim at.
+        let is_of_quorums = matches!(
+            self.pattern,
+            Pattern::BareQuorums | Pattern::RotatingQuorums(_)
+        );
+        self.lone_messages = if broadcast.len() == 1 {
+            self.lone_messages + 1
+        } else {
+            0
+        };
+        if is_of_quorums && self.lone_messages > LONE_MESSAGES_MAX {
+            self.pattern = Pattern::Scattered(SHARES[1]);
         }
         let fate = match self.pattern {
             Pattern::Scattered(_) => fate(self.kinds, &mut self.random),
@@ -247,19 +281,16 @@ impl<'a> Adversary<'a> {
 
 /// A fate that these kinds of fault allow. Holding is the likeliest, as no other strategy does it.
 fn fate(kinds: &[FaultKind], random: &mut Stream) -> Option<Fate> {
-    let fates = kinds.iter().flat_map(|kind| match kind {
-        FaultKind::Loss => &[Fate::Dropped, Fate::Dropped][..],
-        FaultKind::Latency => &[
-            Fate::Held,
-            Fate::Held,
-            Fate::Held,
-            Fate::Held,
-            Fate::Delayed,
-        ],
-        FaultKind::Duplicate => &[Fate::Repeated],
-        _ => &[],
+    if kinds.contains(&FaultKind::Latency) && random.chance(0.65) {
+        return Some(Fate::Held);
+    }
+    let fates = kinds.iter().filter_map(|kind| match kind {
+        FaultKind::Loss => Some(Fate::Dropped),
+        FaultKind::Latency => Some(Fate::Delayed),
+        FaultKind::Duplicate => Some(Fate::Repeated),
+        _ => None,
     });
-    let fates: Vec<Fate> = fates.copied().collect();
+    let fates: Vec<Fate> = fates.collect();
     fates.get(random.index(fates.len().max(1))).copied()
 }
 

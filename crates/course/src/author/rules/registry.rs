@@ -47,10 +47,12 @@ impl Rules<'_, '_> {
         let Ok(values) = Values::parse(info.params, &plain(&manifest.opening.params)) else {
             return;
         };
+        let checks = crate::author::protocol::Checks::of(info);
         let properties: Vec<&str> = (info.start)(&values, *manifest.opening.seed.get_ref())
             .properties()
             .iter()
             .map(|report| report.name)
+            .chain(checks.liveness.iter().map(String::as_str))
             .collect();
         for step in manifest.steps.get_ref() {
             for check in &step.checks {

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use faultline_runtime::protocol::Invariant;
-use faultline_sim::{Goal, Span, Time};
+use faultline_sim::property::Goal;
+use faultline_sim::{Span, Time};
 
 #[derive(Clone)]
 pub struct Liveness {
@@ -89,7 +90,7 @@ impl Liveness {
 
 #[cfg(test)]
 mod tests {
-    use faultline_sim::Goal::{Met, Ongoing, Pending};
+    use faultline_sim::property::Goal::{Met, Ongoing, Pending};
 
     use super::*;
 

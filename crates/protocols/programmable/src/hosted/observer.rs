@@ -7,7 +7,8 @@ use std::rc::Rc;
 use faultline_runtime::code::{Datum, Entries, ProtocolRun, Turn};
 use faultline_runtime::protocol::Invariant;
 use faultline_runtime::{MetricValue, Metrics};
-use faultline_sim::{Goal, NodeId, Span, Status, Time, World};
+use faultline_sim::property::Goal;
+use faultline_sim::{NodeId, Span, Status, Time, World};
 
 use super::liveness::Liveness;
 use super::process::{Line, Machine, Setup};

@@ -37,10 +37,6 @@ fn course(name: &str) -> Scratch {
     for (file, contents) in [
         ("lesson.toml", LESSON),
         ("lesson.md", &text),
-        (
-            "thumbnail.svg",
-            include_str!("../graded/01-ids/thumbnail.svg"),
-        ),
         ("protocol.py", PROTOCOL),
         ("tests.toml", TESTS),
         ("solution.py", &sender("pass")),

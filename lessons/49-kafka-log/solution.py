@@ -5,7 +5,7 @@ class Log(Node):
     """Each log has a leader, which stores it and assigns its offsets."""
 
     def leader_of(self, key):
-        return self.ids[(int(key[1:]) - 1) % len(self.ids)]
+        return self.ids[sum(key.encode()) % len(self.ids)]
 
     async def at_leader(self, action, key, value=None):
         """Run one of the last four methods on the key's leader."""
@@ -60,15 +60,15 @@ class Log(Node):
         self.reply(msg, offsets=offsets)
 
     def append(self, key, message):
-        log = self.disk.setdefault(key, [])
+        log = self.disk.setdefault(f"log {key}", [])
         log.append(message)
         return len(log) - 1
 
     def fetch(self, key, start):
-        return list(enumerate(self.disk.get(key, [])))[start:]
+        return list(enumerate(self.disk.get(f"log {key}", [])))[start:]
 
     def commit(self, key, offset):
-        self.disk[f"{key} committed"] = max(offset, self.committed(key) or 0)
+        self.disk[f"committed {key}"] = max(offset, self.committed(key) or 0)
 
     def committed(self, key, _=None):
-        return self.disk.get(f"{key} committed")
+        return self.disk.get(f"committed {key}")

@@ -147,6 +147,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     // Exit code 1 is about the hand-ins, so a broken course must not produce it.
     let course = args.lessons.course_if_any().map_err(Failure::refused)?;
     let suite = suite_of(lesson_named(&course, &args.lesson)?, args.step.as_deref())?;
+    crate::evidence::note_if_missing(&suite);
     let hand_ins = grade(
         args,
         &suite,

@@ -3,6 +3,7 @@
 mod bench;
 mod check;
 mod course;
+mod evidence;
 mod execute;
 mod failure;
 mod grade;

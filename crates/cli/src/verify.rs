@@ -65,6 +65,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     let mut problems = 0;
     for (lesson, suite) in &suites {
+        crate::evidence::note_if_missing(suite);
         let mut findings = Vec::new();
         if !(args.mutants && args.solution_only) {
             findings.extend(try_specimens(args, lesson, suite)?);

@@ -7,6 +7,7 @@
 mod case;
 mod from_checks;
 mod judge;
+mod occasion;
 mod proof;
 mod report;
 mod shrink;

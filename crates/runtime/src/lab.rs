@@ -166,6 +166,7 @@ pub struct Lab {
     /// Those that the learner's program placed: the id, and the program's line.
     programs: Vec<(u64, u32)>,
     nodes_at_start: u32,
+    program: Option<Rc<dyn Program>>,
 }
 
 impl Lab {
@@ -181,7 +182,10 @@ impl Lab {
         seed: u64,
         program: Rc<dyn Program>,
     ) -> Self {
-        Self::of::<S>(S::build_with(values, seed, program), values, seed)
+        let built = S::build_with(values, seed, Rc::clone(&program));
+        let mut lab = Self::of::<S>(built, values, seed);
+        lab.program = Some(program);
+        lab
     }
 
     fn of<S: System>(built: (S, World<S::Process>), values: &Values, seed: u64) -> Self {
@@ -203,6 +207,7 @@ impl Lab {
             script,
             programs: Vec::new(),
             nodes_at_start,
+            program: None,
         }
     }
 
@@ -228,6 +233,11 @@ impl Lab {
     /// The seed it was started with.
     pub fn seed(&self) -> u64 {
         self.seed
+    }
+
+    /// Whether it has a program that answers no more, as after an exception.
+    pub fn has_program_ended(&self) -> bool {
+        self.program.as_ref().is_some_and(|program| program.ended())
     }
 
     /// Where the cursor stands.

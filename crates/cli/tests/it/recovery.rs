@@ -120,6 +120,48 @@ fn a_program_cannot_forge_evidence() {
 }
 
 #[test]
+fn a_suite_without_evidence_gets_a_note() {
+    let verify = ["verify", "60-mutex", "--solution-only"];
+    let trusting = call(&pinned("84052046"), &verify, b"");
+    assert!(
+        trusting.code == 0 && trusting.err.contains("only pretends"),
+        "{trusting:?}"
+    );
+    assert_eq!(
+        course("recovery-note").call("verify --solution-only").err,
+        ""
+    );
+}
+
+#[test]
+fn an_exception_names_the_node_the_operation_and_the_time() {
+    let scratch = course("recovery-exception");
+    for (method, words) in [
+        ("on_start(self)", "At 0.00 s, A was starting."),
+        (
+            "flush(self)",
+            "At 0.50 s, A was handling the command “say”.",
+        ),
+        (
+            "on_put_ok(self, msg)",
+            "A was handling “put_ok” from Store.",
+        ),
+    ] {
+        let graded = grade(
+            &scratch,
+            &format!("def {method}: raise ValueError('no')"),
+            "",
+        );
+        let failure = &graded["scenarios"][0]["failure"];
+        assert!(
+            failure["found"].as_str().unwrap().ends_with(words),
+            "{failure}"
+        );
+        assert!(failure["at_ms"].as_u64().unwrap() < 600, "{failure}");
+    }
+}
+
+#[test]
 fn the_search_blames_a_protocol_only_after_every_fault_is_repaired() {
     let scratch = course("recovery-search");
     let search = |options: &str| {

@@ -6,7 +6,7 @@ use faultline_systems::text::grouped;
 use faultline_systems::{Lab, PropertyState, checkers, find, hosted, number};
 
 use super::case::{Case, CaseEvent};
-use super::{Failure, Kind, Requirement, Suite, Verdict};
+use super::{Failure, Kind, Requirement, Suite, Verdict, occasion};
 use crate::address::Address;
 use crate::check::{Found, Readings};
 use crate::explore::{inject_random_faults, is_driven};
@@ -98,7 +98,11 @@ impl Subject {
             LIMITS.iter().any(|limit| message.starts_with(limit))
         });
         let mut failures: Vec<_> = match done {
-            Err(error) => vec![self.error(case, error)],
+            Err(error) => {
+                let can_repeat = has_started && !is_exhausted && !error.is_engine_fault();
+                let occasion = can_repeat.then(|| self.occasion(runner, case));
+                vec![self.error(case, error, occasion.flatten())]
+            }
             Ok(()) => (violations.into_iter())
                 .map(|(one, violation)| self.failure(case, one.kind, &one.text, violation))
                 .collect(),
@@ -111,17 +115,31 @@ impl Subject {
         }
     }
 
-    fn error(&self, case: &Case, error: ProgramError) -> Failure {
+    /// Repeats a run that ended in an error, to see where and when that happens.
+    fn occasion(&self, runner: &dyn Runner, case: &Case) -> Option<(Time, String)> {
+        let (request, mut found) = (case.request(&self.suite, &self.code), None);
+        // The error itself is known already.
+        let _ = runner.run(&request, self.suite.steps, &mut |lab| {
+            found = occasion::of_error(lab, Time::from_nanos(case.until), EVENTS_MAX);
+        });
+        found
+    }
+
+    fn error(&self, case: &Case, error: ProgramError, occasion: Option<(Time, String)>) -> Failure {
         // A hint may end in a line of code, such as "if n != 0:".
         let stop = if error.message.ends_with(['?', ':']) {
             ""
         } else {
             "."
         };
-        let violation = Violation {
+        let mut violation = Violation {
             is_undecided: error.is_engine_fault(),
             ..Violation::new(format!("{}{stop}", error.message))
         };
+        if let Some((at, sentence)) = occasion {
+            violation.at = Some(at);
+            violation.found.extend([" ", &sentence]);
+        }
         let violation = violation.on_line(Some(error.line).filter(|line| *line > 0));
         let expected = "The program runs without errors.";
         Failure {

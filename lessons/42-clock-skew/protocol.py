@@ -28,6 +28,8 @@ class Replica(Node):
         if STAMPS != "local":
             self.after(0.5, self.synchronise)
             self.every(POLL, self.synchronise)
+        if "x" in self.disk:  # A crash may have interrupted its replication.
+            self.spawn(self.replicate(*self.disk["x"]))
 
     def synchronise(self):
         t1, sent = self.now, monotonic()  # The wall clock may jump before t4.
@@ -63,11 +65,23 @@ class Replica(Node):
                 await self.sleep(0.1)
         self.store(ts, msg.x)
         self.reply(msg, x=msg.x, ts=ts)
+        await self.replicate(ts, msg.x)
+
+    async def replicate(self, ts: float, x: int) -> None:
+        """Sends a write until it is acknowledged, or another replaces it."""
         await self.sleep(3)  # Replication is asynchronous.
-        self.broadcast("replicate", x=msg.x, ts=ts)
+        (peer,) = self.peers
+        while True:
+            try:
+                await self.call(peer, "replicate", x=x, ts=ts, timeout=4)
+                return
+            except Timeout:
+                if self.disk["x"] != [ts, x]:
+                    return
 
     def on_replicate(self, msg):
         self.store(msg.ts, msg.x)
+        self.reply(msg)
 
     def store(self, ts, x):
         loser, self.disk["x"] = sorted([self.disk.get("x", [-1e9, 0]), [ts, x]])
@@ -107,8 +121,19 @@ class Client(Node):
 
 def writes(cluster):
     """Each acknowledged write, with the true times of its arrival and reply."""
-    start = {e.x: e.time for e in reversed(cluster.received("write"))}
-    return {e.x: (start[e.x], e.time, e) for e in cluster.sent("write_ok")}
+    arrivals = [e for e in cluster.received("write") if e.src == "C"]
+    start = {(e.node, e.x): e.time for e in reversed(arrivals)}
+    return {
+        e.x: (start[e.node, e.x], e.time, e)
+        for e in cluster.sent("write_ok")
+        if is_stamped(e) and (e.node, e.x) in start
+    }
+
+
+def is_stamped(reply: Event) -> bool:
+    """Whether an acknowledgement tells the client a value and a timestamp."""
+    x, ts = getattr(reply, "x", None), getattr(reply, "ts", None)
+    return reply.dest == "C" and type(x) is int and type(ts) in (int, float)
 
 
 def lost(cluster):
@@ -121,7 +146,10 @@ def lost(cluster):
 def later_write_wins(cluster):
     """A write never loses to one that was acknowledged before it arrived."""
     for x, winner in lost(cluster).items():
-        raise AssertionError(f"x = {x} lost to the earlier write x = {winner}.")
+        node = writes(cluster)[x][2].node
+        raise AssertionError(
+            f"{node}'s write x = {x} lost to the earlier write x = {winner}."
+        )
 
 
 @invariant(survives="offset latency crash pause partition loss duplicate slow")
@@ -130,6 +158,21 @@ def ntp_bound(cluster):
     for e in cluster.events("ntp")[-2:]:
         excess = abs(e.now - e.time) - e.delay / 2
         assert excess < 1e-6, f"{e.node}'s error is over half the round trip."
+
+
+@eventually(within=12, survives="latency crash pause partition loss")
+def replicas_converge(cluster: Cluster) -> None:
+    """Once writes stop, both replicas hold the one with the top timestamp."""
+    replies = cluster.sent("write_ok")
+    if not replies or replies[-1].time == cluster.now:
+        return  # Each write restarts the deadline.
+    stamped = [e for e in replies if is_stamped(e)]
+    if last := max(stamped, key=lambda e: (e.ts, e.x), default=None):
+        for node in cluster.running(Replica):
+            assert node.disk.get("x") == [last.ts, last.x], (
+                f"{node.id} does not hold x = {last.x}, "
+                f"which {last.node} acknowledged at {last.time:.1f} s."
+            )
 
 
 @metric
@@ -163,3 +206,80 @@ def summary(cluster):
     table = Table(["NTP", "t1", "t2", "t3", "t4", "error"], rows[-2:])
     figure = Figure(f"{len(gone)} of {len(done)}", "writes lost")
     return [figure, lines, table if rows else None]
+
+
+# The exercise's checkers. They compare messages with the true time.
+
+
+@checker
+def true_timestamps(cluster: Cluster) -> None:
+    """A timestamp is a true time between a write's arrival and its reply."""
+    for x, (start, end, e) in writes(cluster).items():
+        if not start <= e.ts <= end:
+            why = f"already acknowledged it at {end:.2f} s"
+            if e.ts < start:
+                why = f"only received it at {start:.2f} s"
+            raise Violation(
+                f"{e.node} gave the write x = {x} the timestamp {e.ts:.2f} s, "
+                f"but {why}. Does its interval contain the true time?",
+                at=end,
+            )
+
+
+@checker
+def all_acknowledged(cluster: Cluster, settle: float = 0) -> None:
+    """Every write is acknowledged, or those `settle` s after the last fault."""
+    done, since = writes(cluster), cluster.last_fault + settle if settle else 0
+    for e in cluster.sent("write", by=Client):
+        if e.time >= since and e.x not in done:
+            raise Violation(
+                f"C sent the write x = {e.x} to {e.dest} at {e.time:.1f} s, "
+                f"and still had no acknowledgement at {cluster.now:.1f} s.",
+                at=cluster.now,
+            )
+
+
+def overlap(cluster: Cluster, node: str, since: float, now: float) -> float:
+    """The width of the interval that a replica's exchanges since then allow."""
+    asked = {
+        getattr(e, "msg_id", None): e.time
+        for e in cluster.sent("time", by=node)
+    }
+    behind = ahead = float("inf")
+    for e in cluster.received("time_ok", by=node):
+        sent = asked.get(getattr(e, "in_reply_to", None), since)
+        # A reply that takes about 5 s comes after the call's timeout.
+        if e.src == "T" and since < sent < e.time < min(now, sent + 4.9):
+            drift = (now - e.time) * DRIFT
+            behind = min(behind, e.time - e.t3 + drift)
+            ahead = min(ahead, e.t2 - sent + drift)
+    return behind + ahead
+
+
+@checker
+def short_waits(cluster: Cluster, memory: float) -> None:
+    """A write waits little longer than the recent exchanges make necessary."""
+    for x, (start, end, e) in writes(cluster).items():
+        faults = [f.time for f in cluster.faults() if f.node == e.node]
+        since = max([start - memory, *(t for t in faults if t <= end)])
+        width = overlap(cluster, e.node, since, start)
+        if end - start > max(1, width + 0.5):
+            raise Violation(
+                f"{e.node} received the write x = {x} at {start:.1f} s and "
+                f"waited {end - start:.2f} s, although its exchanges together "
+                f"narrow the time down to an interval of {width:.2f} s.",
+                at=end,
+            )
+
+
+@checker
+def no_extra_polls(cluster: Cluster) -> None:
+    """A replica asks for the time once in each NTP interval."""
+    for node in Replica.names:
+        for earlier, e in enumerate(cluster.sent("time", by=node)):
+            if e.time < earlier * POLL - 0.001:
+                raise Violation(
+                    f"{node} had asked T for the time {earlier + 1} times by "
+                    f"{e.time:.1f} s, which is more than once in {POLL:g} s.",
+                    at=e.time,
+                )

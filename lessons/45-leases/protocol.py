@@ -1,5 +1,7 @@
 """Two clients take turns to update a file, under leases from a lock service."""
 
+from time import monotonic, time
+
 from faultline import *
 
 system(
@@ -13,12 +15,26 @@ scenario("Normal operation")
 scenario("The holder crashes", "2s crash A")
 scenario("A late write is fenced off", "3s pause A", "11s resume A")
 scenario("A late write gets in", "3s pause A", "11s resume A", fencing=False)
+RECOVERY = LEASE + 2 * WORK + 10  # A wasted lease and job, and then a good job.
 LEASE = LEASE if EXPIRES else 3600
 COLOURS = {"A": "blue", "B": "green"}
+CHECK_TO_WRITE = 0.6  # No program can check and act at once.
+
+
+class Timekeeper(Node):
+    @property
+    def now(self) -> float:
+        """Leases use the monotonic clock, because the wall clock can jump."""
+        return monotonic()
+
+    def countdown(self, holder: str) -> object:
+        # The stage counts down on the wall clock.
+        until = self.expiry + (time() - monotonic())
+        return Countdown(until, LEASE, COLOURS[holder])
 
 
 @runs_on("A B", shape="client", at=[(0, 0.1), (0, 0.9)])
-class Client(Node):
+class Client(Timekeeper):
     def on_start(self):
         self.phase, self.token, self.expiry = "Waiting", None, 0
         self.after(self.ids.index(self.id), self.take_turn)
@@ -43,7 +59,7 @@ class Client(Node):
             await self.work()
             if self.now < self.expiry:
                 self.phase = "Lease checked"
-                await self.sleep(0.6)  # No program can check and act at once.
+                await self.sleep(CHECK_TO_WRITE)
                 self.phase = "Writing"
                 file = [*reply.file, f"{self.id}{self.token}"]
                 await self.call(
@@ -55,12 +71,12 @@ class Client(Node):
 
     def show(self):
         colour = COLOURS[self.id]
-        left = self.token and Countdown(self.expiry, LEASE, colour)
+        left = self.token and self.countdown(self.id)
         return Card(self.phase, colour=colour, lease=left, token=self.token)
 
 
 @runs_on("Lock", shape="box", at=[(1, 0.1)], fixed=True)
-class Lock(Node):
+class Lock(Timekeeper):
     def on_start(self):
         # A lease from before a crash may still be running, so wait it out.
         self.timer, self.expiry = self.after(LEASE, self.free), self.now + LEASE
@@ -97,7 +113,7 @@ class Lock(Node):
 
     def show(self):
         holder = self.disk.get("holder")
-        left = holder and Countdown(self.expiry, LEASE, COLOURS[holder])
+        left = holder and self.countdown(holder)
         return Card(holder=holder and Chip(holder, COLOURS[holder]), lease=left)
 
 
@@ -128,10 +144,23 @@ class Store(Node):
 @invariant(survives="pause latency clock crash partition loss duplicate offset")
 def no_stale_write(cluster):
     """Storage never accepts an older token, and never loses an update."""
-    writes, file = cluster.events("write"), cluster["Store"].disk.get("file")
+    writes = cluster.events("write", by=Store)
+    file = cluster["Store"].disk.get("file")
     for old, new in zip(writes, writes[1:], strict=False):
         assert new.token >= old.token, f"{new.entry} overwrote {old.entry}."
-        assert old.entry in (file or []), f"{old.entry} has been lost."
+        assert old.entry in (file or []), (
+            f"{writes[-1].entry} erased {old.entry}."
+        )
+
+
+@eventually(
+    within=RECOVERY, survives="crash pause partition loss", recurring=True
+)
+def work_continues(cluster: Cluster) -> tuple[int, str]:
+    """The clients keep updating the file."""
+    writes = cluster.events("write", by=Store)
+    since = f"{writes[-1].time:.1f} s" if writes else "the start"
+    return len(writes), f"Store has had no update from A or B since {since}."
 
 
 @metric
@@ -143,7 +172,7 @@ def updates(cluster):
 @metric
 def rejected(cluster):
     """Requests that storage has fenced off."""
-    return len(cluster.sent("reject"))
+    return len(cluster.sent("reject", by=Store))
 
 
 @results
@@ -165,3 +194,192 @@ def summary(cluster):
         chart.mark("Store", e.time, f"{e.dest}{e.token}", "bad", solid=False)
     written = len({e.entry for e in cluster.events("write")})
     return [Figure(f"{updates(cluster)} of {written}", "updates kept"), chart]
+
+
+# The exercise's checkers. They rest on what Lock and Store saw and said.
+
+ROUNDING = 0.001
+
+
+def with_token(events: list[Event], token: object) -> list[Event]:
+    return [e for e in events if getattr(e, "token", None) == token]
+
+
+def grants(cluster: Cluster, client: str, until: float) -> list[Event]:
+    """Each time that Lock has started or restarted a lease for a client."""
+    sent = cluster.sent("grant", by=Lock)
+    return [e for e in sent if e.dest == client and e.time <= until]
+
+
+def jobs(cluster: Cluster) -> list[tuple[int, Event]]:
+    """Each job's token, and the arrival of the file that starts the job."""
+    # Store's reply to a read is the next event in the history.
+    return [
+        (cluster.history[e.cause.index - 1].token, e)
+        for e in cluster.received("read_ok", by=Client)
+        if e.src == "Store"
+    ]
+
+
+def checked_at(cluster: Cluster, write: Event) -> float:
+    """The earliest that a client can have checked its lease for a write."""
+    due = write.time
+    faults = [e for e in cluster.faults() if e.node == write.node]
+    for fault, repair in reversed(list(zip(faults, faults[1:], strict=False))):
+        if (
+            fault.kind == "pause"
+            and fault.time <= due <= repair.time + ROUNDING
+        ):
+            due = fault.time
+    return due - CHECK_TO_WRITE
+
+
+@checker
+def writes_under_lease(cluster: Cluster) -> None:
+    """A client writes only if it still had its lease when the job ended."""
+    for e in cluster.sent("write", by=Client):
+        token = getattr(e, "token", None)
+        granted = with_token(grants(cluster, e.node, e.time), token)
+        released = with_token(cluster.sent("release", by=e.node), token)
+        if not granted:
+            why = "Lock had not granted it that lease"
+        elif released and released[0].index < e.index:
+            why = f"it had released that lease at {released[0].time:.1f} s"
+        elif (end := granted[-1].time + LEASE) < checked_at(cluster, e):
+            why = f"its lease had expired by {end:.1f} s"
+        else:
+            continue
+        what = f"{e.node} sent a write with token {token} at {e.time:.1f} s"
+        raise Violation(f"{what}, but {why}.", at=e.time)
+
+
+@checker
+def cautious_expiry(cluster: Cluster) -> None:
+    """A client's expiry is not later than its lease's end at Lock."""
+    for node in cluster.running(Client):
+        granted = grants(cluster, node.id, cluster.now)
+        expiry = getattr(node, "expiry", None)
+        if not granted or not isinstance(expiry, (int, float)):
+            continue
+        last = granted[-1]
+        # An expiry in the past may only mean that the client has given up.
+        if expiry > max(last.time + LEASE, cluster.now) + ROUNDING:
+            read = [
+                e.time for e in cluster.received("grant") if e.cause is last
+            ]
+            raise Violation(
+                f"Lock last granted {node.id}'s lease at {last.time:.2f} s, so "
+                f"it expires at {last.time + LEASE:.2f} s, but {node.id} set "
+                f"self.expiry to {expiry:.2f} s.",
+                at=read[0] if read else cluster.now,
+            )
+
+
+@checker
+def whole_jobs(cluster: Cluster) -> None:
+    """A client reads the file, works for the full time and adds its entry."""
+    started = jobs(cluster)
+    for e in cluster.sent("write", by=Client):
+        token = getattr(e, "token", None)
+        reads = [r for t, r in started if (t, r.node) == (token, e.node)]
+        entry = f"{e.node}{token}"
+        if not reads or reads[0].index > e.index:
+            why = "without reading the file under that lease"
+        elif (
+            took := e.time - CHECK_TO_WRITE - reads[0].time
+        ) < WORK - ROUNDING:
+            why = f"after only {max(took, 0):.2f} s of a job of {WORK:g} s"
+        elif getattr(e, "file", None) != [*reads[0].file, entry]:
+            why = f"but it was not the file that it had read plus {entry}"
+        else:
+            continue
+        what = f"{e.node} sent a write with token {token} at {e.time:.1f} s"
+        raise Violation(f"{what}, {why}.", at=e.time)
+
+
+def require_writes(cluster: Cluster, within: float, since: float) -> None:
+    for token, start in jobs(cluster):
+        client, deadline = start.node, start.time + within
+        ends = with_token(cluster.sent("write", "release", by=client), token)
+        end = min(ends[0].time, deadline) if ends else deadline
+        is_written = end < deadline and ends[0].type == "write"
+        if is_written or start.time < since or end > cluster.now:
+            continue
+        job = f"the job that it began at {start.time:.1f} s"
+        granted = with_token(grants(cluster, client, end), token)
+        if granted and (expired := granted[-1].time + LEASE) < end:
+            raise Violation(
+                f"{client}'s lease expired at {expired:.1f} s, because no "
+                f"renewal had reached Lock since {granted[-1].time:.1f} s, "
+                f"so {client} lost {job}.",
+                at=expired,
+            )
+        if end == deadline:
+            text = f"At {end:.1f} s, {client} had still not finished {job}."
+        else:
+            text = (
+                f"At {end:.1f} s, {client} gave up {job}, although its lease "
+                "was still running at Lock. Was self.expiry extended in time?"
+            )
+        raise Violation(text, at=end)
+
+
+@checker
+def jobs_finish(cluster: Cluster, within: float) -> None:
+    """Every job ends with a write."""
+    require_writes(cluster, within, since=0)
+
+
+@checker
+def later_jobs_finish(cluster: Cluster, within: float) -> None:
+    """Every job that begins 2 s after the last repair ends with a write."""
+    require_writes(cluster, within, since=cluster.last_fault + 2)
+
+
+@checker
+def both_write(cluster: Cluster) -> None:
+    """After the last fault, Store accepts a write from each client."""
+    since, accepted = cluster.last_fault, cluster.sent("write_ok", by=Store)
+    for client in Client.names:
+        assert any(e.dest == client and e.time > since for e in accepted), (
+            f"Store accepted no write from {client} between {since:.1f} s "
+            f"and {cluster.now:.1f} s."
+        )
+
+
+@checker
+def renewals_stop(cluster: Cluster, within: float) -> None:
+    """A client stops renewing soon after it has released its lease."""
+    for client in Client.names:
+        leases = cluster.events("lease", by=Lock)
+        events = [e for e in leases if e.holder == client]
+        events += cluster.sent("release", "renew", by=client)
+        released = None
+        for e in sorted(events, key=lambda e: e.index):
+            if e.kind == "lease":
+                released = None
+            elif e.type == "release":
+                released = released or e
+            elif released and e.time > released.time + within:
+                raise Violation(
+                    f"{client} released its lease at {released.time:.1f} s, "
+                    f"but was still sending renewals at {e.time:.1f} s. "
+                    "What stops them when the job ends?",
+                    at=e.time,
+                )
+
+
+@checker
+def steady_renewals(cluster: Cluster) -> None:
+    """A later job takes about as many renewals as a client's first."""
+    first = {}
+    for token, start in jobs(cluster):
+        sent = with_token(cluster.sent("renew", by=start.node), token)
+        usual = first.setdefault(start.node, len(sent))
+        if excess := sent[usual * 3 // 2 + 2 :]:
+            raise Violation(
+                f"{start.node} sent {len(sent)} renewals for the job that it "
+                f"began at {start.time:.1f} s, but only {usual} for its first. "
+                "Is the first job's timer still running?",
+                at=excess[0].time,
+            )

@@ -3,6 +3,7 @@ from protocol import LEASE, WORK
 
 # self.token is the lease's token, and self.expiry is its end on our clock.
 # After work() returns, the client writes only if self.now < self.expiry.
+# In this protocol self.now is the monotonic clock, which never jumps.
 #
 # await self.call("Lock", "renew", token=self.token) returns a message whose
 # type is "grant" (the lock service has restarted the lease) or "refuse" (the

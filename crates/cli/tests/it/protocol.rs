@@ -32,8 +32,11 @@ fn the_guide_builds_a_protocol_in_under_sixty_lines() {
     let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/protocols.md");
     let guide = fs::read_to_string(guide).unwrap().replace("\r\n", "\n");
     let (_, rest) = guide.split_once("```python\n").unwrap();
-    let (text, _) = rest.split_once("```").unwrap();
+    let (text, rest) = rest.split_once("```").unwrap();
     assert!(text.lines().count() < 60);
+    let (_, rest) = rest.split_once("```python\n").unwrap();
+    let (checkers, _) = rest.split_once("```").unwrap();
+    let text = format!("{text}\n\n{checkers}");
     let scratch = ring("protocol-guide");
     assert_eq!(scratch.read(FILE).replace("\r\n", "\n"), text);
     assert_eq!(scratch.call("verify").code, 0);

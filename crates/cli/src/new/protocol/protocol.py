@@ -55,3 +55,25 @@ def one_token(cluster):
 @results
 def summary(cluster):
     return [Figure(turns(cluster), "turns so far")]
+
+
+@eventually(within=HOLD + 5, survives="pause", recurring=True)
+def keeps_moving(cluster: Cluster) -> tuple[int, str]:
+    """The token keeps moving."""
+    passes = cluster.sent("token")
+    holder = passes[-1].dest if passes else "A"
+    return len(passes), f"{holder} has not passed the token on."
+
+
+@checker
+def full_turns(cluster: Cluster) -> None:
+    """Each node in turn receives the token, holds it and passes it on."""
+    ring, arrivals = Member.names, [0]
+    for turn, e in enumerate(cluster.sent("token")):
+        what = f"{e.src} passed a token to {e.dest} at {e.time:.2f} s"
+        expected = ring[turn % SIZE], ring[(turn + 1) % SIZE]
+        if (e.src, e.dest) != expected or not arrivals:
+            raise Violation(f"{what}, out of turn.", at=e.time)
+        if e.time < arrivals[0] + HOLD - 0.001:
+            raise Violation(f"{what}, before its turn was over.", at=e.time)
+        arrivals = [r.time for r in cluster.received("token") if r.cause is e]

@@ -1,6 +1,6 @@
 """A group chat with logical clocks, which delivers posts in causal order."""
 
-from itertools import product
+from itertools import zip_longest
 
 from faultline import *
 
@@ -101,13 +101,34 @@ def written(clock):
     return None if clock is None else str(clock).replace(" ", "")
 
 
+def latest(events: list[Event]) -> list[Event]:
+    """The events of the last instant. The others have been checked already."""
+    first = len(events)
+    while first and events[first - 1].time == events[-1].time:
+        first -= 1
+    return events[first:]
+
+
+def neighbours(cluster: Cluster, tick: Event) -> list[Event]:
+    """Each node's ticks, back to the last that happened before this one.
+
+    Both orders are transitive, so older ticks need no comparison with it.
+    """
+    found = []
+    for name in Member.names:
+        for other in reversed(cluster.events("tick", by=name)):
+            found.append(other)
+            if cluster.happened_before(other, tick):
+                break
+    return sorted(found, key=lambda event: event.index)
+
+
 @invariant(survives="latency crash pause partition loss duplicate slow clock")
 def clocks_match_causality(cluster):
     """V(a) < V(b) exactly when a happened before b."""
-    events = cluster.events("tick") if CLOCK != "none" else []
-    # Every older pair has been checked already.
-    new = [event for event in events if event.time == events[-1].time]
-    for a, b in [*product(events, new), *product(new, events)]:
+    new = latest(cluster.events("tick")) if CLOCK != "none" else []
+    pairs = [(a, b) for b in new for a in neighbours(cluster, b) if a is not b]
+    for a, b in pairs + [(b, a) for a, b in pairs]:
         before = cluster.happened_before(a, b)
         if less(a.clock, b.clock) != before:
             v, w = (f"{e.node}'s {written(e.clock)}" for e in (a, b))
@@ -118,14 +139,39 @@ def clocks_match_causality(cluster):
 @invariant(survives="latency crash pause partition loss duplicate slow clock")
 def causal_order(cluster):
     """A node delivers a post once, after all that its author had delivered."""
-    seen, causes = {name: {} for name in Member.names}, {}
-    for event in cluster.events("deliver"):
-        node, text, chat = event.node, event.text, seen[event.node]
+
+    def chat_before(event: Event) -> dict[str, str]:
+        own = cluster.events("deliver", by=event.node)
+        return {e.id: e.text for e in own[: own.index(event)]}
+
+    deliveries = cluster.events("deliver")
+    for event in latest(deliveries):
+        node, text, chat = event.node, event.text, chat_before(event)
         assert event.id not in chat, f"{node} shows “{text}” twice."
         # A post's first delivery is at its author.
-        for id, cause in causes.setdefault(event.id, dict(chat)).items():
+        first = next(e for e in deliveries if e.id == event.id)
+        for id, cause in chat_before(first).items():
             assert id in chat, f"{node} shows “{text}” before “{cause}”."
-        chat[event.id] = text
+
+
+# Nothing is resent until the exercise, so a lost message violates this.
+@eventually(within=12 + 4 * QUESTIONS, survives="latency pause duplicate")
+def all_delivered(cluster: Cluster) -> None:
+    """A post that a running node has delivered reaches every running node."""
+    chats = {
+        name: {e.id: e.text for e in cluster.events("deliver", by=name)}
+        for name in running(cluster)
+    }
+    for name, chat in chats.items():
+        for other in chats.values():
+            missing = set(other).difference(chat)
+            assert not missing, f"{name} lacks “{other[min(missing)]}”."
+
+
+def running(cluster: Cluster) -> list[str]:
+    """Unlike cluster.running, this does not rerun its caller at each change."""
+    last = {fault.node: fault.kind for fault in cluster.faults()}
+    return [name for name in Member.names if last.get(name) != "crash"]
 
 
 @metric
@@ -137,8 +183,8 @@ def posts(cluster):
 @metric
 def undelivered(cluster):
     """How many posts are missing from the chats of the running nodes."""
-    up = [node.id for node in cluster.running(Member)]
-    shown = sum(event.node in up for event in cluster.events("deliver"))
+    up = running(cluster)
+    shown = sum(len(cluster.events("deliver", by=name)) for name in up)
     return len(up) * posts(cluster) - shown
 
 
@@ -163,3 +209,122 @@ def diagram(cluster):
     held = [p["deps"] for node in cluster.running(Member) for p in node.held]
     note = held and f"{len(held)} held back, waiting for {written(min(held))}"
     return [Figure(posts(cluster), "posted", note=note or ""), lines]
+
+
+# The exercise's checkers. Its tests set questions=0, so every post is either
+# a command or an answer.
+
+
+def originals(cluster: Cluster) -> dict[str, Event]:
+    """Each post's first delivery, by the post's id."""
+    first = {}
+    for event in cluster.events("deliver"):
+        first.setdefault(event.id, event)
+    return first
+
+
+def posts_due(cluster: Cluster) -> list[tuple[float, str, str, bool]]:
+    """When a node should post which text, and whether a fault excuses it."""
+    due = [(c.time, c.node, c.text, False) for c in cluster.commands("post")]
+    for e in cluster.events("deliver"):
+        if e.text.endswith("?") and e.node == Member.names[(e.author + 1) % 3]:
+            time = e.time + 2
+            is_excused = time >= cluster.now or any(
+                fault.node == e.node and e.time <= fault.time <= time
+                for fault in cluster.faults()
+            )
+            due.append((time, e.node, ANSWERS.get(e.text, "Yes!"), is_excused))
+    return sorted(due)
+
+
+@checker
+def keeps_posting(cluster: Cluster) -> None:
+    """A node posts when it is told to, and answers a question after 2 s."""
+    made = originals(cluster).values()
+    for time, node, text, is_excused in posts_due(cluster):
+        times = [e.time for e in made if e.text == text and e.node == node]
+        if not is_excused and all(abs(at - time) > 0.001 for at in times):
+            raise Violation(
+                f"{node} should have posted “{text}” at {time:.1f} s, "
+                "but did not.",
+                at=time,
+            )
+
+
+@checker
+def genuine_posts(cluster: Cluster) -> None:
+    """A node delivers only posts that were written and have reached it."""
+    due = [(node, text) for _, node, text, _ in posts_due(cluster)]
+    stamps = {}
+    for tick in cluster.events("tick"):
+        stamps.setdefault((tick.node, tick.author, *tick.deps), tick)
+    first = originals(cluster)
+    for e in cluster.events("deliver"):
+        author = first[e.id].node
+        stamp = stamps.get((author, e.author, *e.deps))
+        if e is first[e.id] and (author, e.text) not in due:
+            why = "as a new post, which nobody had told it to write"
+        elif stamp is None:
+            why = "without stamping it with its clock"
+        elif e.node != author and not cluster.happened_before(stamp, e):
+            why = f"before any message could have brought it from {author}"
+        else:
+            if e is first[e.id]:
+                due.remove((author, e.text))
+            continue
+        raise Violation(
+            f"At {e.time:.1f} s, {e.node} delivered “{e.text}” {why}.",
+            at=e.time,
+        )
+
+
+@checker
+def chats_kept(cluster: Cluster) -> None:
+    """A node's chat lists exactly the posts that it has delivered."""
+    for node in cluster.running(Member):
+        delivered = [e.text for e in cluster.events("deliver", by=node.id)]
+        shown = [post["text"] for post in node.chat]
+        for place, texts in enumerate(zip_longest(shown, delivered), 1):
+            has, due = (f"“{text}”" if text else "nothing" for text in texts)
+            assert has == due, (
+                f"At {cluster.now:.1f} s, {node.id}'s chat has {has} in "
+                f"position {place}, where it delivered {due}."
+            )
+
+
+@checker
+def repaired_in_time(cluster: Cluster, limit: float) -> None:
+    """A post that a running node has delivered reaches the others in time."""
+    up, first = running(cluster), originals(cluster)
+    deliveries = [e for e in cluster.events("deliver") if e.node in up]
+    arrivals = {(e.node, e.id): e.time for e in deliveries}
+    for e in deliveries:
+        deadline = max(e.time, cluster.last_fault) + limit
+        for name in up:
+            if arrivals.get((name, e.id), cluster.now) > deadline:
+                post = first[e.id]
+                raise Violation(
+                    f"At {deadline:.1f} s, after {limit:g} s without faults, "
+                    f"{name} still lacks “{e.text}”, which {post.node} posted "
+                    f"at {post.time:.1f} s. It is in {e.node}'s chat.",
+                    at=deadline,
+                )
+
+
+@checker
+def few_copies(cluster: Cluster, limit: float) -> None:
+    """On average, few messages of any type carry a post."""
+    texts = [post.text for post in originals(cluster).values()]
+    sends = []
+    for msg in cluster.sent():
+        fields = str(vars(msg))
+        sends += [(msg, text) for text in texts if text in fields]
+    allowed = int(limit * len(texts))
+    if len(sends) > allowed:
+        msg, text = sends[allowed]
+        raise Violation(
+            f"A post was sent {len(sends) / len(texts):.1f} times on average. "
+            f"The first copy over the limit was “{text}”, which {msg.src} "
+            f"sent to {msg.dest} at {msg.time:.1f} s.",
+            at=msg.time,
+        )

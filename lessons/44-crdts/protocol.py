@@ -112,13 +112,31 @@ def judge(cluster, view):
     adds = {edit for edit in last.values() if edit.op == "add"}
     for edit in set(last.values()) - adds:
         adds -= {a for a in adds if a.item == edit.item and before(a, edit)}
-    view.due = {add.item for add in adds}
+    view.due = {add.item: add for add in last.values() if add in adds}
+    view.judge = judge
     return view
 
 
 def views(cluster):
-    latest = {view.node: view for view in cluster.events("cart")}.values()
-    return [v if hasattr(v, "due") else judge(cluster, v) for v in latest]
+    """Each replica's latest report of its cart."""
+    reports = [cluster.events("cart", by=name) for name in Replica.names]
+    latest = [own[-1] for own in reports if own]
+    return [v if is_judged(v) else judge(cluster, v) for v in latest]
+
+
+def is_judged(view: Event) -> bool:
+    # A program can record a field of any name, but none that holds a function.
+    return getattr(view, "judge", None) is judge
+
+
+def removal(cluster: Cluster, view: Event, item: str) -> str:
+    """Says why an item should not be in a cart."""
+    edits = [edit for edit in view.edits if edit.item == item]
+    for add in reversed([edit for edit in edits if edit.op == "add"]):
+        for edit in edits:
+            if edit.op == "remove" and cluster.happened_before(add, edit):
+                return f"{edit.node} removed at {edit.time:.1f} s"
+    return "it has seen nobody add"
 
 
 @invariant(survives="crash partition pause loss latency duplicate slow clock")
@@ -133,9 +151,30 @@ def convergence(cluster):
 def observed_remove(cluster):
     """An item is in a cart if and only if an add of it has not been undone."""
     for view in views(cluster):
-        due, held = view.due, set(view.items)
-        assert held <= due, f"The removed {min(held - due)} is in a cart."
-        assert due <= held, f"{view.node} has lost the {min(due - held)}."
+        for item in view.items:
+            assert item in view.due, (
+                f"At {view.time:.1f} s, {view.node} has the {item} that "
+                f"{removal(cluster, view, item)}."
+            )
+        for item, add in view.due.items():
+            assert item in view.items, (
+                f"At {view.time:.1f} s, {view.node} lacks the {item} that "
+                f"{add.node} added at {add.time:.1f} s."
+            )
+
+
+@eventually(within=10, survives="crash partition pause loss latency duplicate")
+def carts_agree(cluster: Cluster) -> None:
+    """Once the edits stop, the running replicas end up with the same cart."""
+    edits, gossip = cluster.events("edit"), cluster.sent("gossip")
+    if edits and gossip and edits[-1].index > gossip[-1].index:
+        return  # The wait starts again with the next round of gossip.
+    faults = {fault.node: fault.kind for fault in cluster.faults()}
+    up = [name for name in Replica.names if faults.get(name) != "crash"]
+    held = {view.node: view.items for view in views(cluster)}
+    for a, b in combinations(up, 2):
+        agree = held.get(a, []) == held.get(b, [])
+        assert agree, f"{a} and {b} still have different carts."
 
 
 @metric
@@ -153,7 +192,8 @@ def edits(cluster):
 @metric
 def state_size(cluster):
     """The characters of state in the latest gossip message."""
-    return sum(len(str(msg.state)) for msg in cluster.sent("gossip")[-1:])
+    latest = cluster.sent("gossip")[-1:]
+    return sum(len(str(getattr(msg, "state", ""))) for msg in latest)
 
 
 @results
@@ -164,3 +204,83 @@ def summary(cluster):
         colour = "bad" if edit.kind == "refusal" else COLOURS.get(edit.item)
         timeline.mark(edit.node, edit.time, f"{edit.op} {edit.item}", colour)
     return [Figure("Carts differ" if differ else "Carts agree", ""), timeline]
+
+
+# The exercise's checkers. The invariants believe the edits and carts that a
+# replica records, so the first two compare those with what really happened.
+
+
+@checker
+def accepts_edits(cluster: Cluster) -> None:
+    """A replica makes each edit that it is asked for at once, and no others."""
+    made = [(e.time, e.node, e.op, e.item) for e in cluster.events("edit")]
+    for asked in cluster.commands("edit"):
+        edit = (asked.time, asked.node, asked.op, asked.item)
+        if edit not in made:
+            raise Violation(
+                f"{asked.node} was asked to {asked.op} {asked.item} at "
+                f"{asked.time:.1f} s, but did not.",
+                at=asked.time,
+            )
+        made.remove(edit)
+    if made and not RATE:
+        time, node, op, item = made[0]
+        raise Violation(
+            f"At {time:.1f} s, {node} recorded the edit “{op} {item}”, "
+            "which nobody had asked for.",
+            at=time,
+        )
+
+
+@checker
+def reports_carts(cluster: Cluster) -> None:
+    """A replica records its cart after each edit and each gossip message."""
+    reports = {(e.node, e.time): e.index for e in cluster.events("cart")}
+    changes = cluster.events("edit") + cluster.received("gossip")
+    for e in sorted(changes, key=lambda event: event.index):
+        if reports.get((e.node, e.time), -1) < e.index:
+            cause = "an edit" if e.kind == "edit" else f"{e.src}'s gossip"
+            raise Violation(
+                f"{e.node} did not record its cart after {cause} at "
+                f"{e.time:.1f} s.",
+                at=e.time,
+            )
+
+
+@checker
+def edits_spread(cluster: Cluster, limit: float) -> None:
+    """Once the faults stop, every edit reaches every replica in time."""
+    reports = {name: cluster.events("cart", by=name) for name in Replica.names}
+    for edit in cluster.events("edit"):
+        deadline = max(edit.time, cluster.last_fault) + limit
+        if deadline > cluster.now:
+            break
+        for name, own in reports.items():
+            view = next((v for v in reversed(own) if v.time <= deadline), None)
+            if view is None or not cluster.happened_before(edit, view):
+                raise Violation(
+                    f"At {deadline:.1f} s, after {limit:g} s without faults, "
+                    f"{name} has not merged “{edit.op} {edit.item}”, which "
+                    f"{edit.node} accepted at {edit.time:.1f} s.",
+                    at=deadline,
+                )
+
+
+@checker
+def small_state(cluster: Cluster, limit: float) -> None:
+    """Messages and disks stay small, however many edits there were."""
+    envelope = {"index", "time", "node", "kind", "type", "src", "dest"}
+    for msg in cluster.sent():
+        fields = vars(msg)
+        size = sum(len(str(fields[name])) for name in set(fields) - envelope)
+        if size > limit:
+            raise Violation(
+                f"At {msg.time:.1f} s, {msg.src} sent {msg.dest} a {msg.type} "
+                f"message with {size} characters of state.",
+                at=msg.time,
+            )
+    for node in cluster.all(Replica):
+        size = len(str(node.disk))
+        assert size <= limit, (
+            f"At {cluster.now:.1f} s, {node.id}'s disk holds {size} characters."
+        )

@@ -120,16 +120,21 @@ class Doctor(Node):
         return Card(self.role, colour=colour, **rows, read=read, write=write)
 
 
-def anomaly(cluster):
-    ends = {e.name: e.kind for e in cluster.events("committed", "aborted")}
-    history = {}
-    for txn in (msg.txn for msg in cluster.sent("commit")):
+def transactions(cluster: Cluster) -> dict[str, dict]:
+    """What the doctors have asked to commit, in check_isolation's form."""
+    ends = cluster.events("committed", "aborted", by=Doctor)
+    statuses, history = {e.name: e.kind for e in ends}, {}
+    for txn in (msg.txn for msg in cluster.sent("commit", by=Doctor)):
         # The checker needs unique values, so a version goes by its writer.
-        name, status = txn["name"], ends.get(txn["name"], "unknown")
+        name, status = txn["name"], statuses.get(txn["name"], "unknown")
         ops = [("r", key, one[2] or None) for key, one in txn["reads"].items()]
         ops += [("w", key, name) for key in txn["writes"]]
         history[name] = {"name": name, "status": status, "start": 0, "ops": ops}
-    return check_isolation(history.values(), "serializable")
+    return history
+
+
+def anomaly(cluster):
+    return check_isolation(transactions(cluster).values(), "serializable")
 
 
 @invariant(survives="crash partition pause loss latency duplicate slow clock")
@@ -139,16 +144,28 @@ def serializable(cluster):
     assert not found, f"Not serializable: {found.name}."
 
 
+@eventually(within=15, survives="crash partition pause loss latency duplicate")
+def a_transaction_ends(cluster: Cluster) -> None:
+    """While transactions are running, one of them commits or is aborted."""
+    ends = cluster.events("committed", "aborted", by=Doctor)
+    requests = cluster.sent(by=Doctor)
+    if ends and ends[-1].index > requests[-1].index:
+        return  # The wait starts again with the next request.
+    for doctor in cluster.running(Doctor):
+        role = doctor.role
+        assert role not in ACTIONS, f"{doctor.id}'s {role} has not ended."
+
+
 @metric
 def commits(cluster):
     """How many transactions have committed."""
-    return len(cluster.events("committed"))
+    return len(cluster.events("committed", by=Doctor))
 
 
 @metric
 def aborts(cluster):
     """How many transactions have been aborted."""
-    return len(cluster.events("aborted"))
+    return len(cluster.events("aborted", by=Doctor))
 
 
 @results
@@ -163,3 +180,125 @@ def summary(cluster):
     if found := anomaly(cluster):
         return [Figure(found.name.capitalize(), "", "bad"), timeline]
     return [Figure(aborts(cluster), "aborted"), timeline]
+
+
+# The exercise's checkers. A program replaces the database, so they rely on
+# messages and on what the doctors record.
+
+
+def beginnings(cluster: Cluster) -> dict[str, Event]:
+    """The event with which each transaction began, by its name."""
+    return {
+        f"{doctor[0]}{count}": event
+        for doctor in Doctor.names
+        for count, event in enumerate(cluster.events("begin", by=doctor), 1)
+    }
+
+
+def described(cluster: Cluster, name: str) -> str:
+    begin = beginnings(cluster)[name]
+    return f"{begin.node}'s {begin.action} ({name})"
+
+
+def submitted_before(cluster: Cluster, event: Event) -> list[dict]:
+    """The transactions that had asked to commit before an event."""
+    requests = cluster.sent("commit", by=Doctor)
+    names = {msg.txn["name"] for msg in requests if msg.index < event.index}
+    return [txn for name, txn in transactions(cluster).items() if name in names]
+
+
+@checker
+def no_cycle_commits(cluster: Cluster) -> None:
+    """The same as serializable, but names the commit that violates it."""
+    if not anomaly(cluster):
+        return
+    history = transactions(cluster)
+    for txn in history.values():
+        txn["status"] = "unknown"
+    for end in cluster.events("committed", "aborted", by=Doctor):
+        history[end.name]["status"] = end.kind
+        if found := check_isolation(history.values(), "serializable"):
+            cycle = found.text
+            for key in INITIAL:  # A bare “Bob” would be taken for the doctor.
+                cycle = cycle.replace(key, f"the row “{key}”")
+            raise Violation(
+                f"At {end.time:.1f} s, {described(cluster, end.name)} was "
+                f"{end.kind}, which leaves no serial order ({found.name}): "
+                f"{cycle}.",
+                at=end.time,
+            )
+
+
+@checker
+def no_needless_aborts(cluster: Cluster) -> None:
+    """A transaction is aborted only if it fits into no serial order."""
+    for end in cluster.events("aborted", by=Doctor):
+        # One whose outcome is unknown may have committed, and been the reason.
+        history = [
+            dict(txn, status="committed")
+            for txn in submitted_before(cluster, end)
+            if txn["status"] != "aborted" or txn["name"] == end.name
+        ]
+        if not check_isolation(history, "serializable"):
+            raise Violation(
+                f"At {end.time:.1f} s, {described(cluster, end.name)} was "
+                "aborted, although it forms no cycle with the committed "
+                "transactions.",
+                at=end.time,
+            )
+
+
+def exchanges(cluster: Cluster) -> list[tuple[Event, Event | None]]:
+    """Each request that the database received, with its immediate reply."""
+    replies = {
+        (msg.dest, getattr(msg, "in_reply_to", None), msg.time): msg
+        for msg in cluster.sent(by=Database)
+    }
+    return [
+        (msg, replies.get((msg.src, msg.msg_id, msg.time)))
+        for msg in cluster.received(by=Database)
+        if msg.src in Doctor.names
+    ]
+
+
+@checker
+def answers_at_once(cluster: Cluster) -> None:
+    """The database makes no request wait, and decides every commit."""
+    for request, reply in exchanges(cluster):
+        what = f"{request.src}'s {request.type} request at {request.time:.1f} s"
+        if reply is None:
+            raise Violation(f"DB did not answer {what}.", at=request.time)
+        is_decision = reply.type in ("committed", "aborted")
+        if request.type == "commit" and not is_decision:
+            text = f"DB answered {what} with “{reply.type}”."
+            raise Violation(text, at=request.time)
+
+
+@checker
+def snapshot_reads(cluster: Cluster) -> None:
+    """A snapshot holds all commits so far, and reads return its versions."""
+    snapshots = [{key: [0, value, ""] for key, value in INITIAL.items()}]
+    committed = set()
+    for request, reply in exchanges(cluster):
+        if reply is None:
+            return  # That violates answers_at_once.
+        count, due = len(committed), {}
+        if request.type == "begin":
+            what, due = "begin request", {"snapshot": count}
+        elif request.type == "read" and request.snapshot in range(count + 1):
+            version = snapshots[request.snapshot][request.key]
+            what = f"read of the row “{request.key}”"
+            due = {"value": version[1], "version": version}
+        elif request.type == "commit" and reply.type == "committed":
+            name, writes = request.txn["name"], request.txn["writes"]
+            if name not in committed:
+                committed.add(name)
+                new = {key: [count + 1, writes[key], name] for key in writes}
+                snapshots.append(snapshots[-1] | new)
+        for field, wanted in due.items():
+            if (given := getattr(reply, field, None)) != wanted:
+                raise Violation(
+                    f"At {reply.time:.1f} s, DB answered {request.src}'s "
+                    f"{what} with the {field} {given} instead of {wanted}.",
+                    at=reply.time,
+                )

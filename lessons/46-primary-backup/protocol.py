@@ -13,6 +13,7 @@ scenario("Failover", "4s crash A", "14s restart A")
 scenario("Stale reads", sync=False, offload=True)
 scenario("A deposed primary", "5s partition A,Reader", confirm=False)
 FIRST_VIEW = {"view": 1, "primary": "A", "backup": "B"}
+TIMEOUT = 2.5
 
 
 class Member(Node):
@@ -31,13 +32,20 @@ class Client(Member):
     @command("Send a request", example="Writer")
     async def request(self):
         """The writer sets x to 1, 2, 3 and so on, and the reader reads x."""
+        uses_backup = OFFLOAD and self.id == "Reader" and self.disk["backup"]
+        await self.request_to(self.disk["backup" if uses_backup else "primary"])
+
+    @command("Send a request to a given server")
+    async def request_to(self, server: str) -> None:
+        """Sends the client's next request to A or B, whatever its role."""
+        if server not in Server.names:
+            self.log(f"There is no server {server}: choose A or B.")
+            return
         n = self.disk["count"] = self.disk["count"] + 1
         op, value = ("write", n) if self.id == "Writer" else ("read", None)
-        backup = self.disk["backup"] if OFFLOAD and op == "read" else None
-        server = backup or self.disk["primary"]
         self.record("invoke", op=op, n=n, value=value)
         try:
-            reply = await self.call(server, op, value=value, timeout=2.5)
+            reply = await self.call(server, op, value=value, timeout=TIMEOUT)
             self.record("ok", op=op, n=n, value=reply.value)
             self.disk["x"] = reply.value
         except Timeout:
@@ -54,10 +62,26 @@ class Server(Member):
         # "synced" is the last view in which we got a complete log.
         self.disk.update(FIRST_VIEW | {"log": [], "synced": 1} | self.disk)
         self.every(1, self.heartbeat)
+        if self.disk["view"] > 1:  # A crash may have interrupted the transfer.
+            self.spawn(self.transfer_log())
 
     def heartbeat(self):
         view, synced = self.disk["view"], self.disk["synced"]
         self.send("Views", "heartbeat", view=view, synced=synced)
+
+    def on_view(self, msg: Message) -> None:
+        is_new = msg.view > self.disk["view"]
+        super().on_view(msg)
+        if is_new:
+            self.spawn(self.transfer_log())
+
+    async def transfer_log(self) -> None:
+        """A new backup cannot take over without the log, so keep sending it."""
+        view = self.disk["view"]
+        if self.disk["primary"] == self.id and self.disk["backup"]:
+            while self.disk["view"] == view:
+                if await self.replicate():
+                    return
 
     async def on_write(self, msg):
         if self.disk["primary"] == self.id:
@@ -127,24 +151,62 @@ class ViewService(Node):
 
 def operations(cluster):
     ops = {}
-    for e in cluster.events("invoke", "ok"):
+    for e in cluster.events("invoke", "ok", by=Client):
         op = ops.setdefault((e.op, e.n), {"op": e.op, "start": e.time})
         end = e.time if e.kind == "ok" else None  # It may never end.
         op.update(node=e.node, value=e.value, end=end)
     return list(ops.values())
 
 
+def explain(cluster: Cluster, read: dict) -> str:
+    """Says who answered a read, and which earlier response it contradicts."""
+    value, end = read["value"], read["end"]
+    server = [m.src for m in cluster.received(by="Reader") if m.time <= end][-1]
+    text = f"Reader read x = {value!r} from {server} at {end:.1f} s"
+    ops = operations(cluster)
+    if value not in [None, *(op["value"] for op in ops if op["op"] == "write")]:
+        return f"{text}, but nobody had written that"
+    earlier = [op for op in ops if op["end"] and op["end"] <= read["start"]]
+    for op in sorted(earlier, key=lambda op: op["end"], reverse=True):
+        if op["value"] != value:
+            verb = "acknowledged" if op["op"] == "write" else "read"
+            since = f"x = {op['value']} had been {verb} at {op['end']:.1f} s"
+            return f"{text}, after {since}"
+    return text
+
+
 @invariant(survives="partition crash pause loss duplicate latency clock offset")
 def linearizable(cluster):
     """Every read returns the latest write, as if there were only one server."""
     bad = check_linearizable(operations(cluster))
-    assert not bad, f"Not linearizable: stale read of x = {bad['value']}."
+    assert not bad, f"Not linearizable: {explain(cluster, bad)}."
+
+
+@eventually(within=10, survives="partition crash pause loss duplicate latency")
+def backup_synced(cluster: Cluster) -> None:
+    """A new backup gets the primary's log."""
+    current = cluster["Views"].disk
+    if backup := current.get("backup"):
+        view, synced = current["view"], cluster[backup].disk.get("synced")
+        assert synced == view, f"{backup} lacks the log of view {view}."
+
+
+@eventually(within=15, survives="partition crash pause loss duplicate latency")
+def requests_succeed(cluster: Cluster) -> None:
+    """A client that keeps sending requests gets a response."""
+    if not AUTO:
+        return
+    for client in Client.names:
+        for last in cluster.events("ok", "timeout", by=client)[-1:]:
+            assert last.kind == "ok", (
+                f"{client}'s latest request timed out at {last.time:.1f} s."
+            )
 
 
 @metric
 def timeouts(cluster):
     """Requests that got no answer in time."""
-    return len(cluster.events("timeout"))
+    return len(cluster.events("timeout", by=Client))
 
 
 @results
@@ -163,3 +225,48 @@ def summary(cluster):
         for e in [e for e in cluster.events(kind) if e.node != "Views"]:
             chart.mark(e.node, e.time, label, "grey", solid=False)
     return [Figure(took, "for the last acknowledged write"), chart]
+
+
+# The exercise's checkers.
+
+
+def requests(cluster: Cluster) -> list[tuple[Event, dict]]:
+    """Each request that a client sent, with its operation."""
+    sent = cluster.sent("read", "write", by=Client)
+    return list(zip(sent, operations(cluster), strict=True))
+
+
+def expect_response(cluster: Cluster, request: Event, op: dict) -> None:
+    deadline = request.time + TIMEOUT
+    if op["end"] is None and deadline <= cluster.now:
+        raise Violation(
+            f"{request.dest} did not answer the {request.type} that "
+            f"{request.src} sent at {request.time:.1f} s within {TIMEOUT} s.",
+            at=deadline,
+        )
+
+
+@checker
+def backup_answers(cluster: Cluster) -> None:
+    """Every request is answered, and every read by the first backup."""
+    for request, op in requests(cluster):
+        if request.type == "read" and request.dest != FIRST_VIEW["backup"]:
+            raise Violation(
+                f"Reader sent its read at {request.time:.1f} s to "
+                f"{request.dest}, not to the backup.",
+                at=request.time,
+            )
+        expect_response(cluster, request, op)
+
+
+@checker
+def answers_again(cluster: Cluster, within: float = 8) -> None:
+    """After the faults, running servers answer reads and the primary writes."""
+    responsible = {
+        "read": [server.id for server in cluster.running(Server)],
+        "write": [cluster["Views"].disk["primary"]],
+    }
+    for request, op in requests(cluster):
+        is_due = request.time >= cluster.last_fault + within
+        if is_due and request.dest in responsible[request.type]:
+            expect_response(cluster, request, op)

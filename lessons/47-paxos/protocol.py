@@ -114,25 +114,82 @@ class Proposer(Node):
 def chosen(cluster):
     """Each value that a majority accepted in one ballot, with that ballot."""
     voters, values = {}, {}
-    for vote in cluster.sent("accepted"):
-        voters.setdefault((vote.ballot, vote.value), set()).add(vote.src)
-        if len(voters[vote.ballot, vote.value]) == 2:  # Two of the three.
-            values.setdefault(vote.value, vote.ballot)
+    for vote in cluster.sent("accepted", by=Acceptor):
+        ballot, value = vote.ballot, str(vote.value)
+        voters.setdefault((ballot, value), set()).add(vote.src)
+        if len(voters[ballot, value]) == 2:  # Two of the three.
+            values.setdefault(value, ballot)
     return values
+
+
+def ballot_starts(cluster: Cluster, proposer: str) -> list[Event]:
+    """The first prepare message of each of a proposer's ballots."""
+    first = {}
+    for msg in cluster.sent("prepare", by=proposer):
+        if msg.dest in Acceptor.names and hasattr(msg, "ballot"):
+            first.setdefault(str(msg.ballot), msg)
+    return list(first.values())
+
+
+def describe_choice(cluster: Cluster, value: str) -> str:
+    ballot = chosen(cluster)[value]
+    votes = {}
+    for vote in cluster.sent("accepted", by=Acceptor):
+        if (vote.ballot, str(vote.value)) == (ballot, value):
+            votes.setdefault(vote.src, vote)
+    vote = list(votes.values())[1]  # The one that made a majority.
+    return f"{value} ({vote.dest}'s ballot {ballot}, at {vote.time:.1f} s)"
+
+
+def describe_progress(cluster: Cluster, proposer: str) -> str:
+    starts = ballot_starts(cluster, proposer)
+    if not starts:
+        return f"{proposer} has started no ballot"
+    return f"{proposer} last started a ballot at {starts[-1].time:.1f} s"
 
 
 @invariant(survives="crash pause partition latency loss duplicate")
 def one_value(cluster):
     """Only one value is chosen."""
-    values = [f"{v} (ballot {n})" for v, n in chosen(cluster).items()]
-    assert len(values) <= 1, f"Both {' and '.join(values)} were chosen."
+    values = list(chosen(cluster))
+    assert len(values) <= 1, (
+        f"Both {describe_choice(cluster, values[0])} and "
+        f"{describe_choice(cluster, values[1])} were chosen."
+    )
 
 
 @invariant(survives="crash pause partition latency loss duplicate")
 def proposed_value(cluster):
     """Only a value that was proposed is chosen."""
     proposed = {WISHES[msg.src] for msg in cluster.sent("prepare")}
-    assert set(chosen(cluster)) <= proposed, "Nobody proposed the chosen value."
+    for value in chosen(cluster):
+        assert value in proposed, (
+            f"The acceptors chose {describe_choice(cluster, value)}, "
+            "but no proposer that wants it has started a ballot."
+        )
+
+
+@invariant(survives="crash pause partition latency loss duplicate")
+def decided_value(cluster: Cluster) -> None:
+    """A proposer decides only the chosen value."""
+    for node in cluster.running(Proposer):
+        value = getattr(node, "value", None)
+        if value is not None and getattr(node, "phase", None) == "Decided":
+            values = list(chosen(cluster))
+            assert str(value) in values, (
+                f"{node.id} decided on {value} at {cluster.now:.1f} s, but "
+                f"{' and '.join(values) or 'no value'} had been chosen."
+            )
+
+
+@eventually(within=30, survives="crash pause partition latency loss duplicate")
+def value_chosen(cluster: Cluster) -> None:
+    """Once the proposers have started, a value is chosen."""
+    if AUTO or cluster.sent("prepare"):
+        assert chosen(cluster), (
+            f"No value has been chosen: {describe_progress(cluster, 'P')}, "
+            f"and {describe_progress(cluster, 'Q')}."
+        )
 
 
 @metric
@@ -144,7 +201,7 @@ def values_chosen(cluster):
 @metric
 def ballots_by_q(cluster):
     """How many ballots Q has started."""
-    return len({m.ballot for m in cluster.sent("prepare") if m.src == "Q"})
+    return len(ballot_starts(cluster, "Q"))
 
 
 @results
@@ -152,7 +209,8 @@ def ballots(cluster):
     def senders(messages, n):
         return sorted({m.src for m in messages[-40:] if m.ballot == n})
 
-    promises, votes = cluster.sent("promise"), cluster.sent("accepted")
+    promises = cluster.sent("promise", by=Acceptor)
+    votes = cluster.sent("accepted", by=Acceptor)
     values, rows = chosen(cluster), []
     proposals = {m.ballot: m.value for m in cluster.sent("accept")[-40:]}
     for n in sorted({m.ballot for m in cluster.sent("prepare")[-18:]}):
@@ -163,3 +221,68 @@ def ballots(cluster):
     colour = "bad" if len(values) > 1 else None
     figure = Figure(" and ".join(values) or "No value", "chosen", colour)
     return [figure, Table(headings, rows, scrolls=True)]
+
+
+# The exercise's checkers.
+
+
+def objection(promises: list[Event], value: object) -> str | None:
+    """Why no majority of these promises lets a proposer propose the value."""
+    # Any two acceptors are a majority, and their later vote counts.
+    reports = [
+        one if one.last >= other.last else other
+        for one in promises
+        for other in promises
+        if one.src < other.src
+    ]
+    if not reports:
+        who = f"only {promises[0].src}'s" if promises else "no"
+        return f"it had received {who} promise for that ballot"
+    if any(report.last == 0 or report.value == value for report in reports):
+        return None
+    report = reports[0]
+    return f"{report.src} had reported {report.value} from ballot {report.last}"
+
+
+@checker
+def obeys_promises(cluster: Cluster) -> None:
+    """Each proposal follows from a majority's promises for its ballot."""
+    promises = {}
+    for msg in cluster.received("promise"):
+        if msg.src in Acceptor.names:
+            promises.setdefault((msg.dest, str(msg.ballot)), []).append(msg)
+    for msg in cluster.sent("accept"):
+        if msg.dest not in Acceptor.names:
+            continue
+        ballot, value = vars(msg).get("ballot"), vars(msg).get("value")
+        received = promises.get((msg.src, str(ballot)), [])
+        in_time = [one for one in received if one.index < msg.index]
+        if why := objection(in_time, value):
+            raise Violation(
+                f"{msg.src} proposed {value} in ballot {ballot} "
+                f"at {msg.time:.1f} s, but {why}.",
+                at=msg.time,
+            )
+
+
+@checker
+def q_stays_quiet(cluster: Cluster) -> None:
+    """Q starts no ballot."""
+    for msg in ballot_starts(cluster, "Q"):
+        raise Violation(
+            f"Q started ballot {msg.ballot} at {msg.time:.1f} s, "
+            "although P was alive.",
+            at=msg.time,
+        )
+
+
+@checker
+def q_stands_down(cluster: Cluster, within: float = 4) -> None:
+    """Q stops starting ballots soon after the last repair."""
+    for msg in ballot_starts(cluster, "Q"):
+        if msg.time > cluster.last_fault + within:
+            raise Violation(
+                f"Q started ballot {msg.ballot} at {msg.time:.1f} s, although "
+                f"P had been reachable since {cluster.last_fault:.1f} s.",
+                at=msg.time,
+            )

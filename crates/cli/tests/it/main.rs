@@ -1,5 +1,6 @@
 //! The built `faultline`, called as a user calls it.
 
+mod agreement_protocols;
 mod characters;
 mod check;
 mod command_line;
@@ -26,4 +27,5 @@ mod runs;
 mod saved;
 mod scratch;
 mod site;
+mod time_protocols;
 mod verify;

@@ -2,7 +2,7 @@
 //!
 //! The program is an edited copy of the lesson's `protocol.py`, or replaces some of its classes. A
 //! test suite takes the invariants, the metrics and the fixed nodes from the lesson's file alone, so
-//! a program cannot change how it is judged.
+//! a program cannot replace them.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -133,7 +133,10 @@ def clocks_match_causality(cluster):
         if less(a.clock, b.clock) != before:
             v, w = (f"{e.node}'s {written(e.clock)}" for e in (a, b))
             assert before, f"{v} < {w}, but no path leads that way."
-            raise AssertionError(f"{v} happened before {w}, but is not lower.")
+            raise AssertionError(
+                f"{v} for “{a.text}” happened before {w} for “{b.text}”, "
+                "but is not lower."
+            )
 
 
 @invariant(survives="latency crash pause partition loss duplicate slow clock")

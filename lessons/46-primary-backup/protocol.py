@@ -162,7 +162,7 @@ def explain(cluster: Cluster, read: dict) -> str:
     """Says who answered a read, and which earlier response it contradicts."""
     value, end = read["value"], read["end"]
     server = [m.src for m in cluster.received(by="Reader") if m.time <= end][-1]
-    text = f"Reader read x = {value!r} from {server} at {end:.1f} s"
+    text = f"Reader read x = {value!r} from {server} at {end:.2f} s"
     ops = operations(cluster)
     if value not in [None, *(op["value"] for op in ops if op["op"] == "write")]:
         return f"{text}, but nobody had written that"
@@ -170,7 +170,7 @@ def explain(cluster: Cluster, read: dict) -> str:
     for op in sorted(earlier, key=lambda op: op["end"], reverse=True):
         if op["value"] != value:
             verb = "acknowledged" if op["op"] == "write" else "read"
-            since = f"x = {op['value']} had been {verb} at {op['end']:.1f} s"
+            since = f"x = {op['value']} had been {verb} at {op['end']:.2f} s"
             return f"{text}, after {since}"
     return text
 

@@ -276,13 +276,24 @@ def q_stays_quiet(cluster: Cluster) -> None:
         )
 
 
+def require_quiet(cluster: Cluster, since: float, within: float) -> None:
+    for msg in ballot_starts(cluster, "Q"):
+        if msg.time > since + within:
+            raise Violation(
+                f"Q started ballot {msg.ballot} at {msg.time:.1f} s, although "
+                f"P had been reachable since {since:.1f} s.",
+                at=msg.time,
+            )
+
+
 @checker
 def q_stands_down(cluster: Cluster, within: float = 4) -> None:
     """Q stops starting ballots soon after the last repair."""
-    for msg in ballot_starts(cluster, "Q"):
-        if msg.time > cluster.last_fault + within:
-            raise Violation(
-                f"Q started ballot {msg.ballot} at {msg.time:.1f} s, although "
-                f"P had been reachable since {cluster.last_fault:.1f} s.",
-                at=msg.time,
-            )
+    require_quiet(cluster, cluster.last_fault, within)
+
+
+@checker
+def q_stays_down(cluster: Cluster, within: float = 4) -> None:
+    """Q stops starting ballots soon after P's restart, even if Q restarts."""
+    times = [e.time for e in cluster.faults() if e.node == "P"]
+    require_quiet(cluster, max(times, default=0), within)

@@ -118,7 +118,7 @@ Transactions:
 
   {"id":"H1","read_committed":true,"snapshot_isolation":false,"serialisable":false,"strict":false,
    "anomaly":"G-single","common_name":"read skew",
-   "because":"T2 read x from T1, T1 wrote y after T2 read it"}
+   "because":"T2 read x from T1, T2 missed T1's write to y"}
 
   strict means strictly serialisable: the serial order also respects real time. A level is null if
   the budget was too small. anomaly is the standard name of the anomaly that violates the weakest

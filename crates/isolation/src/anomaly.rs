@@ -123,7 +123,7 @@ impl Anomaly {
             match one.kind {
                 DependencyKind::WriteWrite => format!("{second} wrote {key} after {first}"),
                 DependencyKind::WriteRead => format!("{second} read {key} from {first}"),
-                DependencyKind::ReadWrite => format!("{second} wrote {key} after {first} read it"),
+                DependencyKind::ReadWrite => format!("{first} missed {second}'s write to {key}"),
                 DependencyKind::Time => format!("{second} began after {first} completed"),
             }
         });

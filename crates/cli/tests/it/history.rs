@@ -385,13 +385,13 @@ fn transactions_are_judged_by_four_levels() {
             2,
             [true, true, true, false],
             ["real time", "stale read"],
-            "T2 began after T1 completed, T1 wrote x after T2 read it",
+            "T2 began after T1 completed, T2 missed T1's write to x",
         ),
         broken(
             3,
             [true, false, false, false],
             ["G-single", "read skew"],
-            "T2 read x from T1, T1 wrote y after T2 read it",
+            "T2 read x from T1, T2 missed T1's write to y",
         ),
         broken(
             4,

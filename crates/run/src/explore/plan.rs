@@ -69,7 +69,7 @@ impl Exploration {
         // A protocol in Python sends so few messages that each of them matters.
         let intercepts = match self.run.protocol.is_empty() {
             true => number > MESSAGES_AFTER && number.is_multiple_of(MESSAGES_EVERY),
-            false => number % 5 >= 2,
+            false => number.is_multiple_of(2),
         };
         let wanted = [
             (Strategy::Turbulence, number.is_multiple_of(RECOVERY_EVERY)),

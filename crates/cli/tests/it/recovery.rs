@@ -39,6 +39,7 @@ fn course(name: &str) -> Scratch {
         ("lesson.md", &text),
         ("protocol.py", PROTOCOL),
         ("tests.toml", TESTS),
+        ("starter.py", &sender("def flush(self): pass")),
         ("solution.py", &sender("pass")),
     ] {
         scratch.write(&format!("lessons/01-courier/{file}"), contents);

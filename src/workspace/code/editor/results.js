@@ -1,7 +1,7 @@
 // What the Tests tab shows. Its buttons name their actions, and tests.js does them.
 
 import { tag } from "./dom.js";
-import { KINDS, listed, plan, score, worst } from "./suite.js";
+import { KINDS, listed, namesOf, plan, score, worst } from "./suite.js";
 import { verdict } from "./testing.js";
 
 /** @import { Child } from "./dom.js" */
@@ -256,7 +256,7 @@ function frames(traceback, code) {
 
 /** The requirements by kind. @param {State} state @param {Suite} suite @param {Row[]} rows */
 function specification({ attempt, isStale }, { goal, requirements }, rows) {
-  const names = (/** @type {string[]} */ ids) => listed(rows.filter((row) => ids.includes(row.id)).map((row) => `“${row.name}”`));
+  const names = (/** @type {string[]} */ ids) => namesOf(ids, rows);
   const item = (/** @type {Requirement} */ { kind, text, only, except }) => {
     const scope = only.length ? `Only in ${names(only)}.` : except.length > 0 && `Not in ${names(except)}.`;
     return tag("li", {}, unbroken(text), kind !== "goal" && scope && tag("span.muted", {}, ` ${scope}`));
@@ -267,6 +267,6 @@ function specification({ attempt, isStale }, { goal, requirements }, rows) {
     const title = tag("h4", {}, mark(outcome || "waiting"), name, outcome && spoken(outcome), tag("span.muted", {}, meaning));
     return own.length ? [title, tag("ul", {}, ...own.map(item))] : [];
   };
-  const search = rows.some((row) => row.id === "search") && "Random faults may never end, so those runs check only safety.";
+  const search = rows.some((row) => row.id === "search") && "In “Random faults”, a fault may never end, so those runs check only safety.";
   return tag("section", {}, tag("h3", {}, "Specification"), tag("p", {}, goal), ...KINDS.flatMap(part), search && tag("p.muted", {}, search));
 }

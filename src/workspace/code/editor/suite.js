@@ -71,6 +71,24 @@ export function plan({ scenarios, search, seeds }) {
   return [...rows, ...(searched ? [searched] : [])].map((row) => ({ ...row, runs: [], failure: null }));
 }
 
+/**
+ * Names some scenarios. In a suite that includes earlier stages, a whole stage is named at once.
+ * @param {string[]} ids
+ * @param {Row[]} rows
+ */
+export function namesOf(ids, rows) {
+  // An included scenario has the id "vote.split" and the name "Election: Split vote".
+  const stageOf = (/** @type {Row} */ row) => (row.id.includes(".") ? row.name.split(": ")[0] : "");
+  const stages = [...new Set(rows.map(stageOf))];
+  const parts = stages.flatMap((stage) => {
+    const all = rows.filter((row) => stageOf(row) === stage);
+    const named = all.filter((row) => ids.includes(row.id));
+    if (stages.length === 1 || named.length < all.length) return named.map((row) => `“${row.name}”`);
+    return stage ? `the “${stage}” scenarios` : "this stage’s own scenarios";
+  });
+  return listed(parts);
+}
+
 /** Lower is more serious. @param {Row} row */
 export function rank({ failure }) {
   if (!failure) return Infinity;

@@ -171,6 +171,12 @@ def explain(cluster: Cluster, read: dict) -> str:
         if op["value"] != value:
             verb = "acknowledged" if op["op"] == "write" else "read"
             since = f"x = {op['value']} had been {verb} at {op['end']:.2f} s"
+            # A write that timed out may take effect late, so a read of its old
+            # value is exposed only when the newer value comes back.
+            is_back = any(other["value"] == value for other in earlier)
+            if verb == "read" and is_back and (op["value"] or 0) < (value or 0):
+                stale = explain(cluster, op)
+                return f"{stale}, and then read x = {value} at {end:.2f} s"
             return f"{text}, after {since}"
     return text
 

@@ -268,9 +268,9 @@ def cautious_expiry(cluster: Cluster) -> None:
                 e.time for e in cluster.received("grant") if e.cause is last
             ]
             raise Violation(
-                f"Lock last granted {node.id}'s lease at {last.time:.2f} s, so "
-                f"it expires at {last.time + LEASE:.2f} s, but {node.id} set "
-                f"self.expiry to {expiry:.2f} s.",
+                f"Lock last granted {node.id}'s lease at {last.time:.3f} s, so "
+                f"it expires at {last.time + LEASE:.3f} s, but {node.id} set "
+                f"self.expiry to {expiry:.3f} s.",
                 at=read[0] if read else cluster.now,
             )
 
@@ -342,8 +342,8 @@ def both_write(cluster: Cluster) -> None:
     since, accepted = cluster.last_fault, cluster.sent("write_ok", by=Store)
     for client in Client.names:
         assert any(e.dest == client and e.time > since for e in accepted), (
-            f"Store accepted no write from {client} between {since:.1f} s "
-            f"and {cluster.now:.1f} s."
+            f"Store had accepted no write from {client} since {since:.1f} s "
+            f"when the run ended at {cluster.now:.1f} s."
         )
 
 

@@ -125,7 +125,7 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
 pub fn silence(history: &History, settings: &Settings) -> Option<Finding> {
     settings.servers().find_map(|node| {
         let (place, last) = numbered(history).rfind(|(_, one)| one.is_final && one.node == node)?;
-        let text = format!("{} did not answer the final read", settings.name(node));
+        let text = format!("the final read at {} failed", settings.name(node));
         (!last.is_ok()).then(|| Finding::new("Unavailable", text, history, &[place]))
     })
 }

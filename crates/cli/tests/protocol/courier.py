@@ -1,6 +1,16 @@
 """A sender resends each word until the store has acknowledged it."""
 
-from faultline import *
+from faultline import (
+    Node,
+    Violation,
+    checker,
+    command,
+    eventually,
+    param,
+    runs_on,
+    scenario,
+    system,
+)
 
 system("Courier", duration=6, latency=0.05)
 RETRY = param("retry", "Retry", True)

@@ -146,7 +146,7 @@ fn an_invariant_is_never_skipped_in_silence() {
     }
 
     scratch.write(FILE, original + "def one_token(cluster): pass\n");
-    let graded = scratch.call("grade 60-ring lessons/60-ring/starter.py --format json");
+    let graded = scratch.call("grade 60-ring lessons/60-ring/solution.py --format json");
     assert_eq!(graded.json()["hand_ins"][0]["verdict"], "undecided");
 }
 

@@ -138,7 +138,7 @@ fn a_suite_without_evidence_gets_a_note() {
 fn an_exception_names_the_node_the_operation_and_the_time() {
     let scratch = course("recovery-exception");
     for (method, words) in [
-        ("on_start(self)", "At 0.00 s, A was starting."),
+        ("on_start(self)", "At 0.00 s, the nodes were starting."),
         (
             "flush(self)",
             "At 0.50 s, A was handling the command “say”.",

@@ -100,7 +100,10 @@ impl Subject {
         let mut failures: Vec<_> = match done {
             Err(error) => {
                 let can_repeat = has_started && !is_exhausted && !error.is_engine_fault();
-                let occasion = can_repeat.then(|| self.occasion(runner, case));
+                let occasion = can_repeat.then(|| {
+                    self.occasion(runner, case)
+                        .or_else(|| occasion::at_start(&error))
+                });
                 vec![self.error(case, error, occasion.flatten())]
             }
             Ok(()) => (violations.into_iter())

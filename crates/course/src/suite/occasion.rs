@@ -4,6 +4,14 @@ use faultline_sim::{Entry, Fault, Kind, Time};
 use faultline_systems::Lab;
 use faultline_systems::commands::Names;
 
+use crate::recording::ProgramError;
+
+/// Nodes start before a run's first step, so only the traceback shows that they failed then.
+pub(super) fn at_start(error: &ProgramError) -> Option<(Time, String)> {
+    let is_starting = error.traceback.first()?.function == "on_start";
+    is_starting.then(|| (Time::ZERO, "At 0.00 s, the nodes were starting.".to_owned()))
+}
+
 /// Steps through a run until its program fails, and returns that moment with a sentence about it.
 pub(super) fn of_error(lab: &mut Lab, until: Time, events_max: u64) -> Option<(Time, String)> {
     let mut last_step = None;
@@ -23,7 +31,6 @@ pub(super) fn of_error(lab: &mut Lab, until: Time, events_max: u64) -> Option<(T
 fn activity(entry: &Entry, names: Names) -> Option<String> {
     let label = || Some(entry.payload.as_ref()?.label());
     let what = match entry.kind {
-        Kind::Started => "starting".to_owned(),
         Kind::Faulted {
             fault: Fault::Restart { .. },
         } => "restarting".to_owned(),

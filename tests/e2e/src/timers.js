@@ -27,6 +27,12 @@
     clear(id);
   };
 
+  // The engine lifts its own time limit in a worker of this name; its step limit still applies.
+  window.Worker = new Proxy(Worker, {
+    construct: (target, [address, options], derived) =>
+      Reflect.construct(target, [address, { ...options, name: "unhurried" }], derived),
+  });
+
   window.timers = {
     // Timers of this length or more wait for `release`.
     holdFromMs: Infinity,

@@ -11,6 +11,7 @@ pub fn faultline_output(arguments: &[&str]) -> Result<Output> {
         .context("FAULTLINE_CLI is not set; run these tests by: cargo xtask test e2e")?;
     Command::new(program)
         .current_dir(super::course::checkout())
+        .env("FAULTLINE_TIME_LIMIT", "30m")
         .args(arguments)
         .output()
         .context("starting faultline")

@@ -270,7 +270,8 @@ def cautious_expiry(cluster: Cluster) -> None:
             raise Violation(
                 f"Lock last granted {node.id}'s lease at {last.time:.3f} s, so "
                 f"it expires at {last.time + LEASE:.3f} s, but {node.id} set "
-                f"self.expiry to {expiry:.3f} s.",
+                f"self.expiry to {expiry:.3f} s. Does it count from when it "
+                "asked, and only after a grant?",
                 at=read[0] if read else cluster.now,
             )
 
@@ -309,9 +310,9 @@ def require_writes(cluster: Cluster, within: float, since: float) -> None:
         granted = with_token(grants(cluster, client, end), token)
         if granted and (expired := granted[-1].time + LEASE) < end:
             raise Violation(
-                f"{client}'s lease expired at {expired:.1f} s, because no "
-                f"renewal had reached Lock since {granted[-1].time:.1f} s, "
-                f"so {client} lost {job}.",
+                f"{client}'s lease expired at {expired:.1f} s, so it lost "
+                f"{job}. Lock last granted it at {granted[-1].time:.1f} s, "
+                "and no later renewal arrived in time.",
                 at=expired,
             )
         if end == deadline:

@@ -10,7 +10,8 @@ from protocol import LEASE, WORK
 # lease is gone). It raises Timeout after a second without a reply; to catch
 # that, add: from faultline import Timeout
 #
-# self.every(seconds, method) returns a timer, which has cancel().
+# self.every(seconds, method) returns a timer, which has cancel(). The method
+# may be async.
 
 
 class Client(protocol.Client):

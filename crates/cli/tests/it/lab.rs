@@ -138,3 +138,29 @@ fn faults_after_the_final_reads_do_not_excuse_them() {
         assert_eq!(crashed["properties"], calm["properties"]);
     }
 }
+
+#[test]
+fn the_picture_tells_a_pause_from_a_crash() {
+    let scratch = crate::scratch::Scratch::new("lab-outages");
+    scratch.write("idle.py", "def on_message(node, message): pass");
+    for (fault, shown, absent) in [
+        ("pause n1", "paused", "crashed"),
+        ("crash n1", "crashed", "paused"),
+    ] {
+        let args = [
+            "run",
+            "lab",
+            "--code=idle.py",
+            "--until=5s",
+            "--format=svg",
+            "--at",
+            "1s",
+            fault,
+        ];
+        let picture = crate::scratch::call(&scratch.0, &args, b"").out;
+        assert!(
+            picture.contains(shown) && !picture.contains(absent),
+            "{picture}"
+        );
+    }
+}

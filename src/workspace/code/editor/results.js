@@ -1,7 +1,7 @@
 // What the Tests tab shows. Its buttons name their actions, and tests.js does them.
 
 import { tag } from "./dom.js";
-import { KINDS, listed, namesOf, plan, score, worst } from "./suite.js";
+import { KINDS, listed, plan, scopeOf, score, worst } from "./suite.js";
 import { verdict } from "./testing.js";
 
 /** @import { Child } from "./dom.js" */
@@ -178,7 +178,8 @@ function heading(state, { goal }, rows, hasCount) {
   const label = marked.every((row) => row.seeds[0] === 1) ? "Seed" : "Run";
   const seeds = length > 1 && tag("div.seeds", { "aria-hidden": "true" }, label, tag("div.marks", {}, ...numbers));
   const standing = attempt && verdict(attempt) !== "passed" && kinds(attempt);
-  const words = tag("div.standing", {}, tag("div", {}, ...(hasCount ? count(state) : [])), standing || tag("p", {}, goal));
+  const task = tag("p", {}, `${goal} `, button("button.link", "specification", "Read the specification"));
+  const words = tag("div.standing", {}, tag("div", {}, ...(hasCount ? count(state) : [])), standing || task);
   return tag(attempt && verdict(attempt) !== "passed" ? "div.head.pinned" : "div.head", {}, words, seeds);
 }
 
@@ -256,9 +257,8 @@ function frames(traceback, code) {
 
 /** The requirements by kind. @param {State} state @param {Suite} suite @param {Row[]} rows */
 function specification({ attempt, isStale }, { goal, requirements }, rows) {
-  const names = (/** @type {string[]} */ ids) => namesOf(ids, rows);
-  const item = (/** @type {Requirement} */ { kind, text, only, except }) => {
-    const scope = only.length ? `Only in ${names(only)}.` : except.length > 0 && `Not in ${names(except)}.`;
+  const item = (/** @type {Requirement} */ requirement) => {
+    const [{ kind, text }, scope] = [requirement, scopeOf(requirement, rows)];
     return tag("li", {}, unbroken(text), kind !== "goal" && scope && tag("span.muted", {}, ` ${scope}`));
   };
   const part = (/** @type {Kind} */ kind) => {

@@ -72,11 +72,25 @@ export function plan({ scenarios, search, seeds }) {
 }
 
 /**
+ * Says where a requirement applies, or where it does not if that is shorter; empty for everywhere.
+ * @param {Requirement} requirement
+ * @param {Row[]} rows
+ */
+export function scopeOf({ kind, only, except }, rows) {
+  const ids = rows.map((row) => row.id).filter((id) => id !== "search" || kind === "safety");
+  const inside = ids.filter((id) => (only.length === 0 || only.includes(id)) && !except.includes(id));
+  const outside = ids.filter((id) => !inside.includes(id));
+  if (outside.length === 0) return "";
+  const [where, whereNot] = [`Only in ${namesOf(inside, rows)}.`, `Not in ${namesOf(outside, rows)}.`];
+  return where.length <= whereNot.length ? where : whereNot;
+}
+
+/**
  * Names some scenarios. In a suite that includes earlier stages, a whole stage is named at once.
  * @param {string[]} ids
  * @param {Row[]} rows
  */
-export function namesOf(ids, rows) {
+function namesOf(ids, rows) {
   // An included scenario has the id "vote.split" and the name "Election: Split vote".
   const stageOf = (/** @type {Row} */ row) => (row.id.includes(".") ? row.name.split(": ")[0] : "");
   const stages = [...new Set(rows.map(stageOf))];

@@ -132,6 +132,7 @@ export class Tests {
     }
     this.#changed();
     if (action === "toggle") for (const view of views) view.reveal(".open");
+    if (action === "specification") for (const view of views) view.reveal("section");
   }
 
   /** Where a line of the tested program is now; 0 if it has been edited. @param {number} line */

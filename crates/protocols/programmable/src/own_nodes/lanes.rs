@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_runtime::code::Datum;
 use faultline_runtime::{Scene, States};
-use faultline_sim::{NodeId, Span, Time};
+use faultline_sim::{NodeId, Span, Status, Time};
 use faultline_view::picture::*;
 use faultline_view::{Label, Tone};
 
@@ -131,7 +131,7 @@ impl<'a> Lanes<'a> {
         let mut links = Vec::new();
         for id in &shown {
             rows.push(self.row(*id));
-            for (_, from, to) in self.spans(&self.run.system.story.up, *id, true) {
+            for (_, from, to) in self.spans(&self.run.system.story.status, *id, Some(Status::Up)) {
                 let line = link((self.lane(*id), from), (self.lane(*id), to));
                 links.push(line.tone(Tone::Muted).line(Line::Thin));
             }
@@ -154,7 +154,12 @@ impl<'a> Lanes<'a> {
     }
 
     /// When something was so, as far as that is shown.
-    fn spans(&self, states: &States<bool>, node: NodeId, wanted: bool) -> Vec<(bool, f64, f64)> {
+    fn spans<S: Copy + PartialEq>(
+        &self,
+        states: &States<S>,
+        node: NodeId,
+        wanted: S,
+    ) -> Vec<(S, f64, f64)> {
         let spans = states.of(node, self.run.now());
         let spans = spans
             .filter(|(state, ..)| *state == wanted)
@@ -175,10 +180,16 @@ impl<'a> Lanes<'a> {
             true => block.line(Line::Dashed).quiet(),
             false => block.outlined(Tone::Ink),
         };
-        let down = self.spans(&run.system.story.up, node, false);
-        let down = down
-            .into_iter()
-            .flat_map(|(_, from, to)| outage(from, to, ["crashed", "down"]));
+        let outages = [
+            (Status::Down, ["crashed", "down"]),
+            (Status::Paused, ["paused", "pause"]),
+        ];
+        let down = outages.into_iter().flat_map(|(status, words)| {
+            let spans = self.spans(&run.system.story.status, node, Some(status));
+            spans
+                .into_iter()
+                .flat_map(move |(_, from, to)| outage(from, to, words))
+        });
         let values = self.values.iter().filter(|(told, _)| told.machine == node);
         let values = values.map(|(told, tone)| {
             let at = told.taken.as_secs_f64();

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_runtime::{Latest, States};
-use faultline_sim::{NodeId, Time, World};
+use faultline_sim::{NodeId, Status, Time, World};
 use faultline_view::Label;
 
 use super::message::Body;
@@ -41,8 +41,8 @@ pub struct Mark {
 pub struct Story {
     pub arrows: Latest<Arrow>,
     pub marks: Latest<Mark>,
-    /// Whether each node is up.
-    pub up: States<bool>,
+    /// Whether each node is up, paused or down.
+    pub status: States<Option<Status>>,
     /// Whether the cable from each machine to the next is cut, other than by a partition.
     pub cut: States<bool>,
     /// Whether a partition separates each machine from the next.
@@ -58,7 +58,8 @@ impl Story {
             return;
         }
         let now = world.now();
-        self.up.record(now, world.ids().map(|id| world.is_up(id)));
+        self.status
+            .record(now, world.ids().map(|id| world.status(id)));
         let pairs = (1..nodes).map(|next| (NodeId(next - 1), NodeId(next)));
         let is_cut = |(one, next)| world.network().is_cut(one, next);
         let is_partitioned = world.network().is_partitioned();

@@ -9,5 +9,6 @@ class Proposer(protocol.Proposer):
 
     def propose(self):
         # Every ballot starts here, including the first and each retry.
+        # A leader keeps starting them even after a decision, which is harmless.
         # Only the current leader should go on.
         super().propose()

@@ -147,7 +147,7 @@ impl Component for Explore {
         });
         let properties = list(
             "explore-rule",
-            "Property to check",
+            "Invariant to check",
             (&texts, self.property),
             link.callback(Msg::Property),
         );
@@ -181,13 +181,12 @@ impl Component for Explore {
 }
 
 impl Explore {
-    /// What must always hold in the run, and what a protocol must recover from.
+    /// What must always hold in the run.
     fn rules(&self, workspace: &Workspace) -> Vec<PropertyReport> {
         let mut rules = workspace
             .player
             .read(|session| session.lab(self.pane).properties());
-        let is_protocol = workspace.player.read(Session::system).protocol.is_some();
-        rules.retain(|rule| rule.kind == "always" || is_protocol);
+        rules.retain(|rule| rule.kind == "always");
         rules
     }
 
@@ -315,7 +314,7 @@ impl Explore {
         });
         let said = match (&self.state, found) {
             (State::Idle, _) => {
-                "Tries fault schedules until it finds one that violates the property.".to_owned()
+                "Tries fault schedules until it finds one that violates the invariant.".to_owned()
             }
             (State::Searching(..), None) => tried,
             (State::Searching(..), Some(_)) => {
@@ -328,9 +327,9 @@ impl Explore {
                 let commands = found.commands.iter();
                 let faults = commands.filter(|(at, text)| TimedCommand::new(*at, text).is_fault());
                 let faults = match faults.count() {
-                    0 => "The property is violated without any faults".to_owned(),
-                    1 => "One fault violates the property".to_owned(),
-                    count => format!("{count} faults violate the property"),
+                    0 => "The invariant is violated without any faults".to_owned(),
+                    1 => "One fault violates the invariant".to_owned(),
+                    count => format!("{count} faults violate the invariant"),
                 };
                 format!(
                     "{faults} at {}: see the timeline. {tried}.",

@@ -75,7 +75,7 @@ pub fn show_answer(
         Some(_) => replay_ending(workspace, par.clone()),
         None => act(workspace, par.clone()),
     }
-    if !found.commands.is_empty() {
+    if par.fault_count() > 0 {
         let property = found.property.clone();
         let puzzle = Puzzle {
             property,

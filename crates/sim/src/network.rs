@@ -48,6 +48,8 @@ pub struct Network {
     cuts: Vec<(NodeId, NodeId)>,
     /// The group of each node, empty when there is no partition.
     groups: Vec<u32>,
+    /// Partitions, loss and duplication spare the links of the nodes from this one on.
+    spared_from: NodeId,
     rules: Vec<(Rule, u32)>,
     slowness: LiteMap<NodeId, f64>,
     /// The latest arrival per link, kept only where the link is first in, first out.
@@ -69,6 +71,7 @@ impl Network {
             wiring: Wiring::default(),
             cuts: Vec::new(),
             groups: Vec::new(),
+            spared_from: NodeId(u32::MAX),
             rules: Vec::new(),
             slowness: LiteMap::new(),
             arrivals: LiteMap::new(),
@@ -132,6 +135,17 @@ impl Network {
     pub fn set_wiring(&mut self, neighbours: Vec<Vec<NodeId>>) {
         self.wiring = Wiring::new(neighbours);
         self.refresh();
+    }
+
+    /// Confines partitions, loss and duplication to the links among the first so many nodes. The
+    /// others, such as a test's clients, reach every side.
+    pub fn confine_faults(&mut self, nodes: u32) {
+        self.spared_from = NodeId(nodes);
+        self.refresh();
+    }
+
+    fn is_exposed(&self, from: NodeId, to: NodeId) -> bool {
+        from.max(to) < self.spared_from
     }
 
     /// Changes one direction of a link, which has its own settings from then on, unless it is only
@@ -210,7 +224,7 @@ impl Network {
 
     fn is_cut_directly(&self, from: NodeId, to: NodeId) -> bool {
         from != to
-            && (self.group(from) != self.group(to)
+            && (self.group(from) != self.group(to) && self.is_exposed(from, to)
                 || self.cuts.contains(&(from, to))
                 || self.link(from, to).cut)
     }
@@ -299,10 +313,10 @@ impl Network {
         // Every stage draws whether or not it is switched on, so that switching one on leaves
         // the draws of the others as they were.
         let drawn = link.latency.draw(&mut stream);
-        let lost = stream.percent(link.loss_percent);
+        let lost = stream.percent(link.loss_percent) && self.is_exposed(from, to);
         let held_back = stream.percent(link.reorder_percent);
         let extra = stream.span(Span::ZERO, link.reorder_by);
-        let twice = stream.percent(link.duplicate_percent);
+        let twice = stream.percent(link.duplicate_percent) && self.is_exposed(from, to);
         let copy_latency = link.latency.draw(&mut stream);
 
         let mut delay = Span::ZERO;

@@ -193,20 +193,23 @@ def longest_wait(cluster):
     return max((t1 - t0 for t0, t1, _ in writes(cluster).values()), default=0)
 
 
-def write_table(cluster: Cluster) -> Table:
-    rows, gone = [], lost(cluster)
-    for x, (start, end, e) in writes(cluster).items():
-        outcome = f"waited {end - start:.1f} s" if end > start else "stored"
-        if x in gone:
-            outcome = Text(f"lost to x = {gone[x]}", "bad")
-        times = f"{start:.1f} s", f"{e.ts:.1f} s"
-        rows.append([f"x = {x} at {e.node}", *times, outcome])
+def stamps(cluster: Cluster) -> Timeline:
+    recent, gone = list(writes(cluster).items())[-14:], lost(cluster)
+    # Leave room for a stamp that lies a few seconds in the future.
+    left = max([0, *(end - 10 for _, (_, end, _) in recent)])
+    title = "When each write arrived, and its timestamp"
     caption = (
-        "Replicas A and B stamp each write with the time as they know it. "
-        "The higher stamp wins, even if its write arrived earlier."
+        "Replica A (blue) or B (green) stamps each write, and the later stamp "
+        "wins. Where arrows cross, an older write beats a newer one."
     )
-    headings = ["Write", "Arrived", "Stamped", "Outcome"]
-    return Table(headings, rows, scrolls=True, caption=caption)
+    lines = Timeline(["Arrived", "Stamped"], 14, left, title, caption)
+    for x, (start, _, e) in recent:
+        colour = "blue" if e.node == "A" else "green"
+        look = ("lost", "bad") if x in gone else (f"x={x}", colour)
+        lines.mark("Arrived", start, f"x={x}", colour)
+        lines.arrow("Arrived", start, "Stamped", e.ts, colour)
+        lines.mark("Stamped", e.ts, *look)
+    return lines
 
 
 def exchanges(cluster: Cluster) -> list:
@@ -231,12 +234,16 @@ def exchanges(cluster: Cluster) -> list:
 
 @results
 def summary(cluster):
-    done, gone = len(writes(cluster)), len(lost(cluster))
-    share = f"{gone} of {done}" if done else 0
-    figure = Figure(share, "writes lost", "bad" if gone else None)
+    done, gone, note = len(writes(cluster)), lost(cluster), ""
+    if gone:
+        note = f"x = {max(gone)} lost to the older x = {gone[max(gone)]}"
+    elif wait := longest_wait(cluster):
+        note = f"Longest commit wait: {wait:.1f} s"
+    share = f"{len(gone)} of {done}" if done else 0
+    figure = Figure(share, "writes lost", "bad" if gone else None, note)
     if STAMPS != "local" and GAP >= POLL:  # There is more NTP than writing.
         return [figure, *exchanges(cluster)]
-    return [figure, write_table(cluster)]
+    return [figure, stamps(cluster)]
 
 
 @narration

@@ -226,6 +226,22 @@ def post_table(cluster: Cluster, chats: list[dict]) -> Table:
     return Table(headings, rows, scrolls=True, caption=caption)
 
 
+def chat_chart(cluster: Cluster, chats: list[dict]) -> Chart:
+    chart, total = Chart("Each chat over time", length=24), posts(cluster)
+    for name, chat in zip(Member.names, chats, strict=True):
+        shown = cluster.events("deliver", by=name)
+        counts = [sum(e.author == i for e in shown) for i in range(3)]
+        state = "up to date", "grey"
+        if not all(at_most(e.deps, counts) for e in shown):
+            state = "reply without its cause", "bad"
+        elif "held back" in chat.values():
+            state = "holding back", "purple"
+        elif len(shown) < total:
+            state = "behind", "sky"
+        chart.state(f"Node {name}", *state)
+    return chart
+
+
 def diagram(cluster: Cluster) -> Timeline:
     title = "Posts written (solid) and received (dashed)"
     caption = {
@@ -258,7 +274,7 @@ def summary(cluster):
         note=f"{held} held back for an earlier post" if held else "",
     )
     if QUESTIONS and CLOCK != "lamport":  # So many vectors hide the arrows.
-        return [figure, post_table(cluster, chats)]
+        return [figure, post_table(cluster, chats), chat_chart(cluster, chats)]
     return [figure, diagram(cluster)]
 
 

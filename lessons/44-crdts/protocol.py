@@ -208,11 +208,11 @@ def edit_timeline(cluster: Cluster) -> Timeline:
 
 
 def item_chart(copies: list[list[str]]) -> Chart:
-    chart = Chart("Which of replicas A, B and C have each item", length=20)
+    chart = Chart("How many of the 3 carts hold each item", length=20)
     for item in COLOURS:
         count = sum(item in cart for cart in copies)
-        agreed = {0: ("none", "grey"), 3: ("all", "blue")}
-        chart.state(item, *agreed.get(count, ("only some", "orange")))
+        agreed = {0: ("none", "grey"), 3: ("all 3", "blue")}
+        chart.state(item, *agreed.get(count, ("1 or 2: carts differ", "orange")))
     return chart
 
 

@@ -184,11 +184,11 @@ def ending(cluster: Cluster, free: Event) -> str:
 
 
 def timeline(cluster: Cluster, file: list[str]) -> Timeline:
-    caption = "Arrows are writes."
+    caption = "A bar says how a turn ended. Arrows are writes."
     if EXPIRES:
         caption += f" The lock expires after {LEASE:g} s unless renewed."
     lanes = ["Client A", "Client B", "File"]
-    lines = Timeline(lanes, 16, title="Time with the lock", caption=caption)
+    lines = Timeline(lanes, 16, title="Turns with the lock", caption=caption)
     changes = cluster.events("lease", "free", by=Lock)
     for e, end in zip(changes, [*changes[1:], None], strict=False):
         if e.kind == "lease":

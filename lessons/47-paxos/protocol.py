@@ -204,32 +204,46 @@ def ballots_by_q(cluster):
     return len(ballot_starts(cluster, "Q"))
 
 
+def vote_chart(cluster: Cluster) -> Chart:
+    chart, voters = Chart("Most votes in any one ballot"), {}
+    for vote in cluster.sent("accepted", by=Acceptor):
+        voters.setdefault((vote.ballot, str(vote.value)), set()).add(vote.src)
+    for value, colour in COLOURS.items():
+        counts = [len(who) for (_, v), who in voters.items() if v == value]
+        chart.line(value, max(counts, default=0), colour)
+    chart.limit("Majority", MAJORITY)
+    return chart
+
+
 @results
 def ballots(cluster):
     def count(reply, n):
         replies = cluster.sent(reply, by=Acceptor)[-40:]
         return len({m.src for m in replies if m.ballot == n})
 
-    values, rows = chosen(cluster), []
+    values, rows, note = chosen(cluster), [], ""
     owners = {m.ballot: m.src for m in cluster.sent("prepare")[-18:]}
     proposals = {m.ballot: m.value for m in cluster.sent("accept")[-40:]}
     for n, owner in sorted(owners.items()):
         value, votes = proposals.get(n), count("accepted", n)
         proposal = Text(value, COLOURS.get(value))
         tally = f"{votes} of 3: {'chosen' if votes >= 2 else 'too few'}"
+        tally = tally.replace(" ", "\u00a0")  # Keep it on one line.
+        if value and value != WISHES[owner]:
+            note = f"{owner} wanted {WISHES[owner]}, but adopted {value}"
         promises = f"{count('promise', n)} of 3"
         rows.append([f"{n}, by {owner}", promises, proposal, value and tally])
     headings = ["Ballot", "Promises", "Proposal", "Votes"]
-    caption = (
-        "A ballot is one attempt by P or Q: 2 of the 3 voting nodes must "
-        "promise to ignore older ballots, then 2 must vote for its value."
-    )
+    caption = "A ballot is one attempt. It needs 2 promises, then 2 votes."
+    if note:
+        caption += " It must adopt a value that the promises report votes for."
     figure = Figure("No value", "chosen yet")
     if len(values) == 1:
-        figure = Figure(*values, "is the only value chosen")
+        figure = Figure(*values, "is the only value chosen", note=note)
     elif values:
         figure = Figure(" and ".join(values), "both chosen", "bad")
-    return [figure, Table(headings, rows, scrolls=True, caption=caption)]
+    table = Table(headings, rows, scrolls=True, caption=caption)
+    return [figure, table, vote_chart(cluster)]
 
 
 @narration

@@ -172,8 +172,8 @@ def effect(txn: dict) -> str:
     for key, value in txn["writes"].items():
         if key == "patients":
             return f"count = {value}"
-        return "joins" if value == "on" else "leaves"
-    return "reads"
+        return "joins rota" if value == "on" else "leaves rota"
+    return "reads rota"
 
 
 def clashes(committed: dict[str, dict]) -> dict[str, Figure]:
@@ -193,8 +193,8 @@ def clashes(committed: dict[str, dict]) -> dict[str, Figure]:
 
 def timeline(cluster: Cluster, committed: dict, clashing: dict) -> Timeline:
     caption = (
-        "A transaction adds 1 to the count of patients, or reads, joins or "
-        "leaves the on-call rota. Dashed ones are still running."
+        "The doctors share a patient count and an on-call rota. Blue: "
+        "committed. Red: missed the other's write. Dashed: running."
     )
     title, later = "Two doctors' transactions", {}
     lines = Timeline(Doctor.names, title=title, caption=caption)
@@ -205,12 +205,12 @@ def timeline(cluster: Cluster, committed: dict, clashing: dict) -> Timeline:
             continue
         span = e.node, e.time, end and end.time
         if end and end.kind == "committed":
-            colour = "bad" if end.name in clashing else COLOURS[e.node[0]]
+            colour = "bad" if end.name in clashing else "sky"
             lines.span(*span, effect(committed[end.name]), colour)
         elif end:
             lines.span(*span, end.kind, "grey")
         else:
-            lines.span(*span, "running", COLOURS[e.node[0]], solid=False)
+            lines.span(*span, "running", "grey", solid=False)
     return lines
 
 

@@ -118,7 +118,10 @@ fn a_timeline_rests_on_its_last_activity() {
 #[test]
 fn results_name_what_went_wrong() {
     for (system, broken, until, words) in [
-        ("clock-skew", 1, "11s", "lost to x = 1"),
+        ("clock-skew", 1, "11s", "x = 4 lost to the older x = 3"),
+        ("vector-clocks", 1, "11s", "reply without its cause"),
+        ("leases", 1, "11s", "Client A down"),
+        ("primary-backup", 1, "11s", "Server A down"),
         ("vector-clocks", 1, "11s", "too early"),
         ("crdts", 2, "19s", "Edits refused: 1"),
         ("leases", 1, "11s", "expired"),
@@ -131,6 +134,17 @@ fn results_name_what_went_wrong() {
         assert!(says(broken), "{system} does not say {words:?}");
         assert!(!says(0), "a healthy {system} says {words:?}");
     }
+}
+
+#[test]
+fn paxos_shows_why_coffee_gets_no_votes() {
+    let lab = scenario("paxos", 1, "7s");
+    assert!(picture::says(
+        &lab.view(),
+        "Q wanted coffee, but adopted tea"
+    ));
+    let votes = |value| line(&lab, value).last().unwrap().1;
+    assert_eq!(["tea", "coffee"].map(votes), [3.0, 0.0]);
 }
 
 #[test]

@@ -39,6 +39,11 @@ pub fn latency<S: System>(
         .placeholder("No responses yet")
 }
 
+/// The colour of a headline's count of failures.
+pub const fn failure_tone(any: bool) -> Tone {
+    if any { Tone::Bad } else { Tone::Ink }
+}
+
 /// A labelled stretch of the run's time.
 pub fn stretch(from: Time, to: Time, label: &str, tone: Tone) -> Stretch {
     Stretch::new(from.as_secs_f64(), to.as_secs_f64(), label, tone)

@@ -4,13 +4,13 @@ use faultline_runtime::Scene;
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::listed;
 use faultline_sim::Time;
-use faultline_view::chart::{Axis, Line};
+use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::picture::*;
 use faultline_view::{Tone, View};
 
 use super::log::Why;
 use super::mechanism::{self, NEW, PROTOCOL};
-use super::{Canary, Phase, blocked, newest};
+use super::{COORDINATOR, Canary, Phase, blocked, newest};
 use crate::past::lane;
 
 /// The least and the most time that the charts show, in seconds.
@@ -19,7 +19,9 @@ const SHOWN: std::ops::RangeInclusive<f64> = 15.0..=60.0;
 pub(super) fn view(run: &Scene<Canary>) -> View {
     View {
         headline: headline(run),
-        legend: text("Nodes vote on each new share. In doubt: voted Yes, awaiting the decision."),
+        legend: text(
+            "Nodes vote on each change to v2's traffic. In doubt: voted Yes, no result yet.",
+        ),
         stage: stage(run),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
@@ -39,16 +41,18 @@ fn headline(run: &Scene<Canary>) -> Block {
     if let Some(since) = blocked_since(run) {
         let names = listed(blocked(run).map(|id| run.name(id)), "and");
         let can = format!("blocked: {names} can\nneither commit nor abort");
-        return figure(seconds(run.now().since(since))).and(can);
+        return figure(seconds(run.now().since(since)))
+            .tone(Tone::Bad)
+            .and(can);
     }
     let shares = run.running().map(|id| run.node(id).routing.percent);
     let mut shares: Vec<u32> = shares.collect();
     shares.sort_unstable();
     shares.dedup();
     match (&*shares, run.system.agreement.is_decision_broken) {
-        ([least, .., most], true) => {
-            figure(format!("{least}% or {most}%")).and("of traffic goes to v2:\nthe nodes disagree")
-        }
+        ([least, .., most], true) => figure(format!("{least}% or {most}%"))
+            .tone(Tone::Bad)
+            .and("of traffic goes to v2:\nthe nodes disagree"),
         _ => {
             let routing = newest(run);
             let share = figure(format!("{}%", routing.percent));
@@ -68,6 +72,7 @@ fn stage(run: &Scene<Canary>) -> Picture {
     let share = run
         .time_chart(Axis::new("Traffic sent to v2", "%").including(50.0), SHOWN)
         .line(Line::new("", NEW, system.share.line(now)).steps().area());
+    let share = with_decisions(run, share);
     let with_phases = run.ids().fold(share.clone(), |chart, id| {
         let label = match run.is_up(id) && !run.node(id).health.is_good(run.config()) {
             true => format!("{}, unhealthy", run.name(id)),
@@ -85,6 +90,25 @@ fn stage(run: &Scene<Canary>) -> Picture {
         chart(errors).high(1.0).optional(),
     ]);
     Picture::new(either([both.gap(0.3), chart(share)]))
+}
+
+/// Notes what each vote proposed and how it ended, at the time of the decision.
+fn with_decisions(run: &Scene<Canary>, mut chart: Chart) -> Chart {
+    let mut was_asking = false;
+    for (phase, at, _) in run.system.phases.of(COORDINATOR, run.now()) {
+        let (percent, result, tone) = match phase {
+            Phase::Serves(percent) if was_asking => (percent, "agreed", NEW),
+            Phase::Aborted(percent) if was_asking => (percent, "aborted", Tone::Muted),
+            _ => {
+                was_asking |= phase == Phase::Asks;
+                continue;
+            }
+        };
+        was_asking = false;
+        let point = (at.as_secs_f64(), percent.into());
+        chart = chart.note(point, &format!("{percent}% {result}"), tone);
+    }
+    chart
 }
 
 fn look(phase: Phase) -> (String, Tone) {

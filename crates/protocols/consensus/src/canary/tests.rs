@@ -506,6 +506,9 @@ fn the_charts_show_the_share_the_time_in_doubt_and_the_errors() {
     );
     let lane = "Node B: 0% from 0 s to 2.3 s, In doubt from 2.3 s to 2.9 s, 20% from 2.9 s to 8 s.";
     assert!(charts[0].describe().contains(&lane.into()));
+    assert!(charts[0].says("20% agreed"));
+    let vetoed = proposal("2100ms degrade C").view().stage;
+    assert!(!vetoed.charts()[0].says("20% agreed"));
     assert_eq!(charts[1].lines()[0].points().last(), Some(&(8.0, 10.0)));
 }
 

@@ -28,7 +28,7 @@ pub(super) fn view(run: &Scene<Kv>) -> View {
     View {
         headline: headline(run),
         legend: text(
-            "Circle: a replica. Filled box: a write. Outlined: a read. Dashed: no response.",
+            "Boxes span request to reply. Filled: write. Outlined: read. Dashed: no reply yet.",
         ),
         stage: stage(run),
         cluster,
@@ -59,6 +59,7 @@ fn headline(run: &Scene<Kv>) -> Block {
                 .and("operations were linearizable\n(like one copy), until ")
                 .and(format!("{client} {verb} {} = {held}", answer.key))
                 .strong()
+                .tone(Tone::Bad)
         }
     }
 }
@@ -114,11 +115,13 @@ fn stage(run: &Scene<Kv>) -> Picture {
             let asked = track(span.0, span.1, asked(run, client, span.0));
             rows.push([name, asked.high(2.0)]);
         }
-        let name = text(run.name(id)).round();
-        let name = match leader(run).is_some_and(|(leader, _)| leader == id) {
-            true => name.strong().filled(Tone::Ink),
-            false => name.outlined(Tone::Ink),
+        let role = match leader(run).is_some_and(|(leader, _)| leader == id) {
+            true => "Leader",
+            false => "Node",
         };
+        let name = text(format!("{role}\u{a0}{}", run.name(id)))
+            .quiet()
+            .size(TextSize::Small);
         let held = track(span.0, span.1, held(run, id, span.0));
         rows.push([name.node(run.name(id)), held.high(1.0)]);
     }
@@ -128,7 +131,7 @@ fn stage(run: &Scene<Kv>) -> Picture {
     let timed = grid(rows).high(1.0);
     let heading = text("Latest operations")
         .strong()
-        .and("  from request to response")
+        .and("  by client, above its nearest node")
         .quiet();
     let headed = |gap| column([heading.clone(), timed.clone().gap(gap)]).gap(gap);
     // A low pane gives up its gaps first, then the heading, and the time axis last.

@@ -40,7 +40,6 @@ pub struct Row {
     pub is_down: bool,
     /// The node cannot exchange messages with that of the row above.
     pub is_cut_off: bool,
-    pub term: u32,
     /// The index of its last entry, and of the last one that it knows to be committed.
     pub last: u32,
     pub committed: u32,
@@ -80,7 +79,6 @@ impl Logs {
                 is_leader: world.is_up(node) && matches!(server.role, Role::Leader(_)),
                 is_down: world.status(node) == Some(Status::Down),
                 is_cut_off: node.0 > 1 && network.group(above) != network.group(node),
-                term: disk.term,
                 last: disk.log.last().index,
                 committed: server.commit_index,
                 cells: (first..=disk.log.last().index).map(cell).collect(),

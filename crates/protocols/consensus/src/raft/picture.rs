@@ -67,7 +67,9 @@ fn results(run: &Scene<Raft>) -> View {
     };
     View {
         headline,
-        legend: text("Dashed: not known to be committed. No-op: a new leader's empty entry."),
+        legend: text(
+            "Solid: known to be committed (final). Dashed: not yet. No-op: an empty entry.",
+        ),
         stage: Picture::new(stage),
         ..View::default()
     }
@@ -75,11 +77,11 @@ fn results(run: &Scene<Raft>) -> View {
 
 fn downtime(run: &Scene<Raft>) -> Block {
     let now = match leader(run) {
-        Some((id, _)) => format!("Node {id} leads term {}", run.disk(id).term),
+        Some((id, _)) => format!("Node {id} now leads term {}", run.disk(id).term),
         None => "Nobody leads now".into(),
     };
     figure(seconds(run.system.leaderless.total(run.now())))
-        .and("without a leader so far\n")
+        .and("in total without a leader\n")
         .strong()
         .and(now)
 }

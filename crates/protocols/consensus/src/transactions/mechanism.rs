@@ -50,7 +50,8 @@ struct Bank {
 }
 
 pub(super) fn colour(coordinator: NodeId) -> Tone {
-    Tone::Series([0, 1, 3, 2][coordinator.index()])
+    // Green comes last, because a green lock would suggest a commit.
+    Tone::Series([0, 3, 2, 1][coordinator.index()])
 }
 
 pub(super) fn diagram(run: &Scene<Transactions>) -> Mechanism {

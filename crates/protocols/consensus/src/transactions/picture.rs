@@ -35,7 +35,7 @@ pub(super) fn view(run: &Scene<Transactions>) -> View {
 fn legend(run: &Scene<Transactions>) -> Block {
     let names = listed(coordinators(run).map(|id| run.name(id)), "or");
     text(format!(
-        "Each row is a bank account, which coordinator {names} locks to use it."
+        "Rows are accounts. Coordinator {names} locks one until it commits or aborts."
     ))
 }
 
@@ -49,8 +49,8 @@ fn headline(run: &Scene<Transactions>) -> Block {
             "have been created"
         };
         return figure(format!("{} coins", held.abs_diff(expected)))
-            .and(words)
-            .tone(Tone::Bad);
+            .tone(Tone::Bad)
+            .and(words);
     }
     let mut silent: Vec<Label> = blocked(run)
         .map(|id| coordinator_name(id.by).into())
@@ -66,7 +66,9 @@ fn headline(run: &Scene<Transactions>) -> Block {
             [one] => format!("coordinator {one}"),
             _ => format!("coordinators {}", listed(silent, "and")),
         };
-        return figure(seconds(waited)).and(format!("blocked, waiting for\n{silent}"));
+        return figure(seconds(waited))
+            .tone(Tone::Bad)
+            .and(format!("blocked, waiting for\n{silent}"));
     }
     figure(format!("{held} coins")).and("in total:\nmoney is conserved")
 }
@@ -123,7 +125,7 @@ fn with_locks(run: &Scene<Transactions>, chart: Chart) -> Chart {
     let look = |lock| match lock {
         Lock::Free => (String::new(), Tone::Surface),
         Lock::Held(by) => (format!("Locked by {}", run.name(by)), mechanism::colour(by)),
-        Lock::Blocked => ("Blocked".into(), Tone::Bad),
+        Lock::Blocked => ("Blocked: still locked".into(), Tone::Bad),
     };
     run.config().accounts().fold(chart, |chart, account| {
         let locks = lane(&run.system.ledger.locks, NodeId(account.0), run.now(), look);

@@ -406,7 +406,7 @@ fn the_chart_and_the_story_show_how_an_impatient_shard_loses_money() {
         chart.lines()[0].points(),
         [(0.0, 200.0), (4.4, 170.0), (7.0, 170.0)]
     );
-    let lane = "Ben: Locked by K from 1.4 s to 3 s, Blocked from 3 s to 4.4 s.";
+    let lane = "Ben: Locked by K from 1.4 s to 3 s, Blocked: still locked from 3 s to 4.4 s.";
     assert!(chart.describe().contains(&lane.into()));
     assert_eq!(
         crate::past::story(&lab, 7),

@@ -13,7 +13,7 @@ use super::circuit_breaker::State;
 use super::mechanism::{self, REQUEST, RETRY, tone};
 use super::process::{Backoff, End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
 use super::{Breaker, Role, Tripped, ok_percent, sent_in_vain};
-use crate::charts::{over_long_time, stretch};
+use crate::charts::{failure_tone, over_long_time, stretch};
 
 /// A capacity of more than this many times the load is left out, since it would flatten the lines.
 const CAPACITY_IN_SIGHT: f64 = 4.0;
@@ -70,7 +70,8 @@ pub(super) fn view(run: &Scene<Breaker>) -> View {
 fn headline(run: &Scene<Breaker>) -> Block {
     let spared = grouped(run.counter("spared"));
     if !run.system.alone {
-        let failed = figure(format!("{:.1}%", 100.0 - ok_percent(run)));
+        let percent = 100.0 - ok_percent(run);
+        let failed = figure(format!("{percent:.1}%")).tone(failure_tone(percent > 0.0));
         if !run.config().breaker {
             return failed.and("of requests failed");
         }
@@ -80,7 +81,10 @@ fn headline(run: &Scene<Breaker>) -> Block {
             .strong()
             .and(" by failing fast");
     }
-    let words = figure(grouped(sent_in_vain(run))).and("failed after sending,\n");
+    let failed = sent_in_vain(run);
+    let words = figure(grouped(failed))
+        .tone(failure_tone(failed > 0))
+        .and("failed after sending,\n");
     let words = words.and(spared).strong().and(" failed fast");
     let is_needless =
         |(began, end): &(Time, CallEnd)| *end == CallEnd::FastFail && works_at(run, *began);

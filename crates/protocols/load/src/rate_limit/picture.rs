@@ -21,6 +21,8 @@ use crate::recorders::SHOWN_SECONDS;
 /// The headline looks for a burst in this many windows, cut into this many moments.
 const SHOWN_WINDOWS: f64 = 1.5;
 const MOMENTS: u32 = 22;
+const GOOD_USER: NodeId = NodeId(1);
+const SENT: Tone = Tone::Series(2);
 
 pub(super) fn view(run: &Scene<RateLimit>) -> View {
     let row_of = |(name, id): (Label, NodeId)| {
@@ -41,7 +43,7 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
     let (cluster, limiter) = mechanism::build(run);
     View {
         headline: headline(run),
-        legend: text("The limit is an average: some limiters let a brief burst exceed it."),
+        legend: text("What does not pass is rejected. Some limiters let a burst exceed the limit."),
         stage: stage(run),
         cluster,
         mechanism: Mechanism::new(limiter),
@@ -63,8 +65,11 @@ fn headline(run: &Scene<RateLimit>) -> Block {
             _ => "passed",
         };
         let period = period(settings.quota.window());
-        return figure(peak.to_string())
-            .and(format!("{passed} in {period}\u{a0}s\nat the last peak"));
+        let limit = f64::from(settings.refill) * period as f64;
+        let who = client_title(client);
+        return figure(peak.to_string()).and(format!(
+            "{passed} in {period}\u{a0}s, limit\u{a0}{limit}\n({who})"
+        ));
     }
     let tallies = clients(run).map(|(name, id)| (tally(run, &name), client_title(id)));
     let ([sent, allowed, _], who) = tallies
@@ -126,7 +131,12 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
         }
     };
     let last = run.node_count() - 1;
-    let others = (1..last).rev().map(|id| rates(run, NodeId(id)));
+    // Beside a bursty user, the greedy one is charted only once it has lived up to its name.
+    let others = (1..last).rev().map(NodeId).filter(|id| {
+        let [.., rejected] = tally(run, &run.name(*id));
+        *id == GOOD_USER || rejected > 0
+    });
+    let others = others.map(|id| rates(run, id));
     let charts = stacked(rates(run, NodeId(last)), others);
     Picture::new(either([charts, column(clients(run).map(totals)).gap(0.3)]))
 }
@@ -159,6 +169,6 @@ fn rates(run: &Scene<RateLimit>, client: NodeId) -> Chart {
     let shown = 3.0 * period..=longest;
     run.time_chart(Axis::new(client_title(client), &unit).whole(), shown)
         .line(Line::new(passed, PASSED, line(1)).area())
-        .line(Line::new("Sent", Tone::Ink, line(0)).dashed(Dash::Dashed))
+        .line(Line::new("Sent", SENT, line(0)).dashed(Dash::Dashed))
         .level(limit, f64::from(settings.refill) * period)
 }

@@ -12,7 +12,7 @@ use super::console::port;
 use super::mechanism::{self, LISTED};
 use super::process::{REGISTRY, name};
 use super::{NOBODY, Registry, age, entries};
-use crate::charts::{over_time, stacked, stretch};
+use crate::charts::{failure_tone, over_time, stacked, stretch};
 
 /// Up to so many nodes each has a row of its own.
 const ROWS_MAX: u32 = 16;
@@ -49,7 +49,8 @@ fn headline(run: &Scene<Registry>) -> Block {
         let count = grouped(system.expired_running.into());
         let words = "false positives: entries of\nrunning nodes that expired";
         let brief = text(count.clone()).strong().and(" false positives");
-        return either([figure(count).and(words), brief]);
+        let tone = failure_tone(system.expired_running > 0);
+        return either([figure(count).tone(tone).and(words), brief]);
     }
     let dead = system
         .states
@@ -70,7 +71,9 @@ fn headline(run: &Scene<Registry>) -> Block {
     let (all, in_vain) = calls.fold((0, 0), |(all, in_vain), (_, (_, answered))| {
         (all + 1, in_vain + u32::from(!answered))
     });
-    figure(format!("{in_vain} of {all}")).and("requests since the failure\nwent to a failed node")
+    figure(format!("{in_vain} of {all}"))
+        .tone(failure_tone(in_vain > 0))
+        .and("requests since the failure\nwent to a failed node")
 }
 
 /// A lane for each node or, without the room for that, only how many are listed.

@@ -11,7 +11,7 @@ use faultline_view::{Label, Tone, View};
 
 use super::process::{Line as Happened, SERVER, Semantics};
 use super::{Rpc, mechanism, timeline};
-use crate::charts::over_time;
+use crate::charts::{failure_tone, over_time};
 use crate::journal::counted;
 use crate::recorders::Count;
 
@@ -55,7 +55,9 @@ fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
     if let (1, Some((order, fate))) = (system.orders.len(), system.orders.iter().next()) {
         let plural = if fate.times == 1 { "" } else { "s" };
-        return figure(fate.times.to_string()).and(format!("execution{plural} of {order}"));
+        return figure(fate.times.to_string())
+            .tone(failure_tone(fate.times > 1))
+            .and(format!("execution{plural} of {order}"));
     }
     let [once, twice, never] = system.outcomes.each_ref().map(Count::value);
     let all = u64::from(once + twice + never);
@@ -71,7 +73,8 @@ fn headline(run: &Scene<Rpc>) -> Block {
     let full = figure(share)
         .and("requests ran once,\n")
         .and(others)
-        .strong();
+        .strong()
+        .tone(failure_tone(twice + never > 0));
     either([full, longer, brief])
 }
 

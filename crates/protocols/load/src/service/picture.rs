@@ -17,7 +17,7 @@ use super::process::Ended;
 use super::questions::request;
 use super::settings::Pace;
 use super::{Member, Service, client, mechanism, members};
-use crate::charts::{self, over_time, stacked};
+use crate::charts::{self, failure_tone, over_time, stacked};
 
 /// Up to this many servers each have a row in the table. More are a crowd.
 const ROWS_MAX: usize = 12;
@@ -80,11 +80,17 @@ fn median(run: &Scene<Service>) -> Block {
 
 fn tail(run: &Scene<Service>) -> Block {
     let [median, p95] = percentiles(run);
-    let rest = match run.counter("timeouts") {
-        0 => format!(" so\u{a0}far\nmedian {median}"),
-        count => format!(" so\u{a0}far\n{} timed out", grouped(count)),
+    let timeouts = run.counter("timeouts");
+    let rest = match timeouts {
+        0 => format!("median {median}"),
+        count => format!("{} timed out", grouped(count)),
     };
-    figure(p95).and("p95 latency").strong().and(rest)
+    figure(p95)
+        .and("p95 latency")
+        .strong()
+        .and(" so\u{a0}far\n")
+        .and(rest)
+        .tone(failure_tone(timeouts > 0))
 }
 
 fn peak(run: &Scene<Service>, members: &[Member]) -> Block {

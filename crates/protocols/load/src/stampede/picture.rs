@@ -33,7 +33,7 @@ pub(super) fn view(run: &Scene<Stampede>) -> View {
     View {
         headline: headline(run),
         legend: text(match is_steady {
-            true => "Requests that miss the cache need queries. p95: 1 request in 20 is slower.",
+            true => "A request that misses the cache waits for a query. p95: 1 in 20 is slower.",
             false => "The cached value has expired, so clients' requests cause database queries.",
         }),
         stage: Picture::new(either([stacked(backlog(run), latency), brief])),
@@ -59,7 +59,7 @@ fn headline(run: &Scene<Stampede>) -> Block {
         return figure(seconds(p95))
             .and("p95 latency")
             .strong()
-            .and(format!(" of the whole run,\n{queries} so far"));
+            .and(format!(" so far\nDatabase load: {queries}"));
     }
     let noun = if queries == 1 { "query" } else { "queries" };
     let longest = seconds(nodes(run).0.longest_wait(run.now())).replace(' ', "\u{a0}");
@@ -80,15 +80,23 @@ fn backlog(run: &Scene<Stampede>) -> Chart {
         .expiries
         .waves()
         .map(|(from, to)| stretch(from, to, "Cache expires", Tone::Muted));
-    expiries
-        .fold(chart, Chart::shade)
-        .line(
-            Line::new("Requests", SHARED, system.waiting.line(now))
-                .steps()
-                .area(),
-        )
-        .line(Line::new("Queries", QUERY, system.queries.line(now)).steps())
-        .level("Query capacity", run.config().connections.into())
+    let mut chart = expiries.fold(chart, Chart::shade);
+    let (requests, queries) = (system.waiting.line(now), system.queries.line(now));
+    // The capacity limits only queries, so it would mislead beside requests that share one.
+    if queries.iter().any(|(_, count)| *count > 1.0) {
+        chart = chart.level("Query capacity", run.config().connections.into());
+    } else if let Some(&peak) = requests.iter().max_by(|a, b| a.1.total_cmp(&b.1))
+        && peak.1 > 1.0
+    {
+        chart = chart.note(
+            peak,
+            &format!("{} share 1 query", grouped(peak.1 as u64)),
+            SHARED,
+        );
+    }
+    chart
+        .line(Line::new("Requests", SHARED, requests).steps().area())
+        .line(Line::new("Queries", QUERY, queries).steps())
 }
 
 /// A line of the application's log.

@@ -53,7 +53,9 @@ fn headline(run: &Scene<Capstone>) -> Block {
     let wrong = judge.wrong_reads.len() as u64;
     if ok == all && wrong > 0 {
         let reads = judge.reads_ok + judge.reads_failed + wrong;
-        return figure(format!("{wrong} of {reads}")).and(format!("reads were wrong{died}"));
+        return figure(format!("{wrong} of {reads}"))
+            .tone(Tone::Bad)
+            .and(format!("reads were wrong{died}"));
     }
     let value = match ok == all {
         true => ok.to_string(),
@@ -63,6 +65,7 @@ fn headline(run: &Scene<Capstone>) -> Block {
         true => figure(value)
             .and("writes succeeded,\n")
             .and("but the store has a bug")
+            .strong()
             .tone(Tone::Bad),
         false => figure(value).and(format!("writes succeeded{died}")),
     }
@@ -108,7 +111,7 @@ fn outcomes(run: &Scene<Capstone>) -> Chart {
 }
 
 fn copies(run: &Scene<Capstone>) -> Chart {
-    let axis = Axis::new("Fewest copies of any key", "").whole();
+    let axis = Axis::new("Copies of the least replicated key", "").whole();
     let copies = run.system.copies.line(run.now());
     run.time_chart(axis.between(0.0, MACHINES.len() as f64), SHOWN)
         .unlabelled_shades()

@@ -127,10 +127,13 @@ impl<'a> Moment<'a> {
         let system = &self.run.system;
         let is_priced =
             system.machines.len() > 2 && self.attempt.is_some_and(|one| one.ended.is_some());
-        let mut note = "W: worker. DB: database.".to_owned();
-        if is_priced {
-            note += &format!(" Total cost: {}.", dollars(system.cost()));
-        }
+        let note = match is_priced {
+            true => format!(
+                "A worker (W) counts as busy while waiting for a database (DB). These machines cost {} to buy.",
+                dollars(system.cost())
+            ),
+            false => "W: worker. DB: database.".to_owned(),
+        };
         let note = text(note).quiet().size(TextSize::Small);
         let all = [self.charts().high(1.0)]
             .into_iter()

@@ -7,13 +7,19 @@ use super::process::Line;
 use super::{Hosted, plain};
 use crate::sentences::{logged, newest, quoted, sent};
 
-/// "Node A" and "Node P1", but "Alice" and "DB".
+/// "Node A" and "Node P1", but "Alice" and "DB". Among several classes, the last word of a node's
+/// class says what it is: "Client A", or "Server T" for a `TimeServer`.
 pub fn title(run: &Scene<Hosted>, node: NodeId) -> String {
     let name = run.name(node);
     let is_word = name.bytes().filter(u8::is_ascii_alphabetic).count() > 1;
+    let class = &run.config().class(node).name;
+    let kind = match class.rfind(|letter: char| letter.is_ascii_uppercase()) {
+        Some(at) if run.config().protocol.classes.len() > 1 && at + 1 < class.len() => &class[at..],
+        _ => "Node",
+    };
     match is_word && name.starts_with(|initial: char| initial.is_ascii_uppercase()) {
         true => name.to_string(),
-        false => format!("Node {name}"),
+        false => format!("{kind} {name}"),
     }
 }
 

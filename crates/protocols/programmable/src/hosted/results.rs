@@ -23,7 +23,7 @@ const BAR: (f32, f32) = (90.0, 10.0);
 pub fn view(run: &Scene<Hosted>) -> (Block, Picture) {
     let observer = &run.system.observer;
     let (mut headline, mut picture) = (Block::default(), Picture::default());
-    let (mut blocks, mut has_chart) = (Vec::new(), false);
+    let (mut blocks, mut has_chart, mut has_table) = (Vec::new(), false, false);
     for block in Fields::of(&observer.results).each() {
         match block.text(0) {
             "figure" if headline == Block::default() => headline = big_figure(block),
@@ -33,6 +33,7 @@ pub fn view(run: &Scene<Hosted>) -> (Block, Picture) {
                 let further = observer.charts.draw(run, block).unlabelled_shades();
                 blocks.push(chart(further).optional());
             }
+            "chart" if has_table => blocks.push(chart(observer.charts.draw(run, block)).optional()),
             "chart" => blocks.push(chart(observer.charts.draw(run, block))),
             "timeline" => {
                 let lanes = chart(timeline(run, block));
@@ -43,6 +44,7 @@ pub fn view(run: &Scene<Hosted>) -> (Block, Picture) {
             }
             _ => blocks.push(item(&Item::read(block))),
         }
+        has_table |= block.text(0) == "table";
         has_chart |= matches!(block.text(0), "chart" | "timeline");
     }
     if !blocks.is_empty() || headline != Block::default() {

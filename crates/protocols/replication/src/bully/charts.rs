@@ -42,6 +42,22 @@ pub(super) fn results(run: &Scene<Bully>) -> Picture {
     Picture::new(either(charts.map(chart)))
 }
 
+/// When a node's first elections were over. It may drop its leader several times during them,
+/// which is no fault.
+fn settled_at(run: &Scene<Bully>, node: NodeId) -> Time {
+    let first_timeout = Time::ZERO + run.config().timeout;
+    let early = run
+        .system
+        .roles
+        .of(node, run.now())
+        .take_while(|(role, from, to)| {
+            matches!(role, Role::Silence | Role::Follows(_))
+                && (*from == Time::ZERO || *to < first_timeout.min(run.now()))
+        });
+    let silences = early.filter(|(role, ..)| *role == Role::Silence);
+    silences.last().map_or(Time::ZERO, |(.., to)| to)
+}
+
 /// Adds a lane for each of these nodes.
 fn with_roles(run: &Scene<Bully>, nodes: &[NodeId], chart: Chart) -> Chart {
     nodes.iter().fold(chart, |chart, &node| {
@@ -49,20 +65,21 @@ fn with_roles(run: &Scene<Bully>, nodes: &[NodeId], chart: Chart) -> Chart {
             let (label, tone) = match role {
                 Role::Leads => ("Leads".to_owned(), colour(node, run.node_count())),
                 Role::Follows(leader) => (format!("Follows {}", id(leader)), Tone::Hair),
-                // Waiting for the first election is no fault.
-                Role::Silence if from == Time::ZERO => return None,
                 Role::Silence => ("Silence".to_owned(), SILENCE),
                 Role::Paused => ("Paused".to_owned(), Tone::Muted),
                 Role::Down => ("Crashed".to_owned(), Tone::Bad),
             };
-            Some(Stretch::new(
-                from.as_secs_f64(),
-                to.as_secs_f64(),
-                &label,
-                tone,
-            ))
+            Stretch::new(from.as_secs_f64(), to.as_secs_f64(), &label, tone)
         };
-        let roles = run.system.roles.of(node, run.now()).filter_map(stretch);
+        let settled = settled_at(run, node);
+        let start = (settled > Time::ZERO)
+            .then(|| Stretch::new(0.0, settled.as_secs_f64(), "Starting up", Tone::Muted));
+        let later = run
+            .system
+            .roles
+            .of(node, run.now())
+            .filter(|(_, _, to)| *to > settled);
+        let roles = start.into_iter().chain(later.map(stretch));
         chart.lane(&format!("Node {}", id(node)), roles.collect())
     })
 }

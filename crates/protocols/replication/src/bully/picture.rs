@@ -59,8 +59,15 @@ fn headline(run: &Scene<Bully>) -> Block {
     let (several, nobody) = (&run.system.several, &run.system.leaderless);
     let (several, nobody) = (several.total(run.now()), nobody.longest(run.now()));
     match several > nobody {
-        true => figure(seconds(several)).and("with two\nleaders"),
-        false => figure(seconds(nobody)).and("without\na leader"),
+        true => figure(seconds(several))
+            .tone(Tone::Bad)
+            .and("with two\nleaders"),
+        false if nobody.as_nanos() == 0 && leaders(run).count() == 1 => {
+            figure("1").and("leader at all\ntimes so far")
+        }
+        false => figure(seconds(nobody))
+            .tone(Tone::Bad)
+            .and("without\na leader"),
     }
 }
 

@@ -8,7 +8,7 @@ use faultline_runtime::panels::table;
 use faultline_runtime::text::{grouped, listed};
 use faultline_sim::{NodeId, Status};
 use faultline_view::picture::{Block, figure, text};
-use faultline_view::{Column, Label, Panel, Table, View};
+use faultline_view::{Column, Label, Panel, Table, Tone, View};
 
 use super::client::{Kind, Request};
 use super::process::{CLIENT, Versioned};
@@ -34,7 +34,10 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
 /// How many reads failed or were stale or, if only writes have been unavailable, how many of those
 /// failed.
 fn headline(run: &Scene<Quorum>) -> Block {
-    let share = |part: u64, all: u64| figure(format!("{} of {}", grouped(part), grouped(all)));
+    let share = |part: u64, all: u64| {
+        let tone = if part > 0 { Tone::Bad } else { Tone::Ink };
+        figure(format!("{} of {}", grouped(part), grouped(all))).tone(tone)
+    };
     let [ok, failed, written, unwritten] =
         ["reads_ok", "reads_failed", "writes_ok", "writes_failed"].map(|name| run.counter(name));
     let (stale, back) = (run.system.stale_reads, run.system.reads_back);

@@ -7,7 +7,7 @@ use faultline_view::measure;
 use faultline_view::picture::*;
 
 use crate::raft::Raft;
-use crate::raft::logs::{Cell, Logs, Row, SHOWN_MAX, term_tone};
+use crate::raft::logs::{Cell, Logs, Row, SHOWN_MAX};
 
 /// Up to this many rows with text fit on every screen.
 const ROWS_WITH_TEXT: usize = 6;
@@ -62,7 +62,7 @@ fn table(run: &Scene<Raft>, logs: &Logs, columns: u32, detail: Detail) -> Block 
     if is_full && logs.rows.len() < ROWS_WITH_TEXT {
         let heading = text("Each node's log")
             .strong()
-            .and("  by index and election term")
+            .and("  coloured by election term")
             .quiet();
         rows.push([Block::default(), heading.says("")]);
     }
@@ -110,23 +110,20 @@ fn caption(words: &str) -> Block {
     text(words).quiet().size(TextSize::Small)
 }
 
-fn name(run: &Scene<Raft>, row: &Row, is_round: bool) -> Block {
-    let prefix = if is_round { "" } else { "Node\u{a0}" };
-    let name = text(format!("{prefix}{}", run.name(row.node)))
-        .strong()
-        .size(TextSize::Small);
-    let name = match (row.is_down, row.is_leader) {
-        (true, _) if is_round => name
-            .tone(Tone::Bad)
-            .round()
-            .outlined(Tone::Bad)
-            .line(Line::Dashed),
-        (true, _) => name.tone(Tone::Bad),
-        (_, true) if is_round => name.round().filled(term_tone(row.term)),
-        _ if is_round => name.round().outlined(term_tone(row.term)),
-        _ => name,
+/// A node's name and state. Without a heading, there is no room to say that it leads.
+fn name(run: &Scene<Raft>, row: &Row, has_heading: bool) -> Block {
+    let prefix = if has_heading { "" } else { "Node\u{a0}" };
+    let (state, tone) = match (row.is_down, row.is_leader) {
+        (true, _) => ("\u{a0}down", Tone::Bad),
+        (_, true) if has_heading => ("\u{a0}leads", Tone::Ink),
+        _ => ("", Tone::Ink),
     };
-    name.node(run.name(row.node))
+    let name = run.name(row.node);
+    text(format!("{prefix}{name}{state}"))
+        .strong()
+        .size(TextSize::Small)
+        .tone(tone)
+        .node(name)
 }
 
 /// Solid once its node knows that it is committed, dashed until then.

@@ -3,7 +3,7 @@
 use faultline_course::author::{Files, arrange_options, goals_of, questions_of, sweeps_of};
 use faultline_course::goal::Goal;
 use faultline_course::sweep::StepSweep;
-use faultline_course::{Block, Lesson, Run, Step, plain};
+use faultline_course::{Block, Inline, Lesson, Run, Step, plain};
 
 use crate::parts::{Listing, Part, Prediction, Scene, Sweep, Task};
 use crate::plan::{Plan, Shows, Source, StepPlan, outcome_template};
@@ -115,6 +115,15 @@ impl Composer<'_> {
             plan.slider = None;
         }
         let is_task = goal.is_some() || step.by_code;
+        if goal.is_none() && plan.solution.is_some() {
+            self.fault(step, "is not a goal, so it cannot have a `solution`");
+        }
+        if !is_task && (plan.title.is_some() || plan.lead > 0) {
+            self.fault(
+                step,
+                "is not a goal or an exercise, so it cannot have a `title` or a `lead`",
+            );
+        }
         self.section(index, &mut plan, is_task);
         if plan.skip {
             self.paragraph(format!("{} {}", plan.before, plan.after).trim());
@@ -125,10 +134,10 @@ impl Composer<'_> {
         let mut figure = self.figure(index, &plan, run, is_task);
         let mut prediction = None;
         if is_task {
-            self.paragraph(&plan.before);
+            let text = self.lead_in(step, &plan);
             // An exercise's figure shows the problem, and a goal's its solution.
             self.parts.extend(figure.take_if(|_| step.by_code));
-            self.task(step, &plan, goal);
+            self.task(step, &plan, goal, text);
         } else {
             let is_marked = matches!(figure, Some(Part::Scene(_))) || listing.is_some();
             prediction = self.narration(step, &plan, is_marked);
@@ -136,10 +145,29 @@ impl Composer<'_> {
         self.parts.extend(listing.into_iter().chain(figure));
         match step.by_code {
             true => self.folded("A solution", self.lesson.solution(Some(step))),
-            false => self.prose(&step.why),
+            false => self.why(step),
         }
         self.parts.extend(prediction);
         self.paragraph(&plan.after);
+    }
+
+    fn fault(&mut self, step: &Step, problem: &str) {
+        if let Some(key) = self.plan.key(&step.id) {
+            self.source.fault(key, problem);
+        }
+    }
+
+    /// A lone sentence would look like a stray note, so it ends the paragraph before it.
+    fn why(&mut self, step: &Step) {
+        let mut blocks = self.wording.blocks(&step.why);
+        if let Some(Part::Narration { text, .. }) = self.parts.last_mut()
+            && let Some(Block::Paragraph(first)) = blocks.first()
+            && sentences::split(first).len() == 1
+        {
+            *text = sentences::join([std::mem::take(text), first.clone()]);
+            blocks.remove(0);
+        }
+        self.parts.push(Part::Prose(blocks));
     }
 
     fn section(&mut self, index: usize, plan: &mut StepPlan, is_task: bool) {
@@ -193,22 +221,49 @@ impl Composer<'_> {
         prediction
     }
 
-    fn task(&mut self, step: &Step, plan: &StepPlan, goal: Option<Goal>) {
+    /// Adds the paragraph that leads up to a task, and returns the rest of the task's text.
+    fn lead_in(&mut self, step: &Step, plan: &StepPlan) -> Vec<Inline> {
+        let mut said = sentences::split(&self.wording.text(&step.say));
+        if plan.lead > said.len() {
+            self.fault(step, &format!("needs a `lead` of at most {}", said.len()));
+        }
+        let mut text = vec![sentences::of(&plan.before)];
+        if plan.title.is_some() && plan.heading != Some(false) {
+            text.push(sentences::of(&self.heading(step)));
+        }
+        text.extend(said.drain(..plan.lead.min(said.len())));
+        let text = sentences::join(text);
+        if !text.is_empty() {
+            self.parts.push(Part::Narration {
+                text,
+                is_marked: false,
+            });
+        }
+        sentences::join(said)
+    }
+
+    fn task(&mut self, step: &Step, plan: &StepPlan, goal: Option<Goal>, text: Vec<Inline>) {
         let mut task = Task {
             step: step.id.clone(),
+            title: match &plan.title {
+                Some(title) => title.clone(),
+                None if plan.heading == Some(false) => String::new(),
+                None => self.heading(step),
+            },
+            text,
             goal,
             ..Task::default()
         };
-        if plan.heading != Some(false) {
-            task.title = self.heading(step);
-        }
-        task.text = self.wording.text(&step.say);
         if step.by_code {
             task.details = self.wording.blocks(&step.why);
-        } else if *self.solutions == Solutions::Shown {
-            task.solution.clone_from(&plan.solution);
+        } else {
+            // Reworded even if it is withheld, or the phrases that quote it would count as mistakes.
             let outcome = outcome_template(self.files, self.lesson, &step.id);
-            task.outcome = self.wording.words(&outcome.unwrap_or_default());
+            let outcome = self.wording.words(&outcome.unwrap_or_default());
+            if *self.solutions == Solutions::Shown {
+                task.solution.clone_from(&plan.solution);
+                task.outcome = outcome;
+            }
         }
         self.parts.push(Part::Task(Box::new(task)));
     }

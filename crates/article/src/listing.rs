@@ -7,6 +7,10 @@ use ruff_python_ast::Stmt;
 use ruff_python_ast::token::TokenKind;
 use ruff_python_parser::parse_module;
 
+/// The deepest indentation for which `static/article/style.css` has a rule, in levels.
+const MAX_DEPTH: usize = 5;
+const INDENT: &str = "    ";
+
 /// The first function or class of a name, without its indentation. `Class.method` picks one of
 /// several.
 pub fn definition(code: &str, name: &str) -> Option<String> {
@@ -34,7 +38,7 @@ fn find(body: &[Stmt], name: &str) -> Option<Range<usize>> {
 
 /// A program as HTML, in colour and with some phrases highlighted.
 pub fn html(code: &str, marks: &[String]) -> String {
-    let code = code.trim_end();
+    let code = &code.trim_end().replace('\t', INDENT);
     // The element around each byte.
     let mut elements = vec![""; code.len()];
     if let Ok(parsed) = parse_module(code) {
@@ -57,16 +61,41 @@ pub fn html(code: &str, marks: &[String]) -> String {
             }
         }
     }
-    let (mut html, mut rest) = (String::new(), code);
-    for run in elements.chunk_by(|one, other| one == other) {
-        let (text, after) = rest.split_at(run.len());
-        let text = text.replace('\t', "    ");
-        let text = text.split('\n').map(escaped).collect::<Vec<_>>().join("\n");
-        html += &match run[0] {
-            "" => text,
-            name => format!("<{name}>{text}</{name}>"),
-        };
-        rest = after;
+    let (mut html, mut start) = (String::new(), 0);
+    for text in code.split('\n') {
+        html += &line(text, &elements[start..start + text.len()]);
+        start += text.len() + 1;
     }
     html
+}
+
+/// A line says how deep it is, so that on a phone it can wrap without seeming to leave its block.
+fn line(mut text: &str, elements: &[&str]) -> String {
+    let depth = ((text.len() - text.trim_start().len()) / INDENT.len()).min(MAX_DEPTH);
+    let mut html = format!("<span data-depth={depth}>");
+    for run in elements.chunk_by(|one, other| one == other) {
+        let (words, rest) = text.split_at(run.len());
+        html += &match run[0] {
+            "" => escaped(words),
+            name => format!("<{name}>{}</{name}>", escaped(words)),
+        };
+        text = rest;
+    }
+    html + "\n</span>"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_string_of_several_lines_is_closed_on_each() {
+        assert_eq!(
+            html("if x:\n\t'''<é\n\ny'''\n", &[]).replace("&#39;", ""),
+            "<span data-depth=0><b>if</b> x:\n</span>\
+             <span data-depth=1>    <span>&lt;é</span>\n</span>\
+             <span data-depth=0>\n</span>\
+             <span data-depth=0><span>y</span>\n</span>"
+        );
+    }
 }

@@ -134,9 +134,13 @@ impl<'a> Edition<'a> {
                 faultline_systems::text::listed(required, "and")
             ),
         };
+        let switch = match article.parts.iter().any(Part::hides_answer) {
+            true => " <label id=answers><input type=checkbox>Show answers as I read</label>",
+            false => "",
+        };
         format!(
             "This takes {minutes} minutes{builds}. \
-             Every figure is a <span class=scripted>live </span>simulation."
+             Every figure is a <span class=scripted>live </span>simulation.{switch}"
         )
     }
 

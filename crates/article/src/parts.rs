@@ -105,6 +105,17 @@ pub struct Sweep {
     pub html: String,
 }
 
+impl Part {
+    /// Whether it asks something, and keeps the answer until the reader wants it.
+    pub fn hides_answer(&self) -> bool {
+        match self {
+            Self::Prediction(_) => true,
+            Self::Task(task) => !task.outcome.is_empty(),
+            _ => false,
+        }
+    }
+}
+
 impl Task {
     /// What the reader knows it as.
     pub fn kind(&self) -> &'static str {

@@ -32,6 +32,8 @@ pub struct StepPlan {
     pub heading: Option<bool>,
     pub before: String,
     pub after: String,
+    pub title: Option<String>,
+    pub lead: usize,
     pub solution: Option<String>,
     pub height: Option<u16>,
     pub figure: Option<Shows>,
@@ -143,6 +145,11 @@ impl<'a> Source<'a> {
 }
 
 impl Plan {
+    /// A step's id where it stands in the file.
+    pub fn key(&self, step: &str) -> Option<&Text> {
+        self.steps.get_key_value(step).map(|(key, _)| key)
+    }
+
     pub fn of(&self, step: &str) -> StepPlan {
         self.steps.get(step).cloned().unwrap_or_default()
     }

@@ -1,6 +1,6 @@
 //! An article as plain text, for proofreading.
 
-use faultline_course::{Block, plain};
+use faultline_course::{Block, Inline, plain};
 
 use crate::Article;
 use crate::parts::{Part, Scene};
@@ -79,9 +79,16 @@ impl Article {
 }
 
 fn blocks(blocks: &[Block]) -> String {
-    blocks
-        .iter()
-        .map(Block::plain)
-        .collect::<Vec<_>>()
-        .join("\n\n")
+    let row = |cells: &Vec<Vec<Inline>>| {
+        let cells: Vec<_> = cells.iter().map(|cell| plain(cell)).collect();
+        cells.join(" | ")
+    };
+    let words = |block: &Block| match block {
+        Block::Table { head, rows } => {
+            let lines: Vec<_> = std::iter::once(head).chain(rows).map(row).collect();
+            lines.join("\n")
+        }
+        other => other.plain(),
+    };
+    blocks.iter().map(words).collect::<Vec<_>>().join("\n\n")
 }

@@ -215,6 +215,8 @@ fn a_mistake_is_named_with_its_line() {
         ),
         ("steps.four.height =\u{a0}300", "no-break space"),
         ("steps.four.height = 9", "from 160 to 700"),
+        ("steps.four.solution = 'Wait.'", "is not a goal"),
+        ("steps.four.lead = 1", "is not a goal or an exercise"),
         ("steps.four.values = [1]", "no `slider`"),
         ("steps.four.from = '3s'", "cannot be later"),
         ("steps.four.until = '1s'", "needs an `until` from 2s"),
@@ -260,11 +262,13 @@ fn rewording_marked_up_text_equals_rewording_its_words() {
 fn a_goal_has_its_outcome_and_its_winning_run_unless_solutions_are_withheld() {
     let (mut files, course) = ours();
     files.remove("05-sharding/sweeps.toml");
-    let plan = "[steps.moving]\nfigure = 'mechanism'\ncaption = 'D is the victim.'\n\
+    let plan = "reword = { 'was not there' = 'was gone' }\n\
+                [steps.moving]\nfigure = 'mechanism'\ncaption = 'D is the victim.'\n\
                 [steps.retire]\nsolution = 'Retire B.'";
     files.insert("05-sharding/article.toml".to_owned(), plan.to_owned());
     for solutions in [Solutions::Shown, Solutions::Withheld(Vec::new())] {
         let article = Article::new(&files, course.lesson("05-sharding").unwrap(), &solutions);
+        assert_eq!(article.mistakes(), []);
         let (page, figures) = published(&course, article);
         assert_has(
             &page,
@@ -276,7 +280,7 @@ fn a_goal_has_its_outcome_and_its_winning_run_unless_solutions_are_withheld() {
         );
         let told = [
             page.contains("<li>Node D: Crash"),
-            page.contains("One solution</small><p>Retire B. All 12"),
+            page.contains("One solution</summary><p>Retire B. All 12"),
             page.contains("held the only copy"),
             page.contains("D is the victim"),
             figures[0]
@@ -287,6 +291,43 @@ fn a_goal_has_its_outcome_and_its_winning_run_unless_solutions_are_withheld() {
         ];
         assert_eq!(told, [solutions == Solutions::Shown; 5]);
     }
+}
+
+#[test]
+fn a_lone_sentence_joins_the_paragraph_before_it_and_its_links_lead_to_articles() {
+    for (why, joint) in [
+        ("See [it](01-keys).", " "),
+        ("See [it](01-keys). Do.", "</p><p>"),
+    ] {
+        let text = TEXT.replace("leads on.", &format!("leads on.\n\n{why}"));
+        let (course, article) = small(&text, "");
+        let page = published(&course, article).0.replace('\n', "");
+        assert_has(
+            &page,
+            &[&format!("leads on.{joint}See <a href=\"../01-keys/\">")],
+        );
+    }
+}
+
+#[test]
+fn what_sets_the_scene_for_a_task_can_stand_before_it() {
+    let (mut files, course) = ours();
+    let mut with_lead = |lead: usize| {
+        let plan = format!("steps.ring = {{ title = 'Mix.', lead = {lead}, figure = 'result' }}");
+        files.insert("13-hash/article.toml".to_owned(), plan);
+        Article::new(&files, course.lesson("13-hash").unwrap(), &Solutions::Shown)
+    };
+    assert_has(
+        &with_lead(1).text(),
+        &[
+            "\nOn a ring, the same sums put most keys on one node. The sums",
+            "on the ring.\n\n[Figure of step ring] \n\n[Exercise] Mix. Write a hash",
+        ],
+    );
+    assert_has(
+        &with_lead(9).mistakes()[0].message,
+        &["a `lead` of at most"],
+    );
 }
 
 #[test]
@@ -301,10 +342,12 @@ fn a_listing_shows_one_method_of_a_protocol() {
     );
     let [(_, page), _] = Edition::new(&course, None).files(&article);
     let page = String::from_utf8(page).unwrap();
-    let (_, rest) = page.split_once("<code><b>def</b> on_accept(").unwrap();
+    let (_, rest) = page
+        .split_once("<code><span data-depth=0><b>def</b> on_accept(")
+        .unwrap();
     let (body, _) = rest.split_once("</code>").unwrap();
     assert!(
-        body.contains("\n    <b>if</b> ") && !body.contains("<b>def"),
+        body.contains("<span data-depth=1>    <b>if</b> ") && !body.contains("<b>def"),
         "{body}"
     );
 }

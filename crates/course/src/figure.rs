@@ -175,8 +175,8 @@ impl Figure {
     }
 }
 
-/// A list as SVG elements in light colours, one on each line. The style sheet darkens them, except
-/// for letters of the class `on`, which stand on an area that is bright in the dark theme.
+/// A list as SVG elements in light colours. The style sheet darkens them, except for letters of the
+/// class `on`, which stand on an area that is bright in the dark theme.
 pub fn shapes(list: &DisplayList) -> String {
     let dark = &Theme::DARK;
     let mut texts = list.shapes().iter().filter_map(|one| match one.geometry {
@@ -184,15 +184,17 @@ pub fn shapes(list: &DisplayList) -> String {
         _ => None,
     });
     let size = Size::new(0.0, 0.0);
-    let whole = svg::write(list, size, &Theme::LIGHT, Description::default());
+    let [whole, empty] = [list, &DisplayList::new()]
+        .map(|list| svg::write(list, size, &Theme::LIGHT, Description::default()));
+    // Whatever an empty picture has too is the document around the shapes.
+    let end_of = |document: &str| document.rfind("</svg>").unwrap_or(document.len());
     let mut shapes = String::with_capacity(whole.len());
-    // The first two lines are the root and the paper.
-    for line in whole.lines().skip(2).filter(|line| *line != "</svg>") {
-        match line.strip_prefix("<text") {
-            Some(rest) if texts.next() == Some(true) => shapes.extend(["<text class=\"on\"", rest]),
-            _ => shapes.push_str(line),
+    // Words are escaped, so every `<` begins a tag.
+    for piece in whole[end_of(&empty)..end_of(&whole)].split_inclusive("<text") {
+        shapes.push_str(piece);
+        if texts.next() == Some(true) {
+            shapes.push_str(" class=\"on\"");
         }
-        shapes.push('\n');
     }
     shapes
 }

@@ -100,30 +100,33 @@ fn task(slug: &str, task: &Task) -> String {
         details,
         "</details>",
     );
+    html + &outcome(task) + "</div>\n"
+}
+
+/// How a goal is won and what comes of it, folded away so that the reader can think first.
+fn outcome(task: &Task) -> String {
     let solution = task.solution.as_deref().unwrap_or_default();
-    let mut outcome = match task.moves.is_empty() {
-        true => String::new(),
-        false => format!("<ol class=moves>{}</ol>", prose::items(&task.moves)),
-    };
-    let label = match outcome.is_empty() && solution.is_empty() {
-        true => "What it shows",
-        false => "One solution",
-    };
+    let mut html = String::new();
+    if !task.moves.is_empty() {
+        html += &format!("<ol class=moves>{}</ol>", prose::items(&task.moves));
+    }
     let words = prose::words(format!("{solution} {}", task.outcome).trim());
     if !words.is_empty() {
-        outcome += &format!("<p>{words}</p>");
+        html += &format!("<p>{words}</p>");
     }
-    add(
-        &format!("<div class=outcome><small>{label}</small>"),
-        outcome,
-        "</div>",
-    );
-    html + "</div>\n"
+    if html.is_empty() {
+        return html;
+    }
+    let (class, label) = match task.moves.is_empty() && solution.is_empty() {
+        true => ("outcome", "What it shows"),
+        false => ("outcome solution", "One solution"),
+    };
+    format!("<details class=\"{class}\"><summary>{label}</summary>{html}</details>\n")
 }
 
 fn program(program: &Listing) -> String {
     format!(
-        "<details class=listing{}><summary>{}</summary><pre tabindex=0><code>{}</code></pre></details>\n",
+        "<details class=listing{}><summary>{}</summary><pre><code>{}</code></pre></details>\n",
         if program.is_open { " open" } else { "" },
         program.title,
         listing::html(&program.code, &program.marks),

@@ -8,7 +8,7 @@ use faultline_view::svg::escaped;
 use serde::Serialize;
 use serde_json::json;
 
-use super::{ROOT, figure};
+use super::{ROOT, figure, paths};
 
 /// The chart at one width.
 #[derive(Default, Serialize)]
@@ -35,8 +35,7 @@ impl Frames {
             let plot = curves.chart(Some(index)).paint(size, &mut list);
             all.places
                 .push(plot.map_or(0.0, |plot| plot.x_of(stop.x) / size.width));
-            let frame = shapes(&list)
-                .lines()
+            let frame = paths::elements(&shapes(&list))
                 .map(|shape| all.index(shape))
                 .collect();
             all.frames.push(frame);

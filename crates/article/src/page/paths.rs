@@ -3,14 +3,20 @@
 
 const START: &str = "<path d=\"";
 
-/// The same shapes with relative paths, on one line.
+/// Each of some SVG elements, none of which contains another.
+pub fn elements(shapes: &str) -> impl Iterator<Item = &str> {
+    let runs = shapes.split_inclusive("</text>");
+    let elements = runs.flat_map(|run| run.split_inclusive("/>"));
+    elements.map(str::trim).filter(|one| !one.is_empty())
+}
+
+/// The same shapes with relative paths, and nothing between them.
 pub fn compact(shapes: &str) -> String {
     let shorter = |shape: &str| {
         let (data, rest) = shape.strip_prefix(START)?.split_once('"')?;
         Some(format!("{START}{}\"{rest}", relative(data)?))
     };
-    let lines = shapes.lines();
-    lines
+    elements(shapes)
         .map(|shape| shorter(shape).unwrap_or_else(|| shape.to_owned()))
         .collect()
 }
@@ -50,6 +56,14 @@ fn relative(mut data: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn elements_are_found_however_they_are_laid_out() {
+        let all = ["<rect/>", "<text>a /&gt; b</text>", "<path d=\"M1 2\"/>"];
+        for gap in ["", "\n", "\n  "] {
+            assert!(elements(&(all.join(gap) + gap)).eq(all));
+        }
+    }
 
     #[test]
     fn every_command_starts_where_the_last_one_ended() {

@@ -22,10 +22,10 @@ pub fn narration(text: &[Inline], is_marked: bool) -> String {
         Inline::Strong(inner) if !is_marked => inner.clone(),
         other => vec![other.clone()],
     };
-    html::sentence(&Step {
+    relinked(&html::sentence(&Step {
         say: text.iter().flat_map(shown).collect(),
         ..Step::default()
-    })
+    }))
 }
 
 /// Plain texts as the items of a list.

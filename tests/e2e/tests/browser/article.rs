@@ -137,6 +137,34 @@ async fn a_protocol_in_python_plays_too() -> Result<()> {
 }
 
 #[tokio::test]
+async fn what_follows_a_question_is_veiled_until_the_reader_answers_or_moves_on() -> Result<()> {
+    visit("article-veil", Visit::default(), async |page| {
+        page.open(BALANCING).await?;
+        for (asker, answer) in [
+            (".question", ".question .wrong input"),
+            (".task:has(+ figure)", ".task:has(+ figure) summary"),
+        ] {
+            let veil = format!("getComputedStyle(document.querySelector('{asker}'), '::after')");
+            let is_veiled =
+                format!("({veil}.content !== 'none' && {veil}.visibility === 'visible')");
+            for (place, expected) in [(0.6, true), (0.1, false), (0.6, true)] {
+                let bottom = read(page, asker, "getBoundingClientRect().bottom").await?;
+                page.run(&format!("scrollBy(0, {bottom} - {place} * innerHeight);"))
+                    .await?;
+                page.until(&format!("{is_veiled} === {expected}")).await?;
+            }
+            read(page, answer, "click()").await?;
+            page.until(&format!("!{is_veiled}")).await?;
+        }
+        ensure!(read(page, ".outcome p", "checkVisibility()").await? == false);
+        read(page, "#answers input", "click()").await?;
+        page.until("document.querySelector('.outcome p').checkVisibility()")
+            .await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn it_does_without_the_simulator_and_without_any_script() -> Result<()> {
     visit("article-static", Visit::default(), async |page| {
         let block =

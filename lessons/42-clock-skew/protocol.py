@@ -200,15 +200,14 @@ def stamps(cluster: Cluster) -> Timeline:
     title = "When each write arrived, and its timestamp"
     caption = (
         "Replica A (blue) or B (green) stamps each write, and the later stamp "
-        "wins. Where arrows cross, an older write beats a newer one."
+        "wins. Where arrows cross, the newer write is lost (×)."
     )
     lines = Timeline(["Arrived", "Stamped"], 14, left, title, caption)
     for x, (start, _, e) in recent:
         colour = "blue" if e.node == "A" else "green"
-        look = ("lost", "bad") if x in gone else (f"x={x}", colour)
         lines.mark("Arrived", start, f"x={x}", colour)
         lines.arrow("Arrived", start, "Stamped", e.ts, colour)
-        lines.mark("Stamped", e.ts, *look)
+        lines.mark("Stamped", e.ts, "", "bad" if x in gone else colour)
     return lines
 
 

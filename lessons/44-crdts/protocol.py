@@ -232,8 +232,10 @@ def summary(cluster):
     held = {view.node: view.items for view in views(cluster)}
     copies, note = [held.get(name, []) for name in Replica.names], harm(cluster)
     verb = "agree" if all(cart == copies[0] for cart in copies) else "differ"
-    catch = "but at a cost" if note and verb == "agree" else ""
-    figure = Figure(f"Carts {verb}", catch, "bad" if note else None, note)
+    figure = Figure(f"Carts {verb}", "", "bad" if note else None, note)
+    if note and verb == "agree":
+        fault = "Refusals" if cluster.events("refusal") else "Wrong"
+        figure = Figure(fault, "although the carts agree", "bad", note)
     # A stream of edits is too dense to follow one by one.
     return [figure, item_chart(copies) if RATE else edit_timeline(cluster)]
 

@@ -172,7 +172,7 @@ def effect(txn: dict) -> str:
     for key, value in txn["writes"].items():
         if key == "patients":
             return f"count = {value}"
-        return "joins rota" if value == "on" else "leaves rota"
+        return "joins" if value == "on" else "leaves rota"
     return "reads rota"
 
 
@@ -194,7 +194,7 @@ def clashes(committed: dict[str, dict]) -> dict[str, Figure]:
 def timeline(cluster: Cluster, committed: dict, clashing: dict) -> Timeline:
     caption = (
         "The doctors share a patient count and an on-call rota. Blue: "
-        "committed. Red: missed the other's write. Dashed: running."
+        "committed. Orange: missed the other's write. Dashed: running."
     )
     title, later = "Two doctors' transactions", {}
     lines = Timeline(Doctor.names, title=title, caption=caption)

@@ -203,7 +203,8 @@ fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
             let beside = beside.into_iter().chain([Block::default()]);
             spans.extend((start < stop).then(|| (start, stop, either(beside))));
         } else {
-            boxes.extend(wordings.map(inside));
+            let sized = |words: Block| [words.clone(), words.size(TextSize::Small)];
+            boxes.extend(wordings.into_iter().flat_map(sized).map(inside));
         }
         boxes.push(framed(Block::default()));
         spans.push((since, end, either(boxes).high(1.0)));

@@ -6,7 +6,7 @@ use faultline_runtime::text::{listed, shortened};
 use faultline_sim::{NodeId, Status, World};
 use faultline_view::chart::{Axis, Chart};
 use faultline_view::picture::*;
-use faultline_view::{Label, Panel, View};
+use faultline_view::{Label, Panel, Tone, View};
 
 use super::chat::Request;
 use super::client::{IDLE, Test};
@@ -81,6 +81,7 @@ fn downtime(run: &Scene<Raft>) -> Block {
         None => "Nobody leads now".into(),
     };
     figure(seconds(run.system.leaderless.total(run.now())))
+        .tone(Tone::Bad)
         .and("in total without a leader\n")
         .strong()
         .and(now)

@@ -21,7 +21,6 @@ use crate::recorders::SHOWN_SECONDS;
 /// The headline looks for a burst in this many windows, cut into this many moments.
 const SHOWN_WINDOWS: f64 = 1.5;
 const MOMENTS: u32 = 22;
-const GOOD_USER: NodeId = NodeId(1);
 const SENT: Tone = Tone::Series(2);
 
 pub(super) fn view(run: &Scene<RateLimit>) -> View {
@@ -43,7 +42,9 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
     let (cluster, limiter) = mechanism::build(run);
     View {
         headline: headline(run),
-        legend: text("What does not pass is rejected. Some limiters let a burst exceed the limit."),
+        legend: text(
+            "Requests over the limit are rejected, but some limiters let a brief burst pass.",
+        ),
         stage: stage(run),
         cluster,
         mechanism: Mechanism::new(limiter),
@@ -67,9 +68,13 @@ fn headline(run: &Scene<RateLimit>) -> Block {
         let period = period(settings.quota.window());
         let limit = f64::from(settings.refill) * period as f64;
         let who = client_title(client);
-        return figure(peak.to_string()).and(format!(
-            "{passed} in {period}\u{a0}s, limit\u{a0}{limit}\n({who})"
-        ));
+        let brief = figure(peak.to_string()).and(format!("{passed} in {period}\u{a0}s"));
+        return either([
+            brief
+                .clone()
+                .and(format!(", limit\u{a0}{limit}\n({who}'s peak)")),
+            brief.and(format!("\n({who})")),
+        ]);
     }
     let tallies = clients(run).map(|(name, id)| (tally(run, &name), client_title(id)));
     let ([sent, allowed, _], who) = tallies
@@ -131,10 +136,10 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
         }
     };
     let last = run.node_count() - 1;
-    // Beside a bursty user, the greedy one is charted only once it has lived up to its name.
+    // Beside a bursty user, the others matter only once they have been rejected.
     let others = (1..last).rev().map(NodeId).filter(|id| {
         let [.., rejected] = tally(run, &run.name(*id));
-        *id == GOOD_USER || rejected > 0
+        run.config().burst == 0 || rejected > 0
     });
     let others = others.map(|id| rates(run, id));
     let charts = stacked(rates(run, NodeId(last)), others);

@@ -88,11 +88,8 @@ fn backlog(run: &Scene<Stampede>) -> Chart {
     } else if let Some(&peak) = requests.iter().max_by(|a, b| a.1.total_cmp(&b.1))
         && peak.1 > 1.0
     {
-        chart = chart.note(
-            peak,
-            &format!("{} share 1 query", grouped(peak.1 as u64)),
-            SHARED,
-        );
+        let words = format!("1 query for {}", grouped(peak.1 as u64));
+        chart = chart.note((peak.0, 1.0), &words, QUERY);
     }
     chart
         .line(Line::new("Requests", SHARED, requests).steps().area())

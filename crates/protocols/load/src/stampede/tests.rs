@@ -74,7 +74,7 @@ fn single_flight_is_charted_as_many_requests_behind_one_query() {
     let line = |label| peak_and_last(&lab, "Waiting for the database", label);
     assert_eq!(["Requests", "Queries"].map(line), [(5.0, 0.0), (1.0, 0.0)]);
     let stage = lab.view().stage;
-    assert!(stage.charts()[0].says("5 share 1 query"));
+    assert!(stage.charts()[0].says("1 query for 5"));
     assert!(!stage.charts()[0].says("Query capacity"));
     expect_told(
         &lab,

@@ -112,7 +112,11 @@ fn caption(words: &str) -> Block {
 
 /// A node's name and state. Without a heading, there is no room to say that it leads.
 fn name(run: &Scene<Raft>, row: &Row, has_heading: bool) -> Block {
-    let prefix = if has_heading { "" } else { "Node\u{a0}" };
+    let prefix = if has_heading || row.is_down {
+        ""
+    } else {
+        "Node\u{a0}"
+    };
     let (state, tone) = match (row.is_down, row.is_leader) {
         (true, _) => ("\u{a0}down", Tone::Bad),
         (_, true) if has_heading => ("\u{a0}leads", Tone::Ink),

@@ -212,7 +212,7 @@ def item_chart(copies: list[list[str]]) -> Chart:
     for item in COLOURS:
         count = sum(item in cart for cart in copies)
         agreed = {0: ("none", "grey"), 3: ("all 3", "blue")}
-        chart.state(item, *agreed.get(count, ("1 or 2: carts differ", "orange")))
+        chart.state(item, *agreed.get(count, ("only 1 or 2", "orange")))
     return chart
 
 

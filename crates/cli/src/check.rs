@@ -139,8 +139,17 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         (run.code, named) = (program::read(path)?, program::name(path));
         program::select(&mut run, &Course::default(), &args.set);
     }
-    crate::node::extend_lab(&mut run);
-    let system = faultline_systems::find(&run.system).unwrap_or(system);
+    crate::fallback::extend_lab(&mut run);
+    crate::fallback::with_services(system.name, run, |run| explore(args, run, &named, out))
+}
+
+fn explore(
+    args: &Args,
+    mut run: Run,
+    named: &str,
+    out: &mut dyn Write,
+) -> Result<ExitCode, Failure> {
+    let system = args.lessons.system(&run.system)?;
     let start = std::mem::replace(
         &mut run.at,
         args.until
@@ -155,7 +164,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             fault.text
         )));
     }
-    let session = execute(&Course::default(), run, &named)?;
+    let session = execute(&Course::default(), run, named)?;
     let mut calm = session.undisturbed(0);
     calm.until = args.until.map_or(calm.until, Time::as_nanos);
     let request = ExploreRequest {
@@ -163,7 +172,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         property: args.property.clone(),
         faults: args.faults.clone(),
     };
-    let begun = program::start(&calm, &named, |lab| Exploration::new(request, lab))?;
+    let begun = program::start(&calm, named, |lab| Exploration::new(request, lab))?;
     let mut search = begun.map_err(Failure::refused)?;
     let end = Instant::now() + Duration::from_nanos(args.budget.as_nanos());
     while Instant::now() < end {
@@ -171,7 +180,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         if trials.is_empty() {
             break;
         }
-        let one = |trial: &Trial| program::start(&trial.run, &named, |lab| trial.outcome(lab));
+        let one = |trial: &Trial| program::start(&trial.run, named, |lab| trial.outcome(lab));
         let outcomes: Result<Vec<Outcome>, Failure> = trials.par_iter().map(one).collect();
         search.take(outcomes?);
         let so_far = search.explored();

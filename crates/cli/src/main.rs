@@ -7,6 +7,7 @@ mod course;
 mod evidence;
 mod execute;
 mod failure;
+mod fallback;
 mod goal;
 mod grade;
 mod handout;

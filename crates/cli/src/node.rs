@@ -9,11 +9,10 @@ use std::sync::mpsc::{RecvTimeoutError, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
-use faultline_course::{ProgramError, Run};
+use faultline_course::ProgramError;
 use faultline_script::{Limits, Source, run_live, take_printed};
 use faultline_sim::Time;
 use faultline_systems::code::{Datum, Entries, Program};
-use faultline_systems::maelstrom;
 use faultline_systems::own_nodes::message::Body;
 use faultline_systems::own_nodes::program::{
     BUILTINS, Effect, FUNCTIONS, Handlers, ON_MESSAGE, ON_START, ON_TIMER, Surroundings, message,
@@ -55,13 +54,6 @@ const MEMORY_MAX: usize = 4 << 30;
 const LINES_AHEAD: usize = 64;
 /// How long `on_start` waits for a `topology` message, which only some workloads send.
 const TOPOLOGY_WAIT: Duration = Duration::from_secs(1);
-
-/// Moves a run of `lab` to `maelstrom` if it uses a workload, parameter or service from there.
-pub fn extend_lab(run: &mut Run) {
-    if run.system == "lab" && maelstrom::is_needed(&run.params, &run.code) {
-        run.system = maelstrom::INFO.name.into();
-    }
-}
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (text, name) = (program::read(&args.code)?, program::name(&args.code));

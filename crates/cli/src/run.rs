@@ -104,7 +104,7 @@ impl Setup {
             program::select(&mut run, &course, &self.set);
         }
         if self.of == "lab" {
-            crate::node::extend_lab(&mut run);
+            crate::fallback::extend_lab(&mut run);
         }
         Ok(Prepared {
             run,
@@ -134,13 +134,20 @@ const SEED: u64 = 1;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     args.sampling.check(args.format)?;
+    let prepared = args.setup.prepare(&args.lessons)?;
+    crate::fallback::with_services(&args.setup.of, prepared.run.clone(), |run| {
+        perform(args, &prepared, run, out)
+    })
+}
+
+fn perform(
+    args: &Args,
+    prepared: &Prepared,
+    run: Run,
+    out: &mut dyn Write,
+) -> Result<ExitCode, Failure> {
     let exit_code = |has_passed: bool| ExitCode::from(u8::from(args.exit_code && !has_passed));
-    let Prepared {
-        course,
-        run,
-        program: named,
-        file,
-    } = args.setup.prepare(&args.lessons)?;
+    let (course, named, file) = (&prepared.course, &prepared.program, prepared.file.clone());
     if let Some(seeds) = args.seeds {
         let format = match args.format {
             Format::Text => Plain::Text,
@@ -151,13 +158,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
                 ));
             }
         };
-        return seeds::command(&course, &run, &named, seeds, format, out).map(exit_code);
+        return seeds::command(course, &run, named, seeds, format, out).map(exit_code);
     }
     // The saved fingerprint says nothing about a run that the flags have changed.
     let expected = file
         .filter(|saved| saved.run == run)
         .and_then(|saved| saved.fingerprint);
-    let session = execute(&course, run, &named)?;
+    let session = execute(course, run, named)?;
     let mismatch = warn_if_different(&session, expected);
     note_what_did_nothing(&session);
     if args.link {
@@ -167,10 +174,10 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         output::write(&session, mismatch, args.format, &args.sampling, out)?;
     }
     let is_read = matches!(args.format, Format::Text) && !args.link;
-    let Some(suite) = exercise(&args.setup, &course).filter(|_| is_read || args.exit_code) else {
+    let Some(suite) = exercise(&args.setup, course).filter(|_| is_read || args.exit_code) else {
         return Ok(exit_code(verdict::has_passed(&session)));
     };
-    let report = verdict::test(suite, session.code(), &named)?;
+    let report = verdict::test(suite, session.code(), named)?;
     if is_read {
         verdict::write(&report, &args.setup.of, out)?;
     }

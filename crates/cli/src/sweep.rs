@@ -6,6 +6,7 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use clap::ValueEnum;
+use faultline_course::Run;
 use faultline_course::author::sweeps_of;
 use faultline_course::sweep::{Curves, Plan};
 use faultline_sim::Time;
@@ -74,10 +75,17 @@ enum Format {
 }
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let (system, mut plan, program) = match &args.step {
-        Some(step) => of_step(args, step)?,
-        None => of_flags(args)?,
-    };
+    if let Some(step) = &args.step {
+        return perform(args, of_step(args, step)?, out);
+    }
+    let Prepared { run, program, .. } = args.setup.prepare(&args.lessons)?;
+    crate::fallback::with_services(&args.setup.of, run, |run| {
+        perform(args, of_flags(args, run, program.clone())?, out)
+    })
+}
+
+fn perform(args: &Args, asked: Asked, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    let (system, mut plan, program) = asked;
     if let Some(seeds) = args.seeds {
         plan = plan.over_seeds(seeds.from, seeds.count());
     }
@@ -112,7 +120,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 /// A sweep with its system, and the name of its program in messages.
 type Asked = (&'static SystemInfo, Plan, String);
 
-fn of_flags(args: &Args) -> Result<Asked, Failure> {
+fn of_flags(args: &Args, run: Run, program: String) -> Result<Asked, Failure> {
     let ((param, values), by) = match &args.vary[..] {
         [] => return Err(missing("--vary NAME=VALUES", "parameters")),
         [x] => (x, None),
@@ -129,7 +137,6 @@ fn of_flags(args: &Args) -> Result<Asked, Failure> {
             "{name} is given to both --set and --vary; remove one of them"
         )));
     }
-    let Prepared { run, program, .. } = args.setup.prepare(&args.lessons)?;
     let system = args.lessons.system(&run.system)?;
     let metric = args
         .metric

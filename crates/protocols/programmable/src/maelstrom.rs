@@ -1,24 +1,13 @@
 //! The lab with everything that [Maelstrom](https://github.com/jepsen-io/maelstrom) offers: its
 //! services, all of its workloads, and its strict reading of responses.
 //!
-//! It runs the same programs as [`own_nodes`](crate::own_nodes). It is a system of its own so that
-//! the other lab lessons do not download its checkers.
+//! It runs the same programs as [`own_nodes`](crate::own_nodes), on the same host. It is a system
+//! of its own so that the other lab lessons do not download its checkers.
 
 pub mod checkers;
-mod client;
-mod history;
-mod judge;
 mod mechanism;
-mod narration;
-mod picture;
 mod playground;
-mod process;
-mod rules;
-mod schema;
-mod services;
-mod settings;
-#[cfg(test)]
-mod tests;
+mod profile;
 
 use std::rc::Rc;
 
@@ -30,24 +19,26 @@ use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, Latest, NodeState, OwnCommand, Programmable,
     ReadCommand, Scene, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::{
-    Entry, Fault, FaultKind, Flight, LinkChange, Monitor, Network, NodeId, Span, Time, World,
-};
+use faultline_sim::{Entry, Fault, Flight, Kind, Monitor, Network, NodeId, Span, Time, World};
+use faultline_view::picture::Picture;
 use faultline_view::{Label, View};
 
-use crate::own_nodes::message::{Body, SERVICES};
-use crate::own_nodes::program::{BUILTINS, FUNCTIONS};
-use crate::own_nodes::{Trouble, crashes_in_turn, partition_times, plain};
-use judge::{Judge, Verdict};
-use process::{Line, Node};
-use settings::{Role, Settings};
+use crate::host::faults::{self, Trouble, cuts, partition_times};
+use crate::host::finding::{OUT_OF_BUDGET, Verdict, watch};
+use crate::host::judge::Judge;
+use crate::host::message::Body;
+use crate::host::process::{self, Line, Node};
+use crate::host::program::{BUILTINS, FUNCTIONS};
+use crate::host::settings::{Role, Settings};
+use crate::host::{narration, results, workload};
+use profile::{Availability, Params};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
     name: "maelstrom",
     title: "Programmable nodes with services",
     summary: "Every node runs your program against one of Maelstrom's workloads, and can call its key-value and timestamp services.",
-    params: Settings::PARAMS,
+    params: Params::PARAMS,
     commands: &[CommandSpec {
         usage: "isolate <node>",
         label: "Isolate a node",
@@ -69,68 +60,95 @@ pub static INFO: SystemInfo = SystemInfo {
 };
 
 /// Whether a run that was asked of `lab` needs this system: it sets something that only this one
-/// accepts, or its program names a service.
-pub fn is_needed(params: &[(String, String)], program: &str) -> bool {
+/// accepts. The program's text makes no difference.
+pub fn is_needed(params: &[(String, String)], _program: &str) -> bool {
     let is_known_to = |system: &SystemInfo, (name, value): &(String, String)| {
         let mut specs = system.params.iter();
         specs.any(|spec| spec.name == name && spec.parse(value).is_ok())
     };
     let lab = &crate::own_nodes::INFO;
     let is_only_here = |param| is_known_to(&INFO, param) && !is_known_to(lab, param);
-    let mut strings = program.split(['"', '\'']);
     params.iter().any(is_only_here)
-        || strings.any(|text| SERVICES.contains(&text))
-            && params.iter().all(|param| is_known_to(&INFO, param))
 }
 
 /// What the run keeps of its past.
 #[derive(Clone, Debug)]
 pub struct Maelstrom {
     judge: Judge,
-    /// What the programs logged last.
-    lines: Latest<(NodeId, String)>,
-    /// Which services have been called. The stage shows only those.
-    used: [bool; SERVICES.len()],
+    availability: Availability,
+    verdict: Verdict,
+    has_diverged: bool,
     /// When `isolate` cut off which node.
     isolated: Latest<NodeId>,
-    names: Rc<[Label]>,
 }
 
-fn start(settings: Settings, seed: u64) -> (Maelstrom, World<Node>) {
-    let network = match settings.jitter {
-        true => Network::around(settings.latency),
-        false => Network::constant(settings.latency),
-    };
-    let count = settings.node_count();
-    let system = Maelstrom {
-        judge: Judge::new(&settings),
-        lines: Latest::default(),
-        used: Default::default(),
-        isolated: Latest::default(),
-        names: (0..count).map(|id| settings.name(NodeId(id))).collect(),
-    };
-    (system, World::new(settings, count, network, seed))
-}
-
-impl Programmable for Maelstrom {
-    fn build_with(values: &Values, seed: u64, program: Rc<dyn Program>) -> (Self, World<Node>) {
+impl Maelstrom {
+    fn start(
+        values: &Values,
+        seed: u64,
+        program: Option<Rc<dyn Program>>,
+    ) -> (Self, World<Node<Self>>) {
         let mut settings = Settings::read(values);
-        settings.program = Some(program);
-        start(settings, seed)
+        settings.add_services();
+        settings.add_clients(1..=settings.nodes * values.read::<u32>("concurrency"));
+        settings.sent_max = settings.sent_max.max(20 * settings.rate);
+        settings.program = program;
+        let network = match values.read("jitter") {
+            true => Network::around(settings.latency),
+            false => Network::constant(settings.latency),
+        };
+        let (count, judge) = (settings.node_count(), Judge::new(settings));
+        let world = World::new(Rc::clone(&judge.settings), count, network, seed);
+        let system = Self {
+            judge,
+            availability: values.read("availability"),
+            verdict: Verdict::Running,
+            has_diverged: false,
+            isolated: Latest::default(),
+        };
+        (system, world)
+    }
+
+    fn conclude(&mut self) {
+        let Judge {
+            history, settings, ..
+        } = &self.judge;
+        let mut divergence = workload::divergence(history, settings).map(Rc::new);
+        self.has_diverged = divergence.is_some();
+        if !self.verdict.is_right() {
+            return;
+        }
+        let mut silence = workload::silence(history, settings).map(Rc::new);
+        let mut warning = None;
+        if settings.workload.is_transactional() {
+            warning = divergence.take().or(silence.take());
+            self.has_diverged = warning.is_some();
+        }
+        let unavailability = match self.availability {
+            Availability::Partial => workload::never_served(history),
+            Availability::Total => workload::first_failure(history),
+        };
+        let repaired = self.judge.last_fault.max(self.judge.last_return);
+        let had_time = settings.final_reads() >= repaired + settings.settle.scaled(0.5);
+        self.verdict = match (divergence, unavailability, silence) {
+            (Some(finding), ..) if had_time => Verdict::Incorrect(finding),
+            (_, Some(finding), _) => Verdict::Unavailable(Rc::new(finding)),
+            (.., Some(finding)) if had_time => Verdict::Unavailable(finding),
+            (None, _, None) if self.judge.gave_up => Verdict::Undecided(OUT_OF_BUDGET),
+            (None, _, None) => Verdict::Passed(warning),
+            _ => Verdict::Undecided("The nodes had no time to converge after the last fault."),
+        };
     }
 }
 
-fn messages_per_op(run: &Scene<Maelstrom>) -> f64 {
-    run.counter("server_messages") as f64 / run.system.judge.history.len().max(1) as f64
-}
-
-/// The faults that cut the link between two nodes in both directions.
-fn cuts(one: NodeId, other: NodeId) -> [Fault; 2] {
-    let change = LinkChange {
-        cut: Some(true),
-        ..LinkChange::default()
-    };
-    [(one, other), (other, one)].map(|(from, to)| Fault::Link { from, to, change })
+impl Programmable for Maelstrom {
+    fn build_with(
+        values: &Values,
+        seed: u64,
+        program: Rc<dyn Program>,
+    ) -> (Self, World<Node<Self>>) {
+        Self::start(values, seed, Some(program))
+    }
 }
 
 fn isolate(words: &Words, names: Names) -> Result<OwnCommand<Maelstrom>, CommandError> {
@@ -154,24 +172,24 @@ fn isolate(words: &Words, names: Names) -> Result<OwnCommand<Maelstrom>, Command
 }
 
 impl System for Maelstrom {
-    type Process = Node;
+    type Process = Node<Self>;
     type Command = std::convert::Infallible;
 
     metrics! { |run|
         /// 1 if the checker accepted the run, otherwise 0.
-        "passed" = matches!(run.system.judge.verdict, Verdict::Passed);
+        "passed" = matches!(run.system.verdict, Verdict::Passed(_));
 
         /// 1 if the run ended but neither passed nor failed.
-        "undecided" = matches!(run.system.judge.verdict, Verdict::Undecided(_));
+        "undecided" = matches!(run.system.verdict, Verdict::Undecided(_));
 
         /// Why the run passed or failed.
-        "reason" = Label::from(run.system.judge.reason(run.config(), run.now()));
+        "reason" = Label::from(run.system.verdict.reason(run.config(), run.now()));
 
         /// The kind of failure, such as "Lost write"; empty if there is none.
-        "anomaly" = run.system.judge.anomaly();
+        "anomaly" = run.system.verdict.finding().map_or("", |finding| &finding.name);
 
         /// 1 if the final reads disagree or lack an acknowledged write, otherwise 0.
-        "diverged" = run.system.judge.divergence.is_some();
+        "diverged" = run.system.has_diverged;
 
         /// Client requests that succeeded.
         "commands_processed" = run.system.judge.succeeded;
@@ -180,7 +198,7 @@ impl System for Maelstrom {
         "errors" = run.system.judge.failed;
 
         /// Messages among nodes and services per client request.
-        "messages_per_op" = messages_per_op(run);
+        "messages_per_op" = run.system.judge.messages_per_op();
 
         /// Requests that the services have answered.
         "service_requests" = run.counter("service_requests");
@@ -205,84 +223,84 @@ impl System for Maelstrom {
         &INFO
     }
 
-    fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
-        start(Settings::read(values), seed)
+    fn build(values: &Values, seed: u64) -> (Self, World<Node<Self>>) {
+        Self::start(values, seed, None)
     }
 
-    fn titles(&self, _: &World<Node>) -> [String; 2] {
+    fn titles(&self, _: &World<Node<Self>>) -> [String; 2] {
         ["Your nodes".into(), String::new()]
     }
 
     fn node_name(&self, node: NodeId) -> Label {
-        self.names[node.index()].clone()
+        self.judge.settings.name(node)
     }
 
     fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
         run.config().role(node) != Role::Server
     }
 
-    fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
-        let settings = Settings::read(values);
-        let faults = match settings.trouble {
-            Trouble::None => Vec::new(),
-            Trouble::Crashes => crashes_in_turn(settings.nodes, settings.lasts),
-            // As in Maelstrom, it divides only the nodes.
-            Trouble::Partition => {
-                let [begins, ends] = partition_times(settings.lasts);
-                let half = settings.nodes.div_ceil(2);
-                let mut faults = vec![];
-                for near in 0..half {
-                    for far in half..settings.nodes {
-                        faults.extend(cuts(NodeId(near), NodeId(far)).map(|cut| (begins, cut)));
-                    }
-                }
-                faults.push((ends, Fault::Heal));
-                faults
+    fn script(&self, _: &Values) -> Vec<(Time, OwnCommand<Self>)> {
+        let settings = &self.judge.settings;
+        let (half, mut partition) = (settings.nodes.div_ceil(2), Vec::new());
+        // As in Maelstrom, it divides only the nodes.
+        for near in 0..half {
+            for far in half..settings.nodes {
+                partition.extend(cuts(NodeId(near), NodeId(far)));
             }
-        };
-        let outage = |(at, fault)| (at, OwnCommand::outage("trouble", fault));
-        faults.into_iter().map(outage).collect()
+        }
+        faults::script(settings, partition)
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         (words.verb() == "isolate").then(|| isolate(words, names))
     }
 
-    fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
-        match line {
-            Line::Text(text) => self.lines.record(world.now(), (node, text.clone())),
-            Line::Called(service) => self.used[*service as usize] = true,
-            _ => self.judge.hear(world, node, line),
+    fn on_line(&mut self, world: &World<Node<Self>>, node: NodeId, line: &Line) {
+        // A client that restarts after the end repeats its final read, which counts too.
+        if let (Line::Invoked { .. }, Verdict::Running | Verdict::Passed(_)) = (line, &self.verdict)
+        {
+            self.verdict = Verdict::Running;
+            self.judge.reopen(node);
+        }
+        let was_over = self.judge.is_over();
+        self.judge.record::<Self>(world, node, line);
+        if let Some(first) = self.judge.mistakes.first()
+            && self.verdict.is_right()
+        {
+            self.verdict = Verdict::Incorrect(Rc::clone(first));
+        }
+        if self.judge.is_over() && !was_over {
+            self.conclude();
         }
     }
 
-    fn observe(&mut self, world: &World<Node>) {
+    fn observe(&mut self, world: &World<Node<Self>>) {
         self.judge.observe(world);
     }
 
     fn transactions(run: &Scene<Self>) -> Vec<Transaction> {
-        rules::transactions::export(&run.system.judge.history)
+        workload::transactions::export(&run.system.judge.history)
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
-        monitor.always(
-            "right",
-            "No node returns an incorrect response",
-            &[FaultKind::Crash, FaultKind::Partition],
-            |run| run.system.judge.is_right(),
-        );
-        monitor.eventually_within(
-            "passed",
-            "The workload completes and passes the checker",
-            &[],
-            // The end of the workload is the deadline.
-            |_| Span::ZERO,
-            |run| run.system.judge.goal(),
+        watch(
+            monitor,
+            |run| run.system.verdict.is_right(),
+            |run| run.system.verdict.goal(),
         );
     }
 
     fn view(run: &Scene<Self>) -> View {
-        picture::view(run)
+        let Self { judge, verdict, .. } = &run.system;
+        let (cluster, mechanism) = mechanism::view(run);
+        let chart = || results::with_cost(results::latencies(run), judge);
+        View {
+            headline: results::headline(run, verdict),
+            stage: Picture::new(results::requests(judge, verdict).unwrap_or_else(chart)),
+            cluster,
+            mechanism,
+            ..View::default()
+        }
     }
 
     fn node_title(run: &Scene<Self>, node: NodeId) -> String {
@@ -293,8 +311,26 @@ impl System for Maelstrom {
         narration::latest(run, count)
     }
 
+    /// One sentence for all the links that `isolate` or a scripted partition cuts.
     fn narrate(run: &Scene<Self>, entry: &Entry) -> Option<String> {
-        narration::of_entry(run, entry)
+        let Kind::Faulted {
+            fault: Fault::Link { from, to, .. },
+        } = entry.kind
+        else {
+            return None;
+        };
+        let mut isolated = run.system.isolated.iter();
+        if let Some((_, node)) =
+            isolated.find(|(at, node)| *at == entry.time && [from, to].contains(node))
+        {
+            return Some(format!(
+                "{} is cut off from the other nodes.",
+                run.title(*node)
+            ));
+        }
+        let [begins, _] = partition_times(run.config());
+        (run.config().trouble == Trouble::Partition && entry.time == begins)
+            .then(|| "A partition divides the nodes.".into())
     }
 
     fn interest(run: &Scene<Self>, _: &Flight<'_, Body>) -> Interest {
@@ -307,45 +343,15 @@ impl System for Maelstrom {
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         match run.node(id) {
             Node::Server(_) if run.config().program.is_none() => into.state("program", &"none"),
-            Node::Server(server) => {
-                for (name, value) in server.handlers.state.iter() {
-                    into.state(&plain(name), value);
-                }
-            }
-            Node::Client(client) => into.state("requests", &client.requests),
-            Node::Service(service) => {
-                into.state("consistency", &service.consistency());
-                for (key, value) in run.disk(id).store.contents(*service) {
-                    into.disk(&key, &value);
-                }
-            }
-        }
-        for (name, value) in run.disk(id).entries.iter() {
-            into.disk(&plain(name), value);
+            _ => process::inspect(run, id, into),
         }
     }
 
     fn text(run: &Scene<Self>) -> String {
-        let judge = &run.system.judge;
-        let mut text = String::new();
-        for (at, (node, line)) in run.system.lines.iter() {
-            text += &format!("{:8.3} s [{}] {line}\n", at.as_secs_f64(), run.name(*node));
-        }
-        let verdict = match judge.verdict {
-            Verdict::Passed => "passed",
-            Verdict::Undecided(_) => "undecided",
-            _ => "not passed",
-        };
-        text += &format!("\n{verdict}: {}\n", judge.reason(run.config(), run.now()));
-        for place in judge.shown().map_or(&[][..], |finding| &finding.requests) {
-            let line = history::describe(&judge.history, *place, run.config());
-            text += &format!("  {line}\n");
-        }
-        text
+        narration::text(&run.system.judge, &run.system.verdict, run.now())
     }
 
     fn size_bytes(&self) -> usize {
-        // Checkpoints share the requests themselves.
-        20_000 + self.judge.history.len() * size_of::<usize>()
+        self.judge.size_bytes()
     }
 }

@@ -8,11 +8,12 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::Maelstrom;
-use super::history::{History, Request, describe, items, log_words, seconds, transaction_name};
-use super::judge::OUT_OF_BUDGET;
-use super::rules::kafka::offset_of;
-use super::rules::{self, Finding, Safety};
-use super::settings::Settings;
+use crate::host::finding::{Category, Finding, OUT_OF_BUDGET, Safety};
+use crate::host::history::{History, Request, describe, seconds, transaction_name};
+use crate::host::message::items;
+use crate::host::settings::Settings;
+use crate::host::workload::kafka::{log_words, offset_of};
+use crate::host::{schema, workload};
 
 /// The checkers of the system `maelstrom`.
 pub const CHECKERS: &[Checker] = &[
@@ -21,7 +22,7 @@ pub const CHECKERS: &[Checker] = &[
         help: "Every response has the type and the fields that its request calls for, and no others.",
         check: |lab, _| {
             report(lab, |history, settings| {
-                (0..history.len()).find_map(|place| rules::invalid(history, place, settings))
+                (0..history.len()).find_map(|place| schema::invalid(history, place, settings))
             })
         },
     },
@@ -85,7 +86,7 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
     for place in finding.requests.iter().take(4) {
         let request = &history[*place];
         // A final transaction reads too many keys to quote.
-        let line = match request.is_final && settings.workload.is_transactional() {
+        let line = match request.is_optional() {
             true => format!(
                 "{}, {} to {} at {}: the final read of every key ({})",
                 transaction_name(*place),
@@ -106,7 +107,7 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
 
 fn correct_responses(lab: &Lab) -> Checked {
     let run = lab.scene::<Maelstrom>();
-    match rules::safety(&run.system.judge.history, run) {
+    match workload::safety(&run.system.judge.history, run.config(), run) {
         Safety::Kept => Ok(()),
         Safety::Undecided => Err(Violation::undecided(OUT_OF_BUDGET)),
         Safety::Violated(finding) => report(lab, |_, _| Some(finding)),
@@ -114,8 +115,8 @@ fn correct_responses(lab: &Lab) -> Checked {
 }
 
 fn converges(lab: &Lab) -> Checked {
-    report(lab, rules::divergence)?;
-    report(lab, rules::silence)?;
+    report(lab, workload::divergence)?;
+    report(lab, workload::silence)?;
     match lab.scene::<Maelstrom>().system.judge.is_over() {
         true => Ok(()),
         false => Err(Violation::undecided(
@@ -193,9 +194,9 @@ fn recovers(lab: &Lab, limit: f64) -> Checked {
 }
 
 fn no_storm(lab: &Lab) -> Checked {
-    let storm = &lab.scene::<Maelstrom>().system.judge.storm;
+    let judge = &lab.scene::<Maelstrom>().system.judge;
     report(lab, |_, _| {
-        let mut finding = storm.as_deref().cloned()?;
+        let mut finding = judge.mistake(Category::Storm).cloned()?;
         if let Some(at) = finding.at {
             finding.text = format!("at {}, {}", seconds(at), finding.text);
         }

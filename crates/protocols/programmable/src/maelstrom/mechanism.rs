@@ -4,23 +4,19 @@ use std::rc::Rc;
 
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::shortened;
-use faultline_runtime::{ClusterView, MessageStyle, Scene};
-use faultline_sim::{Flight, NodeId};
+use faultline_runtime::{ClusterView, Scene};
+use faultline_sim::NodeId;
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::Maelstrom;
-use super::history::{abridged, items};
-use super::process::{Node, Timer};
-use super::settings::{Role, Settings};
 use crate::caption::label_once;
-use crate::own_nodes::message::Body;
-use crate::own_nodes::plain;
+use crate::host::message::{abridged, plain};
+use crate::host::process::{Node, Timer};
+use crate::host::settings::Role;
+use crate::host::style::style;
 
-const BETWEEN_NODES: Tone = Tone::Series(0);
-const WITH_CLIENTS: Tone = Tone::Series(1);
-const WITH_SERVICES: Tone = Tone::Series(2);
 /// No more of a holder's values than this are prepared for the panel.
 const VALUES_MAX: usize = 12;
 
@@ -83,7 +79,7 @@ fn holder(run: &Scene<Maelstrom>, id: NodeId) -> Option<Holder> {
                 holder.unfold(&plain(name), value);
             }
         }
-        Node::Service(service) if run.system.used[*service as usize] => {
+        Node::Service(service) if run.system.judge.used[*service as usize] => {
             for (key, value) in disk.store.contents(*service) {
                 holder.unfold(&key, &value);
             }
@@ -99,7 +95,9 @@ pub fn view(run: &Scene<Maelstrom>) -> (Topology, Mechanism) {
         let kind = match settings.role(id) {
             Role::Server => NodeKind::Server,
             Role::Client(_) => NodeKind::Client,
-            Role::Service(service) => run.system.used[service as usize].then_some(NodeKind::Box)?,
+            Role::Service(service) => {
+                run.system.judge.used[service as usize].then_some(NodeKind::Box)?
+            }
         };
         Some(TopologyNode {
             kind,
@@ -128,39 +126,6 @@ pub fn view(run: &Scene<Maelstrom>) -> (Topology, Mechanism) {
         holders,
     };
     (cluster, Mechanism::new(columns))
-}
-
-fn style(settings: &Settings, flight: &Flight<'_, Body>) -> MessageStyle {
-    let body = flight.message;
-    let name = match body.kind() {
-        "list_committed_offsets" => "list".into(),
-        "list_committed_offsets_ok" => "list_ok".into(),
-        kind => shortened(&kind.replace("_offsets", ""), 16),
-    };
-    let style = match body.get("in_reply_to") {
-        Some(_) => MessageStyle::reply(name),
-        None => MessageStyle::request(name),
-    };
-    let style = style.tone(match settings.role(flight.from.max(flight.to)) {
-        _ if body.kind() == "error" => Tone::Bad,
-        Role::Server => BETWEEN_NODES,
-        Role::Service(_) => WITH_SERVICES,
-        Role::Client(_) => WITH_CLIENTS,
-    });
-    let telling = ["msg", "to", "value"].map(|name| Some((name, body.get(name)?)));
-    let detail = match telling.into_iter().flatten().next().or(body.payload()) {
-        None | Some((_, Datum::Dict(_)) | ("keys", _)) => return style,
-        Some(("txn", operations)) => {
-            let brief = |one| match items(Some(one)) {
-                [function, key, _] => format!("{} k{}", plain(function), plain(key)),
-                _ => "?".into(),
-            };
-            let operations = items(Some(operations)).iter().take(4).map(brief);
-            operations.collect::<Vec<_>>().join(", ")
-        }
-        Some((name, value)) => format!("{name}: {}", abridged(value, 3)),
-    };
-    style.detail(shortened(&detail, 17))
 }
 
 impl Columns {

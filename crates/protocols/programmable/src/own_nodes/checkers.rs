@@ -8,16 +8,16 @@ mod orders;
 mod retries;
 mod trace;
 
-use faultline_linearizability::Verdict;
 use faultline_runtime::Lab;
 use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::text::grouped;
-use faultline_sim::Time;
 
 use super::OwnNodes;
-use super::finding::Finding;
-use super::judge::{Category, Judge, Mistake};
-use super::workload::Workload;
+use super::wording::Wording;
+use crate::host::finding::Category;
+use crate::host::history::Outcome;
+use crate::host::judge::Judge;
+use crate::host::workload::Workload;
 use trace::{Trace, seconds};
 
 /// The lab's checkers, apart from those for Raft.
@@ -31,13 +31,7 @@ pub const CHECKERS: &[Checker] = &[
         name: "correct-responses",
         help: "No response has a wrong echo, a repeated ID, a value that nobody broadcast, or a \
                count above what was added.",
-        check: |lab, _| {
-            no_mistake(
-                lab,
-                &lab.scene::<OwnNodes>().system.judge,
-                Category::Incorrect,
-            )
-        },
+        check: |lab, _| correct_responses(lab),
     },
     Checker {
         name: "linearizable",
@@ -137,92 +131,80 @@ pub const CHECKERS: &[Checker] = &[
 
 type Checked = Result<(), Violation>;
 
-fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> Checked {
-    let Some(mistake) = judge.mistake(category) else {
+fn no_mistake(judge: &Judge, category: Category) -> Checked {
+    let Some((finding, place)) = judge
+        .mistake(category)
+        .and_then(|one| Some((one, one.blamed?)))
+    else {
         return Ok(());
     };
-    let response = offending_response(lab, mistake).unwrap_or_else(|| "The response".into());
-    let (sentence, at) = (&mistake.finding.sentence, seconds(mistake.at));
-    let found = format!("{sentence} {response} arrived at {at}.");
-    Err(Violation::new(found).at(mistake.at).on_line(mistake.line))
-}
-
-/// E.g. "The response from n2 to c1's read request".
-fn offending_response(lab: &Lab, mistake: &Mistake) -> Option<String> {
-    let trace = Trace::of(lab).ok()?;
-    let response = trace.messages.iter().find(|one| {
-        trace.is_client(one.to)
-            && [one.from, one.to].contains(&mistake.node)
-            && one.delivered.is_some_and(|moment| moment.at == mistake.at)
-    })?;
-    let id = response.number("in_reply_to");
-    let mut requests = trace.messages.iter().filter(|one| one.from == response.to);
-    let kind = requests.find(|one| one.number("msg_id") == id)?.kind();
-    let (node, client) = (trace.run.name(response.from), trace.run.name(response.to));
-    Some(format!(
-        "The response from {node} to {client}'s {kind} request"
-    ))
+    let (request, settings) = (&judge.history[place], &judge.settings);
+    let (node, client) = (
+        settings.name(request.responder),
+        settings.name(request.client),
+    );
+    let (kind, at) = (request.body.kind(), request.end.unwrap_or(request.start));
+    let (sentence, time) = (Wording::of(finding, judge).sentence, seconds(at));
+    let mut found = format!(
+        "{sentence} The response from {node} to {client}'s {kind} request arrived at {time}."
+    );
+    // A text that is passed to `reply` without a name becomes the response's type.
+    if let (Outcome::Invalid(response, _), "echo" | "generate") = (&request.outcome, kind)
+        && let Some(field) = settings.workload.field(kind).map(|field| field.name)
+        && response.kind() != format!("{kind}_ok")
+        && response.get(field).is_none()
+    {
+        found = format!(
+            "At {time}, {node}'s response has the type {:?} instead of {kind}_ok. The second \
+             argument of reply() sets the type. To send a field, name it: \
+             self.reply(msg, {field}=...).",
+            response.kind()
+        );
+    }
+    let line = match &request.outcome {
+        Outcome::Invalid(response, _) => response.1,
+        // A stale read is seldom the fault of the line that sent it.
+        Outcome::Ok(response) if settings.workload != Workload::LinKv => response.1,
+        _ => None,
+    };
+    Err(Violation::new(found).at(at).on_line(line))
 }
 
 fn valid_responses(lab: &Lab) -> Checked {
-    let judge = &lab.scene::<OwnNodes>().system.judge;
-    no_mistake(lab, judge, Category::Invalid).map_err(|violation| {
-        match violation.at.and_then(|at| unnamed_field(lab, at)) {
-            Some(found) => Violation { found, ..violation },
-            None => violation,
-        }
-    })
+    no_mistake(&lab.scene::<OwnNodes>().system.judge, Category::Invalid)
 }
 
-/// Explains a response, delivered at this time, whose text was passed to `reply` as its type.
-fn unnamed_field(lab: &Lab, at: Time) -> Option<String> {
-    let trace = Trace::of(lab).ok()?;
-    trace.exchanges().iter().find_map(|exchange| {
-        let response = exchange.response?;
-        let (asked, given) = (exchange.request.kind(), response.kind());
-        let field = match asked.as_str() {
-            "echo" => "echo",
-            "generate" => "id",
-            _ => return None,
-        };
-        let is_unnamed = response.delivered?.at == at
-            && given != format!("{asked}_ok")
-            && given != "error"
-            && response.field(field).is_none();
-        is_unnamed.then(|| {
-            format!(
-                "At {}, {}'s response has the type {given:?} instead of {asked}_ok. The second \
-                 argument of reply() sets the type. To send a field, name it: \
-                 self.reply(msg, {field}=...).",
-                seconds(at),
-                trace.run.name(response.from)
-            )
-        })
-    })
+fn correct_responses(lab: &Lab) -> Checked {
+    let run = lab.scene::<OwnNodes>();
+    match run.config().workload {
+        Workload::LinKv => Ok(()),
+        _ => no_mistake(&run.system.judge, Category::Incorrect),
+    }
 }
 
 fn linearizable(lab: &Lab, _: f64) -> Checked {
     let run = lab.scene::<OwnNodes>();
     let mut judge = run.system.judge.clone();
     // The judge waits until all clients are done, which a fault can prevent.
-    if judge.linearizability.is_none() {
-        judge.decide(&lab.operations(), run.config());
+    if !judge.is_over() {
+        judge.check::<OwnNodes>(run);
     }
-    match judge.linearizability {
-        Some(Verdict::Undecided) => Err(Violation::undecided(Finding::undecided().sentence)),
-        _ => no_mistake(lab, &judge, Category::NotLinearizable),
+    match run.config().workload {
+        _ if judge.gave_up => Err(Violation::undecided(Wording::undecided().sentence)),
+        Workload::LinKv => no_mistake(&judge, Category::Incorrect),
+        _ => Ok(()),
     }
 }
 
 fn converges(lab: &Lab) -> Checked {
     let run = lab.scene::<OwnNodes>();
     let (judge, settings) = (&run.system.judge, run.config());
-    if let Some(node) = judge.silent {
+    if let Some(node) = run.system.silent {
         let (name, at) = (run.name(node), settings.final_reads());
         let found = format!("{name} did not answer the final read at {}.", seconds(at));
         return Err(Violation::new(found).at(at));
     }
-    if !judge.is_over(settings) {
+    if !judge.is_over() {
         return Err(Violation::undecided(
             "The run ended before every node had answered its final read.",
         ));
@@ -238,12 +220,13 @@ fn no_storm(lab: &Lab) -> Checked {
     let Some(storm) = run.system.judge.mistake(Category::Storm) else {
         return Ok(());
     };
+    let at = storm.at.unwrap_or(run.now());
     let mut found = format!(
         "By {}, {} had sent more than {} messages in one second, so the lab stopped it from \
          sending.",
-        seconds(storm.at),
+        seconds(at),
         run.name(storm.node),
-        grouped(run.config().sent_max().into()),
+        grouped(run.config().sent_max.into()),
     );
     let trace = Trace::of(lab).ok();
     if let Some((message, times @ 10..)) =
@@ -252,7 +235,7 @@ fn no_storm(lab: &Lab) -> Checked {
         let (kind, to) = (message.kind(), run.name(message.to));
         found += &format!(" It sent the same {kind} message to {to} {times} times.");
     }
-    Err(Violation::new(found).at(storm.at).on_line(storm.line))
+    Err(Violation::new(found).at(at).on_line(storm.line))
 }
 
 /// A storm silences its node, so it is the real cause of whatever fails to happen afterwards.

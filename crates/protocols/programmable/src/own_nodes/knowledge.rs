@@ -1,4 +1,4 @@
-//! Which values each machine knows now: what a learner sees before any client asks.
+//! Which values each node knows now: what a learner sees before any client asks.
 
 use std::collections::BTreeSet;
 
@@ -7,40 +7,49 @@ use faultline_runtime::code::{Datum, Entries};
 use faultline_sim::{NodeId, World};
 
 use super::OwnNodes;
-use super::judge::{Judge, Told};
-use super::message::Body;
-use super::process::Node;
+use super::replicas::{Broadcast, Replicas};
+use crate::host::message::Body;
+use crate::host::process::Node;
 
-/// The whole numbers in lists and dictionaries that each machine keeps, and those that it named
+/// The whole numbers in lists and dictionaries that each node keeps, and those that it named
 /// when it was asked last, for programs that keep them elsewhere.
 pub struct Knowledge(Vec<BTreeSet<i64>>);
 
 impl Knowledge {
     pub fn of(run: &Scene<OwnNodes>) -> Self {
-        Self::in_world(run, &run.system.judge)
+        Self::in_world(run, &run.system.replicas)
     }
 
-    pub fn in_world(world: &World<Node>, judge: &Judge) -> Self {
+    pub fn in_world(world: &World<Node<OwnNodes>>, replicas: &Replicas) -> Self {
         let known = |id: NodeId| {
             let mut known = BTreeSet::new();
-            if let Node::Machine(machine) = world.node(id) {
-                for (_, value) in machine.handlers.state.iter().chain(world.disk(id).0.iter()) {
-                    collect(value, false, &mut known);
-                }
+            for (_, value) in world
+                .node(id)
+                .state()
+                .iter()
+                .chain(&*world.disk(id).entries)
+            {
+                collect(value, false, &mut known);
             }
-            let named = judge.known.get(&id.0);
-            known.extend(named.into_iter().flatten());
+            known.extend(replicas.last_read(id));
             known
         };
-        Self((0..world.config().nodes).map(NodeId).map(known).collect())
+        Self(world.config().servers().map(known).collect())
     }
 
-    pub fn has(&self, node: NodeId, told: &Told) -> bool {
-        self.0[node.index()].contains(&told.value)
+    pub fn has(&self, node: NodeId, sent: &Broadcast) -> bool {
+        self.0[node.index()].contains(&sent.value)
     }
 
-    pub fn is_everywhere(&self, told: &Told) -> bool {
-        self.0.iter().all(|known| known.contains(&told.value))
+    /// The acknowledged values that some node lacks.
+    pub fn missing<'a>(&self, replicas: &'a Replicas) -> impl Iterator<Item = &'a Broadcast> {
+        replicas
+            .acknowledged()
+            .filter(|one| !self.is_everywhere(one))
+    }
+
+    pub fn is_everywhere(&self, sent: &Broadcast) -> bool {
+        self.0.iter().all(|known| known.contains(&sent.value))
     }
 }
 

@@ -9,9 +9,12 @@ use faultline_view::Tone;
 use faultline_view::chart::Chart;
 use faultline_view::display::Dash;
 
-use super::story::{Message, Request};
-use super::workload::{Answer, Ask, key_name};
-use super::{OwnNodes, machines, plain};
+use super::OwnNodes;
+use super::story::Message;
+use crate::host::finding::Category;
+use crate::host::history::Request;
+use crate::host::message::plain;
+use crate::host::workload::register::letter;
 use crate::space_time::{Arrow, Event, SpaceTime};
 
 /// The lanes are this many times as long as a message takes.
@@ -26,15 +29,17 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
     let (settings, story) = (run.config(), &run.system.story);
     // Each client stands above its node.
     let with_client = |id: NodeId| [NodeId(settings.nodes + id.0), id];
-    let mut shown: Vec<NodeId> = machines(run).flat_map(with_client).collect();
-    shown.retain(|id| id.0 < settings.nodes + settings.clients());
+    let mut shown: Vec<NodeId> = run.config().servers().flat_map(with_client).collect();
+    shown.retain(|id| id.0 < settings.nodes + settings.clients);
+    let services = run.ids().skip(shown.len()).zip(run.system.judge.used);
+    shown.extend(services.filter_map(|(id, is_used)| is_used.then_some(id)));
     let lane = |id: NodeId| shown.iter().position(|one| *one == id).unwrap_or(0);
 
     let (mut events, mut arrows) = (Vec::new(), Vec::new());
     for (sent, message) in story.messages.iter() {
         let arrives = message.arrived.or_else(|| due(run, message));
         let end = arrives.unwrap_or(*sent + settings.latency);
-        let has_client = message.from.max(message.to).0 >= settings.nodes;
+        let has_client = settings.is_client(message.from.max(message.to));
         let tone = Tone::Series(has_client.into());
         arrows.push(Arrow {
             from: (lane(message.from), sent.as_secs_f64()),
@@ -51,10 +56,10 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
             events.push(moment(lane(message.to), at, &plain(text), tone));
         }
     }
-    for (at, request) in story.requests.iter().filter(|(_, one)| !one.is_ok()) {
-        events.push(moment(lane(request.client), *at, "", Tone::Bad));
+    for (at, request) in run.system.judge.recent().filter(|(_, one)| !one.is_ok()) {
+        events.push(moment(lane(request.client), at, "", Tone::Bad));
     }
-    for (at, (node, text)) in run.system.lines.iter() {
+    for (at, (node, text)) in run.system.judge.lines.iter() {
         events.push(moment(lane(*node), *at, text, Tone::Muted));
     }
     let times = events
@@ -74,17 +79,21 @@ pub fn responses(run: &Scene<OwnNodes>, title: &str) -> Chart {
     let (settings, judge) = (run.config(), &run.system.judge);
     let mut events = Vec::new();
     let (mut last, mut unexplained) = (0.0, None);
-    for (end, request) in run.system.story.requests.iter() {
+    let blamed = judge
+        .mistake(Category::Incorrect)
+        .and_then(|one| one.blamed);
+    for (end, place) in judge.completed.iter() {
+        let request = &judge.history[*place];
         let Some(mut words) = in_words(request) else {
             continue;
         };
         // The node answered about halfway.
-        let at = request
-            .sent
-            .map_or(*end, |sent| sent + end.since(sent).scaled(0.5));
-        let mut is_wrong = !request.is_ok() || judge.is_given_twice(&words);
+        let at = request.start + end.since(request.start).scaled(0.5);
+        let id = request.result("id");
+        let mut is_wrong =
+            !request.is_ok() || id.is_some_and(|id| judge.ledger.ids.is_repeated(id));
         last = at.as_secs_f64();
-        if judge.unexplained == Some((request.client, *end)) {
+        if id.is_none() && blamed == Some(*place) {
             // The verdict names this client.
             words = format!("{}: {words}", run.name(request.client));
             (is_wrong, unexplained) = (true, Some(last));
@@ -98,7 +107,7 @@ pub fn responses(run: &Scene<OwnNodes>, title: &str) -> Chart {
         unexplained.unwrap_or(last),
         Span::from_secs(1).scaled(seconds),
     );
-    let shown: Vec<NodeId> = machines(run).collect();
+    let shown: Vec<NodeId> = run.config().servers().collect();
     draw(run, title, &shown, window, events, Vec::new())
 }
 
@@ -149,14 +158,17 @@ fn due(run: &Scene<OwnNodes>, message: &Message) -> Option<Time> {
 
 /// A response in as few words as possible. A failure has none, which makes it a cross.
 fn in_words(request: &Request) -> Option<String> {
-    Some(match (request.ask, &request.answer) {
-        _ if !request.is_ok() => String::new(),
-        (_, Answer::Id(id)) => id.trim_matches('"').into(),
-        (Ask::Read(key), Answer::Value(Some(value))) => format!("{} is {value}", key_name(key)),
-        (Ask::Read(key), _) => format!("no {}", key_name(key)),
-        (Ask::Write(key, value) | Ask::Cas(key, _, value), Answer::Done) => {
-            format!("{}={value}", key_name(key))
-        }
-        _ => return None,
+    let Some(response) = request.outcome.response() else {
+        return Some(String::new());
+    };
+    let Some(key) = request.body.number("key").map(letter) else {
+        return response.get("id").map(plain);
+    };
+    Some(match (request.body.kind(), response.number("value")) {
+        ("read", Some(value)) => format!("{key} is {value}"),
+        ("read", None) => format!("no {key}"),
+        _ if response.kind() == "error" => return None,
+        ("write", _) => format!("{key}={}", request.body.number("value")?),
+        _ => format!("{key}={}", request.body.number("to")?),
     })
 }

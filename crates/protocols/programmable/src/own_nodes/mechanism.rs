@@ -14,13 +14,14 @@ use faultline_sim::{Flight, NodeId};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
+use super::OwnNodes;
 use super::knowledge::mentions;
-use super::message::Body;
-use super::process::{Cables, Node, Settings, Timer};
 use super::story::LANES_MAX;
-use super::workload::Workload;
-use super::{OwnNodes, plain};
 use crate::caption::{Caption, counted, label_once};
+use crate::host::message::{Body, plain};
+use crate::host::process::{Node, Timer};
+use crate::host::settings::{Cables, Settings};
+use crate::host::workload::Workload;
 use spread::Spread;
 use state::Field;
 
@@ -45,14 +46,15 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
     let settings = run.config();
     let spread = (settings.workload == Workload::Broadcast).then(|| Spread::of(run));
     let followed = spread.as_ref().and_then(Spread::followed);
+    let is_drawn = |id| !matches!(run.node(id), Node::Service(_));
     let mut cluster = ClusterView::of(run)
-        .nodes(|id| Some(node(run, id, followed.is_some_and(|one| one.has(id)))))
+        .nodes(|id| is_drawn(id).then(|| node(run, id, followed.is_some_and(|one| one.has(id)))))
         .messages(|flight| style(settings, flight, followed.map(|one| one.value)))
         .timers("timer", |timer| match timer {
             Timer::Own { .. } => true,
             // The clients of a large cluster are too small for a timer.
             Timer::Overdue { .. } => settings.nodes as usize <= LANES_MAX,
-            Timer::Next => false,
+            _ => false,
         })
         .links(|from, to| is_linked(run, from, to))
         .build();
@@ -82,7 +84,7 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
 pub(super) fn interest(run: &Scene<OwnNodes>, flight: &Flight<'_, Body>) -> Interest {
     let settings = run.config();
     match settings.workload {
-        Workload::None => Interest::Notable,
+        _ if settings.clients == 0 => Interest::Notable,
         // The nodes of a store exchange heartbeats all the time.
         Workload::LinKv => Interest::Routine,
         _ if settings.rate > NOTABLE_RATE_MAX => Interest::Routine,
@@ -92,14 +94,14 @@ pub(super) fn interest(run: &Scene<OwnNodes>, flight: &Flight<'_, Body>) -> Inte
 }
 
 fn node(run: &Scene<OwnNodes>, id: NodeId, has_value: bool) -> TopologyNode {
-    let Node::Machine(machine) = run.node(id) else {
+    let Node::Server(server) = run.node(id) else {
         return TopologyNode {
             kind: NodeKind::Client,
             ..TopologyNode::default()
         };
     };
     let is = |datum: &Datum, words: &str| matches!(datum, Datum::Text(text) if text == words);
-    let mut state = machine.handlers.state.iter();
+    let mut state = server.handlers.state.iter();
     let leads =
         !run.is_down(id) && state.any(|(key, value)| is(key, "leader") && is(value, &run.name(id)));
     TopologyNode {
@@ -114,7 +116,7 @@ fn node(run: &Scene<OwnNodes>, id: NodeId, has_value: bool) -> TopologyNode {
 fn is_linked(run: &Scene<OwnNodes>, from: NodeId, to: NodeId) -> bool {
     let settings = run.config();
     match run.node(from) {
-        Node::Client(client) => client.machine == to,
+        Node::Client(client) => client.server == to,
         // A large mesh would hide everything else, so only its cuts are drawn.
         _ if settings.cables == Cables::All && settings.nodes as usize > LANES_MAX => {
             let network = run.network();
@@ -158,16 +160,16 @@ fn payload(body: &Body) -> Option<(&str, String)> {
 
 fn totals(run: &Scene<OwnNodes>) -> Caption {
     let (judge, counts) = (&run.system.judge, run.counts());
-    let (noun, good, bad) = match run.config().workload {
-        Workload::None => (
+    let (noun, good, bad) = match run.config().clients {
+        0 => (
             "Messages",
             format!("{} delivered", grouped(counts.delivered)),
             format!("{} dropped", grouped(counts.dropped)),
         ),
         _ => (
             "Requests",
-            format!("{} answered", grouped(judge.answered)),
-            format!("{} failed", grouped(judge.refused + judge.unanswered)),
+            format!("{} answered", grouped(judge.succeeded)),
+            format!("{} failed", grouped(judge.failed)),
         ),
     };
     let full = format!("{noun} so far: {good}, {bad}.");

@@ -3,15 +3,19 @@
 use faultline_runtime::text::grouped;
 use faultline_runtime::{Curve, Scene};
 use faultline_view::chart::{Axis, Chart};
-use faultline_view::picture::{Block, Picture, chart, column, figure};
+use faultline_view::picture::{Block, Picture, chart, column, figure, text};
 use faultline_view::{Tone, View};
 
-use super::knowledge::Knowledge;
-use super::process::Node;
+use super::knowledge::{Knowledge, mentions};
 use super::story::LANES_MAX;
-use super::workload::{Answer, Workload};
-use super::{OwnNodes, lanes, machines, mechanism};
-use crate::latency_chart::{Window, latency_chart};
+use super::{OwnNodes, lanes, mechanism};
+use crate::caption::counted;
+use crate::host::finding::Category;
+use crate::host::message::int;
+use crate::host::process::Node;
+use crate::host::results::latencies;
+use crate::host::workload::Workload;
+use crate::latency_chart::Window;
 
 /// Up to this many replicas of a counter each get a line.
 const LINES_MAX: u32 = 5;
@@ -31,29 +35,24 @@ fn results(run: &Scene<OwnNodes>) -> Picture {
     let settings = run.config();
     let has_lanes = settings.nodes as usize <= LANES_MAX;
     Picture::new(chart(match settings.workload {
-        Workload::None if has_lanes => lanes::messages(run),
-        Workload::None => return Picture::none(),
+        _ if settings.clients == 0 && has_lanes => lanes::messages(run),
+        _ if settings.clients == 0 => return Picture::none(),
         Workload::Broadcast => return Picture::new(broadcast(run)),
         Workload::Echo if settings.nodes <= 2 => lanes::messages(run),
         Workload::UniqueIds if has_lanes => lanes::responses(run, "IDs that each node returned"),
-        Workload::LinKv if has_lanes && run.system.judge.unexplained.is_some() => {
+        Workload::LinKv if has_lanes && run.system.judge.mistake(Category::Incorrect).is_some() => {
             lanes::responses(run, "Reads and writes at each node")
         }
         Workload::GCounter if settings.nodes <= LINES_MAX => counter(run),
-        _ => {
-            let requests = run.system.story.requests.iter();
-            let requests =
-                requests.filter_map(|(end, one)| Some((*end, end.since(one.sent?), one.is_ok())));
-            latency_chart(run, window(run, settings.rate), requests)
-        }
+        _ => latencies(run),
     }))
 }
 
 /// It stops scrolling when the workload is over.
 fn window(run: &Scene<OwnNodes>, rate: u32) -> Window {
-    let last = run.system.story.requests.iter().next_back();
-    let last = last.filter(|_| run.system.judge.is_over(run.config()));
-    Window::new(run.now(), last.map(|(end, _)| *end), rate)
+    let last = run.system.judge.recent().next_back();
+    let last = last.filter(|_| run.system.judge.is_over());
+    Window::new(run.now(), last.map(|(end, _)| end), rate)
 }
 
 /// How far the nodes lag behind the clients, and what keeping up costs.
@@ -72,7 +71,29 @@ fn broadcast(run: &Scene<OwnNodes>) -> Block {
     let traffic = counts("Messages between nodes")
         .unlabelled_shades()
         .line(line("Sent", Tone::Muted, &story.traffic));
-    column([chart(values), chart(traffic).optional()]).gap(0.5)
+    let note = story
+        .was_partitioned
+        .then(|| partition_note(run).optional());
+    let blocks = [Some(chart(values)), note, Some(chart(traffic).optional())];
+    column(blocks.into_iter().flatten()).gap(0.5)
+}
+
+/// What the chart's "Partition" is, and whether the values that it stopped are lost or late.
+fn partition_note(run: &Scene<OwnNodes>) -> Block {
+    let known = Knowledge::of(run);
+    let flights = run.in_flight().filter(|one| one.to.0 < run.config().nodes);
+    let flights: Vec<_> = flights.collect();
+    let is_on_its_way = |value| flights.iter().any(|one| mentions(one.message, value));
+    let missing = known.missing(&run.system.replicas);
+    let fate = match missing.filter(|one| !is_on_its_way(one.value)).count() {
+        0 => "No value is stuck now.".into(),
+        stuck => format!(
+            "Unless resent, {} will never reach every node.",
+            counted(stuck, "value")
+        ),
+    };
+    let meaning = "A partition splits the network and drops the messages between its sides. ";
+    text(meaning).quiet().and(fate).strong()
 }
 
 /// What each replica last told a client, against the true total.
@@ -84,12 +105,14 @@ fn counter(run: &Scene<OwnNodes>) -> Chart {
     let window = window(run, run.config().rate);
     let added = window.steps("True total", Tone::Ink, story.acknowledged.line(run.now()));
     let mut chart = window.chart(run, axis).line(added.theory());
-    for node in machines(run) {
-        let own = story.requests.iter().filter(|(_, one)| one.node == node);
-        let reads = own.filter_map(|(at, one)| match one.answer {
-            Answer::Value(Some(total)) => Some((at.as_secs_f64(), total as f64)),
-            _ => None,
-        });
+    for node in run.config().servers() {
+        let own = run
+            .system
+            .judge
+            .recent()
+            .filter(|(_, one)| one.node == node);
+        let reads =
+            own.filter_map(|(at, one)| Some((at.as_secs_f64(), int(one.result("value")?)? as f64)));
         let mut reads: Vec<_> = reads.collect();
         if let Some(&(_, total)) = reads.last() {
             reads.push((run.now().as_secs_f64(), total));
@@ -103,18 +126,18 @@ fn counter(run: &Scene<OwnNodes>) -> Chart {
 /// What the clients want, as a figure.
 fn headline(run: &Scene<OwnNodes>) -> Block {
     let (judge, settings) = (&run.system.judge, run.config());
-    let (passed, finding) = judge.verdict(settings);
+    let (replicas, (passed, wording)) = (&run.system.replicas, run.system.verdict());
     let of = |count: u64, all: u64| figure(format!("{} of {}", grouped(count), grouped(all)));
     let block = match settings.workload {
-        Workload::None => match run.counts().delivered {
+        _ if settings.clients == 0 => match run.counts().delivered {
             1 => figure("1").and("message delivered"),
             count => figure(grouped(count)).and("messages delivered"),
         },
         Workload::Broadcast if settings.nodes as usize > LANES_MAX => {
-            let messages = super::messages_per_op(run);
+            let messages = judge.messages_per_op();
             let decimals = usize::from(messages < 10.0);
             let block = figure(format!("{messages:.decimals$}")).and("messages per request");
-            match judge.latency(0.5).as_millis_f64() {
+            match replicas.latency(0.5).as_millis_f64() {
                 0.0 => block,
                 half => block
                     .and(format!("\n{half:.0} ms "))
@@ -123,17 +146,18 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
             }
         }
         Workload::Broadcast => {
-            let known = Knowledge::of(run);
-            let everywhere = judge.confirmed().filter(|told| known.is_everywhere(told));
-            let all = judge.confirmed().count() as u64;
-            of(everywhere.count() as u64, all).and("values reached every node")
+            let missing = Knowledge::of(run).missing(replicas).count() as u64;
+            let all = replicas.acknowledged().count() as u64;
+            of(all - missing, all).and("values reached every node")
         }
-        Workload::GCounter => figure(judge.added().to_string()).and("added in total"),
-        Workload::UniqueIds => figure(grouped(judge.answered)).and("IDs generated"),
-        Workload::Echo | Workload::LinKv => {
-            let block = of(judge.answered, judge.asked()).and("requests answered");
+        Workload::GCounter => figure(replicas.added.to_string()).and("added in total"),
+        Workload::UniqueIds => figure(grouped(judge.succeeded)).and("IDs generated"),
+        _ => {
+            let block =
+                of(judge.succeeded, judge.succeeded + judge.failed).and("requests answered");
             // Only these lanes have an arrow for a request that is not counted yet.
-            let is_open = |node: &Node| matches!(node, Node::Client(client) if client.is_waiting());
+            let is_open =
+                |node: &Node<_>| matches!(node, Node::Client(client) if client.is_waiting());
             match run.nodes().iter().filter(|node| is_open(node)).count() {
                 open @ 1.. if settings.workload == Workload::Echo && settings.nodes <= 2 => {
                     block.and(format!(" ({open} more in progress)"))
@@ -144,15 +168,15 @@ fn headline(run: &Scene<OwnNodes>) -> Block {
     };
     let tone = match passed {
         true => Tone::Ok,
-        false if judge.is_undecided(settings) => Tone::Muted,
+        false if run.system.is_undecided() => Tone::Muted,
         false => Tone::Bad,
     };
-    if !judge.has_verdict(settings) {
+    if !run.system.has_verdict() {
         return block;
     }
-    let block = block.and(format!("\n{}", finding.sentence));
+    let block = block.and(format!("\n{}", wording.sentence));
     let block = block.strong().tone(tone);
-    match &judge.extra_field {
+    match &run.system.extra_field {
         Some(note) if passed => block.and(format!("\n{note}")).quiet(),
         _ => block,
     }

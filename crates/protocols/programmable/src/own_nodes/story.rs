@@ -5,13 +5,16 @@ use std::rc::Rc;
 use faultline_runtime::{Curve, Latest};
 use faultline_sim::{NodeId, Time, World};
 
-use super::judge::Judge;
+use super::OwnNodes;
 use super::knowledge::Knowledge;
-use super::message::Body;
-use super::process::{Line, Node, Settings};
-use super::workload::{Answer, Ask, Workload};
+use super::replicas::Replicas;
+use crate::host::judge::Judge;
+use crate::host::message::Body;
+use crate::host::process::{Line, Node};
+use crate::host::settings::Settings;
+use crate::host::workload::Workload;
 
-/// Up to so many machines and clients each has a lane.
+/// Up to so many nodes and clients each has a lane.
 pub const LANES_MAX: usize = 8;
 
 /// Searching the nodes' state for values is slow, so it is done once in this many nanoseconds.
@@ -25,28 +28,10 @@ pub struct Message {
     pub arrived: Option<Time>,
 }
 
-/// A request that is over.
-#[derive(Debug)]
-pub struct Request {
-    pub client: NodeId,
-    pub node: NodeId,
-    pub ask: Ask,
-    /// None for a final read.
-    pub sent: Option<Time>,
-    pub answer: Answer,
-}
-
-impl Request {
-    pub const fn is_ok(&self) -> bool {
-        !matches!(self.answer, Answer::Unknown | Answer::Refused(_))
-    }
-}
-
 #[derive(Clone, Debug, Default)]
 pub struct Story {
     /// Not kept for a large cluster with clients, whose views do not show them.
     pub messages: Latest<Message>,
-    pub requests: Latest<Rc<Request>>,
     /// The acknowledged values of a broadcast, or the acknowledged total of a counter.
     pub acknowledged: Curve,
     /// How many of a broadcast's acknowledged values every node has.
@@ -55,51 +40,37 @@ pub struct Story {
     pub traffic: Curve,
     /// Whether the program has ever set a timer.
     pub has_timers: bool,
+    pub was_partitioned: bool,
 }
 
 impl Story {
-    pub fn observe(&mut self, world: &World<Node>, judge: &Judge) {
+    pub fn observe(&mut self, world: &World<Node<OwnNodes>>, judge: &Judge, replicas: &Replicas) {
         let now = world.now();
         let sample = |time: Time| time.as_nanos() / SAMPLE_EVERY;
         match world.config().workload {
-            Workload::GCounter => self.acknowledged.record(now, judge.added() as f64),
+            Workload::GCounter => self.acknowledged.record(now, replicas.added as f64),
             // After the last event of a sample, so that no change waits for a later event.
             Workload::Broadcast if world.next_time().map(sample) != Some(sample(now)) => {
-                let known = Knowledge::in_world(world, judge);
-                let everywhere = judge.confirmed().filter(|told| known.is_everywhere(told));
-                self.everywhere.record(now, everywhere.count() as f64);
-                self.acknowledged
-                    .record(now, judge.confirmed().count() as f64);
-                self.traffic
-                    .record(now, world.counter("messages_between_machines") as f64);
+                let missing = Knowledge::in_world(world, replicas)
+                    .missing(replicas)
+                    .count();
+                let all = replicas.acknowledged().count();
+                self.everywhere.record(now, (all - missing) as f64);
+                self.acknowledged.record(now, all as f64);
+                self.traffic.record(now, judge.server_messages as f64);
             }
             _ => {}
         }
-        let has_timer = |node: &Node| matches!(node, Node::Machine(one) if !one.timers.is_empty());
+        self.was_partitioned |= world.network().is_partitioned();
+        let has_timer =
+            |node: &Node<_>| matches!(node, Node::Server(one) if !one.timers.is_empty());
         self.has_timers = self.has_timers || world.nodes().iter().any(has_timer);
     }
 
-    pub fn hear(&mut self, now: Time, node: NodeId, line: &Line, settings: &Settings) {
-        let mut finish = |machine: NodeId, ask, sent, answer: &Answer| {
-            let request = Request {
-                client: node,
-                node: machine,
-                ask,
-                sent,
-                answer: answer.clone(),
-            };
-            self.requests.record(now, Rc::new(request));
-        };
+    pub fn record(&mut self, now: Time, node: NodeId, line: &Line, settings: &Settings) {
         match line {
-            Line::Answered {
-                machine,
-                ask,
-                since,
-                answer,
-            } => finish(*machine, *ask, Some(*since), answer),
-            Line::LastRead { machine, answer } => finish(*machine, Ask::ReadAll, None, answer),
             Line::Sent(to, body)
-                if settings.nodes as usize <= LANES_MAX || settings.clients() == 0 =>
+                if settings.nodes as usize <= LANES_MAX || settings.clients == 0 =>
             {
                 let message = Message {
                     from: node,

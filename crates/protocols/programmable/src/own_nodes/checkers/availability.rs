@@ -4,10 +4,10 @@ use faultline_runtime::checker::Violation;
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
 
-use super::super::judge::Failure;
-use super::super::{OwnNodes, machines};
+use super::super::OwnNodes;
 use super::Checked;
 use super::trace::{Exchange, Trace, seconds, span};
+use crate::host::history::Request;
 
 /// Judged at the node, so that a message lost between it and its client is not held against it.
 pub fn responds(lab: &Lab, limit: f64) -> Checked {
@@ -61,11 +61,17 @@ pub fn available(lab: &Lab, limit: f64) -> Checked {
     let judge = &run.system.judge;
     let last_fault = Trace::of(lab)?.last_fault();
     let from = last_fault.unwrap_or(Time::ZERO) + span(limit);
-    let is_late = |(_, failure): &&(Time, Failure)| failure.sent >= from;
-    let mut failures = judge.failures.iter().filter(is_late);
-    if let Some((at, failure)) = failures.find(|(_, one)| can_serve(run, one)) {
-        let (client, node) = (run.name(failure.client), run.name(failure.machine));
-        let (request, sent) = (failure.ask.body(), seconds(failure.sent));
+    let mut late = judge
+        .history
+        .iter()
+        .filter(|one| one.start >= from && !one.is_final);
+    let failures = late
+        .clone()
+        .filter(|one| !one.is_ok() && can_serve(run, one));
+    let ended = failures.filter_map(|one| Some((one.end?, one)));
+    if let Some((at, failure)) = ended.min_by_key(|(end, _)| *end) {
+        let (client, node) = (run.name(failure.client), run.name(failure.node));
+        let (request, sent) = (&failure.body, seconds(failure.start));
         let network = match last_fault {
             Some(at) => format!("The last fault or repair was at {}.", seconds(at)),
             None => "There had been no faults.".into(),
@@ -75,11 +81,11 @@ pub fn available(lab: &Lab, limit: f64) -> Checked {
              {network}",
             request.kind()
         );
-        return Err(Violation::new(found).at(*at));
+        return Err(Violation::new(found).at(at));
     }
-    match judge.last_success {
-        Some(sent) if sent >= from => Ok(()),
-        _ => Err(Violation::undecided(format!(
+    match late.any(|one| one.is_ok()) {
+        true => Ok(()),
+        false => Err(Violation::undecided(format!(
             "No request after {} was completed, so availability could not be checked.",
             seconds(from)
         ))),
@@ -87,13 +93,13 @@ pub fn available(lab: &Lab, limit: f64) -> Checked {
 }
 
 /// Whether the faults that remain at the end leave the node in touch with its client and a majority.
-fn can_serve(run: &Scene<OwnNodes>, failure: &Failure) -> bool {
-    let (network, node) = (run.network(), failure.machine);
+fn can_serve(run: &Scene<OwnNodes>, failure: &Request) -> bool {
+    let (network, node) = (run.network(), failure.node);
     let is_in_touch = |other: &NodeId| {
         run.running().any(|one| one == *other)
             && (*other == node || !network.is_cut(node, *other) && !network.is_cut(*other, node))
     };
     is_in_touch(&node)
         && is_in_touch(&failure.client)
-        && machines(run).filter(is_in_touch).count() * 2 > run.config().nodes as usize
+        && run.config().servers().filter(is_in_touch).count() * 2 > run.config().nodes as usize
 }

@@ -6,7 +6,7 @@ use faultline_runtime::text::listed;
 use faultline_sim::NodeId;
 
 use super::super::OwnNodes;
-use super::super::judge::Told;
+use super::super::replicas::Broadcast;
 use super::Checked;
 use super::trace::{Message, Trace, seconds};
 
@@ -15,15 +15,15 @@ const NAMED_MAX: usize = 4;
 
 pub fn converges(lab: &Lab) -> Checked {
     let run = lab.scene::<OwnNodes>();
-    match run.system.judge.first_missing(run.config()) {
-        Some((told, lacking)) => Err(explain(&Trace::of(lab)?, told, &lacking)),
+    match run.system.replicas.first_missing(run.config()) {
+        Some((sent, lacking)) => Err(explain(&Trace::of(lab)?, sent, &lacking)),
         None => Ok(()),
     }
 }
 
 /// Follows a value to the point where it was lost.
-fn explain(trace: &Trace, told: &Told, lacking: &[NodeId]) -> Violation {
-    let (run, value) = (trace.run, told.value);
+fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Violation {
+    let (run, value) = (trace.run, sent.value);
     let is_attempt = |one: &&Message| lacking.contains(&one.to) && one.mentions(value);
     let attempts: Vec<_> = trace.messages.iter().filter(is_attempt).collect();
     let final_reads = run.config().final_reads();
@@ -69,22 +69,24 @@ fn explain(trace: &Trace, told: &Told, lacking: &[NodeId]) -> Violation {
         None => Violation::new(format!(
             "{names} never received {value}. {} got it from a client at {}, but no node sent it to \
              {}.",
-            run.name(told.machine),
-            seconds(told.taken),
+            run.name(sent.origin),
+            seconds(sent.received),
             if lacking.len() == 1 { &names } else { "them" }
         ))
-        .at(told.taken),
+        .at(sent.received),
     }
 }
 
 pub fn median_latency(lab: &Lab, limit: f64) -> Checked {
-    let judge = &lab.scene::<OwnNodes>().system.judge;
-    let median = judge.latency(0.5);
-    let told = judge.confirmed().find(|told| told.latency() == median);
-    let Some(told) = told.filter(|_| median.as_millis_f64() >= limit) else {
+    let replicas = &lab.scene::<OwnNodes>().system.replicas;
+    let median = replicas.latency(0.5);
+    let sent = replicas
+        .acknowledged()
+        .find(|sent| sent.latency() == median);
+    let Some(sent) = sent.filter(|_| median.as_millis_f64() >= limit) else {
         return Ok(());
     };
-    let example = too_slow(lab, told);
+    let example = too_slow(lab, sent);
     let found = format!(
         "The median value took {:.0} ms to reach every node. {}",
         median.as_millis_f64(),
@@ -97,24 +99,24 @@ pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
     let run = lab.scene::<OwnNodes>();
     let slowest = run
         .system
-        .judge
-        .confirmed()
-        .max_by_key(|told| told.latency());
-    let Some(told) = slowest.filter(|told| told.latency().as_millis_f64() >= limit) else {
+        .replicas
+        .acknowledged()
+        .max_by_key(|sent| sent.latency());
+    let Some(sent) = slowest.filter(|sent| sent.latency().as_millis_f64() >= limit) else {
         return Ok(());
     };
-    Err(too_slow(lab, told))
+    Err(too_slow(lab, sent))
 }
 
-fn too_slow(lab: &Lab, told: &Told) -> Violation {
+fn too_slow(lab: &Lab, sent: &Broadcast) -> Violation {
     let run = lab.scene::<OwnNodes>();
     let found = format!(
         "{} got {} from a client at {}, but {} was still without it {:.0} ms later.",
-        run.name(told.machine),
-        told.value,
-        seconds(told.taken),
-        run.name(told.straggler),
-        told.latency().as_millis_f64()
+        run.name(sent.origin),
+        sent.value,
+        seconds(sent.received),
+        run.name(sent.straggler),
+        sent.latency().as_millis_f64()
     );
-    Violation::new(found).at(told.taken + told.latency().scaled(0.99))
+    Violation::new(found).at(sent.received + sent.latency().scaled(0.99))
 }

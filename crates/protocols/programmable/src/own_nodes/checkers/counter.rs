@@ -84,11 +84,11 @@ pub fn monotonic_reads(lab: &Lab) -> Checked {
 
 pub fn converges(lab: &Lab) -> Checked {
     let run = lab.scene::<OwnNodes>();
-    let judge = &run.system.judge;
-    let Some((node, count)) = judge.first_undercount() else {
+    let replicas = &run.system.replicas;
+    let Some((node, count)) = replicas.first_undercount(run.config()) else {
         return Ok(());
     };
-    let (name, added) = (run.name(node), judge.added());
+    let (name, added) = (run.name(node), replicas.added);
     let trace = Trace::of(lab)?;
     let mut responses = trace.messages.iter();
     let response = responses.rfind(|one| one.from == node && trace.is_client(one.to));

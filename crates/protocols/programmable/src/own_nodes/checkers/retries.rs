@@ -42,8 +42,8 @@ pub fn retries_stop(lab: &Lab, limit: f64) -> Checked {
 }
 
 fn carriers<'a>(trace: &'a Trace) -> Vec<Carrier<'a>> {
-    let taken = trace.run.system.judge.taken();
-    let broadcast: BTreeSet<i64> = taken.iter().map(|told| told.value).collect();
+    let received = &trace.run.system.replicas.broadcasts;
+    let broadcast: BTreeSet<i64> = received.iter().map(|one| one.value).collect();
     let mut carriers = Vec::new();
     for message in &trace.messages {
         let numbers = message.numbers();

@@ -146,7 +146,7 @@ impl<'a> Trace<'a> {
     }
 
     pub fn is_client(&self, node: NodeId) -> bool {
-        node.0 >= self.run.config().nodes
+        self.run.config().is_client(node)
     }
 
     /// The requests that reached a node, in the order in which they were sent.

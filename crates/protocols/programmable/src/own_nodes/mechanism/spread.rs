@@ -8,8 +8,8 @@ use faultline_view::display::Rect;
 use faultline_view::mechanism::Pen;
 use faultline_view::sorting::SmallSort;
 
+use super::super::OwnNodes;
 use super::super::knowledge::Knowledge;
-use super::super::{OwnNodes, machines};
 use super::BLUE;
 use crate::caption::{Caption, counted};
 
@@ -43,19 +43,22 @@ impl Spread {
     pub fn of(run: &Scene<OwnNodes>) -> Self {
         let known = Knowledge::of(run);
         let nodes = run.config().nodes as usize;
-        let value = |(order, told)| {
-            let holders = machines(run).filter(|id| known.has(*id, told));
+        let value = |(order, sent)| {
+            let holders = run.config().servers().filter(|id| known.has(*id, sent));
             Value {
-                value: told.value,
+                value: sent.value,
                 order,
                 holders: holders.fold(0, |bits, id| bits | 1 << id.0),
             }
         };
-        let told = run.system.judge.taken().iter().enumerate();
-        let lacking = told.clone().filter(|(_, told)| !known.is_everywhere(told));
-        let latest = told.rev().filter(|(_, told)| known.is_everywhere(told));
+        let sent = run.system.replicas.broadcasts.iter().enumerate();
+        let lacking = sent.clone().filter(|(_, sent)| !known.is_everywhere(sent));
+        let latest = sent.rev().filter(|(_, sent)| known.is_everywhere(sent));
         let values = lacking.chain(latest).take(SHOWN_MAX).map(value).collect();
-        let up = machines(run).fold(0, |bits, id| bits | u32::from(!run.is_down(id)) << id.0);
+        let up = run
+            .config()
+            .servers()
+            .fold(0, |bits, id| bits | u32::from(!run.is_down(id)) << id.0);
         Self { nodes, up, values }
     }
 

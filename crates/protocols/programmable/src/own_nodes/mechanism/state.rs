@@ -6,12 +6,13 @@ use faultline_runtime::text::{listed, shortened};
 use faultline_sim::NodeId;
 use faultline_view::sorting::SmallSort;
 
-use super::super::message::Body;
-use super::super::process::{Cables, Node, Timer};
-use super::super::workload::{Workload, key_name};
-use super::super::{OwnNodes, machines, plain};
+use super::super::OwnNodes;
 use super::payload;
 use crate::caption::{counted, seconds};
+use crate::host::message::{Body, plain};
+use crate::host::process::{Node, Timer};
+use crate::host::settings::Cables;
+use crate::host::workload::{Workload, register};
 
 /// No more of a program's own fields than this are looked at.
 const FIELDS_MAX: usize = 12;
@@ -54,18 +55,18 @@ pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
     let field = |name: &str, source, cell: &dyn Fn(NodeId) -> Option<[String; 2]>| Field {
         name: name.into(),
         source,
-        cells: machines(run).map(cell).collect(),
+        cells: run.config().servers().map(cell).collect(),
     };
     let mut fields = Vec::new();
     if has_values {
         fields.push(field("values", Source::Values, &|_| None));
     }
     for source in [Source::Disk, Source::Memory] {
-        for id in machines(run) {
+        for id in run.config().servers() {
             match (source, run.node(id)) {
-                (Source::Disk, _) => add(&mut fields, run, id, source, &run.disk(id).0),
-                (_, Node::Machine(machine)) if !run.is_down(id) => {
-                    add(&mut fields, run, id, source, &machine.handlers.state);
+                (Source::Disk, _) => add(&mut fields, run, id, source, &run.disk(id).entries),
+                (_, Node::Server(server)) if !run.is_down(id) => {
+                    add(&mut fields, run, id, source, &server.handlers.state);
                 }
                 _ => {}
             }
@@ -76,7 +77,7 @@ pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
     if story.has_timers {
         fields.push(field("next timer", Source::Timer, &|id| timer(run, id)));
     }
-    let is_simple = matches!(settings.workload, Workload::None | Workload::Echo);
+    let is_simple = settings.workload == Workload::Echo;
     if settings.nodes <= 2 || settings.cables == Cables::All && (is_simple || settings.nodes == 3) {
         let latest = || story.messages.iter().rev().map(|(_, one)| one);
         fields.push(field("last received", Source::Network, &|id| {
@@ -94,7 +95,7 @@ pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
 fn add(fields: &mut Vec<Field>, run: &Scene<OwnNodes>, id: NodeId, source: Source, own: &Entries) {
     for (key, value) in own.iter().take(FIELDS_MAX) {
         let name = match (key, run.config().workload) {
-            (Datum::Int(key @ 0..=1), Workload::LinKv) => key_name(*key).into(),
+            (Datum::Int(key @ 0..=1), Workload::LinKv) => register::letter(*key).into(),
             _ => shortened(&plain(key), 14),
         };
         let is_it = |field: &Field| field.source == source && field.name == name;

@@ -7,9 +7,9 @@ use faultline_runtime::code::{Datum, Entries};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
 
-use super::super::process::Node;
-use super::super::{OwnNodes, machines};
+use super::super::OwnNodes;
 use super::name;
+use crate::host::process::Node;
 
 #[derive(Clone, PartialEq)]
 pub struct Entry {
@@ -78,11 +78,11 @@ impl History {
         let mut moments = Vec::new();
         loop {
             let (run, at) = (replay.scene::<OwnNodes>(), replay.now());
-            for node in machines(run).filter(|node| !run.is_down(*node)) {
-                let Node::Machine(machine) = run.node(node) else {
+            for node in run.config().servers().filter(|node| !run.is_down(*node)) {
+                let Node::Server(server) = run.node(node) else {
                     continue;
                 };
-                let kept = [&machine.handlers.state, &run.disk(node).0];
+                let kept = [&server.handlers.state, &run.disk(node).entries];
                 let is_same = |old: &[Rc<Entries>; 2]| {
                     Rc::ptr_eq(&old[0], kept[0]) && Rc::ptr_eq(&old[1], kept[1])
                 };
@@ -165,7 +165,7 @@ fn read(
     };
     let leader = get("leader")?;
     let is_leader = |id: &NodeId| matches!(leader, Datum::Text(text) if *text == *run.name(*id));
-    state.leader = machines(run).find(is_leader);
+    state.leader = run.config().servers().find(is_leader);
     if state.leader.is_none() && *leader != Datum::None {
         return Err(wrong("leader", leader, "a node's id or None"));
     }

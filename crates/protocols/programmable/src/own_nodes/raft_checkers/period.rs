@@ -3,7 +3,7 @@
 use faultline_runtime::Lab;
 use faultline_sim::{NodeId, Span, Time};
 
-use super::super::{OwnNodes, machines};
+use super::super::OwnNodes;
 use super::is_majority;
 
 pub struct Period {
@@ -41,7 +41,7 @@ pub fn working_periods(lab: &Lab, limit: f64) -> (Vec<Period>, Span) {
 
 fn majority(lab: &Lab) -> Vec<NodeId> {
     let run = lab.scene::<OwnNodes>();
-    let running = || machines(run).filter(|node| run.is_up(*node));
+    let running = || run.config().servers().filter(|node| run.is_up(*node));
     let is_cut = |one, other| run.network().is_cut(one, other) || run.network().is_cut(other, one);
     let side = |node| running().filter(|other| !is_cut(node, *other)).collect();
     let mut sides = running().map(side);

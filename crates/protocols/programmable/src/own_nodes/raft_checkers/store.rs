@@ -6,9 +6,9 @@ use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Time};
 
 use super::super::OwnNodes;
-use super::super::workload::key_name;
 use super::period::{periods, working_periods};
 use super::{names, seconds};
+use crate::host::workload::register::letter;
 
 pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Violation> {
     for period in periods(lab).iter().filter(|one| one.majority.is_empty()) {
@@ -70,7 +70,7 @@ fn described(lab: &Lab, operation: &Operation) -> String {
     let client = lab
         .scene::<OwnNodes>()
         .name(NodeId(operation.client as u32));
-    let key = key_name(operation.key.parse().unwrap_or(0));
+    let key = letter(operation.key.parse().unwrap_or(0));
     match &operation.action {
         Action::Write { value: Some(value) } => format!("{client}'s write of {key} = {value}"),
         _ => format!("{client}'s compare-and-set of {key}"),

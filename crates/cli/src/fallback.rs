@@ -1,0 +1,39 @@
+//! Runs of `lab` that need something from `maelstrom`.
+
+use faultline_course::{Panes, Run};
+use faultline_systems::own_nodes::NEEDS_SERVICES;
+use faultline_systems::{Values, maelstrom};
+
+use crate::failure::{Failure, say};
+
+/// Moves a run of `lab` to `maelstrom` if it sets a workload or parameter from there.
+pub fn extend_lab(run: &mut Run) {
+    if run.system == "lab" && maelstrom::is_needed(&run.params, &run.code) {
+        run.system = maelstrom::INFO.name.into();
+    }
+}
+
+/// Does some work on a run. If the user `asked_for` the lab and the program turns out to call a
+/// service, it says so and starts again with one. The program's text is never consulted.
+pub fn with_services<R>(
+    asked_for: &str,
+    mut run: Run,
+    mut work: impl FnMut(Run) -> Result<R, Failure>,
+) -> Result<R, Failure> {
+    let is_open = asked_for == "lab" && run.params.iter().all(|(name, _)| name != "services");
+    match work(run.clone()) {
+        Err(Failure::Refused(why)) if is_open && why.contains(NEEDS_SERVICES) => {}
+        done => return done,
+    }
+    if Values::parse(maelstrom::INFO.params, &run.params).is_ok() {
+        say(
+            "note: the program calls a service, so it runs in the system maelstrom; \
+             --set services=true keeps it in lab",
+        );
+        run.system = maelstrom::INFO.name.into();
+    } else {
+        say("note: the program calls a service, so it runs with --set services=true");
+        run.set(Panes::All, &[("services".into(), "true".into())]);
+    }
+    work(run)
+}

@@ -1,0 +1,108 @@
+//! The node host: servers, services and clients that exchange the messages of
+//! [Maelstrom](https://github.com/jepsen-io/maelstrom), and a judge of what the clients see.
+//!
+//! The systems `lab`, `maelstrom` and `stdio` are [profiles](Profile) of it.
+
+pub mod client;
+pub mod faults;
+pub mod finding;
+pub mod history;
+pub mod judge;
+pub mod message;
+pub mod narration;
+pub mod process;
+pub mod program;
+pub mod results;
+pub mod schema;
+pub mod server;
+pub mod services;
+pub mod settings;
+pub mod style;
+pub mod workload;
+
+use std::fmt::Debug;
+
+use faultline_runtime::System;
+use faultline_sim::{Kernel, NodeId, Payload, Span, Stream, Time};
+
+use client::Client;
+use finding::Safety;
+use judge::Judge;
+use message::Body;
+use process::{Node, Out};
+use server::Server;
+use settings::Settings;
+
+/// What sets one system apart from the others. It is a type, not a value, so that a lesson
+/// downloads only its own generators and checkers.
+///
+/// Saved runs depend on the order of a profile's messages, timers and random draws.
+pub trait Profile: System<Process = Node<Self>> + Debug {
+    /// What a client remembers for its next requests.
+    type Session: Clone + Debug + Default;
+    /// What a node can be given from outside the network.
+    type Order: Clone + Payload;
+
+    /// Whether a client sets its timers before it sends, and names the request in its timeout.
+    const SETS_TIMERS_FIRST: bool = false;
+    /// Whether a client turns to the next node after a failure.
+    const FAILS_OVER: bool = false;
+    /// Whether responses are held to Maelstrom's schemas, which allow no extra field.
+    const IS_STRICT: bool = true;
+    /// How often a client tries its final read.
+    const FINAL_ATTEMPTS: u32 = 5;
+    /// When the history is checked.
+    const CHECKS: Checks;
+
+    fn judge(&self) -> &Judge;
+
+    /// The time from the start of the workload to a client's first turn. Without one, a client
+    /// sends only the requests that it is given.
+    fn first_turn(_client: u32, _: &Settings, _: &mut Stream) -> Option<Span> {
+        None
+    }
+
+    /// The time from one turn to the next.
+    fn pause(_: &Settings, _: Time, _: &mut Stream) -> Span {
+        Span::MAX
+    }
+
+    /// The request of a client's turn.
+    fn generate(_: &mut Client<Self>, _: &Settings, _: Time, _: &mut Stream) -> Option<Body> {
+        None
+    }
+
+    /// The request that a successful response calls for at once.
+    fn follow_up(_: &mut Client<Self>, _response: &Body, _: &Settings) -> Option<Body> {
+        None
+    }
+
+    fn final_read(_: &mut Client<Self>, _: &Settings) -> Body {
+        workload::read()
+    }
+
+    /// How long a client waits before it tries its final read again.
+    fn retry_after(_: &Settings) -> Span {
+        Span::from_millis(100)
+    }
+
+    /// Starts a server that has no handlers to call.
+    fn start_bare(_: &mut Server, _: &mut Out<Self>) {}
+
+    /// Gives such a server a message.
+    fn receive_bare(server: &mut Server, from: NodeId, body: &Body, out: &mut Out<Self>);
+
+    fn on_command(_: &mut Node<Self>, _: Self::Order, _: &mut Out<Self>) {}
+
+    /// Whether any response so far is wrong, whatever happens next.
+    fn safety(judge: &Judge, kernel: &Kernel) -> Safety;
+}
+
+/// When the judge looks for a wrong response, apart from at the end.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Checks {
+    /// It checks each response as it arrives. Final reads are not counted as requests.
+    EachResponse,
+    /// It checks the whole history whenever that has doubled, up to so many requests.
+    Doubling(u64),
+}

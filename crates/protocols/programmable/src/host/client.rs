@@ -1,0 +1,189 @@
+//! A client: it sends one request of the workload at a time, and a final read at the end.
+
+use faultline_runtime::code::Datum;
+use faultline_sim::{NodeId, OperationId, TimerId};
+
+use super::history::Outcome;
+use super::message::Body;
+use super::process::{Line, Out, Timer, send};
+use super::settings::{STARTS, Settings};
+use super::workload::{Workload, register};
+use super::{Profile, schema};
+
+#[derive(Clone, Debug)]
+pub struct Client<P: Profile> {
+    /// From 0.
+    pub number: u32,
+    /// Where its next request goes.
+    pub server: NodeId,
+    /// Requests sent in this incarnation.
+    pub requests: i64,
+    /// How many of its own [values](Self::value) it has used.
+    pub values: i64,
+    /// How often it has tried its final read.
+    pub final_attempts: u32,
+    pub session: P::Session,
+    open: Option<Open>,
+}
+
+#[derive(Clone, Debug)]
+struct Open {
+    request: Body,
+    timeout: TimerId,
+    /// A request of `lin-kv`, as the linearizability checker knows it.
+    operation: Option<OperationId>,
+}
+
+impl<P: Profile> Client<P> {
+    pub fn new(number: u32, settings: &Settings) -> Self {
+        Self {
+            number,
+            server: settings.server_of(number),
+            requests: 0,
+            values: 0,
+            final_attempts: 0,
+            session: Default::default(),
+            open: None,
+        }
+    }
+
+    pub const fn is_waiting(&self) -> bool {
+        self.open.is_some()
+    }
+
+    /// The `nth` of the numbers that only this client uses, from 0.
+    pub fn value(&self, nth: i64, settings: &Settings) -> i64 {
+        nth * i64::from(settings.clients) + i64::from(self.number) + 1
+    }
+
+    /// A number that no client has used.
+    pub fn fresh(&mut self, settings: &Settings) -> i64 {
+        self.values += 1;
+        self.value(self.values - 1, settings)
+    }
+
+    pub fn on_start(&mut self, out: &mut Out<P>) {
+        // After a crash it uses no value again.
+        self.values = out.first_number().into();
+        if let Some(wait) = P::first_turn(self.number, &out.config().clone(), out.random()) {
+            out.set_timer(Timer::Next, STARTS + wait);
+        }
+    }
+
+    pub fn on_turn(&mut self, out: &mut Out<P>) {
+        let (now, settings) = (out.now(), out.config().clone());
+        if now < settings.ends() {
+            let schedule = |out: &mut Out<P>| {
+                let pause = P::pause(&settings, now, out.random());
+                out.set_timer(Timer::Next, pause);
+            };
+            if P::SETS_TIMERS_FIRST {
+                schedule(out);
+            }
+            if !self.is_waiting()
+                && let Some(request) = P::generate(self, &settings, now, out.random())
+            {
+                self.invoke(request, out);
+            }
+            if !P::SETS_TIMERS_FIRST {
+                schedule(out);
+            }
+        } else if self.is_waiting() {
+            out.set_timer(Timer::Next, P::retry_after(&settings));
+        } else if !settings.workload.has_final_reads() || self.number >= settings.nodes {
+            out.report(Line::Done);
+        } else if now < settings.final_reads() {
+            out.set_timer(Timer::Next, settings.final_reads().since(now));
+        } else {
+            self.begin_final_read(out);
+        }
+    }
+
+    pub fn begin_final_read(&mut self, out: &mut Out<P>) {
+        let request = P::final_read(self, out.config());
+        self.server = out.config().server_of(self.number);
+        self.final_attempts += 1;
+        self.invoke(request, out);
+    }
+
+    pub fn invoke(&mut self, request: Body, out: &mut Out<P>) {
+        self.requests += 1;
+        let id = i64::from(out.first_number()) + self.requests;
+        let request = request.with("msg_id", Datum::Int(id));
+        let operation = register::invocation(&request);
+        let operation = operation.map(|(key, action)| out.begin_operation(&key, action));
+        out.report(Line::Invoked {
+            server: self.server,
+            request: request.clone(),
+            is_final: self.final_attempts > 0,
+        });
+        let wait = out.config().timeout;
+        let early =
+            P::SETS_TIMERS_FIRST.then(|| out.set_timer(Timer::Overdue { question: id }, wait));
+        send(self.server, request.clone(), out);
+        self.open = Some(Open {
+            request,
+            timeout: early.unwrap_or_else(|| out.set_timer(Timer::Timeout, wait)),
+            operation,
+        });
+    }
+
+    pub fn on_response(&mut self, from: NodeId, response: Body, out: &mut Out<P>) {
+        let id = response.number("in_reply_to");
+        let Some(open) = self
+            .open
+            .as_ref()
+            .filter(|open| open.request.number("msg_id") == id)
+        else {
+            return;
+        };
+        let outcome = schema::read::<P>(out.config(), &open.request, response);
+        match &outcome {
+            Outcome::Invalid(_, why) if !P::IS_STRICT => out.log(Line::Invalid(why.clone())),
+            // Another node may be the leader, so the request goes round until it times out.
+            Outcome::Rejected(_) if P::FAILS_OVER && open.operation.is_some() => {
+                self.server = out.config().server_of(from.0 + 1);
+                return send(self.server, open.request.clone(), out);
+            }
+            _ => {}
+        }
+        self.complete(outcome, from, out);
+    }
+
+    /// Abandons the request in progress, whose outcome stays unknown.
+    pub fn give_up(&mut self, out: &mut Out<P>) {
+        self.complete(Outcome::TimedOut, self.server, out);
+    }
+
+    fn complete(&mut self, outcome: Outcome, responder: NodeId, out: &mut Out<P>) {
+        let Some(open) = self.open.take() else {
+            return;
+        };
+        out.cancel_timer(open.timeout);
+        if let Some(id) = open.operation
+            && let Some(action) = register::completion(&open.request, &outcome)
+        {
+            out.end_operation(id, action);
+        }
+        out.report(Line::Completed {
+            server: self.server,
+            responder,
+            outcome: outcome.clone(),
+        });
+        let (settings, response) = (out.config(), outcome.response());
+        if let Some(next) = response.and_then(|body| P::follow_up(self, body, settings)) {
+            self.invoke(next, out);
+        } else if self.final_attempts > 0 {
+            match response.is_none() && self.final_attempts < P::FINAL_ATTEMPTS {
+                true => _ = out.set_timer(Timer::Next, P::retry_after(settings)),
+                false => out.report(Line::Done),
+            }
+        } else if P::FAILS_OVER && response.is_none() {
+            self.server = settings.server_of(self.server.0 + 1);
+        } else if settings.workload != Workload::LinKv {
+            // It goes back to its own node, to see what that has forgotten. In a store, only the
+            // leader may answer.
+            self.server = settings.server_of(self.number);
+        }
+    }
+}

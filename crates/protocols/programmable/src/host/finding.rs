@@ -1,0 +1,150 @@
+//! What a checker finds, and the verdict on a run.
+
+use std::rc::Rc;
+
+use faultline_runtime::Scene;
+use faultline_sim::property::Goal;
+use faultline_sim::{FaultKind, Monitor, NodeId, Span, Time};
+use faultline_view::Label;
+use faultline_view::sorting::SmallSort;
+
+use super::Profile;
+use super::history::History;
+use super::settings::Settings;
+use super::workload::guarantee;
+
+pub const OUT_OF_BUDGET: &str = "The checker found no error, but ran out of budget. Try a lower \
+                                 rate or a shorter run.";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Category {
+    /// A response has the wrong type or fields.
+    Invalid,
+    /// The responses cannot all be true.
+    Incorrect,
+    /// A node sent too many messages.
+    Storm,
+}
+
+/// Something wrong, with the requests that show it.
+#[derive(Clone, Debug)]
+pub struct Finding {
+    pub category: Category,
+    /// The anomaly's name, such as "Lost write".
+    pub name: Label,
+    /// What happened, as a clause.
+    pub text: String,
+    /// Places in the history, in order.
+    pub requests: Vec<usize>,
+    /// The one of them that is blamed, and its node.
+    pub blamed: Option<usize>,
+    pub node: NodeId,
+    /// The invented value or the exceeded bound, for a profile that has its own wording.
+    pub figure: i64,
+    pub at: Option<Time>,
+    /// The line that sent the offending response.
+    pub line: Option<u32>,
+}
+
+impl Finding {
+    /// The last of `requests` is the one that is blamed.
+    pub fn new(name: &str, text: String, history: &History, requests: &[usize]) -> Self {
+        let blamed = requests.last().copied();
+        let ends = requests.iter().filter_map(|place| history[*place].end);
+        let mut requests = requests.to_vec();
+        let at = ends.max();
+        requests.small_sort();
+        requests.dedup();
+        Self {
+            category: Category::Incorrect,
+            name: name.into(),
+            text,
+            requests,
+            blamed,
+            node: blamed.map_or(NodeId(0), |place| history[place].node),
+            figure: 0,
+            at,
+            line: blamed.and_then(|place| history[place].replied.as_ref()?.1.1),
+        }
+    }
+
+    pub fn sentence(&self) -> String {
+        format!("{}: {}.", self.name, self.text)
+    }
+}
+
+pub enum Safety {
+    Kept,
+    Violated(Finding),
+    Undecided,
+}
+
+#[derive(Clone, Debug)]
+pub enum Verdict {
+    Running,
+    /// It may come with a warning.
+    Passed(Option<Rc<Finding>>),
+    Undecided(&'static str),
+    /// A response was wrong.
+    Incorrect(Rc<Finding>),
+    /// Too many requests failed.
+    Unavailable(Rc<Finding>),
+}
+
+impl Verdict {
+    pub const fn is_right(&self) -> bool {
+        !matches!(self, Self::Incorrect(_))
+    }
+
+    pub const fn goal(&self) -> Goal {
+        match self {
+            Self::Running | Self::Undecided(_) => Goal::Idle,
+            Self::Passed(_) => Goal::Met,
+            Self::Incorrect(_) | Self::Unavailable(_) => Goal::Missed,
+        }
+    }
+
+    /// The finding that the stage explains.
+    pub fn finding(&self) -> Option<&Finding> {
+        match self {
+            Self::Incorrect(finding) | Self::Unavailable(finding) => Some(finding),
+            Self::Passed(warning) => warning.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// The verdict in a sentence or two.
+    pub fn reason(&self, settings: &Settings, now: Time) -> String {
+        match self {
+            Self::Incorrect(finding) | Self::Unavailable(finding) => finding.sentence(),
+            Self::Undecided(why) => (*why).into(),
+            Self::Running => {
+                let end = settings.final_reads().max(now) + settings.timeout;
+                let until = end.as_secs_f64().ceil() as u64;
+                format!("The workload is still running; try --until {until}s.")
+            }
+            Self::Passed(None) => format!("{}.", guarantee(settings)),
+            Self::Passed(Some(warning)) => {
+                format!("{}, but {}.", guarantee(settings), warning.text)
+            }
+        }
+    }
+}
+
+/// Declares the two properties that every profile has.
+pub fn watch<P: Profile>(
+    monitor: &mut Monitor<Scene<P>>,
+    is_right: fn(&Scene<P>) -> bool,
+    goal: fn(&Scene<P>) -> Goal,
+) {
+    let faults = &[FaultKind::Crash, FaultKind::Partition];
+    monitor.always(
+        "right",
+        "No node returns an incorrect response",
+        faults,
+        is_right,
+    );
+    let text = "The workload completes and passes the checker";
+    // The end of the workload is the deadline.
+    monitor.eventually_within("passed", text, &[], |_| Span::ZERO, goal);
+}

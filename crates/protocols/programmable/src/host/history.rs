@@ -1,0 +1,198 @@
+//! The clients' requests with their outcomes, and how to put them into words.
+
+use std::rc::Rc;
+
+use faultline_runtime::code::Datum;
+use faultline_runtime::text::shortened;
+use faultline_sim::{NodeId, Time};
+use faultline_view::Label;
+
+use super::message::{Body, abridged, entries, items, plain};
+use super::settings::Settings;
+use super::workload::kafka::log_words;
+
+/// Every request, in the order in which they were sent.
+pub type History = [Rc<Request>];
+
+#[derive(Clone, Debug)]
+pub struct Request {
+    pub client: NodeId,
+    /// The last node that the client tried.
+    pub node: NodeId,
+    /// The node that responded, which may be another.
+    pub responder: NodeId,
+    pub body: Body,
+    pub is_final: bool,
+    pub start: Time,
+    /// When it reached the node.
+    pub received: Option<Time>,
+    /// The node's first response, and when it was sent.
+    pub replied: Option<(Time, Body)>,
+    /// When the client got the response or gave up.
+    pub end: Option<Time>,
+    pub outcome: Outcome,
+    /// The place of the same client's request before it.
+    pub previous: Option<usize>,
+}
+
+#[derive(Clone, Debug)]
+pub enum Outcome {
+    Pending,
+    Ok(Body),
+    /// An error that promises that the request had no effect.
+    Rejected(Body),
+    /// Any other error.
+    Indefinite(Body),
+    /// A response that does not fit the request, and why.
+    Invalid(Body, Label),
+    TimedOut,
+}
+
+impl Outcome {
+    /// The response, if the request succeeded.
+    pub const fn response(&self) -> Option<&Body> {
+        match self {
+            Self::Ok(body) => Some(body),
+            _ => None,
+        }
+    }
+}
+
+impl Request {
+    pub const fn is_ok(&self) -> bool {
+        matches!(self.outcome, Outcome::Ok(_))
+    }
+
+    pub const fn is_rejected(&self) -> bool {
+        matches!(self.outcome, Outcome::Rejected(_))
+    }
+
+    /// Maelstrom asks nothing of a transactional store's final state.
+    pub fn is_optional(&self) -> bool {
+        self.is_final && self.body.kind() == "txn"
+    }
+
+    /// A field of its successful response.
+    pub fn result(&self, name: &str) -> Option<&Datum> {
+        self.outcome.response()?.get(name)
+    }
+
+    /// A transaction's operations as function, key and value, with the reads filled in if it
+    /// succeeded.
+    pub fn operations(&self) -> impl Iterator<Item = (&str, i64, &Datum)> {
+        let operations = items(self.result("txn").or(self.body.get("txn")));
+        operations.iter().filter_map(|one| match items(Some(one)) {
+            [Datum::Text(function), Datum::Int(key), value] => Some((&**function, *key, value)),
+            _ => None,
+        })
+    }
+
+    /// One of a transaction's operations in words.
+    pub fn operation_words(&self, (function, key, value): (&str, i64, &Datum)) -> String {
+        match function {
+            "w" => format!("write k{key}={value}"),
+            "append" => format!("append {value} to k{key}"),
+            _ if self.is_ok() => format!("read k{key}={}", abridged(value, 4)),
+            _ => format!("read k{key}"),
+        }
+    }
+
+    /// What was asked, in a few words.
+    pub fn words(&self, settings: &Settings) -> String {
+        let field = |name| self.body.get(name).map(plain).unwrap_or_default();
+        let offsets = |word| keyed(self.body.get("offsets"), &|at| format!("{word} {at}"));
+        match self.body.kind() {
+            "txn" => {
+                let words = self.operations().map(|one| self.operation_words(one));
+                shortened(&words.take(8).collect::<Vec<_>>().join(", "), 100)
+            }
+            "send" => {
+                let key = self.body.get("key").map(log_words).unwrap_or_default();
+                format!("send {} to {key}", field("msg"))
+            }
+            "poll" => format!("poll {}", offsets("from")),
+            "commit_offsets" => format!("commit {}", offsets("at")),
+            "list_committed_offsets" => "list commits".into(),
+            kind => {
+                let fields = self.body.fields().filter(|(name, _)| *name != "msg_id");
+                fields.fold(kind.into(), |words, (name, value)| match (name, value) {
+                    ("key", Datum::Int(key)) => {
+                        format!("{words} {}", settings.key_name(*key))
+                    }
+                    ("from" | "to", _) => format!("{words} {name} {value}"),
+                    _ => format!("{words} {}", plain(value)),
+                })
+            }
+        }
+    }
+
+    /// What came of it, in a few words.
+    pub fn outcome_words(&self) -> String {
+        let body = match &self.outcome {
+            Outcome::Pending => return "waiting".into(),
+            Outcome::TimedOut => return "timed out".into(),
+            Outcome::Invalid(..) => return "invalid".into(),
+            Outcome::Ok(body) | Outcome::Rejected(body) | Outcome::Indefinite(body) => body,
+        };
+        if let Some(code) = body.number("code") {
+            return format!("error {code}");
+        }
+        let words = match body.payload() {
+            None | Some(("txn", _)) => "ok".into(),
+            Some(("offset", offset)) => format!("offset {offset}"),
+            Some(("offsets", offsets)) => keyed(Some(offsets), &|at| format!("at {at}")),
+            Some(("msgs", logs)) => keyed(Some(logs), &|pairs| {
+                let pairs = items(Some(pairs)).iter();
+                let messages = pairs.filter_map(|pair| items(Some(pair)).last().cloned());
+                abridged(&Datum::List(messages.collect()), 4)
+            }),
+            Some((_, value)) => abridged(value, 5),
+        };
+        shortened(&words, 48)
+    }
+}
+
+/// The requests with their places.
+pub fn numbered(history: &History) -> impl DoubleEndedIterator<Item = (usize, &Request)> {
+    history.iter().map(|request| &**request).enumerate()
+}
+
+/// The final reads that succeeded.
+pub fn final_reads(history: &History) -> impl Iterator<Item = (usize, &Request)> {
+    numbered(history).filter(|(_, request)| request.is_final && request.is_ok())
+}
+
+/// A dictionary as "k1 at 2, k2 at 0".
+fn keyed(dict: Option<&Datum>, words: &dyn Fn(&Datum) -> String) -> String {
+    let entry = |(key, value): &(Datum, Datum)| format!("{} {}", log_words(key), words(value));
+    match entries(dict) {
+        [] => "nothing".into(),
+        all => all.iter().map(entry).collect::<Vec<_>>().join(", "),
+    }
+}
+
+/// A transaction's name in findings.
+pub fn transaction_name(place: usize) -> String {
+    format!("T{}", place + 1)
+}
+
+/// A request and its outcome on one line.
+pub fn describe(history: &History, place: usize, settings: &Settings) -> String {
+    let request = &history[place];
+    let name = match settings.workload.is_transactional() {
+        true => transaction_name(place) + ", ",
+        false => String::new(),
+    };
+    format!(
+        "{name}{} to {} at {}: {} ({})",
+        settings.name(request.client),
+        settings.name(request.node),
+        seconds(request.start),
+        request.words(settings),
+        request.outcome_words()
+    )
+}
+
+pub fn seconds(time: Time) -> String {
+    format!("{:.2} s", time.as_secs_f64())
+}

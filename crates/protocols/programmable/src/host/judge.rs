@@ -1,0 +1,284 @@
+//! Records the history, and finds the mistakes in it. A profile says what they add up to.
+
+use std::rc::Rc;
+
+use faultline_runtime::Latest;
+use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::Latencies;
+use faultline_sim::{Kernel, NodeId, Span, Time};
+
+use super::finding::{Category, Finding, Safety};
+use super::history::{Outcome, Request};
+use super::process::Line;
+use super::services::SERVICES;
+use super::settings::{Role, Settings};
+use super::workload::Ledger;
+use super::{Checks, Profile, schema};
+
+/// Up to this many requests, a history that is checked as a whole is checked after each one.
+const CHECKED_EACH_TIME: u64 = 64;
+
+#[derive(Clone, Debug)]
+pub struct Judge {
+    pub settings: Rc<Settings>,
+    pub history: Rc<Vec<Rc<Request>>>,
+    /// The places of the requests that ended last.
+    pub completed: Latest<usize>,
+    /// What the programs logged last.
+    pub lines: Latest<(NodeId, String)>,
+    pub invoked: u64,
+    pub succeeded: u64,
+    pub failed: u64,
+    pub latencies: Latencies,
+    /// Messages among servers and services.
+    pub server_messages: u64,
+    /// Which services have been called.
+    pub used: [bool; SERVICES.len()],
+    /// The first mistake of each category, in the order in which they were found.
+    pub mistakes: Vec<Rc<Finding>>,
+    /// Whether the latest check ran out of budget.
+    pub gave_up: bool,
+    /// Kept only if each response is checked as it arrives.
+    pub ledger: Rc<Ledger>,
+    /// When servers crashed, restarted or were paused.
+    pub stops: Vec<(Time, NodeId)>,
+    /// When a server was last down or a link last cut.
+    pub last_fault: Time,
+    /// When a server last came back.
+    pub last_return: Time,
+    /// Each server's incarnation, and whether it is up.
+    lives: Vec<(u32, bool)>,
+    /// For each node, the place of its latest request.
+    latest: Vec<Option<usize>>,
+    /// The clients that have nothing more to send.
+    done: Vec<NodeId>,
+    next_check: u64,
+}
+
+impl Judge {
+    pub fn new(settings: Settings) -> Self {
+        Self {
+            history: Rc::default(),
+            completed: Latest::default(),
+            lines: Latest::default(),
+            invoked: 0,
+            succeeded: 0,
+            failed: 0,
+            latencies: Latencies::new(Span::MAX),
+            server_messages: 0,
+            used: Default::default(),
+            mistakes: Vec::new(),
+            gave_up: false,
+            ledger: Rc::default(),
+            stops: Vec::new(),
+            last_fault: Time::ZERO,
+            last_return: Time::ZERO,
+            lives: vec![(0, true); settings.nodes as usize],
+            latest: vec![None; settings.node_count() as usize],
+            done: Vec::new(),
+            next_check: 0,
+            settings: Rc::new(settings),
+        }
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.done.len() == self.settings.clients as usize
+    }
+
+    /// Waits for a client that had finished, and has begun again.
+    pub fn reopen(&mut self, client: NodeId) {
+        self.done.retain(|other| *other != client);
+    }
+
+    pub fn messages_per_op(&self) -> f64 {
+        self.server_messages as f64 / self.invoked.max(1) as f64
+    }
+
+    /// Checkpoints share the requests themselves.
+    pub fn size_bytes(&self) -> usize {
+        20_000 + self.history.len() * size_of::<usize>()
+    }
+
+    pub fn mistake(&self, category: Category) -> Option<&Finding> {
+        self.mistakes
+            .iter()
+            .map(|one| &**one)
+            .find(|one| one.category == category)
+    }
+
+    pub fn latest_of(&self, client: NodeId) -> Option<&Request> {
+        Some(&self.history[self.latest[client.index()]?])
+    }
+
+    /// The requests that ended last, with their ends, the oldest first.
+    pub fn recent(&self) -> impl DoubleEndedIterator<Item = (Time, &Request)> {
+        self.completed
+            .iter()
+            .map(|(end, place)| (*end, &*self.history[*place]))
+    }
+
+    pub fn observe(&mut self, kernel: &Kernel) {
+        let now = kernel.now();
+        for (id, known) in self.settings.servers().zip(&mut self.lives) {
+            let (life, is_up) = (kernel.life(id), kernel.is_up(id));
+            let (life_before, was_up) = std::mem::replace(known, (life, is_up));
+            if !is_up || life != life_before {
+                self.last_fault = now;
+                self.stops.extend(was_up.then_some((now, id)));
+            } else if !was_up {
+                self.last_return = now;
+            }
+        }
+        if kernel.network().has_cuts() {
+            self.last_fault = now;
+        }
+    }
+
+    pub fn record<P: Profile>(&mut self, kernel: &Kernel, node: NodeId, line: &Line) {
+        let now = kernel.now();
+        match line {
+            Line::Text(text) => self.lines.record(now, (node, text.clone())),
+            Line::Invoked {
+                server,
+                request,
+                is_final,
+            } => {
+                let previous = self.latest[node.index()].replace(self.history.len());
+                Rc::make_mut(&mut self.history).push(Rc::new(Request {
+                    client: node,
+                    node: *server,
+                    responder: *server,
+                    body: request.clone(),
+                    is_final: *is_final,
+                    start: now,
+                    received: None,
+                    replied: None,
+                    end: None,
+                    outcome: Outcome::Pending,
+                    previous,
+                }));
+                self.invoked += u64::from(!is_final || P::CHECKS != Checks::EachResponse);
+            }
+            Line::Received(from, body) => {
+                if let Some(request) = self.request(*from, body.number("msg_id")) {
+                    request.received.get_or_insert(now);
+                }
+            }
+            Line::Sent(to, body) if self.settings.is_client(*to) => {
+                if let Some(request) = self.request(*to, body.number("in_reply_to")) {
+                    request.replied.get_or_insert((now, body.clone()));
+                }
+            }
+            Line::Sent(to, _) if !self.settings.is_client(node) => {
+                self.server_messages += 1;
+                if let Role::Service(service) = self.settings.role(*to) {
+                    self.used[service as usize] = true;
+                }
+            }
+            Line::Sent(_, body) | Line::Injected(body) if P::CHECKS == Checks::EachResponse => {
+                Rc::make_mut(&mut self.ledger).offer(self.settings.workload, body, now);
+            }
+            Line::Completed {
+                server,
+                responder,
+                outcome,
+            } => {
+                if let Some(place) = self.latest[node.index()] {
+                    let request = self.edit(place);
+                    (request.node, request.responder) = (*server, *responder);
+                    (request.end, request.outcome) = (Some(now), outcome.clone());
+                    self.complete::<P>(kernel, place);
+                }
+            }
+            Line::Done if !self.done.contains(&node) => {
+                self.done.push(node);
+                if self.is_over() {
+                    self.check::<P>(kernel);
+                }
+            }
+            Line::Storm(line) => {
+                let (name, most) = (
+                    self.settings.name(node),
+                    grouped(self.settings.sent_max.into()),
+                );
+                let text = format!("{name} exceeded the limit of {most} messages in a second");
+                self.blame(Some(Finding {
+                    category: Category::Storm,
+                    node,
+                    at: Some(now),
+                    line: *line,
+                    ..Finding::new("Message storm", text, &[], &[])
+                }));
+            }
+            _ => {}
+        }
+    }
+
+    /// A client's request with this `msg_id`. It is nearly always the latest.
+    fn request(&mut self, client: NodeId, id: Option<i64>) -> Option<&mut Request> {
+        let (mut place, id) = (self.latest[client.index()]?, Some(id?));
+        while self.history[place].body.number("msg_id") > id {
+            place = self.history[place].previous?;
+        }
+        (self.history[place].body.number("msg_id") == id).then(|| self.edit(place))
+    }
+
+    /// The list is copied once after each checkpoint, and those become rarer as a run grows.
+    fn edit(&mut self, place: usize) -> &mut Request {
+        Rc::make_mut(&mut Rc::make_mut(&mut self.history)[place])
+    }
+
+    fn complete<P: Profile>(&mut self, kernel: &Kernel, place: usize) {
+        let (now, request) = (kernel.now(), Rc::clone(&self.history[place]));
+        self.completed.record(now, place);
+        match request.is_ok() {
+            _ if request.is_final && P::CHECKS == Checks::EachResponse => {}
+            true => {
+                self.succeeded += 1;
+                self.latencies.record(now, now.since(request.start));
+            }
+            false => self.failed += 1,
+        }
+        self.blame(schema::invalid(&self.history, place, &self.settings));
+        let count = self.succeeded + self.failed;
+        match P::CHECKS {
+            Checks::EachResponse => {
+                let ledger = Rc::make_mut(&mut self.ledger);
+                if request.is_rejected() {
+                    ledger.withdraw(&request.body, now);
+                }
+                let found = ledger.check(&self.history, place, &self.settings);
+                self.blame(found);
+                if request.is_ok() && self.is_over() {
+                    self.check::<P>(kernel);
+                }
+            }
+            Checks::Doubling(most) if (self.next_check..=most).contains(&count) => {
+                self.next_check = if count < CHECKED_EACH_TIME {
+                    0
+                } else {
+                    2 * count
+                };
+                self.check::<P>(kernel);
+            }
+            Checks::Doubling(_) => {}
+        }
+    }
+
+    fn blame(&mut self, finding: Option<Finding>) {
+        if let Some(finding) = finding.filter(|one| self.mistake(one.category).is_none()) {
+            self.mistakes.push(Rc::new(finding));
+        }
+    }
+
+    /// Looks for a wrong response in the whole history, unless one is known.
+    pub fn check<P: Profile>(&mut self, kernel: &Kernel) {
+        if self.mistake(Category::Incorrect).is_none() {
+            let safety = P::safety(self, kernel);
+            self.gave_up = matches!(safety, Safety::Undecided);
+            if let Safety::Violated(finding) = safety {
+                self.blame(Some(finding));
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! Messages as Maelstrom's protocol has them: a dictionary with a `type`, which travels as JSON
+//! where nodes are real processes.
+
+use std::borrow::Cow;
+use std::fmt::Display;
+use std::rc::Rc;
+
+use faultline_runtime::code::{Datum, Entries};
+use faultline_runtime::text::shortened;
+use faultline_sim::Payload;
+
+/// What a message says, and the line of the program that sent it. Clones share the contents.
+#[derive(Clone, Debug, Default)]
+pub struct Body(pub Rc<Entries>, pub Option<u32>);
+
+/// Only the contents count: a receiver cannot tell which line sent them.
+impl PartialEq for Body {
+    fn eq(&self, other: &Self) -> bool {
+        self.0 == other.0
+    }
+}
+
+impl Body {
+    /// A message of this type with these fields.
+    pub fn new<'a>(kind: &str, fields: impl IntoIterator<Item = (&'a str, Datum)>) -> Self {
+        let kind = ("type", Datum::Text(kind.into()));
+        let fields = [kind].into_iter().chain(fields);
+        let entry = |(name, value): (&str, Datum)| (Datum::Text(name.into()), value);
+        Self(Rc::new(fields.map(entry).collect()), None)
+    }
+
+    /// The same with another field, in the place of one of that name.
+    #[must_use]
+    pub fn with(mut self, name: &str, value: Datum) -> Self {
+        let entries = Rc::make_mut(&mut self.0);
+        match entries.iter_mut().find(|(key, _)| is(key, name)) {
+            Some((_, held)) => *held = value,
+            None => entries.push((Datum::Text(name.into()), value)),
+        }
+        self
+    }
+
+    /// A field.
+    pub fn get(&self, name: &str) -> Option<&Datum> {
+        let found = self.0.iter().find(|(key, _)| is(key, name));
+        found.map(|(_, value)| value)
+    }
+
+    /// The message's type; empty if it has none.
+    pub fn kind(&self) -> &str {
+        match self.get("type") {
+            Some(Datum::Text(kind)) => kind,
+            _ => "",
+        }
+    }
+
+    /// A field that is a whole number.
+    pub fn number(&self, name: &str) -> Option<i64> {
+        match self.get(name) {
+            Some(Datum::Int(number)) => Some(*number),
+            _ => None,
+        }
+    }
+
+    /// Its fields but for the type.
+    pub fn fields(&self) -> impl Iterator<Item = (&str, &Datum)> {
+        self.0.iter().filter_map(|(key, value)| match key {
+            Datum::Text(name) if name != "type" => Some((name.as_str(), value)),
+            _ => None,
+        })
+    }
+
+    /// The same as the response to a request.
+    pub(crate) fn in_reply_to(self, request: &Self) -> Self {
+        let id = request.get("msg_id").cloned();
+        self.with("in_reply_to", id.unwrap_or(Datum::None))
+    }
+
+    /// Its first field that is not part of the envelope.
+    pub(crate) fn payload(&self) -> Option<(&str, &Datum)> {
+        self.fields().find(|(name, _)| !is_envelope(name))
+    }
+
+    /// A field for which Maelstrom would reject a response that should have only this one.
+    pub(crate) fn extra_field(&self, expected: Option<&str>) -> Option<&str> {
+        let mut names = self.fields().map(|(name, _)| name);
+        names.find(|name| !is_envelope(name) && Some(*name) != expected)
+    }
+}
+
+fn is_envelope(field: &str) -> bool {
+    matches!(field, "msg_id" | "in_reply_to")
+}
+
+fn is(key: &Datum, name: &str) -> bool {
+    matches!(key, Datum::Text(key) if key == name)
+}
+
+impl Payload for Body {
+    fn label(&self) -> Cow<'static, str> {
+        self.kind().to_owned().into()
+    }
+
+    fn details(&self, field: &mut dyn FnMut(&str, &dyn Display)) {
+        for (name, value) in self.fields() {
+            field(name, value);
+        }
+    }
+
+    fn source_line(&self) -> Option<u32> {
+        self.1
+    }
+}
+
+/// A value without the quotation marks around a text.
+pub(crate) fn plain(key: &Datum) -> String {
+    match key {
+        Datum::Text(text) => text.clone(),
+        other => other.to_string(),
+    }
+}
+
+pub(crate) fn brief(value: &Datum) -> String {
+    shortened(&plain(value), 24)
+}
+
+/// A value with at most so many items of a list, the last ones.
+pub(crate) fn abridged(value: &Datum, most: usize) -> String {
+    match value {
+        Datum::List(all) if all.len() > most => {
+            let tail = Datum::List(all[all.len() - most..].to_vec()).to_string();
+            format!("[…, {}", &tail[1..])
+        }
+        other => plain(other),
+    }
+}
+
+pub(crate) const fn int(value: &Datum) -> Option<i64> {
+    match value {
+        Datum::Int(number) => Some(*number),
+        _ => None,
+    }
+}
+
+/// A list's items; none for anything else.
+pub(crate) fn items(value: Option<&Datum>) -> &[Datum] {
+    match value {
+        Some(Datum::List(items)) => items,
+        _ => &[],
+    }
+}
+
+/// A dictionary's entries; none for anything else.
+pub(crate) fn entries(value: Option<&Datum>) -> &[(Datum, Datum)] {
+    match value {
+        Some(Datum::Dict(entries)) => entries,
+        _ => &[],
+    }
+}
+
+/// About how many bytes a dictionary takes.
+pub(crate) fn size_of_entries(entries: &Entries) -> usize {
+    fn size(value: &Datum) -> usize {
+        let held = match value {
+            Datum::List(items) => items.iter().map(size).sum(),
+            Datum::Dict(entries) => size_of_entries(entries),
+            Datum::Text(text) => text.len(),
+            _ => 0,
+        };
+        size_of::<Datum>() + held
+    }
+    entries
+        .iter()
+        .map(|(key, value)| size(key) + size(value))
+        .sum()
+}

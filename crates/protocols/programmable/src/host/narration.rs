@@ -1,0 +1,109 @@
+//! A run in words: what has come of the clients' requests.
+
+use faultline_runtime::Scene;
+use faultline_runtime::code::Datum;
+use faultline_runtime::text::shortened;
+use faultline_sim::{NodeId, Time};
+
+use super::Profile;
+use super::finding::Verdict;
+use super::history::{Outcome, Request, describe, transaction_name};
+use super::judge::Judge;
+use super::message::{entries, items, plain};
+use super::settings::{Role, Settings};
+use crate::caption::counted;
+use crate::sentences::{logged, newest, quoted};
+
+pub fn title<P: Profile>(run: &Scene<P>, node: NodeId) -> String {
+    let noun = match run.config().role(node) {
+        Role::Server => "Node",
+        Role::Service(_) => "Service",
+        Role::Client(_) => "Client",
+    };
+    format!("{noun} {}", run.name(node))
+}
+
+pub fn latest<P: Profile>(run: &Scene<P>, count: usize) -> Vec<(Time, String)> {
+    let judge = run.system.judge();
+    let mut events = logged(run, &judge.lines, count);
+    for (end, place) in judge.completed.iter().rev().take(count) {
+        let request = &judge.history[*place];
+        let (client, node) = (run.title(request.client), run.mention(request.node));
+        let what = outcome(request, *place, run.config());
+        events.push((*end, format!("{client} {what} {node}.")));
+    }
+    newest(events, count)
+}
+
+/// What the programs logged, a line each.
+pub fn log(judge: &Judge) -> String {
+    let mut text = String::new();
+    for (at, (node, line)) in judge.lines.iter() {
+        let (at, node) = (at.as_secs_f64(), judge.settings.name(*node));
+        text += &format!("{at:8.3} s [{node}] {line}\n");
+    }
+    text
+}
+
+/// The log, and the verdict with the requests behind it.
+pub fn text(judge: &Judge, verdict: &Verdict, now: Time) -> String {
+    let word = match verdict {
+        Verdict::Passed(_) => "passed",
+        Verdict::Undecided(_) => "undecided",
+        _ => "not passed",
+    };
+    let reason = verdict.reason(&judge.settings, now);
+    let mut text = format!("{}\n{word}: {reason}\n", log(judge));
+    for place in verdict.finding().iter().flat_map(|one| &one.requests) {
+        text += &format!("  {}\n", describe(&judge.history, *place, &judge.settings));
+    }
+    text
+}
+
+/// What stands between the client's name and the node's.
+fn outcome(request: &Request, place: usize, settings: &Settings) -> String {
+    let key = request.body.number("key").map(|key| settings.key_name(key));
+    let field = |name| {
+        let value = request.body.get(name).or(request.result(name));
+        shortened(&value.map(plain).unwrap_or_default(), 20)
+    };
+    let response = match &request.outcome {
+        Outcome::Pending | Outcome::TimedOut => return "gets no response from".into(),
+        Outcome::Invalid(..) => return "gets an invalid response from".into(),
+        Outcome::Rejected(_) | Outcome::Indefinite(_) => return "gets an error from".into(),
+        Outcome::Ok(response) => response,
+    };
+    let is_error = response.kind() == "error";
+    let result = settings
+        .workload
+        .field(request.body.kind())
+        .and_then(|field| response.get(field.name));
+    match (request.body.kind(), key, result) {
+        ("read", Some(key), None | Some(Datum::None)) => format!("finds no {key} at"),
+        ("cas", Some(key), _) if is_error => {
+            format!("finds that {key} is not {} at", field("from"))
+        }
+        ("read", Some(key), _) => format!("reads {key} = {} at", field("value")),
+        ("write", Some(key), _) => format!("sets {key} to {} at", field("value")),
+        ("cas", Some(key), _) => format!("sets {key} to {} at", field("to")),
+        ("read", _, Some(Datum::List(_) | Datum::None)) => {
+            format!("reads {} at", counted(items(result).len(), "value"))
+        }
+        ("read", ..) => format!("reads a total of {} at", field("value")),
+        ("add", ..) => format!("adds {}{} at", field("delta"), field("element")),
+        ("broadcast", ..) => format!("stores value {} at", field("message")),
+        ("echo", _, Some(text)) => format!("gets {} back from", quoted(&plain(text))),
+        ("generate", ..) => format!("gets the ID {} from", quoted(&field("id"))),
+        ("send", ..) => format!("appends {} to log {} through", field("msg"), field("key")),
+        ("poll", ..) => {
+            let lengths = entries(result)
+                .iter()
+                .map(|(_, log)| items(Some(log)).len());
+            format!("fetches {} from", counted(lengths.sum(), "message"))
+        }
+        ("commit_offsets", ..) => "commits its offsets at".into(),
+        ("list_committed_offsets", ..) => "reads the committed offsets at".into(),
+        ("txn", ..) => format!("commits transaction {} at", transaction_name(place)),
+        _ => "gets a response from".into(),
+    }
+}

@@ -1,0 +1,164 @@
+//! The results: the verdict, and either the requests behind it or the latency of all.
+
+use faultline_runtime::Scene;
+use faultline_runtime::text::{grouped, shortened};
+use faultline_view::Tone;
+use faultline_view::chart::Chart;
+use faultline_view::picture::*;
+
+use super::Profile;
+use super::finding::Verdict;
+use super::history::{Outcome, Request, transaction_name};
+use super::judge::Judge;
+use super::workload::Workload;
+use crate::latency_chart::{Window, latency_chart};
+
+/// How many requests are listed at most.
+const ROWS: usize = 6;
+
+pub fn headline<P: Profile>(run: &Scene<P>, verdict: &Verdict) -> Block {
+    let judge = run.system.judge();
+    let all = grouped(judge.succeeded + judge.failed);
+    let block = figure(format!("{} of {all}", grouped(judge.succeeded))).and("requests answered");
+    let (prefix, tone) = match verdict {
+        Verdict::Running => return block,
+        Verdict::Passed(Some(_)) => ("", Tone::Ink),
+        Verdict::Passed(None) => ("Passed. ", Tone::Ok),
+        Verdict::Undecided(_) => ("Undecided. ", Tone::Muted),
+        Verdict::Incorrect(_) | Verdict::Unavailable(_) => ("", Tone::Bad),
+    };
+    // The text output has the whole of a long cycle.
+    let reason = shortened(&verdict.reason(run.config(), run.now()), 160);
+    block.and(format!("\n{prefix}{reason}")).strong().tone(tone)
+}
+
+/// A table of requests, if that says more than a chart.
+pub fn requests(judge: &Judge, verdict: &Verdict) -> Option<Block> {
+    let settings = &judge.settings;
+    let count = judge.history.len();
+    match verdict.finding() {
+        Some(finding) if !finding.requests.is_empty() => {
+            Some(table(judge, "The requests that show it", &finding.requests))
+        }
+        // What transactions read matters more than their latency, until some fail.
+        _ if settings.workload.is_transactional() && count > 0 && judge.failed == 0 => {
+            let latest: Vec<usize> = (count.saturating_sub(ROWS)..count).collect();
+            Some(table(judge, "Latest transactions", &latest))
+        }
+        _ => None,
+    }
+}
+
+/// The latency of the latest requests.
+pub fn latencies<P: Profile>(run: &Scene<P>) -> Chart {
+    let (judge, settings) = (run.system.judge(), run.config());
+    let last = judge.recent().rfind(|(_, one)| !one.is_final);
+    let last = last
+        .map(|(end, _)| end)
+        .filter(|_| run.now() > settings.ends());
+    let window = Window::new(run.now(), last, settings.rate);
+    let requests = judge.history.iter().filter(|one| !one.is_final);
+    let requests =
+        requests.filter_map(|one| one.end.map(|end| (end, end.since(one.start), one.is_ok())));
+    latency_chart(run, window, requests)
+}
+
+/// A chart, above what the requests are and what each costs.
+pub fn with_cost(shown: Chart, judge: &Judge) -> Block {
+    let purpose = match judge.settings.workload {
+        Workload::Echo => "echo a text",
+        Workload::UniqueIds => "generate an ID",
+        Workload::Broadcast | Workload::GSet => "add or read values",
+        Workload::GCounter | Workload::PnCounter => "change or read the counter",
+        Workload::LinKv => "read or write a key",
+        Workload::Kafka => "write or read a log",
+        Workload::TxnRwRegister | Workload::TxnListAppend => "run a transaction",
+    };
+    let services = if judge.used.contains(&true) {
+        " and services"
+    } else {
+        ""
+    };
+    let cost = text(format!("A client's request to {purpose} costs ")).quiet();
+    let cost = cost
+        .and(format!("{:.1} messages", judge.messages_per_op()))
+        .strong();
+    let cost = cost
+        .and(format!(" between nodes{services}, on average."))
+        .quiet();
+    let has_cost = judge.settings.nodes > 1 && judge.succeeded + judge.failed > 0;
+    column(
+        [chart(shown)]
+            .into_iter()
+            .chain(has_cost.then_some(cost.optional())),
+    )
+    .gap(0.4)
+}
+
+/// As many of the last requests as fit.
+fn table(judge: &Judge, heading: &str, places: &[usize]) -> Block {
+    let variants = [ROWS, 4, 3, 2, 1].into_iter().flat_map(|rows| {
+        let shown = &places[places.len().saturating_sub(rows)..];
+        // The smallest tables must also fit where two operations are too wide.
+        let per_line = if rows > 3 { 2 } else { 1 };
+        let rows = grid(
+            shown
+                .iter()
+                .map(|place| request_row(judge, *place, per_line)),
+        )
+        .gap(0.5);
+        [
+            column([text(heading).strong(), rows.clone()]).gap(0.5),
+            column([rows]),
+        ]
+    });
+    either(variants)
+}
+
+fn request_row(judge: &Judge, place: usize, per_line: usize) -> [Block; 4] {
+    let request = &judge.history[place];
+    let is_txn = request.body.kind() == "txn";
+    let name = match is_txn {
+        true => transaction_name(place),
+        false => judge.settings.name(request.client).to_string(),
+    };
+    let node = judge.settings.name(request.node);
+    let arrow = if is_txn { "" } else { "→\u{a0}" };
+    let words = request.outcome_words().replace("error ", "error\u{a0}");
+    let outcome = text(format!("{arrow}{words}"));
+    [
+        text(name).strong(),
+        text(node.clone()).round().outlined(Tone::Ink).node(node),
+        match is_txn {
+            true => operations(request, per_line),
+            false => text(request.words(&judge.settings)),
+        },
+        match request.outcome {
+            Outcome::Pending => outcome.quiet(),
+            Outcome::Ok(_) => outcome.strong(),
+            _ => outcome.strong().tone(Tone::Bad),
+        },
+    ]
+}
+
+/// A transaction's operations in the colours of their keys: reads outlined, and writes filled.
+/// If they do not fit on one line, each line has `per_line` of them.
+fn operations(request: &Request, per_line: usize) -> Block {
+    let operation = |one: (&str, i64, _)| {
+        let block = text(request.operation_words(one).replace(' ', "\u{a0}"));
+        let tone = Tone::Series((one.1 - 1) as u8 % 2);
+        match one.0 {
+            "r" => block.outlined(tone),
+            _ => block.strong().filled(tone),
+        }
+    };
+    // Only a final read is longer.
+    let more = request.operations().nth(4).map(|_| text("…"));
+    let blocks = request.operations().take(4).map(operation);
+    let mut blocks = blocks.chain(more).peekable();
+    let mut lines = Vec::new();
+    while blocks.peek().is_some() {
+        lines.push(row(blocks.by_ref().take(per_line)).gap(0.25));
+    }
+    row(lines).gap(0.25).wraps()
+}

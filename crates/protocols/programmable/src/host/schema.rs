@@ -1,0 +1,152 @@
+//! What a response must look like, and what its error code means.
+
+use faultline_runtime::code::Datum;
+use faultline_runtime::text::{listed, shortened};
+
+use super::Profile;
+use super::finding::{Category, Finding};
+use super::history::{History, Outcome};
+use super::message::{Body, int, items};
+use super::settings::Settings;
+use super::workload::{Workload, transactions};
+
+pub const NO_SUCH_KEY: i64 = 20;
+pub const PRECONDITION_FAILED: i64 = 22;
+/// The error codes that promise that a request had no effect. After any other, it may have.
+const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
+
+/// A successful response's only field.
+#[derive(Clone, Copy)]
+pub struct Field {
+    pub name: &'static str,
+    /// The test in words.
+    pub expected: &'static str,
+    pub test: fn(&Datum, &Settings) -> bool,
+}
+
+impl Field {
+    pub const fn any(name: &'static str) -> Self {
+        Self {
+            name,
+            expected: "",
+            test: |_, _| true,
+        }
+    }
+
+    pub const fn number(name: &'static str) -> Self {
+        Self {
+            name,
+            expected: "a whole number",
+            test: |value, _| int(value).is_some(),
+        }
+    }
+
+    pub const fn list(name: &'static str) -> Self {
+        Self {
+            name,
+            expected: "a list",
+            test: is_list,
+        }
+    }
+}
+
+/// Go writes an empty slice as null, which Maelstrom accepts.
+pub fn is_list(value: &Datum, settings: &Settings) -> bool {
+    matches!(value, Datum::List(_)) || settings.is_external && matches!(value, Datum::None)
+}
+
+/// What a response says of its request.
+pub fn read<P: Profile>(settings: &Settings, request: &Body, response: Body) -> Outcome {
+    if response.kind() != "error" {
+        return match validate::<P>(settings, request, &response) {
+            Ok(()) => Outcome::Ok(response),
+            Err(why) => Outcome::Invalid(response, why.into()),
+        };
+    }
+    match (response.number("code"), request.kind()) {
+        (None, _) if P::IS_STRICT => {
+            Outcome::Invalid(response, "an error needs a whole number as its code".into())
+        }
+        // These are a store's ordinary answers.
+        (Some(NO_SUCH_KEY), "read" | "cas") | (Some(PRECONDITION_FAILED), "cas")
+            if settings.workload == Workload::LinKv =>
+        {
+            Outcome::Ok(response)
+        }
+        (Some(code), _) if DEFINITE.contains(&code) => Outcome::Rejected(response),
+        _ => Outcome::Indefinite(response),
+    }
+}
+
+/// Scripts read these errors in the metric `reason`, so each profile keeps its wording.
+fn validate<P: Profile>(
+    settings: &Settings,
+    request: &Body,
+    response: &Body,
+) -> Result<(), String> {
+    let (asked, kind) = (request.kind(), response.kind());
+    if kind.strip_suffix("_ok") != Some(asked) {
+        return Err(match P::IS_STRICT {
+            true => format!("its type must be {asked}_ok, not {kind}"),
+            false => format!("{asked} is answered by {asked}_ok, not by {kind}"),
+        });
+    }
+    let field = settings.workload.field(asked);
+    if let Some(Field {
+        name,
+        expected,
+        test,
+    }) = field
+    {
+        let not_a_number = |value| format!("a value of {kind} is a whole number, not {value}");
+        let value = response
+            .get(name)
+            .ok_or_else(|| missing::<P>(name, response))?;
+        if !test(value, settings) {
+            return Err(match name {
+                _ if P::IS_STRICT => format!("{name} must be {expected}, not {}", excerpt(value)),
+                "messages" => format!("the messages of read_ok are a list, not {value}"),
+                _ => not_a_number(value),
+            });
+        }
+        if !P::IS_STRICT
+            && name == "messages"
+            && let Some(other) = items(Some(value)).iter().find(|one| int(one).is_none())
+        {
+            return Err(not_a_number(other));
+        }
+    }
+    match response.extra_field(field.map(|field| field.name)) {
+        _ if !P::IS_STRICT => Ok(()),
+        Some(extra) => Err(format!("{kind} must not have the field {extra}")),
+        None => transactions::validate(settings.workload, request, response),
+    }
+}
+
+fn missing<P: Profile>(name: &str, response: &Body) -> String {
+    if P::IS_STRICT {
+        return format!("{} needs the field {name}", response.kind());
+    }
+    let fields = response.fields().map(|(name, _)| name);
+    match &*listed(fields.filter(|name| *name != "in_reply_to"), "and") {
+        "" => format!("its answer has no field {name}"),
+        fields => format!("its answer has no field {name}; it has {fields}"),
+    }
+}
+
+pub fn excerpt(value: &Datum) -> String {
+    shortened(&value.to_string(), 40)
+}
+
+/// What is wrong with the form of a request's response.
+pub fn invalid(history: &History, place: usize, settings: &Settings) -> Option<Finding> {
+    let Outcome::Invalid(_, why) = &history[place].outcome else {
+        return None;
+    };
+    let node = settings.name(history[place].node);
+    let name = format!("Invalid response from {node}");
+    Some(Finding {
+        category: Category::Invalid,
+        ..Finding::new(&name, why.to_string(), history, &[place])
+    })
+}

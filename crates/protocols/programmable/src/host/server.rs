@@ -1,0 +1,136 @@
+//! A server: it calls the program's handlers, and does what they ask.
+
+use std::rc::Rc;
+
+use faultline_runtime::code::Datum;
+use faultline_sim::{NodeId, TimerId};
+use faultline_view::Label;
+
+use super::Profile;
+use super::message::Body;
+use super::process::{Line, Out, Timer, send};
+use super::program::{Effect, Handlers, ON_MESSAGE, ON_START, ON_TIMER, Surroundings, message};
+use super::services::SERVICES;
+use super::settings::Settings;
+
+/// How a program's error ends if it has called a service in a run without any.
+pub const NEEDS_SERVICES: &str = "for Maelstrom's services, set the parameter services to true";
+
+#[derive(Clone, Debug, Default)]
+pub struct Server {
+    pub handlers: Handlers,
+    pub timers: Vec<(Label, TimerId)>,
+    /// The second in which it last sent a message, and how many it sent then.
+    second: u64,
+    sent: u32,
+}
+
+impl Server {
+    pub fn on_start<P: Profile>(&mut self, out: &mut Out<P>) {
+        self.handlers = Handlers::new(out.me().0, out.now());
+        match out.config().program {
+            Some(_) => self.call(ON_START, None, out),
+            None => P::start_bare(self, out),
+        }
+    }
+
+    pub fn on_message<P: Profile>(&mut self, from: NodeId, body: &Body, out: &mut Out<P>) {
+        match out.config().program {
+            Some(_) => self.deliver(&out.config().name(from), body, out),
+            None => P::receive_bare(self, from, body, out),
+        }
+    }
+
+    pub fn deliver<P: Profile>(&mut self, from: &str, body: &Body, out: &mut Out<P>) {
+        let to = out.config().name(out.me());
+        self.call(ON_MESSAGE, Some(&|| message(from, &to, body)), out);
+    }
+
+    pub fn on_timer<P: Profile>(&mut self, name: &str, out: &mut Out<P>) {
+        self.forget(name);
+        self.call(ON_TIMER, Some(&|| Datum::Text(name.into())), out);
+    }
+
+    fn call<P: Profile>(
+        &mut self,
+        function: &'static str,
+        about: Option<&dyn Fn() -> Datum>,
+        out: &mut Out<P>,
+    ) {
+        let (settings, me) = (Rc::clone(out.config()), out.me());
+        let Some(program) = &settings.program else {
+            return;
+        };
+        let neighbours: Vec<_> = settings
+            .neighbours(me)
+            .map(|id| settings.name(id))
+            .collect();
+        let around = Surroundings {
+            name: settings.name(me),
+            all: settings.server_names(),
+            neighbours: &neighbours,
+            clock: out.clock(),
+        };
+        let mut entries = Rc::clone(&out.disk().entries);
+        self.handlers.clock_offset = out.clock_offset();
+        let effects = (self.handlers).call(&**program, function, &around, about, &mut entries);
+        if !Rc::ptr_eq(&entries, &out.disk().entries) {
+            out.write_disk(|disk| disk.entries = entries);
+        }
+        for effect in effects {
+            match effect {
+                Effect::Send(name, body) => match settings.find(&name) {
+                    Some(to) => self.send(to, body, out),
+                    None => program.refuse(function, &unknown(function, &name, &settings)),
+                },
+                Effect::Broadcast(body) => {
+                    for to in settings.servers().filter(|to| *to != me) {
+                        self.send(to, body.clone(), out);
+                    }
+                }
+                Effect::SetTimer(name, after) => {
+                    self.forget(&name).map(|id| out.cancel_timer(id));
+                    let id = out.set_timer(Timer::Own { name: name.clone() }, after);
+                    self.timers.push((name, id));
+                }
+                Effect::CancelTimer(name) => _ = self.forget(&name).map(|id| out.cancel_timer(id)),
+                Effect::Log(text) => out.log(Line::Text(text)),
+            }
+        }
+    }
+
+    fn forget(&mut self, timer: &str) -> Option<TimerId> {
+        let place = self.timers.iter().position(|(name, _)| **name == *timer)?;
+        Some(self.timers.swap_remove(place).1)
+    }
+
+    /// A server that has exceeded the limit sends nothing more until it restarts, since a storm
+    /// would keep the simulator busy for ever.
+    pub fn send<P: Profile>(&mut self, to: NodeId, body: Body, out: &mut Out<P>) {
+        let (second, most) = (out.now().as_nanos() / 1_000_000_000, out.config().sent_max);
+        if self.sent > most {
+            return;
+        }
+        if self.second != second {
+            (self.second, self.sent) = (second, 0);
+        }
+        self.sent += 1;
+        match self.sent > most {
+            true => out.report(Line::Storm(body.1)),
+            false => send(to, body, out),
+        }
+    }
+}
+
+/// The error for a message to a name that nobody has.
+fn unknown(function: &str, name: &str, settings: &Settings) -> String {
+    let known = if settings.has_services() {
+        let nodes = settings.server_names().join(", ");
+        format!("{nodes} and the services are {}", SERVICES.join(", "))
+    } else if SERVICES.contains(&name) {
+        format!("n1 to n{}; {NEEDS_SERVICES}", settings.nodes)
+    } else {
+        format!("n1 to n{}", settings.nodes)
+    };
+    format!("{function} sends to {name:?}, but the nodes are {known}")
+}

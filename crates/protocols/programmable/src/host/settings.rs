@@ -1,0 +1,216 @@
+//! A run's settings, and who is who in its cluster.
+
+use std::rc::Rc;
+
+use faultline_derive::Choice;
+use faultline_runtime::code::Program;
+use faultline_runtime::{FromValue, Values};
+use faultline_sim::{NodeId, Span, Time};
+use faultline_view::Label;
+
+use super::faults::Trouble;
+use super::services::{SERVICES, Service};
+use super::workload::kafka::LogNames;
+use super::workload::transactions::Consistency;
+use super::workload::{Workload, register};
+
+/// Clients begin a little after the servers have started.
+pub const STARTS: Span = Span::from_millis(500);
+
+/// The profiles' parameters document the fields of the same names.
+#[derive(Debug)]
+pub struct Settings {
+    pub workload: Workload,
+    pub nodes: u32,
+    pub clients: u32,
+    pub rate: u32,
+    pub lasts: Span,
+    pub settle: Span,
+    pub timeout: Span,
+    pub latency: Span,
+    pub cables: Cables,
+    pub trouble: Trouble,
+    pub numbers: Numbers,
+    pub arrivals: Arrivals,
+    pub keys: u32,
+    pub consistency: Consistency,
+    pub log_names: LogNames,
+    pub final_offsets: bool,
+    /// How long the messages of clients take, if not as long as the others.
+    pub client_latency: Option<Span>,
+    /// How many messages a server may send in a second.
+    pub sent_max: u32,
+    /// Whether the program was written for Maelstrom itself, and may do whatever that tolerates.
+    pub is_external: bool,
+    /// The handlers that every server runs.
+    pub program: Option<Rc<dyn Program>>,
+    roles: Vec<Role>,
+    names: Vec<Label>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Cables {
+    #[choice("Full mesh")]
+    All,
+    #[choice("Line")]
+    Line,
+    #[choice("Grid")]
+    Grid,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Numbers {
+    #[choice("1, 2, 3 and so on")]
+    Sequential,
+    #[choice("Random")]
+    Random,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Arrivals {
+    #[choice("Staggered")]
+    Staggered,
+    #[choice("Simultaneous")]
+    Simultaneous,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Server,
+    Service(Service),
+    /// Its number, from 0.
+    Client(u32),
+}
+
+impl Settings {
+    /// Reads those parameters that a profile has. The cluster has only its servers so far.
+    pub fn read(values: &Values) -> Self {
+        fn read<T: FromValue>(values: &Values, name: &str, otherwise: T) -> T {
+            values
+                .get(name)
+                .and_then(T::from_value)
+                .unwrap_or(otherwise)
+        }
+        let (nodes, first) = (values.read("nodes"), read(values, "first_node", 1));
+        Self {
+            workload: read(values, "workload", Workload::Echo),
+            nodes,
+            clients: 0,
+            rate: read(values, "rate", 1),
+            lasts: read(values, "lasts", Span::ZERO),
+            settle: read(values, "settle", Span::ZERO),
+            timeout: read(values, "timeout", Span::ZERO),
+            latency: values.read("latency"),
+            cables: read(values, "cables", Cables::All),
+            trouble: read(values, "trouble", Trouble::None),
+            numbers: read(values, "numbers", Numbers::Sequential),
+            arrivals: read(values, "arrivals", Arrivals::Staggered),
+            keys: read(values, "keys", 1),
+            consistency: read(values, "consistency", Consistency::StrictSerializable),
+            log_names: read(values, "log_names", LogNames::Short),
+            final_offsets: read(values, "final_offsets", false),
+            client_latency: None,
+            sent_max: 500,
+            is_external: false,
+            program: None,
+            roles: vec![Role::Server; nodes as usize],
+            names: (first..first + nodes)
+                .map(|number| format!("n{number}").into())
+                .collect(),
+        }
+    }
+
+    pub fn add_services(&mut self) {
+        for service in Service::ALL {
+            self.roles.push(Role::Service(service));
+            self.names.push(SERVICES[service as usize].into());
+        }
+    }
+
+    /// Adds a client for each of these numbers, which make their names.
+    pub fn add_clients(&mut self, numbers: impl Iterator<Item = u32>) {
+        for number in numbers {
+            self.roles.push(Role::Client(self.clients));
+            self.names.push(format!("c{number}").into());
+            self.clients += 1;
+        }
+    }
+
+    pub const fn node_count(&self) -> u32 {
+        self.roles.len() as u32
+    }
+
+    pub const fn has_services(&self) -> bool {
+        self.node_count() > self.nodes + self.clients
+    }
+
+    pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.nodes).map(NodeId)
+    }
+
+    pub fn server_names(&self) -> &[Label] {
+        &self.names[..self.nodes as usize]
+    }
+
+    /// A client's own server.
+    pub const fn server_of(&self, client: u32) -> NodeId {
+        NodeId(client % self.nodes)
+    }
+
+    pub fn role(&self, id: NodeId) -> Role {
+        self.roles[id.index()]
+    }
+
+    pub fn is_client(&self, id: NodeId) -> bool {
+        matches!(self.role(id), Role::Client(_))
+    }
+
+    pub fn name(&self, id: NodeId) -> Label {
+        self.names[id.index()].clone()
+    }
+
+    pub fn find(&self, name: &str) -> Option<NodeId> {
+        let place = self.names.iter().position(|known| **known == *name)?;
+        Some(NodeId(place as u32))
+    }
+
+    /// What a key of `lin-kv` is called in a sentence.
+    pub fn key_name(&self, key: i64) -> String {
+        match self.is_external {
+            true => format!("k{key}"),
+            false => register::letter(key).into(),
+        }
+    }
+
+    /// When the clients stop sending ordinary requests.
+    pub fn ends(&self) -> Time {
+        Time::ZERO + STARTS + self.lasts
+    }
+
+    pub fn final_reads(&self) -> Time {
+        self.ends() + self.settle
+    }
+
+    /// How many servers stand side by side in a grid.
+    pub fn side(&self) -> u32 {
+        (1..).find(|side| side * side >= self.nodes).unwrap_or(1)
+    }
+
+    /// Whether two servers have a link between them.
+    pub fn are_neighbours(&self, one: NodeId, other: NodeId) -> bool {
+        match self.cables {
+            Cables::All => one != other,
+            Cables::Line => one.0.abs_diff(other.0) == 1,
+            Cables::Grid => {
+                let side = self.side();
+                let across = (one.0 % side).abs_diff(other.0 % side);
+                across + (one.0 / side).abs_diff(other.0 / side) == 1
+            }
+        }
+    }
+
+    pub fn neighbours(&self, node: NodeId) -> impl Iterator<Item = NodeId> {
+        self.servers()
+            .filter(move |other| self.are_neighbours(node, *other))
+    }
+}

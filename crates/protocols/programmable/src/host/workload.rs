@@ -1,0 +1,205 @@
+//! The workloads. Each module has its requests, the schema of its responses and its checker.
+
+pub mod counter;
+pub mod echo;
+pub mod kafka;
+pub mod register;
+pub mod set;
+pub mod transactions;
+pub mod unique_ids;
+
+use std::collections::BTreeMap;
+use std::fmt::Display;
+
+use faultline_derive::Choice;
+use faultline_runtime::text::grouped;
+use faultline_sim::{Fingerprint, Kernel, Time};
+
+use super::finding::{Finding, Safety};
+use super::history::{History, numbered, seconds};
+use super::message::Body;
+use super::schema::Field;
+use super::settings::Settings;
+
+/// The names are Maelstrom's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Workload {
+    #[choice("Echo")]
+    Echo,
+    #[choice("Unique IDs")]
+    UniqueIds,
+    #[choice("Broadcast")]
+    Broadcast,
+    #[choice("Grow-only set")]
+    GSet,
+    #[choice("Grow-only counter")]
+    GCounter,
+    #[choice("Counter with decrements")]
+    PnCounter,
+    #[choice("Linearizable key-value store")]
+    LinKv,
+    #[choice("Kafka-style log")]
+    Kafka,
+    #[choice("Transactions on registers")]
+    TxnRwRegister,
+    #[choice("Transactions on lists")]
+    TxnListAppend,
+}
+
+impl Workload {
+    pub const fn has_final_reads(self) -> bool {
+        !matches!(self, Self::Echo | Self::UniqueIds | Self::LinKv)
+    }
+
+    pub const fn is_transactional(self) -> bool {
+        matches!(self, Self::TxnRwRegister | Self::TxnListAppend)
+    }
+
+    /// The field of a successful response to this type of request.
+    pub fn field(self, request: &str) -> Option<Field> {
+        Some(match (request, self) {
+            ("echo", _) => echo::ECHO,
+            ("generate", _) => unique_ids::ID,
+            ("read", Self::Broadcast | Self::GSet) => set::elements(self),
+            ("read", Self::LinKv) => register::VALUE,
+            ("read", _) => counter::TOTAL,
+            ("txn", _) => transactions::TXN,
+            _ => return kafka::field(request),
+        })
+    }
+}
+
+/// The read of a set or a counter.
+pub fn read() -> Body {
+    Body::new("read", [])
+}
+
+/// A pair of numbers, with a number and a place in a list. The host has only this one type of map,
+/// since each type adds to the download.
+pub type Index = BTreeMap<(i64, i64), (i64, usize)>;
+
+/// Stands for a value in an [`Index`]. Two of a million values collide once in 30 million runs.
+pub fn hash(value: &dyn Display) -> i64 {
+    let mut hash = Fingerprint::new();
+    hash.display(value);
+    hash.value() as i64
+}
+
+/// The state of the checkers that can judge one response at a time.
+#[derive(Clone, Debug, Default)]
+pub struct Ledger {
+    pub ids: unique_ids::Ids,
+    values: set::Offered,
+    totals: counter::Bounds,
+}
+
+impl Ledger {
+    /// From now on a request may take effect, even if its client never hears of it.
+    pub fn offer(&mut self, workload: Workload, request: &Body, now: Time) {
+        if let Some(value) = set::added(workload, request) {
+            self.values.offer(value, now);
+        } else if let ("add", Some(delta)) = (request.kind(), request.number("delta")) {
+            let may_fall = workload == Workload::PnCounter;
+            let lower = if may_fall { delta.min(0) } else { 0 };
+            self.totals.shift(lower, delta.max(0), now);
+        }
+    }
+
+    /// An addition that was offered has been rejected.
+    pub fn withdraw(&mut self, request: &Body, now: Time) {
+        if let Some(delta) = request.number("delta") {
+            self.totals.shift(-delta.min(0), -delta.max(0), now);
+        }
+    }
+
+    pub fn check(
+        &mut self,
+        history: &History,
+        place: usize,
+        settings: &Settings,
+    ) -> Option<Finding> {
+        match settings.workload {
+            Workload::Echo => echo::check(history, place, settings),
+            Workload::UniqueIds => self.ids.check(history, place, settings),
+            Workload::Broadcast | Workload::GSet => self.values.check(history, place, settings),
+            Workload::GCounter | Workload::PnCounter => self.totals.check(history, place, settings),
+            _ => None,
+        }
+    }
+}
+
+/// Whether any response so far is wrong, whatever happens next.
+pub fn safety(history: &History, settings: &Settings, kernel: &Kernel) -> Safety {
+    let found = match settings.workload {
+        Workload::Kafka => kafka::check(history, settings).err(),
+        Workload::LinKv => return register::check_recorded(history, settings, kernel),
+        workload if workload.is_transactional() => return transactions::check(history, settings),
+        workload => {
+            let mut ledger = Ledger::default();
+            for request in history.iter().filter(|one| !one.is_rejected()) {
+                ledger.offer(workload, &request.body, request.start);
+            }
+            (0..history.len()).find_map(|place| ledger.check(history, place, settings))
+        }
+    };
+    found.map_or(Safety::Kept, Safety::Violated)
+}
+
+/// What the final reads lack, or disagree about.
+pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
+    match settings.workload {
+        Workload::Echo | Workload::UniqueIds | Workload::LinKv => None,
+        Workload::Broadcast | Workload::GSet => set::missing(history, settings),
+        Workload::GCounter | Workload::PnCounter => counter::wrong_total(history, settings),
+        Workload::Kafka => kafka::unseen(history, settings),
+        Workload::TxnRwRegister | Workload::TxnListAppend => {
+            transactions::divergence(history, settings)
+        }
+    }
+}
+
+/// A node whose last attempt at a final read failed.
+pub fn silence(history: &History, settings: &Settings) -> Option<Finding> {
+    settings.servers().find_map(|node| {
+        let (place, last) = numbered(history).rfind(|(_, one)| one.is_final && one.node == node)?;
+        let text = format!("the final read at {} failed", settings.name(node));
+        (!last.is_ok()).then(|| Finding::new("Unavailable", text, history, &[place]))
+    })
+}
+
+/// The first request of a type that never succeeded.
+pub fn never_served(history: &History) -> Option<Finding> {
+    let mut served = Vec::new();
+    for request in history.iter().filter(|one| one.is_ok()) {
+        if !served.contains(&request.body.kind()) {
+            served.push(request.body.kind());
+        }
+    }
+    let (place, request) = numbered(history)
+        .find(|(_, one)| !one.is_optional() && !served.contains(&one.body.kind()))?;
+    let text = format!("no {} request succeeded", request.body.kind());
+    Some(Finding::new("Unavailable", text, history, &[place]))
+}
+
+/// The first request that failed.
+pub fn first_failure(history: &History) -> Option<Finding> {
+    let (place, first) = numbered(history).find(|(_, one)| !one.is_ok() && !one.is_optional())?;
+    let failed = grouped(history.iter().filter(|one| !one.is_ok()).count() as u64);
+    let (all, at) = (grouped(history.len() as u64), seconds(first.start));
+    let text = format!("{failed} of {all} requests failed, the first at {at}");
+    Some(Finding::new("Unavailable", text, history, &[place]))
+}
+
+/// What holds of a run that has passed.
+pub fn guarantee(settings: &Settings) -> String {
+    let checked = match settings.workload {
+        Workload::Echo => "Every response matches its request",
+        Workload::UniqueIds => "Every ID is unique",
+        Workload::Broadcast | Workload::GSet => "Every node has every acknowledged value",
+        Workload::GCounter | Workload::PnCounter => "Every node reads the right total",
+        Workload::LinKv => "The history is linearizable",
+        Workload::Kafka => "No message was lost, duplicated or reordered",
+        _ => &format!("The history is {}", settings.consistency.adjective()),
+    };
+    checked.into()
+}

@@ -1,0 +1,104 @@
+//! `g-counter` and `pn-counter`: a read is the sum of some additions, and in the end of all
+//! acknowledged ones.
+
+use faultline_runtime::code::Datum;
+use faultline_sim::{Stream, Time};
+
+use super::Workload;
+use crate::host::finding::Finding;
+use crate::host::history::{History, final_reads};
+use crate::host::message::{Body, int};
+use crate::host::schema::Field;
+use crate::host::settings::Settings;
+
+pub const TOTAL: Field = Field::number("value");
+/// The most that a client adds or subtracts at once.
+pub const DELTA_MAX: usize = 5;
+
+pub fn add(delta: i64) -> Body {
+    Body::new("add", [("delta", Datum::Int(delta))])
+}
+
+pub fn generate(workload: Workload, random: &mut Stream) -> Body {
+    let below_zero = if workload == Workload::PnCounter {
+        DELTA_MAX
+    } else {
+        0
+    };
+    add(random.index(below_zero + DELTA_MAX) as i64 - below_zero as i64)
+}
+
+/// The least and the most that the total can be, from each time on.
+#[derive(Clone, Debug, Default)]
+pub struct Bounds(Vec<(Time, (i64, i64))>);
+
+impl Bounds {
+    fn at(&self, time: Time) -> (i64, i64) {
+        let earlier = &self.0[..self.0.partition_point(|(at, _)| *at <= time)];
+        earlier.last().map_or((0, 0), |(_, bounds)| *bounds)
+    }
+
+    pub fn shift(&mut self, lower: i64, upper: i64, now: Time) {
+        let (least, most) = self.at(now);
+        self.0
+            .push((now, (least + lower, most.saturating_add(upper))));
+    }
+
+    pub fn check(&self, history: &History, place: usize, settings: &Settings) -> Option<Finding> {
+        let read = &history[place];
+        let (value, (least, most)) = (int(read.result("value")?)?, self.at(read.end?));
+        (!(least..=most).contains(&value)).then(|| {
+            let node = settings.name(read.node);
+            let text =
+                format!("{node} returned {value} when the total had to be from {least} to {most}");
+            Finding {
+                figure: most,
+                ..Finding::new("Impossible total", text, history, &[place])
+            }
+        })
+    }
+}
+
+pub fn wrong_total(history: &History, settings: &Settings) -> Option<Finding> {
+    final_reads(history).find_map(|(place, read)| {
+        let value = int(read.result("value")?)?;
+        let (mut acknowledged, mut least, mut uncertain) = (0, 0, [0; DELTA_MAX + 1]);
+        for request in history.iter().filter(|one| !one.is_rejected()) {
+            let delta = request.body.number("delta").unwrap_or(0);
+            if request.is_ok() && request.end <= Some(read.start) {
+                acknowledged += delta;
+            } else {
+                least += delta.min(0);
+                uncertain[delta.unsigned_abs() as usize] += 1;
+            }
+        }
+        let possible = sums(uncertain);
+        let rest = usize::try_from(value.saturating_sub(acknowledged + least));
+        if rest.is_ok_and(|rest| possible.get(rest) == Some(&true)) {
+            return None;
+        }
+        let node = settings.name(read.node);
+        let mut text = format!("the final read at {node} returned {value}, not {acknowledged}");
+        if possible.len() > 1 {
+            text += ", and unacknowledged additions cannot explain the difference";
+        }
+        Some(Finding::new("Wrong total", text, history, &[place]))
+    })
+}
+
+/// Which sums can be made from `counts[n]` copies of each number `n`.
+fn sums(counts: [usize; DELTA_MAX + 1]) -> Vec<bool> {
+    let mut possible = vec![true];
+    for (size, mut left) in counts.into_iter().enumerate() {
+        // Bundles of a half, a quarter and so on can make any count.
+        while left > 0 {
+            let step = size * left.div_ceil(2);
+            left /= 2;
+            possible.resize(possible.len() + step, false);
+            for sum in (step..possible.len()).rev() {
+                possible[sum] |= possible[sum - step];
+            }
+        }
+    }
+    possible
+}

@@ -1,0 +1,28 @@
+//! `echo`: a node returns the text that it is sent.
+
+use faultline_runtime::code::Datum;
+
+use crate::host::finding::Finding;
+use crate::host::history::History;
+use crate::host::message::{Body, brief};
+use crate::host::schema::Field;
+use crate::host::settings::Settings;
+
+pub const ECHO: Field = Field::any("echo");
+
+pub fn request(greeting: &str, number: i64) -> Body {
+    Body::new(
+        "echo",
+        [("echo", Datum::Text(format!("{greeting} {number}")))],
+    )
+}
+
+pub fn check(history: &History, place: usize, settings: &Settings) -> Option<Finding> {
+    let request = &history[place];
+    let (sent, returned) = (request.body.get("echo")?, request.result("echo")?);
+    (sent != returned).then(|| {
+        let (node, returned) = (settings.name(request.node), brief(returned));
+        let text = format!("{node} received {sent} but returned {returned}");
+        Finding::new("Wrong echo", text, history, &[place])
+    })
+}

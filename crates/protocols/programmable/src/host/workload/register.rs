@@ -1,0 +1,189 @@
+//! `lin-kv`: the reads, writes and compare-and-sets of each key are linearizable.
+
+use faultline_linearizability::{Action, Model, Operation, Value, Verdict};
+use faultline_runtime::code::Datum;
+use faultline_runtime::lab::judge::judge;
+use faultline_sim::{Kernel, Stream};
+
+use crate::host::finding::{Finding, Safety};
+use crate::host::history::{History, Outcome};
+use crate::host::message::Body;
+use crate::host::schema::Field;
+use crate::host::settings::Settings;
+
+pub const VALUE: Field = Field {
+    test: |value, _| matches!(value, Datum::Int(_) | Datum::None),
+    ..Field::number("value")
+};
+/// The values that clients write are below this.
+pub const VALUES: usize = 5;
+
+/// What the lessons call their two keys.
+pub fn letter(key: i64) -> &'static str {
+    ["x", "y"][key as usize % 2]
+}
+
+pub fn read(key: i64) -> Body {
+    Body::new("read", [("key", Datum::Int(key))])
+}
+
+pub fn write(key: i64, value: i64) -> Body {
+    Body::new("write", [("key", Datum::Int(key))]).with("value", Datum::Int(value))
+}
+
+pub fn cas(key: i64, from: i64, to: i64) -> Body {
+    let request = Body::new("cas", [("key", Datum::Int(key))]);
+    request
+        .with("from", Datum::Int(from))
+        .with("to", Datum::Int(to))
+}
+
+/// A random request for x or y.
+pub fn generate(random: &mut Stream) -> Body {
+    let [key, one, other] = [2, VALUES, VALUES].map(|count| random.index(count) as i64);
+    match random.index(4) {
+        0 | 1 => read(key),
+        2 => write(key, one),
+        _ => cas(key, one, other),
+    }
+}
+
+fn value(body: &Body, field: &str) -> Value {
+    body.number(field).map(|number| number.to_string())
+}
+
+/// A request's key, and what it does if it succeeds. None for the requests of other workloads.
+pub fn invocation(request: &Body) -> Option<(String, Action)> {
+    let key = value(request, "key")?;
+    let action = match request.kind() {
+        "read" => Action::Read { result: None },
+        "write" => Action::Write {
+            value: value(request, "value"),
+        },
+        _ => Action::Cas {
+            expected: value(request, "from"),
+            new: value(request, "to"),
+            changed: true,
+        },
+    };
+    Some((key, action))
+}
+
+/// What a request did, if that is known.
+pub fn completion(request: &Body, outcome: &Outcome) -> Option<Action> {
+    if let Outcome::Rejected(_) = outcome {
+        // No key ever holds this, so it fits anywhere and does nothing.
+        return Some(Action::Cas {
+            expected: Some("nothing".into()),
+            new: None,
+            changed: false,
+        });
+    }
+    let ((_, mut action), response) = (invocation(request)?, outcome.response()?);
+    match (&mut action, response.kind()) {
+        (Action::Read { result }, "read_ok") => *result = value(response, "value"),
+        (Action::Cas { changed, .. }, "error") => *changed = false,
+        _ => {}
+    }
+    Some(action)
+}
+
+/// Checks the operations that the kernel has recorded, which are in the history's order.
+pub fn check_recorded(history: &History, settings: &Settings, kernel: &Kernel) -> Safety {
+    let operations = kernel.operations().iter();
+    let operations: Vec<Operation> = operations.map(|one| (**one).clone()).collect();
+    check(&operations, &|place| place, history, settings)
+}
+
+/// `place_of` leads from an operation to its request.
+pub fn check(
+    operations: &[Operation],
+    place_of: &dyn Fn(usize) -> usize,
+    history: &History,
+    settings: &Settings,
+) -> Safety {
+    match judge(Model::Register, operations) {
+        Verdict::Linearizable => Safety::Kept,
+        Verdict::Undecided => Safety::Undecided,
+        Verdict::NotLinearizable { operation, .. } => {
+            let place = place_of(operation);
+            let client = settings.name(history[place].client);
+            let key = settings.key_name(history[place].body.number("key").unwrap_or(0));
+            let text = explain(&client, &key, &operations[operation], operations);
+            Safety::Violated(Finding::new("Not linearizable", text, history, &[place]))
+        }
+    }
+}
+
+/// What the client saw in the first operation of `history` that no order explains, as a clause.
+fn explain(client: &str, key: &str, operation: &Operation, history: &[Operation]) -> String {
+    let holding = |value: &Value| match value {
+        Some(value) => format!("{key} = {value}"),
+        None => format!("{key} empty"),
+    };
+    // What the client saw: that the key held a value, or that it did not.
+    let (verb, value, held) = match &operation.action {
+        Action::Read {
+            result: value @ Some(_),
+        } => (" read", value, true),
+        Action::Read { result } => (" found", result, true),
+        Action::Cas {
+            expected,
+            changed: true,
+            ..
+        } => ("'s compare-and-set found", expected, true),
+        Action::Cas { expected, .. } => ("'s compare-and-set did not find", expected, false),
+        Action::Write { .. } | Action::Append { .. } => {
+            return format!("no order explains {client}'s write to {key}");
+        }
+    };
+    let contradicts = |other: &&Value| (*other == value) != held;
+    let latest =
+        |value_of: ValueOf| latest_before(operation, history, value_of).filter(contradicts);
+    let evidence = match (latest(written), latest(found)) {
+        (Some(value), _) => format!(
+            " after the write of {} had been acknowledged",
+            holding(value)
+        ),
+        (_, Some(value)) => format!(" after an earlier read had found {}", holding(value)),
+        _ => ", which no order of the requests explains".into(),
+    };
+    let seen = holding(value);
+    format!("{client}{verb} {seen}{evidence}")
+}
+
+/// Picks a value out of one kind of action.
+type ValueOf = fn(&Action) -> Option<&Value>;
+
+fn written(action: &Action) -> Option<&Value> {
+    match action {
+        Action::Write { value }
+        | Action::Cas {
+            new: value,
+            changed: true,
+            ..
+        } => Some(value),
+        _ => None,
+    }
+}
+
+fn found(action: &Action) -> Option<&Value> {
+    match action {
+        Action::Read { result } => Some(result),
+        _ => None,
+    }
+}
+
+/// The value of the last such action on the same key that completed before `operation` began.
+fn latest_before<'a>(
+    operation: &Operation,
+    history: &'a [Operation],
+    value_of: ValueOf,
+) -> Option<&'a Value> {
+    let same_key = history.iter().filter(|other| other.key == operation.key);
+    let earlier = same_key.filter_map(|other| {
+        let end = other.end.filter(|end| *end < operation.start)?;
+        Some((end, value_of(&other.action)?))
+    });
+    earlier.max_by_key(|(end, _)| *end).map(|(_, value)| value)
+}

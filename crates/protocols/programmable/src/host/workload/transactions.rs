@@ -1,0 +1,389 @@
+//! `txn-rw-register` and `txn-list-append`: the history keeps the chosen isolation level.
+
+use faultline_derive::Choice;
+use faultline_isolation::{
+    Action, Anomaly, Dependency, DependencyKind, Level, Operation, Outcome, ReadFault, Transaction,
+};
+use faultline_runtime::code::Datum;
+
+use super::Workload;
+use crate::host::finding::{Finding, Safety};
+use crate::host::history::{History, Request, final_reads, numbered, transaction_name};
+use crate::host::message::{Body, abridged, items};
+use crate::host::schema::{Field, excerpt};
+use crate::host::settings::Settings;
+
+pub const TXN: Field = Field::list("txn");
+
+/// How often the search may ask to go on. It is a bound on work, so all machines agree.
+const QUESTIONS_MAX: u32 = 16;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Consistency {
+    #[choice("Read uncommitted")]
+    ReadUncommitted,
+    #[choice("Read committed")]
+    ReadCommitted,
+    #[choice("Snapshot isolation")]
+    SnapshotIsolation,
+    #[choice("Serializable")]
+    Serializable,
+    #[choice("Strict serializable")]
+    StrictSerializable,
+}
+
+impl Consistency {
+    /// As in "the history is …".
+    pub const fn adjective(self) -> &'static str {
+        match self {
+            Self::ReadUncommitted => "read uncommitted",
+            Self::ReadCommitted => "read committed",
+            Self::SnapshotIsolation => "snapshot isolated",
+            Self::Serializable => "serializable",
+            Self::StrictSerializable => "strictly serializable",
+        }
+    }
+}
+
+/// A transaction of these operations, each a key with the value to write, or none to read it.
+pub fn request(
+    workload: Workload,
+    operations: &mut dyn Iterator<Item = (i64, Option<i64>)>,
+) -> Body {
+    let operations = operations.map(|(key, value)| {
+        let function = match (value, workload) {
+            (None, _) => "r",
+            (_, Workload::TxnListAppend) => "append",
+            _ => "w",
+        };
+        let value = value.map_or(Datum::None, Datum::Int);
+        Datum::List(vec![Datum::Text(function.into()), Datum::Int(key), value])
+    });
+    Body::new("txn", [("txn", Datum::List(operations.collect()))])
+}
+
+/// A response repeats its request's operations, with the reads filled in.
+pub fn validate(workload: Workload, request: &Body, response: &Body) -> Result<(), String> {
+    let (sent, done) = (items(request.get("txn")), items(response.get("txn")));
+    if sent.len() != done.len() {
+        let (sent, done) = (sent.len(), done.len());
+        return Err(format!("txn must list all {sent} operations, not {done}"));
+    }
+    for (sent, done) in sent.iter().zip(done) {
+        let is_complete = match (items(Some(sent)), items(Some(done))) {
+            (sent @ [.., Datum::None], [function, key, value]) => {
+                let is_lists = workload == Workload::TxnListAppend;
+                (function, key) == (&sent[0], &sent[1])
+                    && (*value == Datum::None || matches!(value, Datum::List(_)) == is_lists)
+            }
+            _ => sent == done,
+        };
+        if !is_complete {
+            return Err(format!("{} is no result of {sent}", excerpt(done)));
+        }
+    }
+    Ok(())
+}
+
+fn operation(request: &Request, (function, key, value): (&str, i64, &Datum)) -> Operation {
+    let action = match (function, value) {
+        ("w", _) => Action::Write(value.to_string()),
+        ("append", _) => Action::Append(value.to_string()),
+        _ if !request.is_ok() => Action::Read(None),
+        (_, Datum::None) => Action::Read(Some(Vec::new())),
+        (_, Datum::List(items)) => Action::Read(Some(items.iter().map(Datum::to_string).collect())),
+        _ => Action::Read(Some(vec![value.to_string()])),
+    };
+    let key = format!("k{key}");
+    Operation { key, action }
+}
+
+fn transaction(request: &Request, operations: Vec<Operation>) -> Transaction {
+    let outcome = match (request.is_ok(), request.is_rejected()) {
+        (true, _) => Outcome::Committed,
+        (_, true) => Outcome::Aborted,
+        _ => Outcome::Unknown,
+    };
+    let end = request.end.filter(|_| outcome != Outcome::Unknown);
+    Transaction {
+        outcome,
+        operations,
+        start: request.start.as_nanos(),
+        end: end.map(|end| end.as_nanos()),
+    }
+}
+
+pub fn export(history: &History) -> Vec<Transaction> {
+    let requests = history.iter().filter(|one| one.body.kind() == "txn");
+    let whole =
+        |one: &Request| transaction(one, one.operations().map(|it| operation(one, it)).collect());
+    requests.map(|one| whole(one)).collect()
+}
+
+/// The transactions on each group of keys, with their places in the history. Only a final read
+/// spans groups, and it is split.
+fn groups(history: &History, settings: &Settings) -> Vec<(Vec<usize>, Vec<Transaction>)> {
+    let mut groups: Vec<(Vec<usize>, Vec<Transaction>)> = Vec::new();
+    for (place, request) in numbered(history) {
+        for mut one in request.operations() {
+            // Nobody writes 0, which is what a Go map returns for a missing key.
+            if settings.is_external && *one.2 == Datum::Int(0) {
+                one.2 = &Datum::None;
+            }
+            let group = (one.1 - 1) as usize / settings.keys as usize;
+            groups.resize_with(groups.len().max(group + 1), Default::default);
+            let (places, transactions) = &mut groups[group];
+            if places.last() != Some(&place) {
+                places.push(place);
+                transactions.push(transaction(request, Vec::new()));
+            }
+            transactions[places.len() - 1]
+                .operations
+                .push(operation(request, one));
+        }
+    }
+    groups
+}
+
+pub fn check(history: &History, settings: &Settings) -> Safety {
+    let level = match settings.consistency {
+        Consistency::ReadUncommitted => None,
+        Consistency::ReadCommitted => Some(Level::ReadCommitted),
+        Consistency::SnapshotIsolation => Some(Level::SnapshotIsolation),
+        Consistency::Serializable => Some(Level::Serializable),
+        Consistency::StrictSerializable => Some(Level::Strict),
+    };
+    let mut safety = Safety::Kept;
+    for (places, transactions) in groups(history, settings) {
+        let mut is_serializable = false;
+        let anomaly = match level {
+            None => dirty_write(&transactions).err(),
+            Some(level) => {
+                let mut questions = 0;
+                let verdict = faultline_isolation::check(&transactions, &mut || {
+                    questions += 1;
+                    questions < QUESTIONS_MAX
+                });
+                let is_allowed = verdict.allows(level);
+                is_serializable = verdict.allows(Level::Serializable) == Some(true);
+                if is_allowed.is_none() {
+                    safety = Safety::Undecided;
+                }
+                verdict.anomaly.filter(|_| is_allowed == Some(false))
+            }
+        };
+        if let Some(anomaly) = anomaly {
+            let mut finding = explain(&anomaly, &transactions, &places, history);
+            // Real time may have fixed the order of writes without being an edge of the cycle.
+            if is_serializable {
+                finding.name = "Serializable, but not in real-time order".into();
+            }
+            return Safety::Violated(finding);
+        }
+    }
+    safety
+}
+
+fn explain(
+    anomaly: &Anomaly,
+    transactions: &[Transaction],
+    places: &[usize],
+    history: &History,
+) -> Finding {
+    let involved = match anomaly {
+        Anomaly::Cycle(cycle) => cycle.iter().map(|one| one.first).collect(),
+        Anomaly::Read { reader, key, .. } => {
+            let mut involved = vec![*reader];
+            // The writer of what it read is the other half of an aborted or intermediate read.
+            let reads = transactions[*reader].operations.iter();
+            for read in reads.filter(|one| one.key == *key) {
+                if let Action::Read(Some(found)) = &read.action
+                    && let Some(last) = found.last()
+                    && let Some(writer) = writer(transactions, key, last)
+                {
+                    involved.insert(0, writer);
+                }
+            }
+            involved
+        }
+    };
+    let requests: Vec<_> = involved.iter().map(|one| places[*one]).collect();
+    let name = |one: usize| transaction_name(places[one]);
+    let text = lost_update(anomaly, name).unwrap_or_else(|| anomaly.text(name));
+    Finding::new(&title(anomaly), text, history, &requests)
+}
+
+/// A lost update between two transactions is easier to follow as one event than as a cycle.
+fn lost_update(anomaly: &Anomaly, name: impl Fn(usize) -> String) -> Option<String> {
+    let Anomaly::Cycle(cycle) = anomaly else {
+        return None;
+    };
+    let edge = |kind| cycle.iter().find(|one| one.kind == kind);
+    let read = edge(DependencyKind::ReadWrite)?;
+    let write = edge(DependencyKind::WriteWrite)?;
+    let (reader, writer, key) = (name(read.first), name(write.first), read.key.as_ref()?);
+    (cycle.len() == 2 && read.key == write.key)
+        .then(|| format!("{reader} updated {key} without seeing {writer}'s write"))
+}
+
+fn title(anomaly: &Anomaly) -> String {
+    let (name, formal) = match anomaly.common_name() {
+        Some(name) => (name, anomaly.name()),
+        None => (anomaly.name(), ""),
+    };
+    let name = name[..1].to_ascii_uppercase() + &name[1..];
+    match formal.starts_with('G') {
+        true => format!("{name} ({formal})"),
+        false => name,
+    }
+}
+
+/// Clients never write a value twice, so it has at most one writer.
+fn writer(transactions: &[Transaction], key: &str, value: &str) -> Option<usize> {
+    let writes = |one: &Operation| {
+        matches!(&one.action, Action::Write(it) | Action::Append(it) if it == value)
+            && one.key == key
+    };
+    let mut all = transactions.iter();
+    all.position(|one| one.operations.iter().any(writes))
+}
+
+/// Read uncommitted forbids only cycles of writes (G0). A list shows the order of its appends, and
+/// a transaction that reads a register and then writes it follows the write that it read.
+fn dirty_write(transactions: &[Transaction]) -> Result<(), Anomaly> {
+    let mut edges: Vec<Vec<(usize, &str)>> = vec![Vec::new(); transactions.len()];
+    let mut longest: Vec<(&str, &[String])> = Vec::new();
+    for (reader, transaction) in transactions.iter().enumerate() {
+        for (place, Operation { key, action }) in transaction.operations.iter().enumerate() {
+            let Action::Read(Some(found)) = action else {
+                continue;
+            };
+            let fault = |fault| {
+                let key = key.clone();
+                Anomaly::Read { reader, key, fault }
+            };
+            let mut order = Vec::new();
+            for (at, value) in found.iter().enumerate() {
+                if found[..at].contains(value) {
+                    return Err(fault(ReadFault::Torn));
+                }
+                let by = writer(transactions, key, value);
+                order.push(by.ok_or_else(|| fault(ReadFault::Unwritten))?);
+            }
+            let writes =
+                |one: &Operation| one.key == *key && !matches!(one.action, Action::Read(_));
+            if transaction.operations[place..].iter().any(writes) {
+                order.push(reader);
+            }
+            order.retain(|by| transactions[*by].outcome != Outcome::Aborted);
+            for pair in order.windows(2).filter(|pair| pair[0] != pair[1]) {
+                if !edges[pair[0]].contains(&(pair[1], key)) {
+                    edges[pair[0]].push((pair[1], key));
+                }
+            }
+            let is_append = |one: &Operation| matches!(one.action, Action::Append(_));
+            let first = order.first().map(|by| &transactions[*by].operations);
+            if first.is_some_and(|operations| operations.iter().any(is_append)) {
+                match longest.iter_mut().find(|known| known.0 == key) {
+                    None => longest.push((key, found)),
+                    Some(known) if found.starts_with(known.1) => known.1 = found,
+                    Some(known) if known.1.starts_with(found) => {}
+                    Some(_) => return Err(fault(ReadFault::OtherOrder)),
+                }
+            }
+        }
+    }
+    let mut is_clear = vec![false; edges.len()];
+    (0..edges.len()).try_for_each(|from| visit(from, &edges, &mut Vec::new(), &mut is_clear))
+}
+
+/// A depth-first search for a cycle. A group of keys has few transactions, so it stays shallow.
+fn visit(
+    first: usize,
+    edges: &[Vec<(usize, &str)>],
+    path: &mut Vec<Dependency>,
+    is_clear: &mut [bool],
+) -> Result<(), Anomaly> {
+    if is_clear[first] {
+        return Ok(());
+    }
+    if let Some(start) = path.iter().position(|step| step.first == first) {
+        return Err(Anomaly::Cycle(path.split_off(start)));
+    }
+    for (next, key) in &edges[first] {
+        path.push(Dependency {
+            first,
+            kind: DependencyKind::WriteWrite,
+            key: Some((*key).into()),
+        });
+        visit(*next, edges, path, is_clear)?;
+        path.pop();
+    }
+    is_clear[first] = true;
+    Ok(())
+}
+
+/// Final reads that disagree, or that lack an acknowledged write.
+pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
+    let (first, read) = final_reads(history).next()?;
+    let node = settings.name(read.node);
+    let held: Vec<_> = read.operations().map(|(.., value)| value).collect();
+    let is_empty = |value: &Datum| matches!(value, Datum::None) || *value == Datum::List(vec![]);
+    for (place, other) in final_reads(history) {
+        for ((_, key, theirs), ours) in other.operations().zip(&held) {
+            if theirs != *ours && !(is_empty(theirs) && is_empty(ours)) {
+                let (ours, theirs) = (abridged(ours, 4), abridged(theirs, 4));
+                let other = settings.name(other.node);
+                let text =
+                    format!("{node} ends with k{key}={ours} and {other} with k{key}={theirs}");
+                return Some(Finding::new("Divergence", text, history, &[first, place]));
+            }
+        }
+    }
+    let mut acknowledged =
+        numbered(history).filter(|(_, one)| one.is_ok() && one.end <= Some(read.start));
+    acknowledged.find_map(|(place, request)| {
+        let (_, key, value) = request.operations().find(|(function, key, value)| {
+            let held = held.get(*key as usize - 1).copied();
+            match *function {
+                "w" => held == Some(&Datum::None),
+                "append" => !items(held).contains(value),
+                _ => false,
+            }
+        })?;
+        let name = transaction_name(place);
+        let text = format!("{name}'s acknowledged write of {value} to k{key} is gone at the end");
+        Some(Finding::new("Lost write", text, history, &[place, first]))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_isolation::Dependency;
+    use faultline_isolation::DependencyKind::{ReadWrite, WriteRead, WriteWrite};
+
+    use super::*;
+
+    #[test]
+    fn only_a_lost_update_of_two_transactions_is_told_as_one_event() {
+        let told = |edges: &[(DependencyKind, &str)]| {
+            let edges = edges.iter().zip(1..).map(|(&(kind, key), first)| {
+                let key = Some(key.to_owned());
+                Dependency { first, kind, key }
+            });
+            lost_update(&Anomaly::Cycle(edges.collect()), |one| format!("T{one}"))
+        };
+        let (read, write) = ((ReadWrite, "x"), (WriteWrite, "x"));
+        assert_eq!(
+            told(&[read, write]).unwrap(),
+            "T1 updated x without seeing T2's write"
+        );
+        assert_eq!(
+            told(&[write, read]).unwrap(),
+            "T2 updated x without seeing T1's write"
+        );
+        assert_eq!(told(&[read, (WriteWrite, "y")]), None);
+        assert_eq!(told(&[read, (WriteRead, "x")]), None);
+        assert_eq!(told(&[read, write, write]), None);
+    }
+}

@@ -1,0 +1,45 @@
+//! `unique-ids`: no two responses have the same ID, which may be any value.
+
+use faultline_runtime::code::Datum;
+
+use super::{Index, hash};
+use crate::host::finding::Finding;
+use crate::host::history::History;
+use crate::host::message::{Body, brief};
+use crate::host::schema::Field;
+use crate::host::settings::Settings;
+
+pub const ID: Field = Field::any("id");
+
+pub fn request() -> Body {
+    Body::new("generate", [])
+}
+
+/// For each ID's hash, how often it was returned, and where first.
+#[derive(Clone, Debug, Default)]
+pub struct Ids(Index);
+
+impl Ids {
+    pub fn check(
+        &mut self,
+        history: &History,
+        place: usize,
+        settings: &Settings,
+    ) -> Option<Finding> {
+        let id = history[place].result("id")?;
+        let key = (hash(id), 0);
+        let (count, first) = self.0.get(&key).copied().unwrap_or((0, place));
+        self.0.insert(key, (count + 1, first));
+        (count > 0).then(|| {
+            let node = settings.name(history[place].node);
+            let text = format!("{node} returned {} again", brief(id));
+            Finding::new("Duplicate ID", text, history, &[first, place])
+        })
+    }
+
+    pub fn is_repeated(&self, id: &Datum) -> bool {
+        self.0
+            .get(&(hash(id), 0))
+            .is_some_and(|(count, _)| *count > 1)
+    }
+}

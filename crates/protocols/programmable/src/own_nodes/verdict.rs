@@ -1,0 +1,122 @@
+//! What the judge's findings add up to in the lab, which lets a few requests fail.
+
+use faultline_sim::Span;
+use faultline_sim::property::Goal;
+
+use super::OwnNodes;
+use super::wording::Wording;
+use crate::host::workload::Workload;
+
+impl OwnNodes {
+    /// Whether the program has made no mistake, which includes an incomplete final read.
+    pub(super) fn is_right(&self) -> bool {
+        self.mistake.is_none()
+    }
+
+    /// Whether there is anything to say yet.
+    pub(super) fn has_verdict(&self) -> bool {
+        self.judge.settings.clients > 0 && (!self.is_right() || self.judge.is_over())
+    }
+
+    /// Whether the checker gave up on a run that has no other fault.
+    pub(super) fn is_undecided(&self) -> bool {
+        self.judge.gave_up && self.failure().is_none()
+    }
+
+    /// Whether the run has passed, and why.
+    pub(super) fn verdict(&self) -> (bool, Wording) {
+        let requests = self.judge.succeeded + self.judge.failed;
+        match self.failure() {
+            Some(why) => (false, why),
+            None if self.judge.gave_up => (false, Wording::undecided()),
+            None => (
+                true,
+                Wording::passed(self.judge.settings.workload, requests),
+            ),
+        }
+    }
+
+    /// The verdict as a liveness goal. An inconclusive run is not held against the program.
+    pub(super) fn goal(&self) -> Goal {
+        if !self.has_verdict() || self.is_undecided() || self.is_right() && self.was_cut_short() {
+            return Goal::Idle;
+        }
+        self.failure().map_or(Goal::Met, |_| Goal::Missed)
+    }
+
+    /// Keeps the first mistake, so that no later fault or read can make up for it.
+    pub(super) fn keep_mistake(&mut self) {
+        if !self.is_right() {
+            return;
+        }
+        if let Some(first) = self.judge.mistakes.first() {
+            self.mistake = Some(Wording::of(first, &self.judge));
+        } else if self.judge.is_over() && self.silent.is_none() && self.had_time() {
+            self.mistake = self.shortfall();
+        }
+    }
+
+    /// Whether the nodes had at least half of the settling time to catch up.
+    fn had_time(&self) -> bool {
+        let settings = &self.judge.settings;
+        settings.final_reads().since(self.judge.last_fault) >= settings.settle.scaled(0.5)
+    }
+
+    /// Whether a late fault may be the reason that the final reads are incomplete.
+    fn was_cut_short(&self) -> bool {
+        !self.had_time() && (self.silent.is_some() || self.shortfall().is_some())
+    }
+
+    fn failure(&self) -> Option<Wording> {
+        let (judge, settings) = (&self.judge, &self.judge.settings);
+        if settings.clients == 0 {
+            return Some(Wording::no_clients());
+        }
+        if !self.is_right() {
+            return self.mistake.clone();
+        }
+        if let Some(node) = self.silent {
+            return Some(Wording::no_final_read(&settings.name(node)));
+        }
+        if judge.succeeded == 0 {
+            return Some(Wording::no_response(judge.is_over()));
+        }
+        if !judge.is_over() {
+            let end = match settings.workload.has_final_reads() {
+                true => settings.final_reads(),
+                false => settings.ends(),
+            };
+            // A client notices the end at its next turn, and then waits for one more response.
+            let turn = Span::from_secs(settings.clients.div_ceil(settings.rate).into());
+            let until = (end + turn + settings.timeout).as_secs_f64().ceil();
+            return Some(Wording::still_running(until as u64));
+        }
+        if self.was_cut_short() {
+            return Some(Wording::no_time_to_converge());
+        }
+        // A consistent store may have to reject requests while nodes fail.
+        let one_in = match settings.workload {
+            Workload::LinKv => 3,
+            _ => 10,
+        };
+        let all = judge.succeeded + judge.failed;
+        (judge.failed * one_in > all).then(|| Wording::unavailable(judge.failed, all))
+    }
+
+    /// What the latest reads lack of the acknowledged values or additions.
+    fn shortfall(&self) -> Option<Wording> {
+        let (replicas, settings) = (&self.replicas, &self.judge.settings);
+        if settings.workload == Workload::GCounter {
+            let (node, total) = replicas.first_undercount(settings)?;
+            let node = settings.name(node);
+            return Some(Wording::miscounted(&node, total, replicas.added));
+        }
+        let (broadcast, lacking) = replicas.first_missing(settings)?;
+        let names: Vec<_> = lacking.iter().map(|node| settings.name(*node)).collect();
+        let origin = settings.name(broadcast.origin);
+        Some(Wording::missing(&origin, broadcast.value, &names))
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,206 @@
+//! The lab's words for a verdict.
+
+use faultline_runtime::text::{grouped, listed};
+use faultline_view::Label;
+
+use crate::host::finding::{Category, Finding};
+use crate::host::judge::Judge;
+use crate::host::message::{int, plain};
+use crate::host::workload::Workload;
+
+/// Why a run passed or failed.
+#[derive(Clone, Debug)]
+pub struct Wording {
+    /// The value of the `reason` metric. Scripts read it, so its wording is fixed.
+    pub reason: String,
+    /// The verdict on the stage.
+    pub sentence: String,
+}
+
+impl Wording {
+    fn new(reason: impl Into<String>, sentence: impl Into<String>) -> Self {
+        Self {
+            reason: reason.into(),
+            sentence: sentence.into(),
+        }
+    }
+
+    pub fn passed(workload: Workload, requests: u64) -> Self {
+        let checked = match workload {
+            Workload::UniqueIds => "every ID is unique",
+            Workload::Broadcast => "every node has every acknowledged value",
+            Workload::GCounter => "every node reads the correct total",
+            Workload::LinKv => "the responses are linearizable",
+            _ => "every response matches its request",
+        };
+        Self::new(
+            format!("{} questions, and all is right", grouped(requests)),
+            format!("Passed: {checked}."),
+        )
+    }
+
+    pub fn undecided() -> Self {
+        Self::new(
+            "no error was found, but the linearizability checker ran out of budget: \
+             try a lower rate or a shorter run",
+            "Undecided: the checker found no error, but ran out of budget. \
+             Try a lower rate or a shorter run.",
+        )
+    }
+
+    pub fn no_clients() -> Self {
+        Self::new(
+            "there are no clients who want anything",
+            "There is no workload to check.",
+        )
+    }
+
+    /// `until` is a time by which the workload will have ended, in seconds.
+    pub fn still_running(until: u64) -> Self {
+        Self::new(
+            format!("the clients still ask: the workload needs --until {until}s"),
+            "The workload is still running.",
+        )
+    }
+
+    pub fn no_time_to_converge() -> Self {
+        Self::new(
+            "after the last fault there was no time to catch up",
+            "Inconclusive: the nodes had no time to converge after the last fault.",
+        )
+    }
+
+    pub fn no_response(is_over: bool) -> Self {
+        let yet = if is_over { "" } else { " yet" };
+        Self::new(
+            format!("no question was answered{yet}"),
+            format!("Unavailable: no request has been answered{yet}."),
+        )
+    }
+
+    pub fn unavailable(failed: u64, requests: u64) -> Self {
+        let share = format!("{} of {}", grouped(failed), grouped(requests));
+        Self::new(
+            format!("{share} questions had no answer"),
+            format!("Unavailable: {share} requests failed or timed out."),
+        )
+    }
+
+    pub fn no_final_read(node: &str) -> Self {
+        Self::new(
+            format!("{node} does not say what it knows at the end"),
+            format!("Unavailable: {node} did not answer the final read."),
+        )
+    }
+
+    pub fn missing(origin: &str, value: i64, lacking: &[Label]) -> Self {
+        let lack = |nodes: &str| match lacking.len() {
+            1 => format!("{} does not", lacking[0]),
+            2..=4 => format!("{} do not", listed(lacking, "and")),
+            count => format!("{count} {nodes} do not"),
+        };
+        let (machines, nodes) = (lack("machines"), lack("nodes"));
+        Self::new(
+            format!("{origin} took the value {value}, but {machines} know it at the end"),
+            format!(
+                "Missing value: {origin} acknowledged {value}, but {nodes} have it at the end."
+            ),
+        )
+    }
+
+    pub fn miscounted(node: &str, count: i64, added: i64) -> Self {
+        Self::new(
+            format!("{node} says {count} at the end, but {added} were added"),
+            format!("Wrong total: the final read at {node} returned {count} instead of {added}."),
+        )
+    }
+
+    pub fn of(finding: &Finding, judge: &Judge) -> Self {
+        let (settings, Finding { text, figure, .. }) = (&judge.settings, finding);
+        let node = settings.name(finding.node);
+        let Some(blamed) = finding.blamed else {
+            let most = grouped(settings.sent_max.into());
+            return Self::new(
+                format!(
+                    "{node} sends more than {most} messages a second, which is the lab's limit"
+                ),
+                finding.sentence(),
+            );
+        };
+        let request = &judge.history[blamed];
+        let result = |name| request.result(name).map(plain).unwrap_or_default();
+        match settings.workload {
+            _ if finding.category == Category::Invalid => {
+                Self::malformed(&settings.name(request.responder), text)
+            }
+            Workload::Echo => {
+                let sent = request.body.get("echo").map(plain).unwrap_or_default();
+                Self::wrong_echo(&node, &sent, &result("echo"))
+            }
+            Workload::UniqueIds => {
+                let other = finding.requests.iter().find(|place| **place != blamed);
+                let first = settings.name(judge.history[*other.unwrap_or(&blamed)].node);
+                let id = request
+                    .result("id")
+                    .map(ToString::to_string)
+                    .unwrap_or_default();
+                Self::duplicate_id(&first, &node, id.trim_matches('"'))
+            }
+            Workload::Broadcast => Self::new(
+                format!("{node} returned the value {figure}, which nobody had broadcast"),
+                format!("Invented value: {node} returned {figure}, which no client had broadcast."),
+            ),
+            Workload::GCounter => Self::impossible_count(&node, &result("value"), *figure),
+            _ => {
+                let key = settings.key_name(request.body.number("key").unwrap_or(0));
+                let at = request.end.unwrap_or(request.start).as_secs_f64();
+                let held = request.result("value").and_then(int);
+                let held = held.map_or("nothing".into(), |held| held.to_string());
+                let reason = match request.body.kind() {
+                    "read" => {
+                        format!("at {at:.1} s a client read {held} from {key}, which cannot be")
+                    }
+                    _ => format!("what a client was told of {key} at {at:.1} s cannot be"),
+                };
+                Self::new(reason, finding.sentence())
+            }
+        }
+    }
+
+    fn impossible_count(node: &str, count: &str, added: i64) -> Self {
+        Self::new(
+            format!("{node} says {count}, but at most {added} had been added"),
+            format!("Wrong total: {node} returned {count} when clients had added at most {added}."),
+        )
+    }
+
+    fn malformed(node: &str, why: &str) -> Self {
+        let (it, rest) = why
+            .strip_prefix("its answer")
+            .map_or(("", why), |rest| ("it", rest));
+        Self::new(
+            format!("{node} was not understood: {why}"),
+            format!("Invalid response from {node}: {it}{rest}."),
+        )
+    }
+
+    fn wrong_echo(node: &str, sent: &str, returned: &str) -> Self {
+        Self::new(
+            format!("{node} was told {sent:?} and said {returned:?}"),
+            format!("Wrong echo: {node} received {sent:?} but returned {returned:?}."),
+        )
+    }
+
+    fn duplicate_id(first: &str, second: &str, id: &str) -> Self {
+        match first == second {
+            true => Self::new(
+                format!("{first} gave the id {id} twice"),
+                format!("Duplicate ID: {first} returned {id} twice."),
+            ),
+            false => Self::new(
+                format!("{first} and {second} both gave the id {id}"),
+                format!("Duplicate ID: {first} and {second} both returned {id}."),
+            ),
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! From the judge's history to [`Results`].
+
+use std::collections::BTreeSet;
+
+use faultline_runtime::Scene;
+use faultline_sim::{Span, Time};
+
+use super::system::Stdio;
+use super::verdict::{UNAVAILABLE, required_share};
+use super::{Finding, Request, Results, Status, Validity, json};
+use crate::host::finding::{self, Category, Verdict};
+use crate::host::history::{self, History, Outcome};
+use crate::host::message::{int, items};
+use crate::host::settings::Settings;
+use crate::host::workload::{Workload, never_served, set};
+
+pub fn results(run: &Scene<Stdio>) -> Results {
+    let (system, settings) = (&run.system, run.config());
+    let history = &system.judge.history;
+    let (validity, found) = match &system.verdict {
+        Verdict::Passed(_) => (Validity::Valid, None),
+        Verdict::Running | Verdict::Undecided(_) => (Validity::Unknown, None),
+        failed => (Validity::Invalid, failed.finding()),
+    };
+    let (stable_latencies, lost) = stability(history, settings.workload);
+    Results {
+        validity,
+        reason: system.reason(),
+        rule: rule(system, found),
+        finding: found.map(|found| finding(found, history, settings.workload)),
+        requests: history.iter().map(|one| request(one, settings)).collect(),
+        stable_latencies,
+        lost,
+    }
+}
+
+fn request(request: &history::Request, settings: &Settings) -> Request {
+    let (status, response) = match &request.outcome {
+        Outcome::Ok(body) if body.kind() != "error" => (Status::Ok, Some(body)),
+        Outcome::Ok(body) | Outcome::Rejected(body) => (Status::Fail, Some(body)),
+        Outcome::Indefinite(body) | Outcome::Invalid(body, _) => (Status::Info, Some(body)),
+        Outcome::Pending | Outcome::TimedOut => (Status::Info, None),
+    };
+    Request {
+        client: request.client,
+        node: request.node,
+        kind: request.body.kind().into(),
+        label: request.words(settings),
+        body: json::object(&request.body.0).to_string(),
+        response: response.map(|body| json::object(&body.0).to_string()),
+        start: request.start,
+        end: request.end,
+        status,
+        is_final: request.is_final,
+    }
+}
+
+fn finding(found: &finding::Finding, history: &History, workload: Workload) -> Finding {
+    let subject = found.requests.iter().find_map(|place| {
+        let request = &history[*place];
+        let read = items(request.result(set::elements(workload).name));
+        let invented = read
+            .iter()
+            .find(|one| int(one).is_none_or(|one| one == found.figure));
+        let sent = ["message", "element", "msg"]
+            .iter()
+            .find_map(|name| request.body.get(name));
+        sent.or(request.result("id")).or(invented)
+    });
+    let has_subject = found.category == Category::Incorrect && &*found.name != UNAVAILABLE;
+    Finding {
+        name: match found.category {
+            Category::Invalid => "Invalid response".into(),
+            _ => found.name.to_string(),
+        },
+        requests: found.requests.clone(),
+        subject: subject
+            .filter(|_| has_subject)
+            .map(|value| json::value(value).to_string()),
+    }
+}
+
+fn rule(system: &Stdio, found: Option<&finding::Finding>) -> String {
+    let name = found.map_or("", |found| &found.name);
+    let rule = match (name, system.params.workload) {
+        _ if found.is_some_and(|found| found.category == Category::Invalid) => {
+            "A response must have exactly the type and fields that its request calls for."
+        }
+        (UNAVAILABLE, _) if never_served(&system.judge.history).is_some() => {
+            "At least one request of each type must succeed."
+        }
+        (UNAVAILABLE, _) => match required_share(system) {
+            1.0 => "Every request must succeed.",
+            share => &format!(
+                "At least {}% of the requests must succeed.",
+                (share * 100.0) as f32
+            ),
+        },
+        ("Invented value", _) => "A read may return only values that clients have sent.",
+        ("Impossible total", _) => "A read must return the sum of some of the additions so far.",
+        ("Lost write", _) => "Some poll must return every acknowledged message.",
+        (_, Workload::Echo) => "Every response must repeat its request's text.",
+        (_, Workload::UniqueIds) => "Every ID must be unique.",
+        (_, Workload::Broadcast | Workload::GSet) => {
+            "Every acknowledged value must reach every node."
+        }
+        (_, Workload::GCounter | Workload::PnCounter) => {
+            "In the end, every node must count every acknowledged addition once."
+        }
+        (_, Workload::LinKv) => {
+            "Each request must appear to take effect at one instant before its response."
+        }
+        (_, Workload::Kafka) => {
+            "Each message must have an offset of its own, and polls must return them in order."
+        }
+        _ => &format!(
+            "The history must be {}.",
+            system.params.consistency.adjective()
+        ),
+    };
+    rule.into()
+}
+
+/// For each acknowledged value of a set, the time until the last read that missed it; and apart
+/// from those, the values that a final read missed.
+fn stability(history: &History, workload: Workload) -> (Vec<Span>, Vec<i64>) {
+    let succeeded = || history.iter().filter(|one| one.is_ok());
+    let acknowledged =
+        succeeded().filter_map(|one| Some((set::added(workload, &one.body)?, one.end?)));
+    let mut open: Vec<(i64, Time)> = acknowledged.collect();
+    let (mut latencies, mut lost) = (Vec::new(), Vec::new());
+    for read in succeeded().rev().filter(|one| one.body.kind() == "read") {
+        let held = items(read.result(set::elements(workload).name));
+        let held: BTreeSet<i64> = held.iter().filter_map(int).collect();
+        for (value, acknowledged) in open.extract_if(.., |(value, _)| !held.contains(value)) {
+            match read.is_final {
+                true => lost.push(value),
+                false => latencies.push(read.start.since(acknowledged)),
+            }
+        }
+    }
+    latencies.extend(open.iter().map(|_| Span::ZERO));
+    latencies.sort();
+    lost.sort_unstable();
+    (latencies, lost)
+}

@@ -1,0 +1,269 @@
+//! The nodes and services, beside the latest messages. A node's state is hidden in its process, so
+//! it is labelled with what it last told a client. Clients' messages take no time, and are only
+//! listed.
+
+use faultline_runtime::code::Datum;
+use faultline_runtime::text::{grouped, shortened};
+use faultline_runtime::{ClusterView, Scene};
+use faultline_sim::NodeId;
+use faultline_view::display::{Point, Rect};
+use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
+use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
+
+use super::schedule::Phase;
+use super::system::Stdio;
+use super::{json, topology};
+use crate::caption::{Caption, counted, label_once};
+use crate::host::message::{Body, items};
+use crate::host::process::Line;
+use crate::host::settings::Role;
+use crate::host::style::{style, tone};
+use crate::host::workload::{Workload, set};
+
+/// Up to this many nodes stand on a ring, with labels and every link. More stand in a grid.
+const RING_MAX: usize = 7;
+const LISTED_MAX: usize = 16;
+const CHARS_MAX: usize = 60;
+
+struct Stage {
+    caption: Caption,
+    nodes: usize,
+    columns: usize,
+    /// The newest first.
+    deliveries: Vec<Delivery>,
+}
+
+struct Delivery {
+    route: String,
+    words: String,
+    tone: Tone,
+}
+
+pub fn view(run: &Scene<Stdio>) -> (Topology, Mechanism) {
+    let (settings, params) = (run.config(), &run.system.params);
+    let nodes = settings.nodes as usize;
+    let has_grid =
+        params.workload == Workload::Broadcast && params.topology == topology::Topology::Grid;
+    let mut cluster = ClusterView::of(run)
+        .nodes(|id| node(run, id))
+        .messages(|flight| style(settings, flight))
+        .links(|from, to| match nodes {
+            _ if from.index() >= nodes => false,
+            ..=RING_MAX => true,
+            _ => has_grid && params.topology.neighbours(from, settings).contains(&to),
+        })
+        .build();
+    // The services are on every side of a partition.
+    cluster.sides.truncate(nodes);
+    let deliveries = run.log().rev().filter_map(|(_, to, line)| match line {
+        Line::Received(from, body) => Some(Delivery {
+            route: format!("{} → {}", run.name(*from), run.name(*to)),
+            words: words(body),
+            tone: tone(settings, *from, *to, body),
+        }),
+        _ => None,
+    });
+    let stage = Stage {
+        caption: caption(run),
+        nodes,
+        columns: settings.side() as usize,
+        deliveries: deliveries.take(LISTED_MAX).collect(),
+    };
+    (cluster, Mechanism::new(stage))
+}
+
+fn node(run: &Scene<Stdio>, id: NodeId) -> Option<TopologyNode> {
+    let mut node = TopologyNode {
+        tone: Tone::Ink,
+        ..TopologyNode::default()
+    };
+    match run.config().role(id) {
+        Role::Service(service) if run.system.judge.used[service as usize] => {
+            node.kind = NodeKind::Box
+        }
+        Role::Server => {
+            // No straight line divides nodes that were picked at random.
+            if run.network().group(id) == Some(0) {
+                (node.tone, node.filled) = (Tone::Series(3), true);
+            }
+            if run.config().nodes as usize <= RING_MAX && run.is_up(id) {
+                node.caption = status(run, id).into();
+            }
+        }
+        _ => return None,
+    }
+    Some(node)
+}
+
+fn status(run: &Scene<Stdio>, id: NodeId) -> String {
+    let (system, workload) = (&run.system, run.config().workload);
+    let own = system
+        .judge
+        .recent()
+        .rev()
+        .filter(|(_, one)| one.node == id);
+    let read = own
+        .filter_map(|(_, one)| one.result(set::elements(workload).name))
+        .next();
+    match (workload, read) {
+        _ if system.setup.is_pending(id) => "starting".into(),
+        (Workload::Broadcast | Workload::GSet, Some(_)) => {
+            format!("read {}", counted(items(read).len(), "value"))
+        }
+        (Workload::GCounter | Workload::PnCounter, Some(total)) => format!("read {total}"),
+        _ => format!("{} sent", grouped(system.traffic[id.index()].0)),
+    }
+}
+
+fn words(body: &Body) -> String {
+    let mut words = body.kind().to_owned();
+    let fields = body
+        .fields()
+        .filter(|(name, _)| !matches!(*name, "msg_id" | "in_reply_to"));
+    for (name, value) in fields.take(4) {
+        words += &match value {
+            Datum::List(all) if all.len() > 4 => format!(" {name}: {}", counted(all.len(), "item")),
+            Datum::Dict(all) if all.len() > 4 => format!(" {name}: {}", counted(all.len(), "key")),
+            _ => format!(" {name}: {}", json::value(value)),
+        };
+    }
+    shortened(&words, CHARS_MAX)
+}
+
+fn caption(run: &Scene<Stdio>) -> Caption {
+    let caption = |full: &str, short: &str, tone| Caption::new(full.into(), short.into(), tone);
+    if run.network().is_partitioned() {
+        let full = "Partition: the tinted nodes cannot reach the others.";
+        return caption(full, "The tinted nodes are cut off.", Tone::Bad);
+    }
+    if run.network().has_cuts() {
+        let full = "Partition: some links between nodes are cut.";
+        return caption(full, "Some links are cut.", Tone::Bad);
+    }
+    let (full, short) = match run.system.phase {
+        Phase::Starting => (
+            "The nodes are starting, and must answer init.",
+            "The nodes are starting.",
+        ),
+        Phase::Sending { .. } => (
+            "Clients (c1, c2 and so on) are sending requests.",
+            "Clients are sending requests.",
+        ),
+        Phase::Draining => (
+            "The clients are waiting for their last responses.",
+            "The last requests are open.",
+        ),
+        Phase::Recovering { round: 0, .. } => (
+            "The nodes have 10 s to catch up before the final reads.",
+            "The nodes have 10 s to catch up.",
+        ),
+        Phase::Recovering { .. } | Phase::Reading { .. } => (
+            "The final reads check what each node has.",
+            "The final reads are running.",
+        ),
+        Phase::Over => ("The test is over.", "The test is over."),
+    };
+    caption(full, short, Tone::Ink)
+}
+
+impl Stage {
+    fn layout(&self, cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
+        let (unit, services) = (pen.unit, cluster.nodes.len() - self.nodes);
+        let (servers, aside) = area.split_right(if services > 0 { unit * 5.2 } else { 0.0 });
+        let (mut places, radius) = match self.nodes {
+            ..=RING_MAX => {
+                let ring = Topology {
+                    nodes: cluster.nodes[..self.nodes].to_vec(),
+                    ..Topology::default()
+                };
+                let ring = ClusterLayout::new(&ring, pen, servers);
+                let places: Vec<_> = ring.spots.iter().map(|spot| spot.center).collect();
+                (places, ring.radius.max(unit * 0.9))
+            }
+            _ => {
+                let (columns, rows) = (self.columns, self.nodes.div_ceil(self.columns));
+                let place = |node| {
+                    servers.at(
+                        middle(node % columns, columns),
+                        middle(node / columns, rows),
+                    )
+                };
+                let pitch = (servers.width / columns as f32).min(servers.height / rows as f32);
+                (
+                    (0..self.nodes).map(place).collect(),
+                    (pitch * 0.4).min(unit * 1.3),
+                )
+            }
+        };
+        places.extend((0..services).map(|service| aside.at(0.5, middle(service, services))));
+        let mut layout = ClusterLayout::at(cluster, pen, servers, &places, radius);
+        for spot in &mut layout.spots[self.nodes..] {
+            spot.half = (unit * 2.3, unit * 0.9);
+        }
+        layout
+    }
+
+    fn paint_deliveries(&self, rect: Rect, pen: &mut Pen) {
+        pen.panel(rect);
+        pen.reserve(rect);
+        let (inner, style) = (
+            rect.inset(pen.unit * 0.5, pen.unit * 0.2),
+            pen.small(Tone::Ink),
+        );
+        let pitch = style.size * 1.45;
+        let row = |index: usize| Point::new(inner.x, inner.y + pitch * (index as f32 + 0.5));
+        let headings = ["Messages delivered, newest first", "Latest messages"];
+        pen.text_within(&headings, row(0), pen.small(Tone::Muted), inner.width);
+        let routes = self
+            .deliveries
+            .iter()
+            .map(|one| style.bold().width(&one.route));
+        let indent = routes.fold(0.0, f32::max) + pen.unit * 0.5;
+        for (delivery, index) in self
+            .deliveries
+            .iter()
+            .zip(1..(inner.height / pitch) as usize)
+        {
+            pen.text(&delivery.route, row(index), pen.small(delivery.tone).bold());
+            let mut wordings = (3..=CHARS_MAX)
+                .rev()
+                .map(|chars| shortened(&delivery.words, chars));
+            if let Some(words) = wordings.find(|words| style.width(words) <= inner.width - indent) {
+                pen.text(&words, row(index).moved(indent, 0.0), style);
+            }
+        }
+    }
+}
+
+/// The middle of one of so many equal parts, from 0 to 1.
+fn middle(part: usize, parts: usize) -> f32 {
+    (part as f32 + 0.5) / parts as f32
+}
+
+impl Diagram for Stage {
+    fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        self.caption.paint(pen);
+        pen.legend(cluster);
+        let whole = pen.area;
+        let is_tall = whole.width < whole.height * 1.5;
+        let (area, panel) = match (self.nodes <= 2, is_tall) {
+            (true, true) => whole.split_bottom(whole.height * 0.55),
+            (false, true) => whole.split_bottom(whole.height * 0.3),
+            (true, false) => whole.split_right(whole.width * 0.5),
+            (false, false) => whole.split_right(whole.width * 0.4),
+        };
+        self.paint_deliveries(panel, pen);
+        let mut shown = cluster.clone();
+        label_once(&mut shown);
+        self.layout(cluster, area, pen).paint(&shown, pen);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        let deliveries = self.deliveries.iter().take(4);
+        let sentences = deliveries.map(|one| format!("Delivered, {}: {}.", one.route, one.words));
+        [self.caption.full.clone()]
+            .into_iter()
+            .chain(sentences)
+            .collect()
+    }
+}

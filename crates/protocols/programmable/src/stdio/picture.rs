@@ -1,0 +1,51 @@
+//! The results: the verdict, and the requests behind it or else the latency of all.
+
+use faultline_runtime::Scene;
+use faultline_sim::Span;
+use faultline_view::View;
+use faultline_view::chart::Chart;
+use faultline_view::picture::Picture;
+
+use super::mechanism;
+use super::schedule::Phase;
+use super::system::Stdio;
+use crate::host::results;
+use crate::latency_chart::{Window, latency_chart};
+
+/// The chart has at most so many successes, and as many failures.
+const POINTS_MAX: usize = 600;
+/// Older requests have left the chart.
+const SHOWN: Span = Span::from_secs(35);
+
+pub fn view(run: &Scene<Stdio>) -> View {
+    let Stdio { judge, verdict, .. } = &run.system;
+    let (cluster, mechanism) = mechanism::view(run);
+    let chart = || results::with_cost(latencies(run), judge);
+    View {
+        headline: results::headline(run, verdict),
+        stage: Picture::new(results::requests(judge, verdict).unwrap_or_else(chart)),
+        cluster,
+        mechanism,
+        ..View::default()
+    }
+}
+
+/// At a high rate it shows a sample, which changes only when the count doubles.
+fn latencies(run: &Scene<Stdio>) -> Chart {
+    let judge = &run.system.judge;
+    let last = judge.recent().next_back().map(|(end, _)| end);
+    let first = judge
+        .history
+        .partition_point(|one| Some(one.start + SHOWN) < last);
+    let shown = &judge.history[first..];
+    let stride = |count: usize| count.div_ceil(POINTS_MAX).next_power_of_two();
+    let strides = [shown.len().min(judge.failed as usize), shown.len()].map(stride);
+    let sample = shown.iter().zip(first..).filter_map(|(one, place)| {
+        let end = one
+            .end
+            .filter(|_| place.is_multiple_of(strides[usize::from(one.is_ok())]))?;
+        Some((end, end.since(one.start), one.is_ok()))
+    });
+    let last = last.filter(|_| run.system.phase == Phase::Over);
+    latency_chart(run, Window::new(run.now(), last, 1), sample)
+}

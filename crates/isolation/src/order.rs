@@ -6,6 +6,16 @@ use std::collections::{BinaryHeap, VecDeque};
 
 use crate::DependencyKind;
 
+/// Sorts indices by a key, and then by themselves. The crate sorts only pairs of this type, since
+/// each type adds a copy of the algorithm to the page's download.
+pub fn sort_by_key(indices: &mut [usize], key: impl Fn(usize) -> u64) {
+    let mut pairs: Vec<_> = indices.iter().map(|index| (key(*index), *index)).collect();
+    pairs.sort_unstable();
+    for (index, (_, sorted)) in indices.iter_mut().zip(pairs) {
+        *index = sorted;
+    }
+}
+
 /// Why a point is before another, and the key that they have in common.
 pub type Why = Option<(DependencyKind, Option<usize>)>;
 
@@ -89,11 +99,11 @@ impl Order {
             };
             // These points share their places anew.
             for points in &mut between {
-                points.sort_unstable_by_key(|point| self.places[*point]);
+                sort_by_key(points, |point| self.places[point] as u64);
             }
             let points = between.concat();
             let mut places: Vec<usize> = points.iter().map(|point| self.places[*point]).collect();
-            places.sort_unstable();
+            sort_by_key(&mut places, |place| place as u64);
             for (point, place) in points.into_iter().zip(places) {
                 self.places[point] = place;
             }

@@ -53,9 +53,9 @@ pub fn times(points: Points, transactions: &[Transaction]) -> Vec<u64> {
         times[points.begin(place)] = one.start.saturating_add(1);
         times[points.commit(place)] = end(one).saturating_add(1);
     }
-    let mut ends: Vec<u64> = transactions.iter().map(end).collect();
+    let mut ends: Vec<(u64, usize)> = transactions.iter().map(end).zip(0..).collect();
     ends.sort_unstable();
-    for (place, end) in ends.into_iter().enumerate() {
+    for (place, (end, _)) in ends.into_iter().enumerate() {
         times[points.begin(transactions.len() + 1 + place)] = end.saturating_add(1);
     }
     times

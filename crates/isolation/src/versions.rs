@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
+use crate::order::sort_by_key;
 use crate::{Action, Anomaly, Outcome, ReadFault, Transaction, Value};
 
 /// A key and what was done to it.
@@ -323,7 +324,7 @@ impl Lists<'_, '_> {
                 let begin = |by: &usize| self.begins.get(&(place, *by));
                 let writers = key.writes.keys().copied();
                 let mut all: Vec<usize> = writers.filter(|by| self.committed[*by]).collect();
-                all.sort_by_key(|by| begin(by).map_or(usize::MAX, |begin| *begin));
+                sort_by_key(&mut all, |by| begin(&by).map_or(u64::MAX, |at| *at as u64));
                 let ordered = all.partition_point(|by| begin(by).is_some());
                 Writers {
                     key: key.name.to_owned(),

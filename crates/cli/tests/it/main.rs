@@ -14,6 +14,7 @@ mod goals;
 mod grade;
 mod hand_outs;
 mod history;
+mod host;
 mod jobs;
 mod lab;
 mod learner_code;

@@ -17,7 +17,7 @@ pub mod schema;
 pub mod server;
 pub mod services;
 pub mod settings;
-pub mod style;
+pub mod stage;
 pub mod workload;
 
 use std::fmt::Debug;
@@ -106,3 +106,41 @@ pub enum Checks {
     /// It checks the whole history whenever that has doubled, up to so many requests.
     Doubling(u64),
 }
+
+/// The part of [`System`] that all profiles share. It needs their `INFO`, `start` and `judge`.
+macro_rules! system_basics {
+    () => {
+        type Process = Node<Self>;
+        type Command = std::convert::Infallible;
+
+        fn info() -> &'static SystemInfo {
+            &INFO
+        }
+
+        fn build(values: &Values, seed: u64) -> (Self, World<Node<Self>>) {
+            Self::start(values, seed, None)
+        }
+
+        fn titles(&self, _: &World<Node<Self>>) -> [String; 2] {
+            ["Your nodes".into(), String::new()]
+        }
+
+        fn node_name(&self, node: NodeId) -> Label {
+            self.judge.settings.name(node)
+        }
+
+        fn node_title(run: &Scene<Self>, node: NodeId) -> String {
+            run.config().title(node)
+        }
+
+        fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
+            node.0 >= run.config().nodes
+        }
+
+        /// Checkpoints share the requests themselves.
+        fn size_bytes(&self) -> usize {
+            20_000 + self.judge.history.len() * size_of::<usize>()
+        }
+    };
+}
+pub(crate) use system_basics;

@@ -172,8 +172,7 @@ fn isolate(words: &Words, names: Names) -> Result<OwnCommand<Maelstrom>, Command
 }
 
 impl System for Maelstrom {
-    type Process = Node<Self>;
-    type Command = std::convert::Infallible;
+    crate::host::system_basics!();
 
     metrics! { |run|
         /// 1 if the checker accepted the run, otherwise 0.
@@ -217,26 +216,6 @@ impl System for Maelstrom {
 
         /// Messages dropped.
         "messages_lost" = run.counts().dropped;
-    }
-
-    fn info() -> &'static SystemInfo {
-        &INFO
-    }
-
-    fn build(values: &Values, seed: u64) -> (Self, World<Node<Self>>) {
-        Self::start(values, seed, None)
-    }
-
-    fn titles(&self, _: &World<Node<Self>>) -> [String; 2] {
-        ["Your nodes".into(), String::new()]
-    }
-
-    fn node_name(&self, node: NodeId) -> Label {
-        self.judge.settings.name(node)
-    }
-
-    fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
-        run.config().role(node) != Role::Server
     }
 
     fn script(&self, _: &Values) -> Vec<(Time, OwnCommand<Self>)> {
@@ -303,10 +282,6 @@ impl System for Maelstrom {
         }
     }
 
-    fn node_title(run: &Scene<Self>, node: NodeId) -> String {
-        narration::title(run, node)
-    }
-
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
         narration::latest(run, count)
     }
@@ -349,9 +324,5 @@ impl System for Maelstrom {
 
     fn text(run: &Scene<Self>) -> String {
         narration::text(&run.system.judge, &run.system.verdict, run.now())
-    }
-
-    fn size_bytes(&self) -> usize {
-        self.judge.size_bytes()
     }
 }

@@ -167,8 +167,7 @@ fn own_numbers(run: &Scene<OwnNodes>) -> Vec<(Label, f64)> {
 }
 
 impl System for OwnNodes {
-    type Process = Node<Self>;
-    type Command = std::convert::Infallible;
+    crate::host::system_basics!();
 
     metrics! { |run|
         /// 1 if the checker accepted the run, otherwise 0.
@@ -216,26 +215,6 @@ impl System for OwnNodes {
             /// dictionary.
             "state.<name>" = value;
         }
-    }
-
-    fn info() -> &'static SystemInfo {
-        &INFO
-    }
-
-    fn build(values: &Values, seed: u64) -> (Self, World<Node<Self>>) {
-        Self::start(values, seed, None)
-    }
-
-    fn titles(&self, _: &World<Node<Self>>) -> [String; 2] {
-        ["Your nodes".into(), String::new()]
-    }
-
-    fn node_name(&self, node: NodeId) -> Label {
-        self.judge.settings.name(node)
-    }
-
-    fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
-        node.0 >= run.config().nodes
     }
 
     fn script(&self, _: &Values) -> Vec<(Time, OwnCommand<Self>)> {
@@ -300,10 +279,6 @@ impl System for OwnNodes {
         picture::view(run)
     }
 
-    fn node_title(run: &Scene<Self>, node: NodeId) -> String {
-        host::narration::title(run, node)
-    }
-
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
         narration::latest(run, count)
     }
@@ -331,9 +306,5 @@ impl System for OwnNodes {
         let note = run.system.extra_field.as_ref();
         let note = note.map_or(String::new(), |note| format!("note: {note}\n"));
         host::narration::log(&run.system.judge) + &format!("\n{note}{verdict}: {reason}\n")
-    }
-
-    fn size_bytes(&self) -> usize {
-        self.judge.size_bytes()
     }
 }

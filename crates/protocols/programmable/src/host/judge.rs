@@ -94,11 +94,6 @@ impl Judge {
         self.server_messages as f64 / self.invoked.max(1) as f64
     }
 
-    /// Checkpoints share the requests themselves.
-    pub fn size_bytes(&self) -> usize {
-        20_000 + self.history.len() * size_of::<usize>()
-    }
-
     pub fn mistake(&self, category: Category) -> Option<&Finding> {
         self.mistakes
             .iter()

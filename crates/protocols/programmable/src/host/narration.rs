@@ -3,25 +3,16 @@
 use faultline_runtime::Scene;
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::shortened;
-use faultline_sim::{NodeId, Time};
+use faultline_sim::Time;
 
 use super::Profile;
 use super::finding::Verdict;
 use super::history::{Outcome, Request, describe, transaction_name};
 use super::judge::Judge;
 use super::message::{entries, items, plain};
-use super::settings::{Role, Settings};
+use super::settings::Settings;
 use crate::caption::counted;
 use crate::sentences::{logged, newest, quoted};
-
-pub fn title<P: Profile>(run: &Scene<P>, node: NodeId) -> String {
-    let noun = match run.config().role(node) {
-        Role::Server => "Node",
-        Role::Service(_) => "Service",
-        Role::Client(_) => "Client",
-    };
-    format!("{noun} {}", run.name(node))
-}
 
 pub fn latest<P: Profile>(run: &Scene<P>, count: usize) -> Vec<(Time, String)> {
     let judge = run.system.judge();

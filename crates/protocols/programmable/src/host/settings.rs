@@ -169,6 +169,15 @@ impl Settings {
         self.names[id.index()].clone()
     }
 
+    pub fn title(&self, id: NodeId) -> String {
+        let noun = match self.role(id) {
+            Role::Server => "Node",
+            Role::Service(_) => "Service",
+            Role::Client(_) => "Client",
+        };
+        format!("{noun} {}", self.name(id))
+    }
+
     pub fn find(&self, name: &str) -> Option<NodeId> {
         let place = self.names.iter().position(|known| **known == *name)?;
         Some(NodeId(place as u32))

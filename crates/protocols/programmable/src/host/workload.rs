@@ -121,6 +121,7 @@ impl Ledger {
         match settings.workload {
             Workload::Echo => echo::check(history, place, settings),
             Workload::UniqueIds => self.ids.check(history, place, settings),
+            _ if history[place].body.kind() != "read" => None,
             Workload::Broadcast | Workload::GSet => self.values.check(history, place, settings),
             Workload::GCounter | Workload::PnCounter => self.totals.check(history, place, settings),
             _ => None,

@@ -11,11 +11,10 @@ use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::Maelstrom;
-use crate::caption::label_once;
 use crate::host::message::{abridged, plain};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::Role;
-use crate::host::style::style;
+use crate::host::stage::{self, style};
 
 /// No more of a holder's values than this are prepared for the panel.
 const VALUES_MAX: usize = 12;
@@ -105,7 +104,7 @@ pub fn view(run: &Scene<Maelstrom>) -> (Topology, Mechanism) {
             ..TopologyNode::default()
         })
     };
-    let mut cluster = ClusterView::of(run)
+    let cluster = ClusterView::of(run)
         .nodes(node)
         .messages(|flight| style(settings, flight))
         .timers("timer", |timer| matches!(timer, Timer::Own { .. }))
@@ -115,10 +114,6 @@ pub fn view(run: &Scene<Maelstrom>) -> (Topology, Mechanism) {
         })
         .build();
     let holders: Vec<_> = run.ids().filter_map(|id| holder(run, id)).collect();
-    // The diagram writes a client's name on its screen, since the room beside it is needed.
-    for client in &mut cluster.nodes[holders.len()..] {
-        client.label = Label::default();
-    }
     let nodes = settings.nodes as usize;
     let columns = Columns {
         nodes,
@@ -232,18 +227,8 @@ impl Diagram for Columns {
             false => whole.split_right(whole.width * 0.38),
         };
         let layout = self.layout(cluster, area, pen);
-        let mut shown = cluster.clone();
-        label_once(&mut shown);
         self.paint_state(panel, pen);
-        layout.paint(&shown, pen);
-        let style = pen.scaled(0.0, Tone::Ink).centered();
-        let clients = cluster.nodes.iter().zip(&layout.spots);
-        for (client, spot) in clients.skip(self.holders.len()) {
-            let (wide, high) = spot.half;
-            if high >= style.size * 0.7 && style.width(&client.name) <= wide * 1.4 {
-                pen.text(&client.name, spot.center.moved(0.0, -high * 0.2), style);
-            }
-        }
+        stage::paint(cluster, &layout, pen);
     }
 
     fn describe(&self) -> Vec<String> {

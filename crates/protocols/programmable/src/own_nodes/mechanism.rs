@@ -12,23 +12,22 @@ use faultline_runtime::text::{grouped, shortened};
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
-use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
+use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
 use super::OwnNodes;
 use super::knowledge::mentions;
 use super::story::LANES_MAX;
-use crate::caption::{Caption, counted, label_once};
+use crate::caption::{Caption, counted};
 use crate::host::message::{Body, plain};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::{Cables, Settings};
+use crate::host::stage;
 use crate::host::workload::Workload;
 use spread::Spread;
 use state::Field;
 
 /// The value that is followed, or else all traffic between nodes.
 const BLUE: Tone = Tone::Series(0);
-/// Traffic between clients and nodes.
-const GREEN: Tone = Tone::Series(1);
 /// Up to this many requests a second, playback slows down for every message.
 const NOTABLE_RATE_MAX: u32 = 5;
 
@@ -47,7 +46,7 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
     let spread = (settings.workload == Workload::Broadcast).then(|| Spread::of(run));
     let followed = spread.as_ref().and_then(Spread::followed);
     let is_drawn = |id| !matches!(run.node(id), Node::Service(_));
-    let mut cluster = ClusterView::of(run)
+    let cluster = ClusterView::of(run)
         .nodes(|id| is_drawn(id).then(|| node(run, id, followed.is_some_and(|one| one.has(id)))))
         .messages(|flight| style(settings, flight, followed.map(|one| one.value)))
         .timers("timer", |timer| match timer {
@@ -59,10 +58,6 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
         .links(|from, to| is_linked(run, from, to))
         .build();
     let nodes = settings.nodes as usize;
-    // The diagram writes a client's name on its screen, since the room beside it is needed.
-    for client in &mut cluster.nodes[nodes..] {
-        client.label = Label::default();
-    }
     let lab = Lab {
         nodes,
         columns: match settings.cables {
@@ -127,24 +122,16 @@ fn is_linked(run: &Scene<OwnNodes>, from: NodeId, to: NodeId) -> bool {
 }
 
 fn style(settings: &Settings, flight: &Flight<'_, Body>, followed: Option<i64>) -> MessageStyle {
-    let body = flight.message;
-    let name = shortened(body.kind(), 20);
-    let is_reply = body.get("in_reply_to").is_some() || name.ends_with("_ok");
-    let style = match is_reply {
-        true => MessageStyle::reply(name),
-        false => MessageStyle::request(name),
+    let (style, body) = (stage::style(settings, flight), flight.message);
+    let is_between_nodes = flight.from.max(flight.to).0 < settings.nodes;
+    let is_unrelated = followed.is_some_and(|value| !mentions(body, value));
+    let style = match is_between_nodes && is_unrelated {
+        true => style.tone(Tone::Muted),
+        false => style,
     };
-    let tone = match followed {
-        _ if body.kind() == "error" => Tone::Bad,
-        _ if flight.from.max(flight.to).0 >= settings.nodes => GREEN,
-        Some(value) if !mentions(body, value) => Tone::Muted,
-        _ => BLUE,
-    };
-    match payload(body) {
-        Some((name, value)) => style.detail(shortened(&format!("{name}: {value}"), 24)),
-        None => style,
-    }
-    .tone(tone)
+    // The lab's stage has room for more.
+    let detail = payload(body).map(|(name, value)| format!("{name}: {value}"));
+    style.detail(shortened(&detail.unwrap_or_default(), 24))
 }
 
 /// The first field of a message that is not part of its envelope.
@@ -182,23 +169,7 @@ impl Diagram for Lab {
         pen.legend(cluster);
         let has_table = self.nodes <= LANES_MAX && pen.shows("state");
         let (layout, table) = layout::arrange(self, cluster, has_table, pen);
-        let mut shown = cluster.clone();
-        if self.nodes <= LANES_MAX {
-            label_once(&mut shown);
-        }
-        layout.paint(&shown, pen);
-        let style = pen.scaled(0.0, Tone::Ink).centered();
-        let clients = cluster.nodes.iter().zip(&layout.spots).skip(self.nodes);
-        // Either every client has room for its name, or none is named.
-        let widest = cluster
-            .nodes
-            .last()
-            .map_or(0.0, |last| style.width(&last.name));
-        let fits = |(wide, high): (f32, f32)| high >= style.size * 0.7 && widest <= wide * 1.4;
-        for (client, spot) in clients.filter(|(_, spot)| fits(spot.half)) {
-            let at = spot.center.moved(0.0, -spot.half.1 * 0.2);
-            pen.text(&client.name, at, style);
-        }
+        stage::paint(cluster, &layout, pen);
         if let Some(table) = table {
             table.paint(self, cluster, &layout, pen);
         }

@@ -110,7 +110,7 @@ fn counter(run: &Scene<OwnNodes>) -> Chart {
             .system
             .judge
             .recent()
-            .filter(|(_, one)| one.node == node);
+            .filter(|(_, one)| one.node == node && one.body.kind() == "read");
         let reads =
             own.filter_map(|(at, one)| Some((at.as_secs_f64(), int(one.result("value")?)? as f64)));
         let mut reads: Vec<_> = reads.collect();

@@ -12,8 +12,9 @@ mod store;
 
 use faultline_runtime::Lab;
 use faultline_runtime::checker::{Checker, Violation};
-use faultline_sim::{NodeId, Time};
+use faultline_sim::NodeId;
 
+use crate::host::history::seconds;
 use history::{Attributes, History};
 
 /// The checkers, for the catalogue.
@@ -118,11 +119,6 @@ fn name(node: NodeId) -> String {
 
 fn names(nodes: &[NodeId]) -> String {
     faultline_runtime::text::listed(nodes.iter().copied().map(name), "and")
-}
-
-/// Elections take tens of milliseconds, so tenths of a second would be too coarse.
-fn seconds(at: Time) -> String {
-    format!("{:.2} s", at.as_secs_f64())
 }
 
 const fn is_majority(count: usize, nodes: usize) -> bool {

@@ -70,16 +70,26 @@ impl OwnNodes {
     fn failure(&self) -> Option<Wording> {
         let (judge, settings) = (&self.judge, &self.judge.settings);
         if settings.clients == 0 {
-            return Some(Wording::no_clients());
+            return Some(Wording::new(
+                "there are no clients who want anything",
+                "There is no workload to check.",
+            ));
         }
         if !self.is_right() {
             return self.mistake.clone();
         }
-        if let Some(node) = self.silent {
-            return Some(Wording::no_final_read(&settings.name(node)));
+        if let Some(node) = self.silent.map(|node| settings.name(node)) {
+            return Some(Wording::new(
+                format!("{node} does not say what it knows at the end"),
+                format!("Unavailable: {node} did not answer the final read."),
+            ));
         }
         if judge.succeeded == 0 {
-            return Some(Wording::no_response(judge.is_over()));
+            let yet = if judge.is_over() { "" } else { " yet" };
+            return Some(Wording::new(
+                format!("no question was answered{yet}"),
+                format!("Unavailable: no request has been answered{yet}."),
+            ));
         }
         if !judge.is_over() {
             let end = match settings.workload.has_final_reads() {
@@ -88,11 +98,17 @@ impl OwnNodes {
             };
             // A client notices the end at its next turn, and then waits for one more response.
             let turn = Span::from_secs(settings.clients.div_ceil(settings.rate).into());
-            let until = (end + turn + settings.timeout).as_secs_f64().ceil();
-            return Some(Wording::still_running(until as u64));
+            let until = (end + turn + settings.timeout).as_secs_f64().ceil() as u64;
+            return Some(Wording::new(
+                format!("the clients still ask: the workload needs --until {until}s"),
+                "The workload is still running.",
+            ));
         }
         if self.was_cut_short() {
-            return Some(Wording::no_time_to_converge());
+            return Some(Wording::new(
+                "after the last fault there was no time to catch up",
+                "Inconclusive: the nodes had no time to converge after the last fault.",
+            ));
         }
         // A consistent store may have to reject requests while nodes fail.
         let one_in = match settings.workload {

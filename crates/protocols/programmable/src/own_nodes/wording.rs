@@ -18,7 +18,7 @@ pub struct Wording {
 }
 
 impl Wording {
-    fn new(reason: impl Into<String>, sentence: impl Into<String>) -> Self {
+    pub fn new(reason: impl Into<String>, sentence: impl Into<String>) -> Self {
         Self {
             reason: reason.into(),
             sentence: sentence.into(),
@@ -48,48 +48,11 @@ impl Wording {
         )
     }
 
-    pub fn no_clients() -> Self {
-        Self::new(
-            "there are no clients who want anything",
-            "There is no workload to check.",
-        )
-    }
-
-    /// `until` is a time by which the workload will have ended, in seconds.
-    pub fn still_running(until: u64) -> Self {
-        Self::new(
-            format!("the clients still ask: the workload needs --until {until}s"),
-            "The workload is still running.",
-        )
-    }
-
-    pub fn no_time_to_converge() -> Self {
-        Self::new(
-            "after the last fault there was no time to catch up",
-            "Inconclusive: the nodes had no time to converge after the last fault.",
-        )
-    }
-
-    pub fn no_response(is_over: bool) -> Self {
-        let yet = if is_over { "" } else { " yet" };
-        Self::new(
-            format!("no question was answered{yet}"),
-            format!("Unavailable: no request has been answered{yet}."),
-        )
-    }
-
     pub fn unavailable(failed: u64, requests: u64) -> Self {
         let share = format!("{} of {}", grouped(failed), grouped(requests));
         Self::new(
             format!("{share} questions had no answer"),
             format!("Unavailable: {share} requests failed or timed out."),
-        )
-    }
-
-    pub fn no_final_read(node: &str) -> Self {
-        Self::new(
-            format!("{node} does not say what it knows at the end"),
-            format!("Unavailable: {node} did not answer the final read."),
         )
     }
 
@@ -131,11 +94,22 @@ impl Wording {
         let result = |name| request.result(name).map(plain).unwrap_or_default();
         match settings.workload {
             _ if finding.category == Category::Invalid => {
-                Self::malformed(&settings.name(request.responder), text)
+                let node = settings.name(request.responder);
+                let why = text
+                    .strip_prefix("its answer")
+                    .map_or(text.clone(), |rest| format!("it{rest}"));
+                Self::new(
+                    format!("{node} was not understood: {text}"),
+                    format!("Invalid response from {node}: {why}."),
+                )
             }
             Workload::Echo => {
                 let sent = request.body.get("echo").map(plain).unwrap_or_default();
-                Self::wrong_echo(&node, &sent, &result("echo"))
+                let returned = result("echo");
+                Self::new(
+                    format!("{node} was told {sent:?} and said {returned:?}"),
+                    format!("Wrong echo: {node} received {sent:?} but returned {returned:?}."),
+                )
             }
             Workload::UniqueIds => {
                 let other = finding.requests.iter().find(|place| **place != blamed);
@@ -144,7 +118,15 @@ impl Wording {
                     .result("id")
                     .map(ToString::to_string)
                     .unwrap_or_default();
-                Self::duplicate_id(&first, &node, id.trim_matches('"'))
+                let id = id.trim_matches('"');
+                let (who, twice) = match first == node {
+                    true => (node.to_string(), " twice"),
+                    false => (format!("{first} and {node} both"), ""),
+                };
+                Self::new(
+                    format!("{who} gave the id {id}{twice}"),
+                    format!("Duplicate ID: {who} returned {id}{twice}."),
+                )
             }
             Workload::Broadcast => Self::new(
                 format!("{node} returned the value {figure}, which nobody had broadcast"),
@@ -172,35 +154,5 @@ impl Wording {
             format!("{node} says {count}, but at most {added} had been added"),
             format!("Wrong total: {node} returned {count} when clients had added at most {added}."),
         )
-    }
-
-    fn malformed(node: &str, why: &str) -> Self {
-        let (it, rest) = why
-            .strip_prefix("its answer")
-            .map_or(("", why), |rest| ("it", rest));
-        Self::new(
-            format!("{node} was not understood: {why}"),
-            format!("Invalid response from {node}: {it}{rest}."),
-        )
-    }
-
-    fn wrong_echo(node: &str, sent: &str, returned: &str) -> Self {
-        Self::new(
-            format!("{node} was told {sent:?} and said {returned:?}"),
-            format!("Wrong echo: {node} received {sent:?} but returned {returned:?}."),
-        )
-    }
-
-    fn duplicate_id(first: &str, second: &str, id: &str) -> Self {
-        match first == second {
-            true => Self::new(
-                format!("{first} gave the id {id} twice"),
-                format!("Duplicate ID: {first} returned {id} twice."),
-            ),
-            false => Self::new(
-                format!("{first} and {second} both gave the id {id}"),
-                format!("Duplicate ID: {first} and {second} both returned {id}."),
-            ),
-        }
     }
 }

@@ -13,11 +13,11 @@ use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 use super::schedule::Phase;
 use super::system::Stdio;
 use super::{json, topology};
-use crate::caption::{Caption, counted, label_once};
+use crate::caption::{Caption, counted};
 use crate::host::message::{Body, items};
 use crate::host::process::Line;
 use crate::host::settings::Role;
-use crate::host::style::{style, tone};
+use crate::host::stage::{self, style, tone};
 use crate::host::workload::{Workload, set};
 
 /// Up to this many nodes stand on a ring, with labels and every link. More stand in a grid.
@@ -107,10 +107,8 @@ fn status(run: &Scene<Stdio>, id: NodeId) -> String {
         .next();
     match (workload, read) {
         _ if system.setup.is_pending(id) => "starting".into(),
-        (Workload::Broadcast | Workload::GSet, Some(_)) => {
-            format!("read {}", counted(items(read).len(), "value"))
-        }
-        (Workload::GCounter | Workload::PnCounter, Some(total)) => format!("read {total}"),
+        (Workload::Broadcast | Workload::GSet, Some(_)) => counted(items(read).len(), "value"),
+        (Workload::GCounter | Workload::PnCounter, Some(total)) => format!("total {total}"),
         _ => format!("{} sent", grouped(system.traffic[id.index()].0)),
     }
 }
@@ -122,9 +120,9 @@ fn words(body: &Body) -> String {
         .filter(|(name, _)| !matches!(*name, "msg_id" | "in_reply_to"));
     for (name, value) in fields.take(4) {
         words += &match value {
-            Datum::List(all) if all.len() > 4 => format!(" {name}: {}", counted(all.len(), "item")),
-            Datum::Dict(all) if all.len() > 4 => format!(" {name}: {}", counted(all.len(), "key")),
-            _ => format!(" {name}: {}", json::value(value)),
+            Datum::List(all) if all.len() > 4 => format!(" {name}={}", counted(all.len(), "item")),
+            Datum::Dict(all) if all.len() > 4 => format!(" {name}={}", counted(all.len(), "key")),
+            _ => format!(" {name}={}", json::value(value)),
         };
     }
     shortened(&words, CHARS_MAX)
@@ -253,9 +251,7 @@ impl Diagram for Stage {
             (false, false) => whole.split_right(whole.width * 0.4),
         };
         self.paint_deliveries(panel, pen);
-        let mut shown = cluster.clone();
-        label_once(&mut shown);
-        self.layout(cluster, area, pen).paint(&shown, pen);
+        stage::paint(cluster, &self.layout(cluster, area, pen), pen);
     }
 
     fn describe(&self) -> Vec<String> {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_isolation::Transaction;
-use faultline_runtime::code::{CodeSpec, Player, Program};
+use faultline_runtime::code::{CodeSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
     Lab, NodeState, Programmable, ReadCommand, Scene, System, SystemInfo, Values, metrics,
@@ -62,65 +62,13 @@ pub struct Stdio {
     pub rings: Vec<Time>,
     /// For each server, how many messages it has sent and received.
     pub traffic: Vec<(u64, u64)>,
-    transcript: Rc<dyn Program>,
+    transcript: Option<Rc<dyn Program>>,
     /// How many of the transcript's outputs have been sent.
     outputs: u64,
 }
 
 impl Stdio {
-    pub fn end(&mut self, verdict: Verdict) {
-        if self.phase != Phase::Over && self.verdict.is_right() {
-            self.verdict = verdict;
-        }
-        self.phase = Phase::Over;
-    }
-
-    pub fn reason(&self) -> String {
-        match &self.verdict {
-            Verdict::Running => "The test has not finished.".into(),
-            verdict => verdict.reason(&self.judge.settings, Time::ZERO),
-        }
-    }
-
-    fn output_time(&self) -> Option<Time> {
-        transcript::time(&*self.transcript, self.outputs)
-    }
-}
-
-/// Sends a message from outside any handler.
-pub fn inject(world: &mut Cluster, from: NodeId, to: NodeId, body: Body) {
-    // The world knows only the latency of the link, which clients do not have.
-    let usual = *world.network().default_link();
-    if world.config().is_client(from.max(to)) {
-        let instant = Link::new(Latency::Constant(Span::ZERO));
-        world.network_mut().set_default_link(instant);
-    }
-    world.send(from, to, body);
-    world.network_mut().set_default_link(usual);
-}
-
-fn send_output(run: &mut Scene<Stdio>) {
-    let Scene { world, system, .. } = run;
-    let output = transcript::message(&*system.transcript, system.outputs);
-    system.outputs += 1;
-    let (servers, all) = (world.config().nodes, world.node_count());
-    let Some((from, to, body)) = output.filter(|(from, to, _)| from.0 < servers && to.0 < all)
-    else {
-        return;
-    };
-    system.traffic[from.index()].0 += 1;
-    system.on_line(world, from, &Line::Sent(to, body.clone()));
-    inject(world, from, to, body.clone());
-    system.setup.hold_messages(to, world);
-    if to == setup::sender(world.config())
-        && let Some(finding) = system.setup.on_reply(from, &body, world)
-    {
-        system.end(Verdict::Incorrect(Rc::new(finding)));
-    }
-}
-
-impl Programmable for Stdio {
-    fn build_with(values: &Values, seed: u64, transcript: Rc<dyn Program>) -> (Self, Cluster) {
+    fn start(values: &Values, seed: u64, transcript: Option<Rc<dyn Program>>) -> (Self, Cluster) {
         let params = Params::read(values);
         let judge = Judge::new(params.settings(values));
         let (settings, count) = (Rc::clone(&judge.settings), judge.settings.node_count());
@@ -143,11 +91,67 @@ impl Programmable for Stdio {
         };
         (system, world)
     }
+
+    pub fn end(&mut self, verdict: Verdict) {
+        if self.phase != Phase::Over && self.verdict.is_right() {
+            self.verdict = verdict;
+        }
+        self.phase = Phase::Over;
+    }
+
+    pub fn reason(&self) -> String {
+        match &self.verdict {
+            Verdict::Running => "The test has not finished.".into(),
+            verdict => verdict.reason(&self.judge.settings, Time::ZERO),
+        }
+    }
+
+    fn output_time(&self) -> Option<Time> {
+        transcript::time(self.transcript.as_deref()?, self.outputs)
+    }
+}
+
+/// Sends a message from outside any handler.
+pub fn inject(world: &mut Cluster, from: NodeId, to: NodeId, body: Body) {
+    // The world knows only the latency of the link, which clients do not have.
+    let usual = *world.network().default_link();
+    if world.config().is_client(from.max(to)) {
+        let instant = Link::new(Latency::Constant(Span::ZERO));
+        world.network_mut().set_default_link(instant);
+    }
+    world.send(from, to, body);
+    world.network_mut().set_default_link(usual);
+}
+
+fn send_output(run: &mut Scene<Stdio>) {
+    let Scene { world, system, .. } = run;
+    let written = system.transcript.as_deref();
+    let output = written.and_then(|written| transcript::message(written, system.outputs));
+    system.outputs += 1;
+    let (servers, all) = (world.config().nodes, world.node_count());
+    let Some((from, to, body)) = output.filter(|(from, to, _)| from.0 < servers && to.0 < all)
+    else {
+        return;
+    };
+    system.traffic[from.index()].0 += 1;
+    system.on_line(world, from, &Line::Sent(to, body.clone()));
+    inject(world, from, to, body.clone());
+    system.setup.hold_messages(to, world);
+    if to == setup::sender(world.config())
+        && let Some(finding) = system.setup.on_reply(from, &body, world)
+    {
+        system.end(Verdict::Incorrect(Rc::new(finding)));
+    }
+}
+
+impl Programmable for Stdio {
+    fn build_with(values: &Values, seed: u64, transcript: Rc<dyn Program>) -> (Self, Cluster) {
+        Self::start(values, seed, Some(transcript))
+    }
 }
 
 impl System for Stdio {
-    type Process = Node<Self>;
-    type Command = std::convert::Infallible;
+    crate::host::system_basics!();
 
     metrics! { |run|
         /// 1 if the checker accepted the run, otherwise 0.
@@ -179,27 +183,6 @@ impl System for Stdio {
 
         /// Messages dropped.
         "messages_lost" = run.counts().dropped;
-    }
-
-    fn info() -> &'static SystemInfo {
-        &INFO
-    }
-
-    fn build(values: &Values, seed: u64) -> (Self, Cluster) {
-        let silence = Player::new(Rc::new(transcript::tape(&[])));
-        Self::build_with(values, seed, Rc::new(silence))
-    }
-
-    fn titles(&self, _: &Cluster) -> [String; 2] {
-        ["Your nodes".into(), String::new()]
-    }
-
-    fn node_name(&self, node: NodeId) -> Label {
-        self.judge.settings.name(node)
-    }
-
-    fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
-        node.0 >= run.config().nodes
     }
 
     fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
@@ -260,10 +243,6 @@ impl System for Stdio {
         picture::view(run)
     }
 
-    fn node_title(run: &Scene<Self>, node: NodeId) -> String {
-        narration::title(run, node)
-    }
-
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
         narration::latest(run, count)
     }
@@ -289,9 +268,5 @@ impl System for Stdio {
 
     fn text(run: &Scene<Self>) -> String {
         narration::text(&run.system.judge, &run.system.verdict, run.now())
-    }
-
-    fn size_bytes(&self) -> usize {
-        self.judge.size_bytes()
     }
 }

@@ -1,0 +1,90 @@
+//! The Cluster tab: the traffic among nodes and services.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use faultline_nodes::{Fate, Outcome, quantile};
+use faultline_runtime::text::{grouped, shortened};
+use faultline_sim::NodeId;
+use faultline_view::chart::number;
+use faultline_view::svg::escaped;
+
+use super::{figures, table};
+use crate::words::duration;
+
+const KINDS_MAX: usize = 12;
+
+#[derive(Default)]
+struct Traffic {
+    sent: u64,
+    dropped: u64,
+}
+
+pub fn html(outcome: &Outcome) -> String {
+    let mut senders: BTreeMap<NodeId, Traffic> = BTreeMap::new();
+    let mut kinds: BTreeMap<String, Traffic> = BTreeMap::new();
+    for message in outcome
+        .messages
+        .iter()
+        .filter(|one| !one.is_copy && !outcome.involves_client(one))
+    {
+        for traffic in [
+            senders.entry(message.from).or_default(),
+            kinds.entry(message.kind()).or_default(),
+        ] {
+            traffic.sent += 1;
+            traffic.dropped += u64::from(matches!(message.fate, Fate::Dropped(..)));
+        }
+    }
+    let summary = outcome.summary();
+    let mut all = vec![
+        ("Client requests", grouped(summary.requests as u64)),
+        (
+            "Internal messages",
+            grouped(senders.values().map(|one| one.sent).sum()),
+        ),
+        ("Messages per operation", number(summary.messages_per_op)),
+    ];
+    let mut note = String::from("Internal messages are those among nodes and services.");
+    if let stable @ [.., longest] = &outcome.results.stable_latencies[..] {
+        all.push(("Median stable latency", duration(quantile(stable, 0.5))));
+        all.push(("Maximum", duration(Some(*longest))));
+        note += " Stable latency is how long a value takes to appear in every read.";
+    }
+    let senders = senders
+        .into_iter()
+        .map(|(node, traffic)| (outcome.name(node).into(), traffic));
+    format!(
+        r#"{}<p class="quiet">{note}</p><div class="tables">{}{}</div>"#,
+        figures(&all),
+        traffic("Sender", &senders.collect::<Vec<_>>()),
+        traffic("Type", &commonest(kinds)),
+    )
+}
+
+fn commonest(kinds: BTreeMap<String, Traffic>) -> Vec<(String, Traffic)> {
+    let mut kinds: Vec<_> = kinds.into_iter().collect();
+    kinds.sort_by_key(|(_, traffic)| Reverse(traffic.sent));
+    if kinds.len() > KINDS_MAX {
+        let rest = kinds.split_off(KINDS_MAX - 1);
+        let sent = rest.iter().map(|(_, one)| one.sent).sum();
+        let dropped = rest.iter().map(|(_, one)| one.dropped).sum();
+        kinds.push(("All others".into(), Traffic { sent, dropped }));
+    }
+    kinds
+}
+
+fn traffic(heading: &str, rows: &[(String, Traffic)]) -> String {
+    let Some(most) = rows.iter().map(|(_, traffic)| traffic.sent).max() else {
+        return String::new();
+    };
+    let row = |(name, traffic): &(String, Traffic)| {
+        let (width, sent) = (traffic.sent * 100 / most, grouped(traffic.sent));
+        [
+            escaped(&shortened(name, 30)),
+            format!(r#"{sent}<span class="bar" style="--share:{width}%"></span>"#),
+            grouped(traffic.dropped),
+        ]
+    };
+    table([heading, "Sent", "Dropped"], rows.iter().map(row))
+}

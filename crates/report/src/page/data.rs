@@ -1,0 +1,205 @@
+//! What the page's script gets, as typed in script/data.js. Times are in nanoseconds.
+
+use std::collections::BTreeSet;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use faultline_nodes::{Fate, Role};
+use faultline_runtime::text::shortened;
+use faultline_sim::{DropReason, Time};
+use faultline_view::svg::escaped;
+use serde::Serialize;
+
+use super::faults::{self, Fault};
+use super::logs::{self, Line};
+use crate::body::Body;
+use crate::{Report, words};
+
+/// How many consecutive messages are kept besides those of the story.
+const NEARBY_MAX: usize = 300;
+const BODY_MAX: usize = 1_000;
+const RECORDING_MAX: usize = 8 << 20;
+
+#[derive(Serialize)]
+pub struct Data<'a> {
+    nodes: Vec<Node<'a>>,
+    messages: Vec<Message<'a>>,
+    total: usize,
+    topic: &'a str,
+    key: Option<usize>,
+    holders: Vec<Holder<'a>>,
+    reads: Vec<Read<'a>>,
+    faults: Vec<Fault>,
+    logs: Vec<Vec<Line>>,
+    culprit: Option<usize>,
+    moment: u64,
+    site: &'a str,
+    recording: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Node<'a> {
+    name: &'a str,
+    role: &'static str,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Message<'a> {
+    id: usize,
+    from: usize,
+    to: usize,
+    sent: u64,
+    ended: u64,
+    fate: &'static str,
+    label: String,
+    remark: Option<&'a str>,
+    words: String,
+    body: String,
+    matters: bool,
+    is_nearby: bool,
+}
+
+#[derive(Serialize)]
+struct Holder<'a> {
+    message: usize,
+    crash: Option<usize>,
+    words: &'a str,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Read<'a> {
+    message: usize,
+    node: usize,
+    words: &'a str,
+    is_wrong: bool,
+}
+
+impl<'a> Message<'a> {
+    fn new(report: &'a Report, id: usize, is_nearby: bool) -> Self {
+        let (outcome, story) = (report.outcome, &report.story);
+        let message = &outcome.messages[id];
+        let label = story.labels.get(&id).cloned();
+        let label = label.unwrap_or_else(|| Body::new(&message.body).label());
+        let (fate, ended) = match message.fate {
+            Fate::Delivered(at) => ("delivered", at),
+            Fate::Dropped(at, DropReason::Partition) => ("cut", at),
+            Fate::Dropped(at, _) => ("dropped", at),
+            Fate::InFlight => ("pending", outcome.end),
+        };
+        Self {
+            id,
+            from: message.from.index(),
+            to: message.to.index(),
+            sent: message.sent.as_nanos(),
+            ended: ended.as_nanos(),
+            fate,
+            words: words::journey(outcome, message, &format!("“{label}”")),
+            label,
+            remark: story.remarks.get(&id).map(String::as_str),
+            body: shortened(&message.body, BODY_MAX),
+            matters: story.messages.contains(&id),
+            is_nearby,
+        }
+    }
+}
+
+impl<'a> Data<'a> {
+    pub fn new(report: &'a Report) -> Self {
+        let (outcome, story) = (report.outcome, &report.story);
+        let total = outcome.messages.len();
+        let end = (story.key.unwrap_or(0) + NEARBY_MAX / 2)
+            .max(NEARBY_MAX)
+            .min(total);
+        let nearby = end.saturating_sub(NEARBY_MAX)..end;
+        let ids: BTreeSet<usize> = (story.final_reads.iter().map(|read| read.message))
+            .chain(story.messages.iter().copied())
+            .chain(nearby.clone())
+            .collect();
+        let nodes = outcome.names.iter().zip(0..).map(|(name, index)| Node {
+            name,
+            role: match outcome.role(faultline_sim::NodeId(index)) {
+                Role::Server => "server",
+                Role::Service => "service",
+                Role::Client => "client",
+            },
+        });
+        let holders = story.holders.iter().map(|holder| Holder {
+            message: holder.message,
+            crash: holder.crash,
+            words: &holder.words,
+        });
+        let reads = story.final_reads.iter().map(|read| Read {
+            message: read.message,
+            node: outcome.messages[read.message].from.index(),
+            words: &read.words,
+            is_wrong: read.is_wrong,
+        });
+        let fits = (1..=RECORDING_MAX).contains(&report.recording.len());
+        Self {
+            nodes: nodes.collect(),
+            messages: ids
+                .iter()
+                .map(|id| Message::new(report, *id, nearby.contains(id)))
+                .collect(),
+            total,
+            topic: &story.topic,
+            key: story.key,
+            holders: holders.collect(),
+            reads: reads.collect(),
+            faults: faults::data(report),
+            logs: logs::excerpts(report, &ids),
+            culprit: outcome
+                .mistake
+                .as_ref()
+                .and_then(|mistake| Some(mistake.node?.index())),
+            moment: report.moment().as_nanos(),
+            site: &report.site,
+            recording: fits.then(|| STANDARD.encode(&report.recording)),
+        }
+    }
+
+    /// JSON that cannot end its `<script>`.
+    pub fn json(&self) -> String {
+        let json = serde_json::to_string(self).expect("it is plain data");
+        json.replace('<', "\\u003c")
+    }
+
+    /// The diagram as list items, in order of time.
+    pub fn in_words(&self) -> String {
+        let mut events = Vec::new();
+        for (fault, number) in self
+            .faults
+            .iter()
+            .zip(1..)
+            .filter(|(fault, _)| fault.matters)
+        {
+            events.push((fault.from, format!("Fault {number}: {}.", fault.words)));
+            events.extend(fault.until.map(|at| (at, format!("Fault {number} ends."))));
+        }
+        for message in &self.messages {
+            if let Some(read) = self.reads.iter().find(|read| read.message == message.id) {
+                let node = self.nodes[read.node].name;
+                events.push((
+                    message.sent,
+                    format!("Final read at {node}: {}.", read.words),
+                ));
+            } else if message.matters {
+                let remark = message
+                    .remark
+                    .map_or(String::new(), |remark| format!(" ({remark}.)"));
+                events.push((message.sent, format!("{}{remark}", message.words)));
+            }
+        }
+        events.sort_by_key(|(at, _)| *at);
+        let item = |(at, words): &(u64, String)| {
+            let at = Time::from_nanos(*at).as_secs_f64();
+            format!(
+                "<li><span class=\"time\">{at:.3} s</span> {}</li>\n",
+                escaped(words)
+            )
+        };
+        events.iter().map(item).collect()
+    }
+}

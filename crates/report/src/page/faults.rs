@@ -1,0 +1,110 @@
+//! The faults of a run, as a list and for the diagram.
+
+use faultline_nodes::{Episode, Fate, Message, Nemesis, Outcome, Validity};
+use faultline_sim::Time;
+use faultline_view::svg::escaped;
+use serde::Serialize;
+
+use crate::Report;
+use crate::words::counted;
+
+#[derive(Serialize)]
+pub struct Fault {
+    kind: &'static str,
+    nodes: Vec<usize>,
+    pub words: String,
+    pub from: u64,
+    pub until: Option<u64>,
+    /// Whether it belongs to the story.
+    pub matters: bool,
+}
+
+pub fn data(report: &Report) -> Vec<Fault> {
+    let (outcome, story) = (report.outcome, &report.story);
+    let index_of = |name: &String| outcome.names.iter().position(|other| other == name);
+    let is_minimal = matches!(report.shrunk, Some((_, true)));
+    let fault = |(index, episode): (usize, Episode)| Fault {
+        matters: is_minimal
+            || story.fault == Some(index)
+            || story
+                .holders
+                .iter()
+                .any(|holder| holder.crash == Some(index))
+            || story
+                .messages
+                .iter()
+                .any(|id| meets(outcome, &outcome.messages[*id], &episode)),
+        kind: episode.kind.map_or("other", Nemesis::name),
+        nodes: episode.nodes.iter().filter_map(index_of).collect(),
+        from: episode.from.as_nanos(),
+        until: episode
+            .until
+            .filter(|at| *at <= outcome.end)
+            .map(Time::as_nanos),
+        words: episode.words,
+    };
+    outcome
+        .episodes()
+        .into_iter()
+        .enumerate()
+        .map(fault)
+        .collect()
+}
+
+fn meets(outcome: &Outcome, message: &Message, fault: &Episode) -> bool {
+    let ended = match message.fate {
+        Fate::Delivered(at) | Fate::Dropped(at, _) => at,
+        Fate::InFlight => outcome.end,
+    };
+    let is_elsewhere = matches!(fault.kind, Some(Nemesis::Crash | Nemesis::Pause))
+        && fault
+            .nodes
+            .iter()
+            .all(|name| name != outcome.name(message.to));
+    !is_elsewhere && fault.from <= ended && fault.until.is_none_or(|until| message.sent <= until)
+}
+
+pub fn html(report: &Report) -> String {
+    let faults = report.outcome.episodes();
+    let (count, validity) = (faults.len(), report.outcome.validity());
+    let (before, is_minimal) = report.shrunk.unwrap_or_default();
+    let (heading, note) = match (count, is_minimal) {
+        (0, _) if validity == Validity::Invalid => {
+            ("No faults", "It fails even on a healthy network.")
+        }
+        (0, _) => ("No faults", "The network was healthy throughout this run."),
+        (1, true) => ("One fault is enough", "Remove it and this run passes."),
+        (2, true) => (
+            "Two faults are enough",
+            "Remove either fault and this run passes.",
+        ),
+        (_, true) => (
+            &*format!("{count} faults are enough"),
+            "Remove any one of them and this run passes.",
+        ),
+        _ => (&*counted(count, "fault"), ""),
+    };
+    let mut html = match before > count {
+        true => format!("<h2>{heading} <small>shrunk from {before}</small></h2>"),
+        false => format!("<h2>{heading}</h2>"),
+    };
+    if count > 0 {
+        let items: String = faults
+            .iter()
+            .zip(1..)
+            .map(|(fault, number)| item(fault, number))
+            .collect();
+        html += &format!(r#"<ol tabindex="0" aria-label="Faults">{items}</ol>"#);
+    }
+    html + &format!(r#"<p class="quiet">{note}</p>"#)
+}
+
+fn item(fault: &Episode, number: usize) -> String {
+    let from = fault.from.as_secs_f64();
+    let period = match fault.until {
+        Some(until) => format!("{from:.1} to {:.1} s", until.as_secs_f64()),
+        None => format!("from {from:.1} s"),
+    };
+    let words = escaped(&fault.words);
+    format!(r#"<li><b>{number}</b> <span>{words}</span> <small>{period}</small></li>"#)
+}

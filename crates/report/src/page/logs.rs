@@ -1,0 +1,79 @@
+//! As much of the nodes' standard error as a page can hold.
+
+use std::collections::BTreeSet;
+
+use faultline_nodes::{Fate, LogLine};
+use serde::Serialize;
+
+use crate::Report;
+use crate::words::counted;
+
+/// The lines kept at the starts and ends of all the logs together.
+const ENDS_MAX: usize = 2_000;
+/// The lines kept on either side of a message of the story.
+const AROUND: usize = 20;
+
+#[derive(Serialize)]
+pub struct Line {
+    at: u64,
+    text: String,
+    kind: &'static str,
+}
+
+/// The start and end of each log, and the lines around these messages.
+pub fn excerpts(report: &Report, messages: &BTreeSet<usize>) -> Vec<Vec<Line>> {
+    let logs = &report.outcome.logs;
+    let end = ENDS_MAX / 2 / logs.len().max(1);
+    let ends = |log: &Vec<LogLine>| {
+        (0..end)
+            .chain(log.len().saturating_sub(end)..log.len())
+            .collect()
+    };
+    let mut kept: Vec<BTreeSet<usize>> = logs.iter().map(ends).collect();
+    for index in messages {
+        let message = &report.outcome.messages[*index];
+        let around = if report.story.messages.contains(index) {
+            AROUND
+        } else {
+            2
+        };
+        let arrived = match message.fate {
+            Fate::Delivered(at) => at,
+            _ => message.sent,
+        };
+        for (node, at) in [(message.from, message.sent), (message.to, arrived)] {
+            if let Some(log) = logs.get(node.index()) {
+                let middle = log.partition_point(|line| line.at < at);
+                kept[node.index()].extend(middle.saturating_sub(around)..middle + around);
+            }
+        }
+    }
+    logs.iter()
+        .zip(&kept)
+        .map(|(log, kept)| excerpt(log, kept))
+        .collect()
+}
+
+fn excerpt(log: &[LogLine], kept: &BTreeSet<usize>) -> Vec<Line> {
+    let (mut lines, mut next) = (Vec::new(), 0);
+    let numbered = log.iter().enumerate();
+    for (index, line) in numbered.filter(|(index, line)| line.is_note || kept.contains(index)) {
+        let at = line.at.as_nanos();
+        if index > next {
+            let text = format!("{} left out of this report", counted(index - next, "line"));
+            lines.push(Line {
+                at,
+                text,
+                kind: "gap",
+            });
+        }
+        let kind = if line.is_note { "note" } else { "output" };
+        lines.push(Line {
+            at,
+            text: line.text.clone(),
+            kind,
+        });
+        next = index + 1;
+    }
+    lines
+}

@@ -1,0 +1,56 @@
+// The nodes' standard error, one node at a time.
+
+import { data, isServer, seconds } from "./data.js";
+import { byId, html, reveal } from "./dom.js";
+
+/** @import { Message } from "./data.js" */
+
+const BUTTONS_MAX = 5;
+/** @type {Message | undefined} */
+let followed;
+
+/** @param {number} node */
+function showLog(node) {
+  const [box, picker, lines] = [byId("log"), byId("log-nodes"), data.logs[node]];
+  picker.querySelectorAll("button").forEach((button, index) => (button.ariaPressed = String(index === node)));
+  picker.querySelectorAll("option").forEach((option, index) => (option.selected = index === node));
+  const items = lines.map(({ at, text, kind }) =>
+    html("li", { class: kind }, html("span", { class: "time" }, kind === "gap" ? "⋮" : seconds(at)), text),
+  );
+  box.replaceChildren(...items);
+  if (!lines.some(({ kind }) => kind === "output")) {
+    const hint = `${data.nodes[node].name} wrote nothing to standard error. Anything that it logs there appears here.`;
+    box.append(html("li", { class: "gap" }, hint));
+  }
+  if (!followed || !lines.length) return;
+  const time = followed.to === node ? followed.ended : followed.sent;
+  const distances = lines.map(({ at, kind }) => (kind === "gap" ? Infinity : Math.abs(at - time)));
+  const nearest = items[distances.indexOf(Math.min(...distances))];
+  nearest.ariaCurrent = "true";
+  reveal(box, nearest);
+}
+
+/**
+ * Highlights the line nearest to a message, in the log of the node that sent or else received it.
+ * @param {Message} message
+ */
+export function followInLog(message) {
+  followed = message;
+  const ends = [message.from, message.to];
+  showLog(ends.find((node) => node === data.culprit) ?? ends.find(isServer) ?? 0);
+}
+
+export function startLog() {
+  const names = data.logs.map((_, node) => data.nodes[node].name);
+  if (names.length > BUTTONS_MAX) {
+    const options = names.map((name) => new Option(name));
+    const menu = /** @type {HTMLSelectElement} */ (html("select", { "aria-label": "Node" }, ...options));
+    menu.onchange = () => showLog(menu.selectedIndex);
+    byId("log-nodes").append(menu);
+  } else {
+    names.forEach((name, node) => {
+      byId("log-nodes").appendChild(html("button", {}, name)).onclick = () => showLog(node);
+    });
+  }
+  showLog(data.culprit ?? 0);
+}

@@ -1,0 +1,152 @@
+//! What happened in a run, and the few messages that show it.
+
+mod carriers;
+mod journal;
+mod lost;
+mod requests;
+mod store;
+mod total;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use faultline_nodes::{Message, Mistake, MistakeKind, Outcome, Request, Status};
+use faultline_sim::{NodeId, Time};
+
+/// Messages are named by their indices in the outcome.
+#[derive(Default)]
+pub struct Story {
+    pub headline: String,
+    /// Completes "6 messages", as "about 17" does.
+    pub topic: String,
+    pub messages: BTreeSet<usize>,
+    /// The message to select first.
+    pub key: Option<usize>,
+    /// Better words for some messages than their bodies give.
+    pub labels: BTreeMap<usize, String>,
+    /// What is wrong with some of them, in a few words.
+    pub remarks: BTreeMap<usize, String>,
+    /// The index of a fault that matters even if none of the messages met it.
+    pub fault: Option<usize>,
+    pub holders: Vec<Holder>,
+    pub final_reads: Vec<FinalRead>,
+}
+
+/// A node from the message that brought it a value to its next crash.
+pub struct Holder {
+    pub message: usize,
+    pub crash: Option<usize>,
+    pub words: String,
+}
+
+/// What a node answered at the end.
+pub struct FinalRead {
+    pub message: usize,
+    pub words: String,
+    pub is_wrong: bool,
+}
+
+impl Story {
+    pub fn new(outcome: &Outcome) -> Self {
+        let mut story = Self {
+            headline: outcome.reason().into(),
+            ..Self::default()
+        };
+        match (&outcome.mistake, &outcome.results.finding) {
+            (Some(mistake), _) => story.show_mistake(outcome, mistake),
+            (None, Some(finding)) => {
+                let told = match finding.name.as_str() {
+                    "Missing value" => lost::tell(&mut story, outcome, finding),
+                    "Wrong total" => total::tell(&mut story, outcome, finding),
+                    _ => None,
+                };
+                if told.is_none() {
+                    requests::tell(&mut story, outcome, finding);
+                }
+            }
+            (None, None) => requests::sample(&mut story, outcome),
+        }
+        if story.messages.is_empty() {
+            story.show_last(outcome, 6, |_| true);
+        }
+        story.key = story.key.or(story.messages.last().copied());
+        story
+    }
+
+    /// When the first of its messages was sent.
+    pub fn moment(&self, outcome: &Outcome) -> Time {
+        let first = self.messages.first();
+        first.map_or(Time::ZERO, |index| outcome.messages[*index].sent)
+    }
+
+    fn show_mistake(&mut self, outcome: &Outcome, mistake: &Mistake) {
+        let count = if mistake.kind == MistakeKind::Storm {
+            12
+        } else {
+            5
+        };
+        self.show_last(outcome, count, |message| {
+            let is_involved = |node: NodeId| message.from == node || message.to == node;
+            mistake.node.is_none_or(is_involved)
+        });
+    }
+
+    fn show_last(&mut self, outcome: &Outcome, count: usize, is_wanted: impl Fn(&Message) -> bool) {
+        let wanted = journal::all(outcome).filter(|(_, message)| is_wanted(message));
+        self.messages
+            .extend(wanted.rev().take(count).map(|(index, _)| index));
+        self.topic = "before the test stopped".into();
+    }
+
+    /// Adds a request and its response, and returns both.
+    fn show_request(
+        &mut self,
+        outcome: &Outcome,
+        request: &Request,
+    ) -> Option<(usize, Option<usize>)> {
+        let sent = journal::request(outcome, request)?;
+        let response = self.show_call(outcome, sent);
+        self.labels.insert(sent, request.label.clone());
+        if request.response.is_none() && request.end.is_some() {
+            self.remarks.insert(sent, "Timed out".into());
+        }
+        Some((sent, response))
+    }
+
+    /// Adds a message and its reply, and returns the reply.
+    fn show_call(&mut self, outcome: &Outcome, call: usize) -> Option<usize> {
+        let reply = journal::reply(outcome, call);
+        self.messages.insert(call);
+        self.messages.extend(reply);
+        reply
+    }
+
+    /// Adds each node's final read, given its words and whether it is wrong. Where a node had
+    /// several, a wrong one is preferred.
+    fn show_final_reads(&mut self, outcome: &Outcome, judge: impl Fn(&Request) -> (String, bool)) {
+        let mut by_node: BTreeMap<NodeId, FinalRead> = BTreeMap::new();
+        for read in final_reads(outcome) {
+            let (words, is_wrong) = judge(read);
+            if by_node
+                .get(&read.node)
+                .is_none_or(|other| is_wrong && !other.is_wrong)
+                && let Some(sent) = journal::request(outcome, read)
+                && let Some(message) = journal::reply(outcome, sent)
+            {
+                by_node.insert(
+                    read.node,
+                    FinalRead {
+                        message,
+                        words,
+                        is_wrong,
+                    },
+                );
+            }
+        }
+        self.final_reads = by_node.into_values().collect();
+    }
+}
+
+fn final_reads(outcome: &Outcome) -> impl Iterator<Item = &Request> {
+    let requests = outcome.results.requests.iter();
+    requests.filter(|one| one.is_final && one.status == Status::Ok)
+}

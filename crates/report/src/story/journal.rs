@@ -1,0 +1,61 @@
+//! Looking things up among a run's messages and faults.
+
+use std::ops::RangeInclusive;
+
+use faultline_nodes::{Fate, Message, Nemesis, Outcome, Request};
+use faultline_sim::{NodeId, Time};
+
+use crate::body::Body;
+
+pub fn all(outcome: &Outcome) -> impl DoubleEndedIterator<Item = (usize, &Message)> {
+    outcome.messages.iter().enumerate()
+}
+
+/// The messages among nodes and services.
+pub fn internal(outcome: &Outcome) -> impl DoubleEndedIterator<Item = (usize, &Message)> {
+    all(outcome).filter(|(_, message)| !outcome.involves_client(message))
+}
+
+pub const fn arrival(message: &Message) -> Option<Time> {
+    match message.fate {
+        Fate::Delivered(at) => Some(at),
+        _ => None,
+    }
+}
+
+pub const fn is_dropped(message: &Message) -> bool {
+    matches!(message.fate, Fate::Dropped(..))
+}
+
+/// The message in which a client sent a request.
+pub fn request(outcome: &Outcome, request: &Request) -> Option<usize> {
+    let id = Body::new(&request.body).get("msg_id");
+    let start = outcome
+        .messages
+        .partition_point(|one| one.sent < request.start);
+    let is_it =
+        |one: &Message| one.from == request.client && Body::new(&one.body).get("msg_id") == id;
+    Some(start + outcome.messages[start..].iter().position(is_it)?)
+}
+
+/// The first reply to a message.
+pub fn reply(outcome: &Outcome, index: usize) -> Option<usize> {
+    let call = &outcome.messages[index];
+    arrival(call)?;
+    let id = Body::new(&call.body).get("msg_id")?;
+    let is_it = |one: &Message| {
+        // Any node may answer a client.
+        let is_addressee = one.from == call.to || outcome.involves_client(call);
+        one.to == call.from && is_addressee && Body::new(&one.body).get("in_reply_to") == Some(id)
+    };
+    Some(index + outcome.messages[index..].iter().position(is_it)?)
+}
+
+/// The index among the faults of a node's first crash in a period.
+pub fn crash(outcome: &Outcome, node: NodeId, period: RangeInclusive<Time>) -> Option<usize> {
+    outcome.episodes().iter().position(|fault| {
+        fault.kind == Some(Nemesis::Crash)
+            && period.contains(&fault.from)
+            && fault.nodes.iter().any(|name| name == outcome.name(node))
+    })
+}

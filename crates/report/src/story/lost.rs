@@ -1,0 +1,226 @@
+//! Following one value of a set from node to node, to see where it was lost.
+
+use faultline_nodes::{Fate, Finding, Message, Outcome, Request};
+use faultline_sim::{DropReason, NodeId, Time};
+
+use super::carriers::{self, added, returned};
+use super::journal::{self, arrival, is_dropped};
+use super::{Holder, Story, final_reads};
+use crate::words::counted;
+
+/// With more nodes than this, the diagram follows the value towards one node only.
+const NODES_SHOWN: usize = 5;
+
+struct Trail<'a> {
+    outcome: &'a Outcome,
+    value: i64,
+    origin: NodeId,
+    /// The client's request, then every message that carried the value.
+    messages: Vec<usize>,
+    is_complete: bool,
+}
+
+pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
+    let request = &outcome.results.requests[*finding.requests.first()?];
+    let trail = Trail::start(story, outcome, request)?;
+    // Of the nodes without it, the one that it came closest to shows the cause best.
+    let read = final_reads(outcome)
+        .filter(|read| !returned(read).contains(&trail.value))
+        .min_by_key(|read| {
+            (
+                trail.receipt(read.node).is_none(),
+                trail.to(read.node).next().is_none(),
+                read.node,
+            )
+        })?;
+    (story.headline, story.fault) = trail.explain(read);
+    trail.show(story, read.node);
+    if let Some((last, _)) = trail
+        .to(read.node)
+        .last()
+        .filter(|_| read.node != trail.origin)
+    {
+        story.messages.insert(last);
+        story.key = Some(last);
+    }
+    if let Some((last, _)) = trail.last_receipt(read) {
+        story.messages.insert(last);
+    }
+    Some(())
+}
+
+/// Shows how a value spread in a run that lost none.
+pub fn follow(story: &mut Story, outcome: &Outcome, request: &Request) -> Option<()> {
+    let trail = Trail::start(story, outcome, request)?;
+    let last = trail
+        .nodes()
+        .max_by_key(|node| trail.receipt(*node).map(|(_, at)| at))?;
+    trail.show(story, last);
+    story.topic += ", as an example";
+    Some(())
+}
+
+impl<'a> Trail<'a> {
+    fn start(story: &mut Story, outcome: &'a Outcome, request: &Request) -> Option<Self> {
+        let value = added(request)?;
+        let (sent, response) = story.show_request(outcome, request)?;
+        story.key = response;
+        story.topic = format!("about {value}");
+        story.show_final_reads(outcome, |read| match returned(read).contains(&value) {
+            true => (format!("has {value}"), false),
+            false => (format!("{value} is missing"), true),
+        });
+        let carriers = carriers::find(outcome, value);
+        Some(Self {
+            outcome,
+            value,
+            origin: request.node,
+            messages: [sent].into_iter().chain(carriers.messages).collect(),
+            is_complete: carriers.is_complete,
+        })
+    }
+
+    fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        (0..self.outcome.servers().len() as u32).map(NodeId)
+    }
+
+    fn all(&self) -> impl Iterator<Item = (usize, &Message)> {
+        self.messages
+            .iter()
+            .map(|index| (*index, &self.outcome.messages[*index]))
+    }
+
+    fn to(&self, node: NodeId) -> impl Iterator<Item = (usize, &Message)> {
+        self.all().filter(move |(_, one)| one.to == node)
+    }
+
+    fn receipts(&self, node: NodeId) -> impl Iterator<Item = (usize, Time)> {
+        self.to(node)
+            .filter_map(|(index, one)| Some((index, arrival(one)?)))
+    }
+
+    /// The message that first brought the value to a node, and when.
+    fn receipt(&self, node: NodeId) -> Option<(usize, Time)> {
+        self.receipts(node).min_by_key(|(_, at)| *at)
+    }
+
+    fn last_receipt(&self, read: &Request) -> Option<(usize, Time)> {
+        let in_time = self.receipts(read.node).filter(|(_, at)| *at < read.start);
+        in_time.max_by_key(|(_, at)| *at)
+    }
+
+    fn never_spread(&self) -> bool {
+        self.is_complete
+            && self
+                .all()
+                .all(|(_, one)| one.to == self.origin || is_dropped(one))
+    }
+
+    /// Why a read lacks the value, and the crash that is to blame, if any.
+    fn explain(&self, read: &Request) -> (String, Option<usize>) {
+        let Some((_, received)) = self.last_receipt(read) else {
+            return (self.explain_absence(read.node), None);
+        };
+        let (origin, node) = (self.outcome.name(self.origin), self.outcome.name(read.node));
+        let crash = journal::crash(self.outcome, read.node, received..=read.start);
+        let end = match crash {
+            Some(_) if self.never_spread() && self.nodes().count() > 1 => {
+                "then crashed before any other node had received it"
+            }
+            Some(_) => "then crashed and came back without it",
+            None => "but left it out of its final read",
+        };
+        let start = match read.node == self.origin {
+            true => format!("{origin} acknowledged it"),
+            false => format!("after {origin} accepted it, {node} received it"),
+        };
+        (
+            format!("Value {} was lost: {start}, {end}.", self.value),
+            crash,
+        )
+    }
+
+    fn explain_absence(&self, node: NodeId) -> String {
+        let (value, origin) = (self.value, self.outcome.name(self.origin));
+        let attempts: Vec<&Message> = self.to(node).map(|(_, one)| one).collect();
+        let node = self.outcome.name(node);
+        let all_met = |cause| {
+            attempts
+                .iter()
+                .all(|one| matches!(one.fate, Fate::Dropped(_, why) if why == cause))
+        };
+        let dropped = if all_met(DropReason::Partition) {
+            "a partition dropped"
+        } else if all_met(DropReason::NodeDown) {
+            &format!("{node} was down and missed")
+        } else {
+            "the network dropped"
+        };
+        let but = match attempts.iter().filter(|one| !one.is_copy).count() {
+            _ if !self.is_complete => format!("it is missing from {node}’s final read"),
+            0 if self.messages.len() == 1 => "never sent it to another node".into(),
+            0 => format!("no node ever sent it to {node}"),
+            _ if !attempts.iter().all(|one| is_dropped(one)) => {
+                format!("it had not reached {node} by the final read")
+            }
+            1 => format!("{dropped} the only message that carried it to {node}"),
+            2 => format!("{dropped} both messages that carried it to {node}"),
+            count => format!(
+                "{dropped} all {} that carried it to {node}",
+                counted(count, "message")
+            ),
+        };
+        format!("Value {value} was lost: {origin} acknowledged it, but {but}.")
+    }
+
+    /// Adds the value's way towards a node, and in a small cluster towards the others too.
+    fn show(&self, story: &mut Story, target: NodeId) {
+        let is_small = self.nodes().count() <= NODES_SHOWN;
+        for node in self.nodes().filter(|node| is_small || *node == target) {
+            let receipt = self.receipt(node).map(|(index, _)| index);
+            let failures: Vec<usize> = self
+                .to(node)
+                .filter(|(index, one)| {
+                    is_dropped(one) && receipt.is_none_or(|first| *index < first)
+                })
+                .map(|(index, _)| index)
+                .collect();
+            let first = failures.iter().take(if node == target { 2 } else { 1 });
+            let last = failures.last().filter(|_| node == target);
+            for index in first.chain(last).chain(&receipt) {
+                self.show_route(story, *index);
+            }
+            if let Some(last) = last.filter(|_| receipt.is_none() && self.is_complete) {
+                story
+                    .remarks
+                    .insert(*last, "Dropped, and never resent".into());
+            }
+        }
+        for node in self.nodes() {
+            if let Some((message, at)) = self
+                .receipt(node)
+                .filter(|(index, _)| story.messages.contains(index))
+            {
+                let only = if self.never_spread() { "Only " } else { "" };
+                story.holders.push(Holder {
+                    message,
+                    crash: journal::crash(self.outcome, node, at..=Time::MAX),
+                    words: format!(
+                        "{only}{} has received {}",
+                        self.outcome.name(node),
+                        self.value
+                    ),
+                });
+            }
+        }
+    }
+
+    /// Adds a message and those that had brought the value to its sender.
+    fn show_route(&self, story: &mut Story, mut index: usize) {
+        while story.messages.insert(index)
+            && let Some((earlier, _)) = self.receipt(self.outcome.messages[index].from)
+        {
+            index = earlier;
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! Findings that a few requests show, with what the nodes did to serve them.
+
+use faultline_nodes::{Finding, Outcome, Request, Status};
+use faultline_runtime::text::shortened;
+
+use super::store::Store;
+use super::{Story, journal, lost};
+use crate::body::Body;
+
+const REQUESTS_MAX: usize = 8;
+/// How many calls to other nodes and services are shown, over all the requests.
+const CALLS_MAX: usize = 4;
+
+pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) {
+    let shown = &finding.requests[finding.requests.len().saturating_sub(REQUESTS_MAX)..];
+    let requests: Vec<&Request> = shown
+        .iter()
+        .map(|index| &outcome.results.requests[*index])
+        .collect();
+    let store = Store::new(outcome);
+    story.topic = "around the failure".into();
+    for request in &requests {
+        let last = show(story, outcome, request, CALLS_MAX / requests.len());
+        story.key = story.key.max(last);
+        store.show_stale_read(story, &calls(outcome, request));
+    }
+    if let Some(key) = story.key {
+        story
+            .remarks
+            .entry(key)
+            .or_insert_with(|| finding.name.clone());
+    }
+    if let [first, .., last] = requests[..] {
+        story.fault = journal::crash(outcome, last.node, first.start..=last.start);
+    }
+    match (finding.name.as_str(), &requests[..], &finding.subject) {
+        ("Duplicate ID", [first, second], Some(id)) => {
+            let (one, other) = (outcome.name(first.node), outcome.name(second.node));
+            let by = match story.fault {
+                _ if one != other => format!("by {one} and then by {other}"),
+                Some(_) => format!("by {one} before it crashed, and again after it restarted"),
+                None => format!("both times by {one}"),
+            };
+            story.headline = format!("The ID {} was given out twice: {by}.", shortened(id, 48));
+        }
+        ("Unavailable", [request], _) => {
+            let reason = outcome.reason().trim_end_matches('.');
+            story.headline = format!("{reason}; {}.", failure(outcome, request));
+        }
+        _ => {}
+    }
+}
+
+/// What became of the first request that failed.
+fn failure(outcome: &Outcome, request: &Request) -> String {
+    let node = outcome.name(request.node);
+    let is_dropped = |index: usize| journal::is_dropped(&outcome.messages[index]);
+    match request
+        .response
+        .as_deref()
+        .map(|body| Body::new(body).get("code"))
+    {
+        Some(Some(code)) => format!("{node} answered with error {}", shortened(code, 20)),
+        Some(None) => format!("{node}’s response was malformed"),
+        None if journal::request(outcome, request).is_some_and(is_dropped) => {
+            format!("that request never reached {node}")
+        }
+        None => format!("{node} did not answer in time"),
+    }
+}
+
+/// Shows one request of a run without a finding: a final read that failed, or else an update,
+/// preferably during a fault.
+pub fn sample(story: &mut Story, outcome: &Outcome) {
+    let requests = &outcome.results.requests;
+    let failed = requests
+        .iter()
+        .find(|one| one.is_final && one.status != Status::Ok);
+    let fault = outcome.episodes().first().map(|fault| fault.from);
+    let best = requests.iter().min_by_key(|one| {
+        let is_query = matches!(
+            one.kind.as_str(),
+            "read" | "poll" | "list_committed_offsets"
+        );
+        (one.status != Status::Ok, is_query, Some(one.start) < fault)
+    });
+    if let Some(request) = failed.or(best)
+        && lost::follow(story, outcome, request).is_none()
+    {
+        story.key = show(story, outcome, request, CALLS_MAX);
+        story.topic = "around one request".into();
+    }
+}
+
+/// Adds a request with some of its calls, and returns its response, or else the request.
+pub fn show(story: &mut Story, outcome: &Outcome, request: &Request, most: usize) -> Option<usize> {
+    let (sent, response) = story.show_request(outcome, request)?;
+    for call in calls(outcome, request).into_iter().take(most) {
+        story.show_call(outcome, call);
+    }
+    response.or(Some(sent))
+}
+
+/// What a node sent to other nodes and services while it had a request. It may have been serving
+/// others too, so if some of the messages name the request's key, only those count.
+pub fn calls(outcome: &Outcome, request: &Request) -> Vec<usize> {
+    const SEARCHED: usize = 200;
+    let period = request.start..=request.end.unwrap_or(outcome.end);
+    let key = Body::new(&request.body).text("key");
+    let (named, others): (Vec<_>, Vec<_>) = journal::internal(outcome)
+        .filter(|(_, one)| one.from == request.node && period.contains(&one.sent))
+        .take(SEARCHED)
+        .map(|(index, one)| (index, Body::new(&one.body)))
+        .filter(|(_, body)| body.get("in_reply_to").is_none())
+        .partition(|(_, body)| body.text("key").contains(key));
+    let calls = if named.is_empty() { others } else { named };
+    calls.into_iter().map(|(index, _)| index).collect()
+}

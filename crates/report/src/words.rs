@@ -1,0 +1,48 @@
+//! Numbers, times and messages in words.
+
+use faultline_nodes::{Fate, Message, Outcome, Validity};
+use faultline_runtime::text::grouped;
+use faultline_sim::{DropReason, Span};
+use faultline_view::chart::number;
+
+/// "1 node" or "1,200 messages".
+pub fn counted(count: usize, noun: &str) -> String {
+    let plural = if count == 1 { "" } else { "s" };
+    format!("{} {noun}{plural}", grouped(count as u64))
+}
+
+pub fn duration(span: Option<Span>) -> String {
+    match span.map(Span::as_millis_f64) {
+        None => "–".into(),
+        Some(millis @ ..1000.0) => format!("{} ms", number(millis)),
+        Some(millis) => format!("{} s", number(millis / 1000.0)),
+    }
+}
+
+pub const fn verdict(validity: Validity) -> &'static str {
+    match validity {
+        Validity::Valid => "Passed",
+        Validity::Invalid => "Failed",
+        Validity::Unknown => "Undecided",
+    }
+}
+
+/// Who sent what to whom, and what became of it.
+pub fn journey(outcome: &Outcome, message: &Message, label: &str) -> String {
+    let (from, to) = (outcome.name(message.from), outcome.name(message.to));
+    let fate = match message.fate {
+        Fate::Delivered(at) if at == message.sent => "",
+        Fate::Delivered(at) => {
+            let delay = duration(Some(at.since(message.sent)));
+            &format!(", and it arrived {delay} later")
+        }
+        Fate::InFlight => ", but the run ended before it arrived",
+        Fate::Dropped(_, DropReason::Partition) => ", but a partition dropped it",
+        Fate::Dropped(_, DropReason::NodeDown) => ", which was down",
+        Fate::Dropped(..) => ", but the network dropped it",
+    };
+    match message.is_copy {
+        true => format!("The network duplicated {label} from {from} to {to}{fate}."),
+        false => format!("{from} sent {label} to {to}{fate}."),
+    }
+}

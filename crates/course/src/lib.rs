@@ -39,7 +39,6 @@ pub mod goal;
 pub mod handout;
 pub mod html;
 pub mod lesson;
-pub mod nearest;
 pub mod option_order;
 pub mod outline;
 pub mod pacing;
@@ -63,6 +62,7 @@ pub use address::*;
 #[cfg(feature = "author")]
 pub use author::{Diagnostic, compile, lint, still};
 pub use check::{Found, Readings};
+pub use faultline_input::nearest;
 pub use faultline_run::{SavedRun, designs, explore, format, link, recording, run};
 pub use lesson::*;
 pub use link::*;

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::nearest::did_you_mean;
+use faultline_input::nearest::did_you_mean;
 use faultline_isolation::{Outcome, Transaction};
 use faultline_linearizability::{Action, Model, Operation};
 use serde_json::Value;

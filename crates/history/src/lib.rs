@@ -14,7 +14,7 @@ mod value;
 
 use std::fmt;
 
-use faultline_course::format::text::decode;
+use faultline_input::text::decode;
 use faultline_linearizability::Model;
 use serde_json::Value;
 

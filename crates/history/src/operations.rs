@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_course::export::HistoryLine;
-use faultline_course::nearest::did_you_mean;
+use faultline_input::nearest::did_you_mean;
+use faultline_input::records::HistoryLine;
 use faultline_isolation::Outcome;
 use faultline_linearizability::{Action, Model, Operation, Value as Held, Verdict, check};
 use serde::Serialize;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::export::{TransactionRecord, TransactionsLine};
-use faultline_course::nearest::did_you_mean;
+use faultline_input::nearest::did_you_mean;
+use faultline_input::records::{TransactionRecord, TransactionsLine};
 use faultline_isolation::{Action, Anomaly, Level, Operation, Outcome, Transaction, check};
 use serde::Serialize;
 use serde_json::Value;

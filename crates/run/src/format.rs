@@ -10,10 +10,11 @@ pub mod progress_file;
 pub mod run_file;
 pub mod storage;
 pub mod sweep;
-pub mod text;
 pub mod v0;
 pub mod v1;
 pub mod v3;
+
+pub use faultline_input::text;
 
 use faultline_runtime::{SystemInfo, Values};
 

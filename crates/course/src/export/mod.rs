@@ -34,13 +34,12 @@ use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
 use serde::Serialize;
 
+pub use faultline_input::records::{HistoryLine, TransactionRecord, TransactionsLine};
 pub use faultline_run::format::progress_file::{
     LessonSteps, MAX_PROGRESS_BYTES, ProgressFileError, progress_file, read_progress_file,
 };
 pub use faultline_run::format::run_file::{MAX_FILE_BYTES, RunFileError};
-pub use history::HistoryLine;
 pub use json::millis;
-pub use transactions::{TransactionRecord, TransactionsLine};
 
 use crate::samples::Table;
 use crate::session::{RunError, Session};

@@ -1,0 +1,14 @@
+//! WASI programs as nodes in virtual time.
+//!
+//! Each node is an instance of a [`Module`] in the wasmi interpreter. It runs until it waits for
+//! input or a timer, and its clock and random numbers come from the seed, so a test has the same
+//! outcome on every machine. No call reaches a real file, environment variable or network.
+
+mod cluster;
+mod limits;
+mod mistakes;
+mod module;
+mod process;
+mod system;
+
+pub use module::Module;

@@ -1,0 +1,67 @@
+//! What a program may use. Nothing here depends on the machine, so no verdict does.
+
+use faultline_sim::Span;
+use wasmi::ResourceLimiter;
+use wasmi::errors::LimiterError;
+
+pub const NODE_MEMORY: usize = 256 << 20;
+pub const CLUSTER_MEMORY: usize = 1 << 30;
+pub const UNREAD_BYTES: usize = 8 << 20;
+pub const CALL_DEPTH: usize = 20_000;
+pub const STACK_BYTES: usize = 4 << 20;
+const TABLE_ELEMENTS: usize = 250_000;
+
+/// A node's [`FUEL`] and [`OUTPUT_BYTES`] are renewed this often. Renewing them at every wait would
+/// let a busy loop hide behind short sleeps.
+pub const RENEWAL: Span = Span::from_millis(20);
+/// A few seconds of the interpreter's time.
+pub const FUEL: u64 = 10_000_000_000;
+/// More than the longest message, so that an endless line is reported as one.
+pub const OUTPUT_BYTES: usize = 8 << 20;
+
+/// Stops a node whose memory outgrows its share.
+#[derive(Default)]
+pub struct Limiter {
+    /// What the other nodes leave of [`CLUSTER_MEMORY`].
+    pub available: usize,
+    pub used: usize,
+    /// The size that the node asked for in vain.
+    pub refused: Option<usize>,
+}
+
+impl ResourceLimiter for Limiter {
+    fn memory_growing(
+        &mut self,
+        _current: usize,
+        desired: usize,
+        _maximum: Option<usize>,
+    ) -> Result<bool, LimiterError> {
+        if desired > self.available.min(NODE_MEMORY) {
+            self.refused = Some(desired);
+            return Err(LimiterError::ResourceLimiterDeniedAllocation);
+        }
+        self.used = desired;
+        Ok(true)
+    }
+
+    fn table_growing(
+        &mut self,
+        _current: usize,
+        desired: usize,
+        _maximum: Option<usize>,
+    ) -> Result<bool, LimiterError> {
+        Ok(desired <= TABLE_ELEMENTS)
+    }
+
+    fn instances(&self) -> usize {
+        1
+    }
+
+    fn tables(&self) -> usize {
+        2
+    }
+
+    fn memories(&self) -> usize {
+        1
+    }
+}

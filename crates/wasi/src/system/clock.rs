@@ -1,0 +1,53 @@
+//! A node's view of virtual time.
+
+use faultline_sim::{Span, Time};
+
+use super::{Args, Errno, Memory, Reply, System};
+
+/// Every test starts at midnight UTC on 1 January 2025.
+const EPOCH: Span = Span::from_secs(1_735_689_600);
+/// Go refuses a monotonic clock that reads zero.
+const UPTIME: Span = Span::from_secs(1);
+/// Reading the clock takes this long, so that no two readings are equal.
+const READING: Span = Span::from_nanos(100);
+
+pub struct Clock {
+    now: Time,
+    offset: Span,
+}
+
+impl Clock {
+    pub const fn new(now: Time, offset: Span) -> Self {
+        Self { now, offset }
+    }
+
+    pub const fn now(&self) -> Time {
+        self.now
+    }
+
+    pub fn advance_to(&mut self, now: Time) {
+        self.now = self.now.max(now);
+    }
+
+    /// What a clock reads when the test starts: real time, monotonic time or one of two CPU times.
+    pub fn origin(&self, id: u32) -> Result<Span, Errno> {
+        match id {
+            0 => Ok(EPOCH + self.offset),
+            1..=3 => Ok(UPTIME + self.offset),
+            _ => Err(Errno::Inval),
+        }
+    }
+}
+
+pub fn time_get(System { clock, .. }: &mut System, memory: &mut Memory, args: Args) -> Reply {
+    let [id, _precision, result_at] = args.get();
+    clock.now += READING;
+    let reading = clock.now + clock.origin(id)?;
+    memory.write(result_at, &reading.as_nanos().to_le_bytes())
+}
+
+pub fn res_get(system: &mut System, memory: &mut Memory, args: Args) -> Reply {
+    let [id, result_at] = args.get();
+    system.clock.origin(id)?;
+    memory.write(result_at, &READING.as_nanos().to_le_bytes())
+}

@@ -16,4 +16,5 @@ export default [
   { ignores: ["dist/", "target/", ...exempt] },
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
+  { files: ["examples/nodes/*.js"], languageOptions: { sourceType: "commonjs" } },
 ];

@@ -33,6 +33,11 @@ pub fn go_on(session: &mut Session, until: Time, program: &str) -> Result<(), Fa
         let recorded = program::record(&recording, program)?;
         session.play(recorded).map_err(Failure::refused)?;
     }
+    settle(session)
+}
+
+/// Runs a session up to its cursor, within the limit on events.
+pub fn settle(session: &mut Session) -> Result<(), Failure> {
     while !session.settle(EVENTS_AT_ONCE).reached {
         if session.events() > EVENTS_MAX {
             return Err(Failure::Failed(format!(

@@ -31,6 +31,7 @@ mod site;
 mod source;
 mod storyboard;
 mod sweep;
+mod test;
 mod transactions;
 mod usage;
 mod verdict;
@@ -68,6 +69,7 @@ Examples:
   faultline run sharding --seeds 1..200
   faultline check bully --faults partition
   faultline grade 34-cut-cable hand-ins --format csv
+  faultline test -w broadcast --bin ./node --time-limit 20 --nemesis partition
   faultline repl gossip
   faultline lint
   faultline site --lessons my-course --out public
@@ -95,6 +97,7 @@ enum Command {
     Handout(handout::Args),
     Bench(bench::Args),
     History(history::Args),
+    Test(Box<test::Args>),
     Node(node::Args),
     Migrate(migrate::Args),
     /// Runs one test suite for `grade` or `verify`, in a process of its own.
@@ -109,9 +112,14 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    let command = match Cli::try_parse() {
+    let mut arguments: Vec<_> = std::env::args_os().collect();
+    let is_test = arguments.get(1).is_some_and(|name| name == test::NAME);
+    if is_test {
+        test::repair_dashes(&mut arguments);
+    }
+    let command = match Cli::try_parse_from(arguments) {
         Ok(cli) => cli.command,
-        Err(error) => return without_command(&error),
+        Err(error) => return without_command(&error, is_test),
     };
     let mut out = BufWriter::new(io::stdout().lock());
     let done = match command {
@@ -119,7 +127,10 @@ fn main() -> ExitCode {
         Command::Run(args) => run::command(&args, &mut out),
         Command::Sweep(args) => sweep::command(&args, &mut out),
         Command::Batch => jobs::child::<sweep::batch::Batch>(&mut out),
-        Command::Replay(args) => replay::command(&args, &mut out),
+        Command::Replay(args) => match args.rerun() {
+            Some(code) => return code,
+            None => replay::command(&args, &mut out),
+        },
         Command::Check(args) => check::command(&args, &mut out),
         Command::Goal(args) => goal::command(&args, &mut out),
         Command::Grade(args) => grade::command(&args, &mut out),
@@ -137,6 +148,7 @@ fn main() -> ExitCode {
         Command::Handout(args) => handout::command(&args, &mut out),
         Command::Bench(args) => bench::command(&args, &mut out),
         Command::History(args) => history::command(&args, &mut out),
+        Command::Test(args) => return test::command(&args),
         Command::Node(args) => node::command(&args, &mut out),
     };
     // What was written before a failure is still wanted.
@@ -148,9 +160,13 @@ fn main() -> ExitCode {
 }
 
 /// Answers when clap found no command to run: help was asked for, or the arguments are wrong.
-fn without_command(error: &clap::Error) -> ExitCode {
+fn without_command(error: &clap::Error, is_test: bool) -> ExitCode {
     if error.use_stderr() {
-        return Failure::Refused(usage::one_line(error, &Cli::command())).report();
+        let line = usage::one_line(error, &Cli::command());
+        return match is_test {
+            true => test::Stop::Arguments(line).report().into(),
+            false => Failure::Refused(line).report(),
+        };
     }
     match error.print() {
         Ok(()) => ExitCode::SUCCESS,

@@ -18,7 +18,7 @@ use crate::parallel::in_parallel;
 use crate::verdict::has_passed;
 
 /// Seeds in one sweep: each keeps a number per metric until the end.
-const SEEDS_MAX: u64 = 100_000;
+pub const SEEDS_MAX: u64 = 100_000;
 
 /// A range of seeds, both ends included.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, Serialize)]

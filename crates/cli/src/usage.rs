@@ -28,7 +28,8 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
         }
         ErrorKind::InvalidSubcommand => names().collect(),
         ErrorKind::UnknownArgument => {
-            let options = refusing.get_arguments().filter_map(clap::Arg::get_long);
+            let shown = refusing.get_arguments().filter(|one| !one.is_hide_set());
+            let options = shown.filter_map(clap::Arg::get_long);
             options.map(|long| format!("--{long}")).collect()
         }
         ErrorKind::MissingRequiredArgument => {

@@ -40,7 +40,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     if folder.exists() {
         fs::remove_dir_all(&folder).with_context(|| format!("removing {folder:?}"))?;
     }
-    for name in ["docs", "lessons"] {
+    for name in ["docs", "examples", "lessons"] {
         copy_folder(&context.root.join(name), &folder.join(name))?;
     }
     // `faultline site` looks for it under this name.

@@ -36,6 +36,11 @@ pub fn items(texts: &[String]) -> String {
 
 /// Makes links to lessons lead to their articles. An author's own `<` is escaped by now.
 fn relinked(html: &str) -> String {
+    // The page for testing a node is not a lesson, so it has no article.
+    let html = html.replace(
+        "<a href=\"#/test\"",
+        &format!("<a href=\"{}#/test\"", super::ROOT),
+    );
     let mut pieces = html.split("<a href=\"#/");
     let mut relinked = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {

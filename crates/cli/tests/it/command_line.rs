@@ -20,7 +20,7 @@ fn arguments_that_make_no_sense_are_refused_in_one_line() {
             &[],
             &[
                 "list, run, sweep, replay, check, goal, grade, repl, new, serve, site, lint, verify, ",
-                "article, storyboard, handout, bench, history, node, migrate;",
+                "article, storyboard, handout, bench, history, test, node, migrate;",
             ],
         ),
         (&["rn"], &["rn", "replay"]),
@@ -213,6 +213,7 @@ fn help_says_what_there_is() {
         &["lint", "--help"],
         &["bench", "--help"],
         &["history", "--help"],
+        &["test", "--help"],
     ] {
         check(args, Expect::Text(&["Usage:", "Examples:"]));
         insta::assert_snapshot!(format!("help_{}", args[0].trim_matches('-')), stdout(args));

@@ -8,6 +8,8 @@ mod common;
 mod compat;
 mod datacenter;
 mod engine_faults;
+#[cfg(unix)]
+mod external;
 mod failover;
 mod glomers;
 mod goals;

@@ -230,6 +230,10 @@ impl<'a> Reader<'a> {
         span: Range<usize>,
         diagnostics: &mut Diagnostics,
     ) -> String {
+        // The site has no copy of the manual, but its page `#/test` covers the same ground.
+        if to == "../../docs/nodes.md" {
+            return "test".to_owned();
+        }
         let slug = to.strip_prefix("../").unwrap_or(to);
         let slug = slug.strip_suffix("/lesson.md").unwrap_or(slug);
         if self.slugs.contains(slug) {

@@ -1,0 +1,113 @@
+//! `faultline test`: tests a program in any language, with Maelstrom's command line.
+
+mod args;
+mod exit;
+mod plan;
+mod processes;
+mod program;
+mod progress;
+pub mod replay;
+mod search;
+mod store;
+mod summary;
+mod watcher;
+
+use std::io::{self, Write};
+use std::process::ExitCode;
+
+use faultline_nodes::{Outcome, Recording, Summary, Validity};
+use faultline_report::Report;
+
+pub use args::{Args, NAME, repair_dashes};
+pub use exit::Stop;
+use plan::Plan;
+use processes::{Executable, Processes};
+use program::Kind;
+use progress::StatusLine;
+use store::Store;
+use watcher::Watcher;
+
+/// The run to report, and how it was chosen.
+struct Tested {
+    outcome: Outcome,
+    /// Every seed that was tried.
+    runs: Vec<Summary>,
+    shrinking: Option<search::Shrinking>,
+}
+
+pub fn command(args: &Args) -> ExitCode {
+    exit::with_code(|| perform(&Plan::new(args)?))
+}
+
+/// Runs the tests, stores and prints their results, and returns the exit code.
+fn perform(plan: &Plan) -> Result<u8, Stop> {
+    watcher::catch_interrupts();
+    print(&summary::heading(plan));
+    match &plan.program.kind {
+        Kind::Native(executable) => in_real_time(plan, executable),
+        Kind::Wasi(module) => {
+            let (store, status) = (Store::create(plan)?, StatusLine::new());
+            let tested = search::in_virtual_time(plan, module, &store, &status)?;
+            publish(plan, &tested, store, status)
+        }
+    }
+}
+
+/// Runs one seed after another. Like Jepsen, it stops at the first that is not valid.
+fn in_real_time(plan: &Plan, executable: &Executable) -> Result<u8, Stop> {
+    let mut runs = Vec::new();
+    for seed in plan.seeds.from..=plan.seeds.to {
+        let (store, status) = (Store::create(plan)?, StatusLine::new());
+        let mut cluster = Processes::new(executable, &plan.program.args);
+        let mut watcher = Watcher::new(plan, &store, &status);
+        let outcome = faultline_nodes::run(&plan.with_seed(seed), &mut cluster, &mut watcher)?;
+        let lost = cluster.time_lost().as_secs_f64();
+        drop(cluster);
+        if lost >= 1.0 {
+            status.print(&format!(
+                "warning: this machine fell {lost:.0} s behind, so the latencies are unreliable"
+            ));
+        }
+        runs.push(outcome.summary());
+        let tested = Tested {
+            outcome,
+            runs: runs.clone(),
+            shrinking: None,
+        };
+        let code = publish(plan, &tested, store, status)?;
+        if tested.outcome.validity() != Validity::Valid {
+            return Ok(code);
+        }
+    }
+    Ok(0)
+}
+
+fn publish(plan: &Plan, tested: &Tested, store: Store, status: StatusLine) -> Result<u8, Stop> {
+    status.show_in_terminal("Writing the report");
+    let (outcome, program) = (&tested.outcome, &plan.program);
+    let recording = Recording::new(outcome, &program.name, program.hash()).to_bytes();
+    let command = program.replay_command(&store.path(store::RECORDING));
+    let mut report = Report::new(outcome, &program.name)
+        .runs(&tested.runs)
+        .command(&command)
+        .recording(&recording)
+        .site(&plan.destination.site);
+    if let Some(language) = program.language {
+        report = report.language(language);
+    }
+    if let Some(shrinking) = &tested.shrinking {
+        report = report.shrunk(shrinking.faults_before, shrinking.is_minimal);
+    }
+    let page = store.path(store::REPORT);
+    let text = summary::text(plan, tested, &report.headline(), &page, &command);
+    store.log(&console::strip_ansi_codes(&text));
+    let stored = store.finish(outcome, &recording, &report.html());
+    drop(status);
+    print(&text);
+    stored.map(|()| exit::code(outcome))
+}
+
+/// The exit code must tell the verdict even if nobody reads the output.
+fn print(text: &str) {
+    let _ = writeln!(io::stdout(), "{text}");
+}

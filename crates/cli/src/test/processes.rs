@@ -1,0 +1,129 @@
+//! A cluster of real processes, paced by the wall clock.
+//!
+//! Each pipe has a thread, which works on every platform and stamps output as it appears.
+
+mod clock;
+mod executable;
+mod input;
+mod node;
+#[cfg_attr(unix, path = "processes/unix.rs")]
+#[cfg_attr(windows, path = "processes/windows.rs")]
+mod os;
+mod output;
+
+use std::collections::BTreeMap;
+use std::process::Command;
+use std::sync::Arc;
+
+use faultline_nodes::{Cluster, Event, Mistake};
+use faultline_sim::{NodeId, Span, Time};
+
+use clock::Clock;
+pub use executable::Executable;
+use node::Node;
+use output::Output;
+
+const INSPECTION_INTERVAL: Span = Span::from_millis(50);
+
+/// Dropping it ends the processes.
+pub struct Processes<'a> {
+    executable: &'a Executable,
+    args: &'a [String],
+    nodes: BTreeMap<NodeId, Node>,
+    clock: Arc<Clock>,
+    output: Output,
+    /// The latest time that has been reported.
+    reached: Time,
+    inspected: Time,
+}
+
+impl<'a> Processes<'a> {
+    pub fn new(executable: &'a Executable, args: &'a [String]) -> Self {
+        let clock = Arc::new(Clock::start());
+        Self {
+            executable,
+            args,
+            nodes: BTreeMap::new(),
+            output: Output::new(Arc::clone(&clock)),
+            clock,
+            reached: Time::ZERO,
+            inspected: Time::ZERO,
+        }
+    }
+
+    /// For how long the clock had to wait for the simulator.
+    pub fn time_lost(&self) -> Span {
+        self.clock.lost()
+    }
+
+    fn inspect(&mut self) -> Option<Event> {
+        let now = self.reached;
+        if now.since(self.inspected) < INSPECTION_INTERVAL {
+            return None;
+        }
+        self.inspected = now;
+        let mut nodes = self.nodes.iter_mut();
+        nodes.find_map(|(id, node)| Some(Event::new(now, *id, node.inspect(now)?)))
+    }
+}
+
+impl Cluster for Processes<'_> {
+    fn is_deterministic(&self) -> bool {
+        false
+    }
+
+    fn start(&mut self, id: NodeId, name: &str, now: Time) -> Result<(), Mistake> {
+        let mut command = Command::new(&self.executable.path);
+        command.args(self.args);
+        let node = Node::start(command, id, name, &self.output, now)
+            .map_err(|error| self.executable.explain(&error))?;
+        self.nodes.insert(id, node);
+        Ok(())
+    }
+
+    fn kill(&mut self, id: NodeId) {
+        self.nodes.remove(&id);
+    }
+
+    fn pause(&mut self, id: NodeId) {
+        if let Some(node) = self.nodes.get_mut(&id) {
+            node.pause();
+        }
+    }
+
+    fn resume(&mut self, id: NodeId, now: Time) {
+        if let Some(node) = self.nodes.get_mut(&id) {
+            node.resume(now);
+        }
+    }
+
+    fn write(&mut self, id: NodeId, line: String, _now: Time) {
+        if let Some(node) = self.nodes.get_mut(&id) {
+            node.write(line);
+        }
+    }
+
+    fn next(&mut self, until: Time) -> Option<Event> {
+        if let Some(event) = self.inspect() {
+            return Some(event);
+        }
+        while let Some(chunk) = self.output.next(until) {
+            // Two threads may queue their chunks out of order.
+            self.reached = self.reached.max(chunk.at);
+            let id = chunk.source.node;
+            if let Some(kind) = self.nodes.get_mut(&id).and_then(|node| node.accept(chunk)) {
+                return Some(Event::new(self.reached, id, kind));
+            }
+        }
+        self.reached = self.reached.max(until);
+        None
+    }
+
+    fn diagnose(&mut self, id: NodeId) -> Option<Mistake> {
+        // The checker may have taken a while, which is no fault of the node's.
+        self.clock.keep_near(self.reached);
+        self.nodes
+            .remove(&id)?
+            .diagnose(&mut self.output, self.reached)
+    }
+}

@@ -1,0 +1,89 @@
+//! A node's standard input, which never blocks the test and knows how much has been read.
+
+use std::io::{self, PipeReader, PipeWriter, Write};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::mpsc::{self, Receiver, Sender};
+use std::thread;
+
+use faultline_sim::{Span, Time};
+
+use super::os;
+
+/// Long lines are written in pieces, so that reading part of one counts as progress.
+const PIECE_BYTES: usize = 4 << 10;
+
+pub struct Input {
+    queue: Option<Sender<String>>,
+    /// The node's end of the pipe, kept only to measure what waits there.
+    pipe: PipeReader,
+    queued: u64,
+    written: Arc<AtomicU64>,
+    read: u64,
+    /// When the node last read something, or had nothing to read.
+    kept_up: Time,
+}
+
+impl Input {
+    /// Returns it with the end to give to the node.
+    pub fn open(now: Time) -> io::Result<(Self, PipeReader)> {
+        let (reader, writer) = io::pipe()?;
+        let (queue, lines) = mpsc::channel();
+        let input = Self {
+            queue: Some(queue),
+            pipe: reader.try_clone()?,
+            queued: 0,
+            written: Arc::default(),
+            read: 0,
+            kept_up: now,
+        };
+        let written = Arc::clone(&input.written);
+        thread::Builder::new().spawn(move || feed(writer, lines, &written))?;
+        Ok((input, reader))
+    }
+
+    pub fn write(&mut self, line: String) {
+        if let Some(queue) = &self.queue {
+            self.queued += line.len() as u64;
+            let _ = queue.send(line);
+        }
+    }
+
+    pub fn close(&mut self) {
+        self.queue = None;
+    }
+
+    /// How many bytes have not fitted into the pipe yet.
+    pub fn backlog(&self) -> u64 {
+        self.queued - self.written.load(Ordering::Acquire)
+    }
+
+    pub const fn has_been_read(&self) -> bool {
+        self.read > 0
+    }
+
+    /// For how long input has been waiting without any of it being read.
+    pub fn measure_stall(&mut self, now: Time) -> Span {
+        let written = self.written.load(Ordering::Acquire);
+        let read = written.saturating_sub(os::unread(&self.pipe));
+        if read > self.read || read == self.queued {
+            (self.read, self.kept_up) = (read, now);
+        }
+        now.since(self.kept_up)
+    }
+
+    /// Forgets a stall that was not the node's fault.
+    pub const fn excuse(&mut self, now: Time) {
+        self.kept_up = now;
+    }
+}
+
+fn feed(mut pipe: PipeWriter, lines: Receiver<String>, written: &AtomicU64) -> io::Result<()> {
+    for line in lines {
+        for piece in line.as_bytes().chunks(PIECE_BYTES) {
+            pipe.write_all(piece)?;
+            written.fetch_add(piece.len() as u64, Ordering::Release);
+        }
+    }
+    Ok(())
+}

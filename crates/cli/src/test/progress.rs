@@ -1,0 +1,72 @@
+//! Progress on standard error: one changing line in a terminal, and occasional lines in a log.
+
+use std::sync::Mutex;
+use std::time::{Duration, Instant};
+
+use faultline_nodes::Progress;
+use faultline_sim::Time;
+use faultline_systems::text::grouped;
+use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
+
+use crate::failure::{one_line, say};
+
+const LOG_INTERVAL: Duration = Duration::from_secs(5);
+
+/// The line disappears when this is dropped.
+pub struct StatusLine {
+    bar: ProgressBar,
+    logged: Mutex<Instant>,
+}
+
+impl StatusLine {
+    pub fn new() -> Self {
+        let style = ProgressStyle::with_template("{spinner} {wide_msg}").expect("a valid template");
+        let bar = ProgressBar::new_spinner()
+            .with_style(style)
+            .with_finish(ProgressFinish::AndClear);
+        bar.enable_steady_tick(Duration::from_millis(100));
+        Self {
+            bar,
+            logged: Mutex::new(Instant::now()),
+        }
+    }
+
+    pub fn show(&self, text: &str) {
+        self.show_in_terminal(text);
+        if self.bar.is_hidden()
+            && let Ok(mut logged) = self.logged.lock()
+            && logged.elapsed() >= LOG_INTERVAL
+        {
+            *logged = Instant::now();
+            say(text);
+        }
+    }
+
+    pub fn show_in_terminal(&self, text: &str) {
+        self.bar.set_message(text.to_owned());
+    }
+
+    /// Writes a line that stays.
+    pub fn print(&self, line: &str) {
+        self.bar.suspend(|| say(&one_line(line)));
+    }
+}
+
+/// How far a run has come.
+pub fn describe(now: Time, progress: &Progress) -> String {
+    let Some((start, end)) = progress.workload else {
+        return format!("Setting up the nodes: {:.0} s", now.as_secs_f64());
+    };
+    let seconds = |from: Time, to: Time| to.since(from).as_secs_f64().round();
+    let phase = match progress.final_reads {
+        _ if now < end => format!(
+            "Running: {} of {} s",
+            seconds(start, now),
+            seconds(start, end)
+        ),
+        Some(reads) if now < reads => format!("Settling: final reads in {} s", seconds(now, reads)),
+        _ => "Finishing".into(),
+    };
+    let (requests, failed) = (grouped(progress.requests), grouped(progress.failed));
+    format!("{phase} · requests: {requests} sent, {failed} failed")
+}

@@ -1,0 +1,218 @@
+//! `results.edn`, under the keys that Maelstrom uses.
+
+use std::collections::BTreeMap;
+
+use faultline_nodes::{Fate, Message, Outcome, Request, Results, Status, Validity, quantile};
+use faultline_sim::Span;
+
+use super::edn::Edn;
+use super::operation;
+use crate::test::plan::param;
+
+type Fields = Vec<(&'static str, Edn)>;
+
+pub fn of(outcome: &Outcome) -> Edn {
+    Edn::record([
+        (
+            "perf",
+            Edn::record([valid(true), ("latencies", quantiles(&outcome.latencies()))]),
+        ),
+        ("exceptions", exceptions(outcome)),
+        ("stats", stats(&outcome.results.requests)),
+        ("availability", availability(outcome)),
+        ("net", net(outcome)),
+        ("workload", workload(outcome)),
+        ("seed", Edn::atom(outcome.test.seed)),
+        verdict(outcome.validity()),
+    ])
+}
+
+fn valid(is_valid: bool) -> (&'static str, Edn) {
+    ("valid?", Edn::atom(is_valid))
+}
+
+fn verdict(validity: Validity) -> (&'static str, Edn) {
+    match validity {
+        Validity::Unknown => ("valid?", Edn::keyword("unknown")),
+        _ => valid(validity == Validity::Valid),
+    }
+}
+
+/// With the precision that Maelstrom prints, and always with a decimal point.
+fn float(number: f64) -> Edn {
+    Edn::Atom(format!("{:?}", number as f32))
+}
+
+/// In whole milliseconds.
+fn quantiles(sorted: &[Span]) -> Edn {
+    let entry = |fraction: f64| {
+        let millis = quantile(sorted, fraction)?.as_millis_f64() as u64;
+        Some((Edn::atom(fraction), Edn::atom(millis)))
+    };
+    Edn::Map(
+        [0.0, 0.5, 0.95, 0.99, 1.0]
+            .into_iter()
+            .filter_map(entry)
+            .collect(),
+    )
+}
+
+fn exceptions(outcome: &Outcome) -> Edn {
+    match &outcome.mistake {
+        None => Edn::record([valid(true)]),
+        Some(mistake) => Edn::record([
+            verdict(outcome.validity()),
+            ("reason", Edn::string(&mistake.cause)),
+        ]),
+    }
+}
+
+fn stats(requests: &[Request]) -> Edn {
+    let mut by_function = BTreeMap::<String, Vec<Status>>::new();
+    for request in requests {
+        by_function
+            .entry(operation::function(request))
+            .or_default()
+            .push(request.status);
+    }
+    let all: Vec<Status> = requests.iter().map(|request| request.status).collect();
+    let has_success = |statuses: &Vec<Status>| statuses.contains(&Status::Ok);
+    let each = by_function.iter().map(|(function, statuses)| {
+        (
+            function.as_str(),
+            Edn::record(counts(statuses, has_success(statuses))),
+        )
+    });
+    let mut fields = counts(&all, by_function.values().all(has_success));
+    fields.push(("by-f", Edn::record(each)));
+    Edn::record(fields)
+}
+
+fn counts(statuses: &[Status], is_valid: bool) -> Fields {
+    let count = |status| Edn::atom(statuses.iter().filter(|one| **one == status).count());
+    vec![
+        valid(is_valid),
+        ("count", Edn::atom(statuses.len())),
+        ("ok-count", count(Status::Ok)),
+        ("fail-count", count(Status::Fail)),
+        ("info-count", count(Status::Info)),
+    ]
+}
+
+fn availability(outcome: &Outcome) -> Edn {
+    let summary = outcome.summary();
+    let fraction = match summary.requests {
+        0 => 1.0,
+        requests => summary.succeeded as f64 / requests as f64,
+    };
+    let required = param(&outcome.test, "availability").parse().unwrap_or(0.0);
+    Edn::record([
+        valid(fraction >= required),
+        ("ok-fraction", float(fraction)),
+    ])
+}
+
+fn net(outcome: &Outcome) -> Edn {
+    let operations = outcome.results.requests.len();
+    let traffic = |includes: &dyn Fn(&Message) -> bool, has_ratio: bool| {
+        let messages = || outcome.messages.iter().filter(|one| includes(one));
+        let sent = messages().filter(|one| !one.is_copy).count();
+        let received = messages()
+            .filter(|one| matches!(one.fate, Fate::Delivered(_)))
+            .count();
+        let mut fields = vec![
+            ("send-count", Edn::atom(sent)),
+            ("recv-count", Edn::atom(received)),
+            ("msg-count", Edn::atom(sent)),
+        ];
+        if has_ratio && operations > 0 {
+            fields.push(("msgs-per-op", float(sent as f64 / operations as f64)));
+        }
+        Edn::record(fields)
+    };
+    Edn::record([
+        ("all", traffic(&|_| true, true)),
+        (
+            "clients",
+            traffic(&|one| outcome.involves_client(one), false),
+        ),
+        (
+            "servers",
+            traffic(&|one| !outcome.involves_client(one), true),
+        ),
+        valid(true),
+    ])
+}
+
+fn workload(outcome: &Outcome) -> Edn {
+    let results = &outcome.results;
+    let mut fields = vec![
+        verdict(results.validity),
+        ("reason", Edn::string(&results.reason)),
+    ];
+    fields.extend(
+        results
+            .finding
+            .as_ref()
+            .map(|finding| ("anomaly", Edn::string(&finding.name))),
+    );
+    let succeeded = || {
+        results
+            .requests
+            .iter()
+            .filter(|one| one.status == Status::Ok)
+    };
+    let name = param(&outcome.test, "workload");
+    match name.as_str() {
+        "broadcast" | "g-set" => fields.extend(set(results)),
+        "g-counter" | "pn-counter" => {
+            let reads = succeeded()
+                .filter(|one| one.is_final)
+                .map(|one| operation::completed(&name, one));
+            fields.push(("final-reads", Edn::Vector(reads.collect())));
+        }
+        "unique-ids" => {
+            let mut uses = BTreeMap::<String, usize>::new();
+            for request in succeeded() {
+                *uses
+                    .entry(operation::completed(&name, request).to_string())
+                    .or_default() += 1;
+            }
+            fields.extend([
+                ("attempted-count", Edn::atom(results.requests.len())),
+                ("acknowledged-count", Edn::atom(succeeded().count())),
+                (
+                    "duplicated-count",
+                    Edn::atom(uses.values().filter(|uses| **uses > 1).count()),
+                ),
+            ]);
+        }
+        _ => {}
+    }
+    Edn::record(fields)
+}
+
+fn set(results: &Results) -> Fields {
+    let attempts = results
+        .requests
+        .iter()
+        .filter(|one| one.kind != "read")
+        .count();
+    let (stable, lost) = (&results.stable_latencies, &results.lost);
+    let stale = stable
+        .iter()
+        .filter(|latency| **latency >= Span::from_millis(1));
+    let values: Vec<String> = lost.iter().map(i64::to_string).collect();
+    vec![
+        ("attempt-count", Edn::atom(attempts)),
+        ("stable-count", Edn::atom(stable.len())),
+        ("stale-count", Edn::atom(stale.count())),
+        (
+            "never-read-count",
+            Edn::atom(attempts.saturating_sub(stable.len() + lost.len())),
+        ),
+        ("lost-count", Edn::atom(lost.len())),
+        ("lost", Edn::Atom(format!("({})", values.join(" ")))),
+        ("stable-latencies", quantiles(stable)),
+    ]
+}

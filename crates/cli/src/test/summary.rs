@@ -1,0 +1,201 @@
+//! What is printed before and after a test.
+
+use std::path::Path;
+
+use console::style;
+use faultline_nodes::{Outcome, Status, Summary, Validity, quantile};
+use faultline_sim::Span;
+use faultline_systems::text::{grouped, listed};
+
+use super::plan::param;
+use super::{Plan, Tested};
+use crate::failure::one_line;
+use crate::lint::counted;
+
+const FAULTS_SHOWN: usize = 3;
+const SEEDS_SHOWN: usize = 8;
+
+/// A label and its text.
+type Row = (&'static str, String);
+
+pub fn heading(plan: &Plan) -> String {
+    let seeds = match plan.seeds.count() {
+        1 => format!("seed {}", plan.seeds.from),
+        _ => format!("seeds {} to {}", plan.seeds.from, plan.seeds.to),
+    };
+    format!(
+        "Testing {}: {} on {}, {seeds}, in {} time",
+        one_line(&plan.program.name),
+        param(&plan.test, "workload"),
+        counted(plan.nodes(), "node"),
+        if plan.program.is_wasi() {
+            "virtual"
+        } else {
+            "real"
+        },
+    )
+}
+
+pub fn text(plan: &Plan, tested: &Tested, headline: &str, report: &Path, command: &str) -> String {
+    let outcome = &tested.outcome;
+    let verdict = match outcome.validity() {
+        Validity::Valid => style("✓ Valid.").green(),
+        Validity::Invalid => style("✗ Invalid.").red(),
+        Validity::Unknown => style("? Unknown.").yellow(),
+    };
+    let mut text = format!(
+        "\n{} {}\n",
+        verdict.bold(),
+        style(one_line(headline)).bold()
+    );
+    if let Some(mistake) = &outcome.mistake {
+        for line in &mistake.evidence {
+            text += &format!("  {} {}\n", style("│").dim(), one_line(line));
+        }
+        text += &format!("  {}\n", one_line(&mistake.advice));
+    }
+    let mut facts = Vec::new();
+    facts.extend(
+        plan.original
+            .as_ref()
+            .map(|original| ("Recording", original.compare(&plan.program, outcome))),
+    );
+    facts.extend(seeds(plan, &tested.runs, outcome.test.seed));
+    facts.extend(shrinking(tested));
+    facts.extend(faults(outcome));
+    if outcome.mistake.is_none() && !outcome.results.requests.is_empty() {
+        facts.extend(figures(outcome));
+    }
+    let again = if outcome.is_deterministic {
+        "Reproduce"
+    } else {
+        "Run again"
+    };
+    let next = vec![
+        ("Report", report.display().to_string()),
+        (again, command.into()),
+    ];
+    for rows in [facts, next].iter().filter(|rows| !rows.is_empty()) {
+        text.push('\n');
+        for (label, value) in rows {
+            text += &format!("  {:<16}{}\n", style(label).dim(), one_line(value));
+        }
+    }
+    text.trim_end().into()
+}
+
+fn seeds(plan: &Plan, runs: &[Summary], shown: u64) -> Option<Row> {
+    if plan.seeds.count() == 1 {
+        return None;
+    }
+    let with = |validity| runs.iter().filter(move |run| run.validity == validity);
+    let mut parts = vec![format!("{} valid", with(Validity::Valid).count())];
+    for (validity, name) in [
+        (Validity::Invalid, "invalid"),
+        (Validity::Unknown, "unknown"),
+    ] {
+        let count = with(validity).count();
+        let first = with(validity)
+            .take(SEEDS_SHOWN)
+            .map(|run| run.seed.to_string());
+        let rest = (count > SEEDS_SHOWN).then(|| "others".to_owned());
+        if count > 0 {
+            parts.push(format!(
+                "{count} {name} ({})",
+                listed(first.chain(rest), "and")
+            ));
+        }
+    }
+    if let left @ 1.. = plan.seeds.count() - runs.len() as u64 {
+        parts.push(format!("{left} not run"));
+    }
+    Some((
+        "Seeds",
+        format!("{}; this is seed {shown}", parts.join(", ")),
+    ))
+}
+
+fn shrinking(
+    Tested {
+        outcome, shrinking, ..
+    }: &Tested,
+) -> Option<Row> {
+    let size = |faults, requests| {
+        format!(
+            "{} and {}",
+            counted(faults, "fault"),
+            counted(requests, "request")
+        )
+    };
+    let before = shrinking
+        .as_ref()
+        .map(|was| size(was.faults_before, was.requests_before))?;
+    let after = size(outcome.episodes().len(), outcome.results.requests.len());
+    (before != after).then(|| ("Shrunk", format!("from {before} to {after}")))
+}
+
+fn faults(outcome: &Outcome) -> Vec<Row> {
+    let episodes = outcome.episodes();
+    let mut rows = Vec::new();
+    for episode in episodes.iter().take(FAULTS_SHOWN) {
+        let from = episode.from.as_secs_f64();
+        let until = episode
+            .until
+            .map_or(outcome.end, |until| until.min(outcome.end))
+            .as_secs_f64();
+        let label = if rows.is_empty() { "Faults" } else { "" };
+        rows.push((label, format!("{} ({from:.1}–{until:.1} s)", episode.words)));
+    }
+    if episodes.len() > FAULTS_SHOWN {
+        rows.push(("", format!("and {} more", episodes.len() - FAULTS_SHOWN)));
+    }
+    rows
+}
+
+fn figures(outcome: &Outcome) -> Vec<Row> {
+    let statuses = [
+        (Status::Ok, "succeeded"),
+        (Status::Fail, "failed"),
+        (Status::Info, "indeterminate"),
+    ];
+    let counts = statuses.into_iter().filter_map(|(status, name)| {
+        let count = outcome
+            .results
+            .requests
+            .iter()
+            .filter(|one| one.status == status)
+            .count();
+        (count > 0).then(|| format!("{} {name}", grouped(count as u64)))
+    });
+    let mut rows = vec![("Requests", counts.collect::<Vec<_>>().join(", "))];
+    rows.extend(spread("Latency", &outcome.latencies()));
+    rows.extend(spread("Stable latency", &outcome.results.stable_latencies));
+    let per_operation = outcome.summary().messages_per_op;
+    rows.push((
+        "Messages",
+        format!("{per_operation:.2} per operation, between servers"),
+    ));
+    rows
+}
+
+fn spread(label: &'static str, sorted: &[Span]) -> Option<Row> {
+    let at = |fraction| quantile(sorted, fraction).map(millis);
+    Some((
+        label,
+        format!(
+            "median {}, p95 {}, maximum {}",
+            at(0.5)?,
+            at(0.95)?,
+            at(1.0)?
+        ),
+    ))
+}
+
+fn millis(span: Span) -> String {
+    match span.as_millis_f64() {
+        0.0 => "0 ms".into(),
+        millis @ ..1.0 => format!("{millis:.2} ms"),
+        millis @ ..10.0 => format!("{millis:.1} ms"),
+        millis => format!("{} ms", grouped(millis.round() as u64)),
+    }
+}

@@ -1,0 +1,114 @@
+//! Following a run: its progress, its logs, and Ctrl-C.
+
+use std::collections::BTreeSet;
+use std::ops::ControlFlow;
+use std::process;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use faultline_nodes::{Fate, Message, Observer, Progress};
+use faultline_sim::Time;
+
+use super::progress::{self, StatusLine};
+use super::{Plan, Stop, Store};
+
+/// When a node that has not answered `init` earns a hint, well before the request times out.
+const HINT_AT: Time = Time::from_secs(2);
+
+static INTERRUPTED: AtomicBool = AtomicBool::new(false);
+
+/// Makes Ctrl-C end the run in good order, and a second one end it at once.
+pub fn catch_interrupts() {
+    // Without a handler, the nodes still end with this process.
+    let _ = ctrlc::set_handler(|| {
+        if INTERRUPTED.swap(true, Ordering::Relaxed) {
+            process::exit(Stop::Interrupted.report().into());
+        }
+    });
+}
+
+/// Follows nothing but Ctrl-C.
+pub struct Quiet;
+
+impl Observer for Quiet {
+    fn progress(&mut self, _: Time, _: &Progress) -> ControlFlow<()> {
+        match INTERRUPTED.load(Ordering::Relaxed) {
+            true => ControlFlow::Break(()),
+            false => ControlFlow::Continue(()),
+        }
+    }
+}
+
+pub struct Watcher<'a> {
+    plan: &'a Plan,
+    store: &'a Store,
+    status: &'a StatusLine,
+    /// The nodes that owe an `init_ok`, until the time for a hint has passed.
+    awaited: Option<BTreeSet<String>>,
+}
+
+impl<'a> Watcher<'a> {
+    pub fn new(plan: &'a Plan, store: &'a Store, status: &'a StatusLine) -> Self {
+        Self {
+            plan,
+            store,
+            status,
+            awaited: (!plan.program.is_wasi()).then(BTreeSet::new),
+        }
+    }
+
+    fn log(&self, line: &str) {
+        self.status.print(line);
+        self.store.log(line);
+    }
+}
+
+impl Observer for Watcher<'_> {
+    fn progress(&mut self, now: Time, progress: &Progress) -> ControlFlow<()> {
+        let is_due = now >= HINT_AT || progress.workload.is_some();
+        if let Some(awaited) = self.awaited.take_if(|_| is_due)
+            && let Some(node) = awaited.first()
+        {
+            self.log(&format!(
+                "Still waiting for init_ok from {node}. Does it end each message with a newline \
+                 and flush stdout?"
+            ));
+        }
+        self.status.show(&progress::describe(now, progress));
+        self.store.flush();
+        Quiet.progress(now, progress)
+    }
+
+    fn stderr(&mut self, node: &str, line: &str) {
+        // A module's logs are stored at the end, once it is known which run is reported.
+        if !self.plan.program.is_wasi() {
+            self.store.log_stderr(node, line);
+        }
+        if self.plan.logging.stderr {
+            self.log(&format!(
+                "{node}: {}",
+                console::strip_ansi_codes(line).replace('\t', "    ")
+            ));
+        }
+    }
+
+    fn message(&mut self, _id: usize, message: &Message, names: &[String]) {
+        let (from, to) = (&names[message.from.index()], &names[message.to.index()]);
+        if let Some(awaited) = &mut self.awaited {
+            match message.kind().as_str() {
+                "init" => _ = awaited.insert(to.clone()),
+                "init_ok" => _ = awaited.remove(from),
+                _ => {}
+            }
+        }
+        let (verb, at) = match message.fate {
+            Fate::InFlight if self.plan.logging.sent => ("send", message.sent),
+            Fate::Delivered(at) if self.plan.logging.received => ("recv", at),
+            _ => return,
+        };
+        self.log(&format!(
+            "{:8.3} s {verb} {from} → {to} {}",
+            at.as_secs_f64(),
+            message.body
+        ));
+    }
+}

@@ -1,0 +1,77 @@
+//! Each common mistake gets a message that names its cause.
+
+use super::{assert_contains, assert_reply, each_at_once, folder, is_full};
+
+#[test]
+fn a_file_that_cannot_run_is_explained_before_anything_starts() {
+    let folder = folder("files");
+    assert_reply(
+        &folder.call("test --bin ./nowhere"),
+        255,
+        &["./nowhere does not exist"],
+    );
+    assert_reply(&folder.call("test --bin ."), 255, &["is a directory"]);
+    assert_reply(
+        &folder.call("test --bin echo"),
+        255,
+        &["echo does not exist"],
+    );
+    for (file, contents, cause) in [
+        ("locked", "#!/bin/sh\n", "chmod +x locked"),
+        ("empty", "", "is empty"),
+        ("main.go", "package main\n", "go build -o node main.go"),
+        ("main.rs", "#![allow(unused)]\n", "is source code"),
+        ("bare.py", "import sys\n", "#!/usr/bin/env python3"),
+        ("crlf", "#!/bin/sh\r\n", "Windows line endings"),
+        ("bom", "\u{feff}#!/bin/sh\n", "byte order mark"),
+        ("direct", "#!/no/python\n", "interpreter /no/python"),
+        ("by-env", "#!/usr/bin/env pithon\n", "interpreter pithon"),
+        ("library", "!<arch>\n", "package main"),
+        ("node.wasm", "\x7fXYZ\0", "not a WebAssembly module"),
+    ] {
+        folder.write(file, contents);
+        assert_reply(&folder.call(&format!("test --bin {file}")), 255, &[cause]);
+    }
+    assert!(!folder.0.join("store").exists());
+}
+
+#[test]
+fn a_mistake_ends_the_test_and_leaves_a_report() {
+    let mut cases = vec![
+        ("debug", 1, ["got a request", "stderr"]),
+        (
+            "crash",
+            255,
+            ["n0 exited with status 1", "KeyError: 'missing'"],
+        ),
+        (
+            "killed",
+            255,
+            ["n0 was killed by SIGKILL", "nothing to stderr"],
+        ),
+        ("endless", 1, ["without ending the line", "xxx"]),
+        ("stops-reading", 1, ["n0 stopped reading stdin", "deadlock"]),
+    ];
+    if is_full() {
+        let hint = "Still waiting for init_ok from n0";
+        cases.extend([
+            ("storm", 1, ["message storm", "gossip"]),
+            ("unflushed", 255, ["n0 did not flush stdout", hint]),
+            ("silent", 255, ["n0 did not reply to init.", hint]),
+            ("never-reads", 255, ["never read stdin", hint]),
+        ]);
+    }
+    each_at_once(&cases, |(mistake, code, parts)| {
+        let folder = folder(mistake);
+        let reply = folder.call(&format!(
+            "test -w echo --node-count 1 --bin mistaken.py {mistake}"
+        ));
+        assert_reply(&reply, *code, parts);
+        assert_contains(&folder.read("store/latest/report.html"), &[parts[0]]);
+        assert!(
+            folder
+                .read("store/latest/results.edn")
+                .ends_with(":valid? false}\n")
+        );
+    });
+}

@@ -1,0 +1,79 @@
+//! Faults reach the real processes, and none of them outlives the command.
+
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+use std::{fs, thread};
+
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
+
+use super::{assert_contains, each_at_once, folder};
+use crate::scratch::Scratch;
+
+/// A node with a child that ignores both its input and polite signals.
+const WRAPPER: &str = "trap '' HUP INT TERM; sleep 600 & echo $$ $! >> pids; exec ./echo.py";
+const TEST: &str = "test -w echo --node-count 1 --rate 20 --bin sh wrapper";
+
+/// The first letter of each surviving process's state. Zombies have ended.
+fn states(folder: &Scratch) -> String {
+    let pids = fs::read_to_string(folder.0.join("pids")).unwrap_or_default();
+    let state = |pid: &str| {
+        let state = if cfg!(target_os = "linux") {
+            let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
+            stat.rsplit_once(") ")?.1.to_owned()
+        } else {
+            let listed = Command::new("ps").args(["-o", "stat=", "-p", pid]).output();
+            String::from_utf8(listed.unwrap().stdout).unwrap()
+        };
+        state.chars().next().filter(|letter| *letter != 'Z')
+    };
+    pids.split_whitespace().filter_map(state).collect()
+}
+
+fn eventually(condition: impl Fn() -> bool) -> bool {
+    let deadline = Instant::now() + Duration::from_secs(60);
+    while Instant::now() < deadline {
+        if condition() {
+            return true;
+        }
+        thread::sleep(Duration::from_millis(20));
+    }
+    false
+}
+
+#[test]
+fn even_paused_descendants_end_however_the_command_does() {
+    use Signal::{SIGHUP, SIGINT, SIGKILL, SIGTERM};
+    each_at_once(&[SIGINT, SIGTERM, SIGHUP, SIGKILL], |signal| {
+        let folder = folder(signal.as_str());
+        folder.write("wrapper", WRAPPER);
+        let mut command = crate::common::command()
+            .args(TEST.split(' '))
+            .args(["--nemesis", "pause", "--nemesis-interval", "0.5"])
+            .current_dir(&folder.0)
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap();
+        let was_paused = eventually(|| states(&folder) == "TT");
+        kill(Pid::from_raw(command.id().cast_signed()), *signal).unwrap();
+        let status = command.wait().unwrap();
+        assert!(was_paused, "{signal}");
+        assert!(eventually(|| states(&folder).is_empty()), "{signal}");
+        if *signal == SIGINT {
+            assert_eq!(status.code(), Some(130));
+        }
+    });
+}
+
+#[test]
+fn a_crashed_node_starts_afresh_and_leaves_nothing_behind() {
+    let folder = folder("restart");
+    folder.write("wrapper", WRAPPER);
+    let reply = folder.call(&format!(
+        "{TEST} --time-limit 2 --nemesis crash --nemesis-interval 0.6"
+    ));
+    assert_contains(&reply.out, &["n0 crashes, then restarts"]);
+    assert!(folder.read("pids").lines().count() > 1);
+    assert!(eventually(|| states(&folder).is_empty()));
+}

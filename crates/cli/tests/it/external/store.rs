@@ -1,0 +1,102 @@
+//! What a test leaves in `store`, and replaying it.
+
+use std::fs;
+
+use super::{assert_contains, assert_reply, each_at_once, folder, is_full};
+
+const BRIEFLY: &str = "--time-limit 1 --rate 200";
+
+#[test]
+fn a_test_leaves_maelstroms_files_and_a_recording_that_starts_nothing() {
+    let folder = folder("files-left");
+    folder.write("wrapper", "echo started >> starts; exec ./echo.py");
+    let reply = folder.call(&format!(
+        "test -w echo --node-count 1 {BRIEFLY} --bin sh wrapper"
+    ));
+    assert_reply(&reply, 0, &["✓ Valid.", "median", "0.00 per operation"]);
+    for (file, part) in [
+        (
+            "latest/results.edn",
+            ":availability {:valid? true, :ok-fraction 1.0}",
+        ),
+        ("latest/results.edn", ":msg-count 0, :msgs-per-op 0.0}"),
+        (
+            "latest/history.edn",
+            ":type :ok, :process 0, :f :echo, :value {:echo \"",
+        ),
+        ("latest/history.txt", "0\t:invoke\t:echo\t\""),
+        ("current/jepsen.log", "✓ Valid."),
+        ("echo/latest/node-logs/n0.log", "'node_id': 'n0'"),
+    ] {
+        assert_contains(&folder.read(&format!("store/{file}")), &[part]);
+    }
+
+    let replayed = folder.call("replay store/latest/run.faultline").json();
+    assert_eq!(replayed["params"]["workload"], "echo");
+    assert_eq!(replayed.get("replays_differently"), None);
+    assert_eq!(folder.read("starts").lines().count(), 1);
+
+    let (_, suggested) = reply.out.rsplit_once(" faultline replay ").unwrap();
+    let again = folder.call(&format!("replay {}", suggested.replace('\'', "")));
+    assert_reply(&again, 0, &["same seed and faults"]);
+    assert_eq!(folder.read("starts").lines().count(), 2);
+
+    let recording = fs::read(folder.0.join("store/latest/run.faultline")).unwrap();
+    folder.write("cut", &recording[..recording.len() / 2]);
+    assert_reply(&folder.call("replay cut"), 2, &["cut short"]);
+    assert_reply(
+        &folder.call("replay cut --bin echo.py"),
+        254,
+        &["cut short"],
+    );
+}
+
+#[test]
+fn the_history_command_agrees_with_the_verdict() {
+    let workloads = [
+        ("lin-kv", "linearizable"),
+        ("txn-list-append", "strict"),
+        ("txn-rw-register", "strict"),
+    ];
+    each_at_once(&workloads, |(workload, verdict)| {
+        let folder = folder(workload);
+        for (nodes, is_valid) in [(1, true), (2, false)] {
+            let reply = folder.call(&format!(
+                "test -w {workload} --bin store.py --node-count {nodes} --concurrency 2n {BRIEFLY}"
+            ));
+            assert_reply(&reply, i32::from(!is_valid), &[]);
+            for file in ["history.edn", "history.txt", "jepsen.log"] {
+                let checked = folder.call(&format!("history store/latest/{file} --format json"));
+                assert_eq!(checked.json()[verdict], is_valid, "{file}: {checked:?}");
+            }
+        }
+    });
+}
+
+#[test]
+fn results_have_each_workloads_own_figures() {
+    let mut cases = vec![(
+        "unique-ids",
+        ":duplicated-count 0",
+        ":f :generate, :value 1}",
+    )];
+    if is_full() {
+        cases.extend([
+            ("broadcast", ":stable-latencies {0 0, 0.5 0", ":final? true"),
+            (
+                "kafka",
+                ":poll {:valid? true",
+                ":f :send, :value [[:send \"",
+            ),
+        ]);
+    }
+    each_at_once(&cases, |(workload, figure, operation)| {
+        let folder = folder(workload);
+        let reply = folder.call(&format!(
+            "test -w {workload} --bin store.py -n n1 {BRIEFLY}"
+        ));
+        assert_reply(&reply, 0, &[]);
+        assert_contains(&folder.read("store/latest/results.edn"), &[figure]);
+        assert_contains(&folder.read("store/latest/history.edn"), &[operation]);
+    });
+}

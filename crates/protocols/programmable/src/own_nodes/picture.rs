@@ -2,6 +2,7 @@
 
 use faultline_runtime::text::grouped;
 use faultline_runtime::{Curve, Scene};
+use faultline_sim::Span;
 use faultline_view::chart::{Axis, Chart};
 use faultline_view::picture::{Block, Picture, chart, column, figure, text};
 use faultline_view::{Tone, View};
@@ -9,7 +10,6 @@ use faultline_view::{Tone, View};
 use super::knowledge::{Knowledge, mentions};
 use super::story::LANES_MAX;
 use super::{OwnNodes, lanes, mechanism};
-use crate::caption::counted;
 use crate::host::finding::Category;
 use crate::host::message::int;
 use crate::host::process::Node;
@@ -84,13 +84,12 @@ fn partition_note(run: &Scene<OwnNodes>) -> Block {
     let flights = run.in_flight().filter(|one| one.to.0 < run.config().nodes);
     let flights: Vec<_> = flights.collect();
     let is_on_its_way = |value| flights.iter().any(|one| mentions(one.message, value));
-    let missing = known.missing(&run.system.replicas);
-    let fate = match missing.filter(|one| !is_on_its_way(one.value)).count() {
-        0 => "No value is stuck now.".into(),
-        stuck => format!(
-            "Unless resent, {} will never reach every node.",
-            counted(stuck, "value")
-        ),
+    let mut missing = known.missing(&run.system.replicas);
+    let fate = match missing.all(|one| is_on_its_way(one.value)) {
+        // It is too early to tell, and a lesson may be asking.
+        _ if run.now().since(run.system.judge.last_fault) < Span::from_secs(2) => "",
+        true => "Values were only late: none is lost.",
+        false => "The missing values stay lost unless a node resends them.",
     };
     let meaning = "A partition splits the network and drops the messages between its sides. ";
     text(meaning).quiet().and(fate).strong()

@@ -5,6 +5,7 @@
 //! outcome on every machine. No call reaches a real file, environment variable or network.
 
 mod cluster;
+mod fuel;
 mod limits;
 mod mistakes;
 mod module;

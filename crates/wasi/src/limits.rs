@@ -11,11 +11,9 @@ pub const CALL_DEPTH: usize = 20_000;
 pub const STACK_BYTES: usize = 4 << 20;
 const TABLE_ELEMENTS: usize = 250_000;
 
-/// A node's [`FUEL`] and [`OUTPUT_BYTES`] are renewed this often. Renewing them at every wait would
+/// A node's fuel and [`OUTPUT_BYTES`] are renewed this often. Renewing them at every wait would
 /// let a busy loop hide behind short sleeps.
 pub const RENEWAL: Span = Span::from_millis(20);
-/// A few seconds of the interpreter's time.
-pub const FUEL: u64 = 10_000_000_000;
 /// More than the longest message, so that an endless line is reported as one.
 pub const OUTPUT_BYTES: usize = 8 << 20;
 

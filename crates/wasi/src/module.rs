@@ -4,10 +4,10 @@ use std::fmt;
 
 use faultline_nodes::{Cluster, Mistake};
 use sha2::{Digest as _, Sha256};
-use wasmi::{Config, CustomFuelCosts, Engine, ExternType, ImportType, ValType};
+use wasmi::{Config, Engine, ExternType, ImportType, ValType};
 
 use crate::cluster::Instances;
-use crate::{limits, mistakes};
+use crate::{fuel, limits, mistakes};
 
 /// A validated WASI preview 1 program. Its clones share their compiled code.
 #[derive(Clone)]
@@ -61,14 +61,8 @@ fn engine() -> Engine {
     config
         .ignore_custom_sections(true)
         .set_max_recursion_depth(limits::CALL_DEPTH)
-        .set_max_stack_height(limits::STACK_BYTES)
-        .consume_fuel(true)
-        // A function is compiled by whichever run calls it first, so that must be free.
-        .fuel_cost(CustomFuelCosts {
-            bytes_copied_per_fuel: 2,
-            fuel_per_bytes_translated: 0,
-            fuel_per_bytes_validated: 0,
-        });
+        .set_max_stack_height(limits::STACK_BYTES);
+    fuel::enable(&mut config);
     Engine::new(&config)
 }
 

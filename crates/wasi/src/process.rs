@@ -11,11 +11,8 @@ use wasmi::{
 };
 
 use crate::system::{self, Args, Files, Function, Memory, Stop, System, Wait};
-use crate::{limits, mistakes};
+use crate::{fuel, limits, mistakes};
 
-/// Calls cost fuel too, so that a loop of them is stopped about as soon as any other.
-const FUEL_PER_CALL: u64 = 2_000;
-const FUEL_PER_BYTE: u64 = 20;
 const EVENT_BYTES_MAX: usize = 64 << 10;
 
 pub struct Process {
@@ -23,6 +20,8 @@ pub struct Process {
     memory: wasmi::Memory,
     state: State,
     next_renewal: Time,
+    /// How many messages have arrived since it last ran.
+    arrivals: u64,
 }
 
 enum State {
@@ -67,6 +66,7 @@ impl Process {
             memory,
             state: State::New(start),
             next_renewal: Time::ZERO,
+            arrivals: 0,
         })
     }
 
@@ -112,6 +112,7 @@ impl Process {
             return Err(mistakes::not_reading(&system.name));
         }
         system.stdin.extend(line.as_bytes());
+        self.arrivals += 1;
         Ok(())
     }
 
@@ -121,11 +122,7 @@ impl Process {
 
     /// Runs until it waits or ends, with this much memory to grow into, and returns what it did.
     pub fn run(&mut self, now: Time, free: usize) -> Vec<EventKind> {
-        if now >= self.next_renewal {
-            self.next_renewal = now + limits::RENEWAL;
-            self.store.set_fuel(limits::FUEL).expect("fuel is enabled");
-            self.store.data_mut().output_left = limits::OUTPUT_BYTES;
-        }
+        self.renew_allowances(now);
         let system = self.store.data_mut();
         system.limiter.available = system.limiter.used + free;
         system.clock.advance_to(now);
@@ -142,6 +139,17 @@ impl Process {
             .map(Vec::from)
             .map(EventKind::Stdout);
         stderr.chain(stdout).chain(end).collect()
+    }
+
+    fn renew_allowances(&mut self, now: Time) {
+        let mut left = self.store.get_fuel().expect("fuel is enabled");
+        if now >= self.next_renewal {
+            self.next_renewal = now + limits::RENEWAL;
+            self.store.data_mut().output_left = limits::OUTPUT_BYTES;
+            left = fuel::ALLOWANCE;
+        }
+        left += fuel::PER_MESSAGE * mem::take(&mut self.arrivals);
+        self.store.set_fuel(left).expect("fuel is enabled");
     }
 
     /// Returns how the program ended, if it did.
@@ -231,7 +239,7 @@ fn instantiate(
         });
         imports.push(Extern::Func(func));
     }
-    store.set_fuel(limits::FUEL)?;
+    store.set_fuel(fuel::ALLOWANCE)?;
     let instance = Instance::new(&mut *store, code, &imports)?;
     let memory = instance
         .get_memory(&*store, "memory")
@@ -246,7 +254,7 @@ fn serve(mut caller: Caller<'_, System>, call: Call) -> Result<i32, Error> {
     let (bytes, system) = memory.data_and_store_mut(&mut caller);
     let mut memory = Memory::new(bytes);
     let result = system.call(call.function, &mut memory, call.args);
-    let cost = FUEL_PER_CALL + FUEL_PER_BYTE * memory.bytes_touched();
+    let cost = fuel::of_call(memory.bytes_touched());
     let fuel = caller.get_fuel()?.checked_sub(cost);
     caller.set_fuel(fuel.ok_or(TrapCode::OutOfFuel)?)?;
     result.map_err(|stop| Error::host(Interruption(call, stop)))

@@ -1,6 +1,7 @@
 //! `cargo xtask bench`: the kernel's speed beside a bare event loop, natively and in a browser,
 //! and what the finished page takes for a frame, a seek, a click and a program.
 
+mod nodes;
 mod sweep;
 
 use std::fmt::Write as _;
@@ -36,6 +37,9 @@ pub struct Options {
     /// Measure the finished page in `dist/` instead, and fail if it misses a budget.
     #[arg(long, conflicts_with = "wasm")]
     page: bool,
+    /// Measure `faultline test` instead, with a Go node in real time and under WASI.
+    #[arg(long, conflicts_with_all = ["wasm", "page"])]
+    nodes: bool,
 }
 
 /// How long something takes on the page, as `tests/e2e/tests/figures.rs` prints it.
@@ -106,6 +110,9 @@ impl Measurement {
 
 /// Measures and prints.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
+    if options.nodes {
+        return nodes::run(context);
+    }
     if options.page {
         return report_page(&of_page(context)?);
     }

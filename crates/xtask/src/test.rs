@@ -13,7 +13,7 @@ use crate::end_to_end::{self, Suite};
 use crate::native;
 use crate::process;
 use crate::setup::browser::{self, Browser};
-use crate::setup::{npm, python, tools, wasm};
+use crate::setup::{go, npm, python, tools, wasm};
 use crate::site::{self, Site};
 use crate::steps::Steps;
 
@@ -51,6 +51,8 @@ enum Step {
     Compile,
     /// Native tests, documentation examples included.
     Native,
+    /// `faultline test` on Go programs, natively and under WASI; only with --full.
+    Go,
     /// Lesson folders alone; the native tests lint them too.
     Lint,
     /// The page and the engine for learner code, as `cargo xtask serve` builds them.
@@ -149,6 +151,7 @@ impl Step {
             Self::Clippy => "clippy",
             Self::Compile => "compile",
             Self::Native => "native",
+            Self::Go => "go",
             Self::Lint => "lint",
             Self::Site => "site",
             Self::Wasm => "wasm",
@@ -166,6 +169,7 @@ impl Step {
             Self::Clippy => "lints (6 minutes the first time, then seconds)",
             Self::Compile => "the native tests and the site (20 minutes the first time)",
             Self::Native => "native tests (2 minutes, once compiled)",
+            Self::Go => "Go programs as nodes (2 minutes)",
             Self::Lint => "lesson folders (seconds)",
             Self::Site => "the page and its engine (seconds, once compiled)",
             Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",
@@ -178,7 +182,7 @@ impl Step {
 
     /// Whether the step is left to the night.
     fn only_full(self) -> bool {
-        matches!(self, Self::Wasm | Self::Doc | Self::Published)
+        matches!(self, Self::Go | Self::Wasm | Self::Doc | Self::Published)
     }
 
     /// The plain command of a step that is nothing else.
@@ -202,6 +206,7 @@ impl Step {
             self,
             Self::Scripts
                 | Self::Compile
+                | Self::Go
                 | Self::Site
                 | Self::Wasm
                 | Self::E2e
@@ -220,6 +225,9 @@ impl Step {
             Self::Compile | Self::Site => {
                 wasm::Toolchain::new(context)?;
                 npm::Packages::new(context)?;
+            }
+            Self::Go => {
+                go::provide(context)?;
             }
             Self::Wasm => {
                 tools::TEST_RUNNER.provide(context)?;
@@ -245,6 +253,11 @@ impl Step {
             }
             Self::Compile => compile(context),
             Self::Native => native::Tests::build(context, options.full)?.run(),
+            Self::Go => {
+                let line = format!("cargo test {WORKSPACE} --test it -- --ignored external::go::");
+                let path = process::path_with(&[go::provide(context)?])?;
+                process::run(process::parsed(&line, &context.root).env("PATH", path))
+            }
             Self::Lint => {
                 process::run(process::command(command_line(context)?, &context.root).arg("lint"))
             }

@@ -79,7 +79,7 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 10] = [
+const CRATES: [&str; 12] = [
     "sim",
     "runtime",
     "protocols/consensus",
@@ -90,6 +90,8 @@ const CRATES: [&str; 10] = [
     "view",
     "run",
     "course",
+    "input",
+    "wasi",
 ];
 
 /// What is wrong in a source text: the line's number and the complaint.

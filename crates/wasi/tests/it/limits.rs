@@ -38,12 +38,35 @@ fn each_way_of_ending_is_named() {
     }
 }
 
+/// A loop that burns about 1,000 units of fuel a round, quickly: it pays for code that it skips.
+fn burn(rounds: u32) -> String {
+    let skipped = "(drop (f64.const 0))".repeat(1_000);
+    format!(
+        "(local.set $count (i32.const {rounds}))
+         (loop (br_if 0 (local.tee $count (i32.sub (local.get $count) (i32.const 1)))) {skipped})"
+    )
+}
+
+#[test]
+fn fuel_is_renewed_by_time_and_messages_but_not_by_short_sleeps() {
+    for (sleep, messages, words) in [
+        (1, 0, "kept computing"),
+        (1, 200, "exited with status 0"),
+        (20_000_000, 0, "exited with status 0"),
+    ] {
+        let work = burn(300_000);
+        let body = format!("{work} (call $sleep (i64.const {sleep})) {work}");
+        let mut cluster = started(&program("", &body));
+        for _ in 0..messages {
+            cluster.write(N0, "work\n".into(), Time::ZERO);
+        }
+        assert_ends(&mut cluster, words);
+    }
+}
+
 #[test]
 fn a_busy_loop_runs_out_of_fuel_in_constant_stack() {
-    // A loop pays for all of its body on each round, so code that it skips makes the test quick.
-    let skipped = "(local.set $count (i32.const 1))".repeat(2_000);
-    let body = format!("(loop (br_if 0 (i32.eqz (i32.load (i32.const 0)))) {skipped})");
-    let module = program("", &body);
+    let module = program("", &burn(u32::MAX));
     let spin = move || assert_ends(&mut started(&module), "Unsupported: n0 kept computing");
     thread::Builder::new()
         .stack_size(256 << 10)

@@ -1,4 +1,4 @@
-//! The Rust project's own compiler, with its wasm32 target, as conda-forge packages it.
+//! Programs from conda-forge, among them the Rust project's own compiler with its wasm32 target.
 
 use std::fs;
 use std::path::PathBuf;
@@ -18,32 +18,45 @@ pub fn compiler(context: &Context) -> Option<PathBuf> {
     // One attempt, so that all the builds of a task use the same compiler.
     static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
     let find = || {
-        let found = provide(context).inspect_err(|why| println!("  {why:#}"));
+        let what = format!("Rust {VERSION} for wasm32 (a 410 MB download)");
+        let packages = [
+            format!("rust={VERSION}"),
+            format!("rust-std-{TARGET}={VERSION}"),
+        ];
+        let found = provide(context, &format!("rust-{VERSION}"), &what, &packages)
+            .inspect_err(|why| println!("  {why:#}"));
         found.ok().flatten()
     };
-    // On Windows, conda lays out its folders differently.
-    cfg!(unix).then(|| FOUND.get_or_init(find).clone())?
+    FOUND.get_or_init(find).clone()
 }
 
-fn provide(context: &Context) -> Result<Option<PathBuf>> {
-    let name = format!("rust-{VERSION}");
-    let prefix = context.cache.join(&name);
+/// The folder of these packages' programs, if it is cached under `name` or can be put there.
+pub fn provide(
+    context: &Context,
+    name: &str,
+    what: &str,
+    packages: &[String],
+) -> Result<Option<PathBuf>> {
+    // On Windows, conda lays out its folders differently.
+    if !cfg!(unix) {
+        return Ok(None);
+    }
+    let prefix = context.cache.join(name);
     // A conda environment cannot be renamed once it is complete, so a file says that it is.
     let complete = prefix.join("complete");
-    let _lock = context.lock(&context.cache, &name)?;
+    let _lock = context.lock(&context.cache, name)?;
     if !complete.is_file() {
         let Some(micromamba) = process::find("micromamba") else {
             return Ok(None);
         };
-        println!("  installing Rust {VERSION} for wasm32 from conda-forge (a 410 MB download)");
+        println!("  installing {what} from conda-forge");
         let _ = fs::remove_dir_all(&prefix);
         let mut create = process::command(micromamba, &context.cache);
         create
             .args(["create", "--yes", "--quiet", "--override-channels"])
             .args(["--channel", "conda-forge", "--prefix"])
             .arg(&prefix)
-            .arg(format!("rust={VERSION}"))
-            .arg(format!("rust-std-{TARGET}={VERSION}"));
+            .args(packages);
         process::run(&mut create)?;
         fs::write(&complete, "").with_context(|| format!("writing {complete:?}"))?;
     }

@@ -3,6 +3,7 @@
 pub mod apt;
 pub mod browser;
 mod conda;
+pub mod go;
 pub mod npm;
 pub mod python;
 mod rustpython;

@@ -92,9 +92,9 @@ fn habits_that_matter_under_wasi_work_or_are_explained() {
     let cases: [(_, _, &[_]); _] = [
         ("buffer", 255, &["Flush stdout", "init_ok"]),
         ("panic", 255, &["exited with status 2", "not implemented"]),
-        ("signal", 255, &["signal.Notify", "real time"]),
+        ("signal", 2, &["signal.Notify", "real time"]),
         ("sleep", 255, &["not reading stdin"]),
-        ("spin", 255, &["busy loop", "real time"]),
+        ("spin", 2, &["busy loop", "real time"]),
         ("nap", 0, &[]),
         ("log-file", 0, &[]),
     ];

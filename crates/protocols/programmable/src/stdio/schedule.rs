@@ -122,9 +122,14 @@ fn stagger(run: &mut Scene<Stdio>) -> Span {
 }
 
 fn send_request(run: &mut Scene<Stdio>) {
-    let count = free_clients(run).count();
-    let chosen = run.system.random.index(count);
-    let id = free_clients(run).nth(chosen).map(|(id, _)| id);
+    // The draw is among all clients, so that a fault moves only the requests of those it blocks.
+    let chosen = run
+        .system
+        .random
+        .index(run.system.params.clients() as usize);
+    let own = free_clients(run).find(|(_, client)| client.number as usize == chosen);
+    let other = || free_clients(run).nth(chosen.checked_rem(free_clients(run).count())?);
+    let id = own.or_else(other).map(|(id, _)| id);
     if let Some(id) = id
         && let Node::Client(client) = run.world.node(id)
     {

@@ -11,7 +11,6 @@ mod words;
 use faultline_nodes::{Outcome, Summary};
 use faultline_sim::Time;
 
-pub use page::{STYLE, script};
 use story::Story;
 
 /// The report of one run.

@@ -17,8 +17,8 @@ use sha2::{Digest, Sha256};
 use crate::Report;
 use crate::words::{counted, verdict};
 
-/// The text of every report's `<style>`, for a site whose policy forbids inline styles.
-pub const STYLE: &str = include_str!("page/style.css");
+// The site forbids inline styles and scripts, so it serves these same files by their paths.
+const STYLE: &str = include_str!("page/style.css");
 
 /// The script's modules, each after those that it imports.
 const MODULES: [&str; 8] = [
@@ -32,8 +32,7 @@ const MODULES: [&str; 8] = [
     include_str!("script/start.js"),
 ];
 
-/// The text of every report's `<script type="module">`, for a site that forbids inline scripts.
-pub fn script() -> String {
+fn script() -> String {
     let lines = MODULES.iter().flat_map(|module| module.lines());
     let code = lines.filter(|line| !line.starts_with("import "));
     code.flat_map(|line| [line, "\n"]).collect()

@@ -86,7 +86,9 @@ impl Story {
         };
         self.show_last(outcome, count, |message| {
             let is_involved = |node: NodeId| message.from == node || message.to == node;
-            mistake.node.is_none_or(is_involved)
+            let is_relevant =
+                mistake.kind != MistakeKind::NoReply || outcome.involves_client(message);
+            is_relevant && mistake.node.is_none_or(is_involved)
         });
     }
 
@@ -107,7 +109,9 @@ impl Story {
         let response = self.show_call(outcome, sent);
         self.labels.insert(sent, request.label.clone());
         if request.response.is_none() && request.end.is_some() {
-            self.remarks.insert(sent, "Timed out".into());
+            let (message, remark) =
+                response.map_or((sent, "Never answered"), |late| (late, "Too late"));
+            self.remarks.insert(message, remark.into());
         }
         Some((sent, response))
     }

@@ -21,7 +21,8 @@ struct Traffic {
 }
 
 pub fn html(outcome: &Outcome) -> String {
-    let mut senders: BTreeMap<NodeId, Traffic> = BTreeMap::new();
+    let servers = (0..outcome.servers().len() as u32).map(NodeId);
+    let mut senders: BTreeMap<_, _> = servers.map(|node| (node, Traffic::default())).collect();
     let mut kinds: BTreeMap<String, Traffic> = BTreeMap::new();
     for message in outcome
         .messages
@@ -75,7 +76,7 @@ fn commonest(kinds: BTreeMap<String, Traffic>) -> Vec<(String, Traffic)> {
 }
 
 fn traffic(heading: &str, rows: &[(String, Traffic)]) -> String {
-    let Some(most) = rows.iter().map(|(_, traffic)| traffic.sent).max() else {
+    let Some(most @ 1..) = rows.iter().map(|(_, traffic)| traffic.sent).max() else {
         return String::new();
     };
     let row = |(name, traffic): &(String, Traffic)| {

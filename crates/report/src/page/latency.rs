@@ -41,7 +41,7 @@ pub fn html(report: &Report) -> String {
     let is_crowded = results.requests.len() > DOTS_MAX;
     let chart = chart(report, is_crowded);
     let [wide, narrow] =
-        [824.0, 358.0].map(|width| chart.svg(Size::new(width, 300.0), &Theme::LIGHT));
+        [824.0, 358.0].map(|width| chart.svg(Size::new(width, 320.0), &Theme::LIGHT));
     let note = match is_crowded {
         true => "Requests that would overlap share one dot, so every outlier is still shown.",
         false => "Each dot is one client request, at the time when it was sent.",
@@ -69,7 +69,7 @@ fn chart(report: &Report, is_crowded: bool) -> Chart {
     let grid = Grid::new(&dots(|_| true), end);
     let mut axis = Axis::new("Latency", "ms");
     if grid.is_logarithmic() {
-        axis = Axis::new("Latency", "ms, log scale").logarithmic();
+        axis = axis.logarithmic().including(grid.high * 2.0);
     }
     let mut chart = Chart::new(Axis::time(0.0, end), axis).placeholder("No request finished");
     let succeeded = dots(|one| one.status == Status::Ok);
@@ -91,10 +91,13 @@ fn chart(report: &Report, is_crowded: bool) -> Chart {
         }
     }
     if let Some(median) = median {
-        chart = chart.line(Line::new("Median", Tone::Ink, median));
+        chart = chart.line(Line::new("Median", Tone::Ink, median).markers());
     }
     for (fault, number) in outcome.episodes().iter().zip(1..) {
-        let label = format!("{number}: {}", fault.kind.map_or("fault", Nemesis::name));
+        let label = format!(
+            "Fault {number}: {}",
+            fault.kind.map_or("fault", Nemesis::name)
+        );
         let until = fault.until.map_or(end, |at| at.as_secs_f64());
         chart = chart.shade(Stretch::new(
             fault.from.as_secs_f64(),

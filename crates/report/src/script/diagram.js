@@ -18,6 +18,9 @@ class Plot {
     this.layout = layout;
     this.labels = new Labels(width);
     this.root = svg("svg", { class: "plot", width, height });
+    this.front = svg("g", {});
+    /** Long requests, such as transactions, need all the room above the clients' lane. */
+    this.isWordy = layout.messages.some(({ from, label }) => laneOf(from) === CLIENTS && label.length > 30);
     /** Text is placed after every shape, the most important first. */
     this.later = /** @type {Record<"remarks" | "messages" | "rest", (() => unknown)[]>} */ ({
       remarks: [],
@@ -33,6 +36,7 @@ class Plot {
     for (const message of this.layout.messages) this.message(message);
     for (const write of Object.values(this.later).flat()) write();
     this.ticks();
+    this.root.append(this.front);
     return this.root;
   }
 
@@ -150,8 +154,12 @@ class Plot {
       group.append(svg("path", { class: "head", d: "M0 0l-12 -5v10z", transform }));
     }
     this.root.append(group);
-    labels.segments.push(line);
-    this.label(message, group, { x1, y1, x2: x, y2: y });
+    const travelled = { x1, y1, x2: x, y2: y };
+    labels.segments.push(travelled);
+    // The button's name already says all that its labels do.
+    const text = this.front.appendChild(svg("g", { class: "labels", "aria-hidden": "true" }));
+    text.onclick = () => group.focus({ preventScroll: true });
+    this.label(message, text, travelled);
   }
 
   /**
@@ -164,15 +172,15 @@ class Plot {
     const spots = beside(line);
     const isClient = [from, to].map(laneOf).includes(CLIENTS);
     if (laneOf(from) === CLIENTS) spots.unshift(...around(x1, [y1 - 13, y1 - 30], [0.7, 0.5, 0.3, 0.1]));
-    else if (isClient) spots.unshift(...around(x2, [y2 - 13, y2 - 30], [0.3, 0.1, 0.5, 0.7, 0.9]));
+    else if (isClient && !this.isWordy) spots.unshift(...around(x2, [y2 - 13, y2 - 30], [0.3, 0.1, 0.5, 0.7, 0.9]));
     else spots.push(...around(x1, [y1 + (y2 < y1 ? 13 : -13)]), ...around(x2, [y2 + (y2 < y1 ? -13 : 13)]));
     const kind = `${matters ? "blue" : "muted"} ${matters && isClient ? "strong" : ""}`;
-    const shorter = label.length > 24 ? [`${label.slice(0, 22)}…`] : [];
+    const shorter = [36, 22].filter((most) => label.length > most + 2).map((most) => `${label.slice(0, most)}…`);
     this.later[matters ? "messages" : "rest"].push(() =>
       [label, ...shorter, label.split(" ")[0]].some((text) => this.labels.write(group, text, kind, spots)),
     );
     if (remark === null) return;
-    const ys = [0, 13, -13, 10, -10].map((offset) => y2 + offset);
+    const ys = (laneOf(to) === CLIENTS ? [14, 30] : [0, 13, -13, 10, -10]).map((offset) => y2 + offset);
     const close = [14, 28].flatMap((gap) => [...around(x2 + gap, ys, [0]), ...around(x2 - gap, ys, [1])]);
     close.push(...around(x2, [y2 + 18, y2 + 32, y2 - 18]), ...beside(line));
     this.later.remarks.push(() =>

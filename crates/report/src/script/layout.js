@@ -9,9 +9,11 @@ import { data, isServer } from "./data.js";
 /** The lane that all clients share. */
 export const CLIENTS = -1;
 export const STRIP_HEIGHT = 24;
-const TOP = 40;
+const TOP = 42;
+const PITCH_MIN = 34;
 const AXIS_HEIGHT = 24;
 const IDLE_MIN = 20e6;
+const INSTANT = 0.2e6;
 
 /** @param {number} node */
 export const laneOf = (node) => (data.nodes[node].role === "client" ? CLIENTS : node);
@@ -45,6 +47,20 @@ function chooseLanes(messages, faults, isAll) {
   return lanes.sort((a, b) => rank(a) - rank(b));
 }
 
+/**
+ * The steps between two consecutive moments. Messages that are sent together fan out from one point.
+ * @param {Moment} before
+ * @param {Moment} moment
+ */
+function stride(before, moment) {
+  const [a, b] = [before.of, moment.of];
+  if (!("id" in a && "id" in b)) return 1;
+  const isFan = a.from === b.from && laneOf(a.to) !== laneOf(b.to) && before.isEnd === moment.isEnd;
+  if (isFan && moment.time - before.time < INSTANT) return 0;
+  if (moment.isEnd) return 1.2;
+  return before.isEnd && a.to === b.from && laneOf(a.to) !== CLIENTS ? 0.35 : 0.7;
+}
+
 export class Layout {
   /**
    * @param {Message[]} messages
@@ -62,10 +78,9 @@ export class Layout {
 
     /** The kinds of fault that get a row of their own under the lanes. */
     this.strips = [...new Set(faults.filter((fault) => this.rowOf(fault) === null).map(({ kind }) => kind))];
-    const margins = TOP + 28 + this.strips.length * STRIP_HEIGHT + AXIS_HEIGHT;
-    const gaps = Math.max(1, this.lanes.length - 1);
-    this.pitch = Math.floor(clamp((room.height - margins) / gaps, 36, 110));
-    this.height = margins + gaps * this.pitch;
+    const margins = TOP + 24 + this.strips.length * STRIP_HEIGHT + AXIS_HEIGHT;
+    this.rows = this.stack(room.height - margins);
+    this.height = margins + this.rows[this.rows.length - 1];
     this.axis = this.height - AXIS_HEIGHT;
 
     /** @type {Moment[]} */
@@ -75,7 +90,36 @@ export class Layout {
     this.moments.sort((a, b) => a.time - b.time || a.order - b.order);
     /** The places of the folds. @type {number[]} */
     this.folds = [];
-    this.width = this.space(room.width, isAll ? 34 : 22);
+    this.width = this.space(room.width, isAll ? this.crowdedStep() : 16);
+  }
+
+  /**
+   * Each lane's distance from the first. Spare height goes to partitions, and none to idle lanes.
+   * @param {number} height
+   */
+  stack(height) {
+    const weights = this.lanes.slice(1).map(
+      /** @returns {number} */ (lane, above) => {
+        if (this.faults.some((fault) => this.rowOf(fault) === above + 0.5)) return 3;
+        return this.messages.some(({ from, to, fate }) => from === lane || (to === lane && fate !== "cut")) ? 1 : 0;
+      },
+    );
+    const share = (height - weights.length * PITCH_MIN) / (weights.reduce((sum, weight) => sum + weight, 0) || 1);
+    const rows = [0];
+    weights.forEach((weight, above) => {
+      rows.push(rows[above] + PITCH_MIN + Math.floor(clamp(weight * share, weight > 1 ? 14 : 0, 110)));
+    });
+    return rows;
+  }
+
+  /** The more messages are in flight at once, the smaller the step, or their arrows would lie flat. */
+  crowdedStep() {
+    let [open, sum] = [0, 0];
+    for (const { isEnd } of this.moments) {
+      open += isEnd ? -1 : 1;
+      sum += open;
+    }
+    return clamp((120 * this.moments.length) / sum, 2, 34);
   }
 
   /**
@@ -103,7 +147,7 @@ export class Layout {
         this.folds.push(steps + 0.9);
         steps += 1.8;
       } else {
-        steps += moment.isEnd ? 1 : 0.7;
+        steps += stride(this.moments[index], moment);
       }
       moment.x = steps;
     });
@@ -125,7 +169,7 @@ export class Layout {
 
   /** @param {number} row */
   rowY(row) {
-    return TOP + row * this.pitch;
+    return TOP + (this.rows[Math.floor(row)] + this.rows[Math.ceil(row)]) / 2;
   }
 
   /** @param {number} node */

@@ -6,26 +6,43 @@ import { byId, html, reveal } from "./dom.js";
 /** @import { Message } from "./data.js" */
 
 const BUTTONS_MAX = 5;
+const HEAD_START = 250e6;
+/** Go's logger starts each line with the wall clock, which the run's own time replaces. */
+const WALL_CLOCK = /^\d{4}\/\d\d\/\d\d [\d:.]+ /;
 /** @type {Message | undefined} */
 let followed;
+
+/**
+ * The line closest in time. Libraries log every message, so one that quotes it has a head start.
+ * @param {Message} message
+ * @param {number} node
+ */
+function nearestLine({ from, to, sent, ended, body }, node) {
+  const [time, peer] = to === node ? [ended, from] : [sent, to];
+  const [quote, name] = [body.slice(0, 200), new RegExp(`\\b${data.nodes[peer].name}\\b`)];
+  const distances = data.logs[node].map(({ at, text, kind }) => {
+    if (kind === "gap") return Infinity;
+    return Math.abs(at - time) - (text.includes(quote) && name.test(text) ? HEAD_START : 0);
+  });
+  return distances.indexOf(Math.min(...distances));
+}
 
 /** @param {number} node */
 function showLog(node) {
   const [box, picker, lines] = [byId("log"), byId("log-nodes"), data.logs[node]];
   picker.querySelectorAll("button").forEach((button, index) => (button.ariaPressed = String(index === node)));
   picker.querySelectorAll("option").forEach((option, index) => (option.selected = index === node));
-  const items = lines.map(({ at, text, kind }) =>
-    html("li", { class: kind }, html("span", { class: "time" }, kind === "gap" ? "⋮" : seconds(at)), text),
-  );
+  const items = lines.map(({ at, text, kind }) => {
+    const time = html("span", { class: "time" }, kind === "gap" ? "⋮" : seconds(at));
+    return html("li", { class: kind }, time, text.replace(WALL_CLOCK, ""));
+  });
   box.replaceChildren(...items);
   if (!lines.some(({ kind }) => kind === "output")) {
     const hint = `${data.nodes[node].name} wrote nothing to standard error. Anything that it logs there appears here.`;
     box.append(html("li", { class: "gap" }, hint));
   }
   if (!followed || !lines.length) return;
-  const time = followed.to === node ? followed.ended : followed.sent;
-  const distances = lines.map(({ at, kind }) => (kind === "gap" ? Infinity : Math.abs(at - time)));
-  const nearest = items[distances.indexOf(Math.min(...distances))];
+  const nearest = items[nearestLine(followed, node)];
   nearest.ariaCurrent = "true";
   reveal(box, nearest);
 }

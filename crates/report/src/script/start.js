@@ -23,7 +23,8 @@ function select(id) {
     const isIt = item.getAttribute("data-id") === String(id);
     item.ariaPressed = String(isIt);
     item.setAttribute("tabindex", isIt ? "0" : "-1");
-    if (isIt && item.matches(".message")) reveal(diagram, item, Math.min(124, diagram.clientWidth / 5));
+    const tip = item.querySelector(".head, .drop");
+    if (isIt && tip) reveal(diagram, tip, Math.min(124, diagram.clientWidth / 5));
     else if (isIt) reveal(diagram, item);
   }
   byId("detail").replaceChildren(
@@ -124,3 +125,7 @@ startHandover();
 startLog();
 startDiagram();
 startTabs();
+
+// A panic states its cause first, and other last words end with it.
+const evidence = document.getElementById("evidence");
+if (evidence && !/^.*(panic|fatal error)/.test(evidence.textContent ?? "")) evidence.scrollTop = evidence.scrollHeight;

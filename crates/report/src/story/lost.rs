@@ -1,11 +1,13 @@
 //! Following one value of a set from node to node, to see where it was lost.
 
 use faultline_nodes::{Fate, Finding, Message, Outcome, Request};
+use faultline_runtime::text::shortened;
 use faultline_sim::{DropReason, NodeId, Time};
 
 use super::carriers::{self, added, returned};
 use super::journal::{self, arrival, is_dropped};
 use super::{Holder, Story, final_reads};
+use crate::body::Body;
 use crate::words::counted;
 
 /// With more nodes than this, the diagram follows the value towards one node only.
@@ -191,9 +193,25 @@ impl<'a> Trail<'a> {
                 self.show_route(story, *index);
             }
             if let Some(last) = last.filter(|_| receipt.is_none() && self.is_complete) {
-                story
-                    .remarks
-                    .insert(*last, "Dropped, and never resent".into());
+                let remark = match failures.len() {
+                    1 => "Dropped, and never resent".into(),
+                    2 => "Dropped twice, then never resent".into(),
+                    count => format!("Dropped {count} times, then never resent"),
+                };
+                story.remarks.insert(*last, remark);
+            }
+        }
+        // A batch's own label would bury the value, or leave it out.
+        for (index, message) in self
+            .all()
+            .filter(|(index, _)| story.messages.contains(index))
+        {
+            let (label, kind) = (Body::new(&message.body).label(), message.kind());
+            if label == kind || label.contains(',') {
+                story.labels.insert(
+                    index,
+                    format!("{} […{}…]", shortened(&kind, 26), self.value),
+                );
             }
         }
         for node in self.nodes() {

@@ -10,6 +10,8 @@ use crate::body::Body;
 const REQUESTS_MAX: usize = 8;
 /// How many calls to other nodes and services are shown, over all the requests.
 const CALLS_MAX: usize = 4;
+/// A longer name of an anomaly is left to the headline.
+const REMARK_MAX: usize = 24;
 
 pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) {
     let shown = &finding.requests[finding.requests.len().saturating_sub(REQUESTS_MAX)..];
@@ -24,7 +26,14 @@ pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) {
         story.key = story.key.max(last);
         store.show_stale_read(story, &calls(outcome, request));
     }
-    if let Some(key) = story.key {
+    for (index, request) in shown
+        .iter()
+        .zip(&requests)
+        .filter(|(_, one)| one.kind == "txn")
+    {
+        name_transaction(story, outcome, request, index + 1);
+    }
+    if let Some(key) = story.key.filter(|_| finding.name.len() <= REMARK_MAX) {
         story
             .remarks
             .entry(key)
@@ -41,13 +50,27 @@ pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) {
                 Some(_) => format!("by {one} before it crashed, and again after it restarted"),
                 None => format!("both times by {one}"),
             };
-            story.headline = format!("The ID {} was given out twice: {by}.", shortened(id, 48));
+            story.headline = format!("The ID {} was given out twice, {by}.", shortened(id, 48));
         }
         ("Unavailable", [request], _) => {
             let reason = outcome.reason().trim_end_matches('.');
             story.headline = format!("{reason}; {}.", failure(outcome, request));
         }
         _ => {}
+    }
+}
+
+/// Labels a transaction with the number by which the checker refers to it.
+fn name_transaction(story: &mut Story, outcome: &Outcome, request: &Request, number: usize) {
+    if let Some((sent, response)) = story.show_request(outcome, request) {
+        story
+            .labels
+            .insert(sent, format!("T{number}: {}", request.label));
+        if let Some(response) = response.filter(|_| request.status == Status::Ok) {
+            story
+                .labels
+                .insert(response, format!("T{number} committed"));
+        }
     }
 }
 

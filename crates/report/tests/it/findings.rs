@@ -1,0 +1,222 @@
+//! The headline and messages for the other workloads' findings.
+
+use std::collections::BTreeMap;
+
+use faultline_nodes::Outcome;
+use serde_json::{Value, json};
+
+use crate::common::{headline, outcome, shown, test};
+
+fn counting_ids(settings: &str, faults: &[(u64, &str)]) -> Outcome {
+    let test = test(&format!("workload=unique-ids {settings}"), faults);
+    outcome(&test, |count: &mut u64, node, _, _| {
+        *count += 1;
+        node.reply(json!({ "id": count }));
+    })
+}
+
+#[test]
+fn duplicate_id() {
+    let outcome = counting_ids("", &[]);
+    assert_eq!(
+        headline(&outcome),
+        "The ID 1 was given out twice, by n2 and then by n3."
+    );
+    assert_eq!(
+        shown(&outcome),
+        [
+            "c2>n2 generate",
+            "n2>c2 generate_ok 1",
+            "c3>n3 generate",
+            "n3>c3 generate_ok 1"
+        ]
+    );
+}
+
+#[test]
+fn id_reused_after_a_crash() {
+    let outcome = counting_ids(
+        "nodes=1 clients=3",
+        &[(2_000, "crash n1"), (2_010, "restart n1")],
+    );
+    assert_eq!(
+        headline(&outcome),
+        "The ID 1 was given out twice, by n1 before it crashed, and again after it restarted."
+    );
+}
+
+/// A counter in a service, which an addition reads and then changes with `write` or `cas`.
+fn stored_counter(settings: &str, service: &str, update: &str) -> Outcome {
+    let test = test(&format!("workload=g-counter {settings}"), &[]);
+    outcome(
+        &test,
+        |waiting: &mut Vec<(String, Value)>, node, kind, body| {
+            let id = body["in_reply_to"]
+                .as_u64()
+                .map_or(waiting.len(), |id| id as usize);
+            if id == waiting.len() {
+                waiting.push((node.src().into(), body.clone()));
+            }
+            let (client, request) = &waiting[id];
+            let total = body["value"].as_i64().unwrap_or(0);
+            let has_read = kind == "read_ok" || body["code"] == 20;
+            let mut next = match request["delta"].as_i64().map(|delta| total + delta) {
+                None if has_read => json!({ "type": "read_ok", "value": total }),
+                Some(sum) if has_read && update == "write" => {
+                    json!({ "type": "write", "value": sum })
+                }
+                Some(sum) if has_read => {
+                    json!({ "type": "cas", "from": total, "to": sum, "create_if_not_exists": true })
+                }
+                _ if kind.ends_with("_ok") => json!({ "type": "add_ok" }),
+                _ => json!({ "type": "read" }),
+            };
+            if next["type"].as_str().unwrap().ends_with("_ok") {
+                next["in_reply_to"] = request["msg_id"].clone();
+                return node.send(client, next);
+            }
+            (next["key"], next["msg_id"]) = ("total".into(), id.into());
+            node.send(service, next);
+        },
+    )
+}
+
+#[test]
+fn stale_read_through_a_service() {
+    let outcome = stored_counter("nodes=5", "seq-kv", "cas");
+    assert_eq!(
+        headline(&outcome),
+        "n1’s final total is 34, but the acknowledged additions come to 35; seq-kv gave it a stale value of \"total\"."
+    );
+    assert_eq!(
+        shown(&outcome),
+        [
+            "n5>seq-kv cas total 34 → 35",
+            "seq-kv>n5 cas_ok",
+            "c1>n1 read",
+            "n1>seq-kv read total",
+            "seq-kv>n1 read_ok 34",
+            "n1>c1 read_ok 34"
+        ]
+    );
+}
+
+#[test]
+fn overwritten_update() {
+    let outcome = stored_counter("latency=50ms", "lin-kv", "write");
+    assert_eq!(
+        headline(&outcome),
+        "n1’s final total is 26, but the acknowledged additions come to 32; n2 overwrote an update by n1 in lin-kv without having read it."
+    );
+    assert_eq!(
+        shown(&outcome),
+        [
+            "n2>lin-kv read total",
+            "lin-kv>n2 read_ok 8",
+            "n1>lin-kv write total 9",
+            "n2>lin-kv write total 10",
+            "lin-kv>n1 write_ok",
+            "lin-kv>n2 write_ok"
+        ]
+    );
+}
+
+#[test]
+fn total_after_message_loss() {
+    let test = test(
+        "workload=g-counter",
+        &[(1_000, "loss 50"), (5_000, "loss 0")],
+    );
+    let outcome = outcome(&test, |total: &mut i64, node, kind, body| {
+        *total += body["delta"].as_i64().unwrap_or(0);
+        if kind == "add" {
+            node.broadcast(&json!({ "type": "added", "delta": body["delta"] }));
+            node.reply(json!({}));
+        } else if kind == "read" {
+            node.reply(json!({ "value": total }));
+        }
+    });
+    assert_eq!(
+        headline(&outcome),
+        "n1’s final total is 29, but the acknowledged additions come to 35; the network had dropped 5 messages to n1."
+    );
+}
+
+#[test]
+fn kafka_offset_conflict() {
+    let outcome = outcome(
+        &test("workload=kafka", &[]),
+        |(): &mut (), node, kind, _| {
+            node.reply(match kind {
+                "send" => json!({ "offset": 0 }),
+                "poll" => json!({ "msgs": {} }),
+                "list_committed_offsets" => json!({ "offsets": {} }),
+                _ => json!({}),
+            });
+        },
+    );
+    assert_eq!(headline(&outcome), outcome.reason());
+    assert_eq!(
+        shown(&outcome),
+        [
+            "c2>n2 send 1 to \"1\"",
+            "n2>c2 send_ok 0",
+            "c3>n3 send 2 to \"1\"",
+            "n3>c3 send_ok 0"
+        ]
+    );
+}
+
+#[test]
+fn transactions_without_replication() {
+    let test = test("workload=txn-list-append", &[]);
+    let outcome = outcome(
+        &test,
+        |lists: &mut BTreeMap<String, Vec<Value>>, node, _, body| {
+            let mut txn = body["txn"].clone();
+            for operation in txn.as_array_mut().unwrap() {
+                let list = lists.entry(operation[1].to_string()).or_default();
+                match operation[0] == "r" {
+                    true => operation[2] = json!(list),
+                    false => list.push(operation[2].clone()),
+                }
+            }
+            node.reply(json!({ "txn": txn }));
+        },
+    );
+    assert_eq!(headline(&outcome), outcome.reason());
+    assert!(outcome.reason().contains("T4 missed T3"));
+    assert_eq!(
+        shown(&outcome),
+        [
+            "c2>n2 T3: append 1 to k1, read k3=[], append 1 to k5",
+            "n2>c2 T3 committed",
+            "c3>n3 T4: read k4=[], read k1=[]",
+            "n3>c3 T4 committed"
+        ]
+    );
+}
+
+#[test]
+fn unavailable_while_paused() {
+    let outcome = counting_ids(
+        "nodes=1 availability=1 time_limit=9s",
+        &[(1_000, "pause n1"), (8_000, "resume n1")],
+    );
+    assert_eq!(
+        headline(&outcome),
+        "Unavailable: 1 of 24 requests failed, the first at 1.11 s; n1 did not answer in time."
+    );
+}
+
+#[test]
+fn malformed_response() {
+    let outcome = outcome(
+        &test("workload=unique-ids", &[]),
+        |(): &mut (), node, _, _| {
+            node.reply(json!({ "ID": 7 }));
+        },
+    );
+    assert_eq!(headline(&outcome), outcome.reason());
+    assert_eq!(shown(&outcome), ["c2>n2 generate", "n2>c2 generate_ok 7"]);
+}

@@ -1,0 +1,6 @@
+//! Reports of real runs, whose nodes are closures with known bugs.
+
+mod common;
+mod findings;
+mod lost;
+mod page;

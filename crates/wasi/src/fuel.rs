@@ -5,13 +5,13 @@
 use wasmi::{Config, CustomFuelCosts, OperatorCost};
 
 /// What a node may spend without waiting: a few seconds of the interpreter's time.
-pub const ALLOWANCE: u64 = 500_000_000;
+pub const ALLOWANCE: u64 = 100_000_000;
 /// Each message adds this much, so that a node can work through its backlog after a pause.
-pub const PER_MESSAGE: u64 = 1_000_000;
+pub const PER_MESSAGE: u64 = 200_000;
 
 /// The cost of a WASI call that reads or writes so many bytes.
 pub const fn of_call(bytes: u64) -> u64 {
-    30 + bytes / 2
+    10 + bytes / 4
 }
 
 pub fn enable(config: &mut Config) {
@@ -20,7 +20,7 @@ pub fn enable(config: &mut Config) {
         .operator_cost(operator_cost())
         // A function is compiled by whichever run calls it first, so that must be free.
         .fuel_cost(CustomFuelCosts {
-            bytes_copied_per_fuel: 32,
+            bytes_copied_per_fuel: 128,
             fuel_per_bytes_translated: 0,
             fuel_per_bytes_validated: 0,
         });

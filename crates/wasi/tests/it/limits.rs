@@ -54,7 +54,7 @@ fn fuel_is_renewed_by_time_and_messages_but_not_by_short_sleeps() {
         (1, 200, "exited with status 0"),
         (20_000_000, 0, "exited with status 0"),
     ] {
-        let work = burn(300_000);
+        let work = burn(60_000);
         let body = format!("{work} (call $sleep (i64.const {sleep})) {work}");
         let mut cluster = started(&program("", &body));
         for _ in 0..messages {

@@ -106,17 +106,17 @@ fn overwritten_update() {
     let outcome = stored_counter("latency=50ms", "lin-kv", "write");
     assert_eq!(
         headline(&outcome),
-        "n1’s final total is 26, but the acknowledged additions come to 32; n2 overwrote an update by n1 in lin-kv without having read it."
+        "n1’s final total is 26, but the acknowledged additions come to 32; n1 overwrote an update by n3 in lin-kv without having read it."
     );
     assert_eq!(
         shown(&outcome),
         [
-            "n2>lin-kv read total",
-            "lin-kv>n2 read_ok 8",
-            "n1>lin-kv write total 9",
-            "n2>lin-kv write total 10",
-            "lin-kv>n1 write_ok",
-            "lin-kv>n2 write_ok"
+            "n1>lin-kv read total",
+            "lin-kv>n1 read_ok 8",
+            "n3>lin-kv write total 9",
+            "n1>lin-kv write total 10",
+            "lin-kv>n3 write_ok",
+            "lin-kv>n1 write_ok"
         ]
     );
 }

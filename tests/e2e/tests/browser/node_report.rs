@@ -45,7 +45,8 @@ async fn it_works_by_keyboard_and_on_a_phone_without_a_server() -> Result<()> {
         press(page, [Key::Home.into()]).await?;
         page.until("/ s c\\d+ sent/.test(document.getElementById('detail').textContent)")
             .await?;
-        page.wait_for_text("#log [aria-current]", "from c").await?;
+        page.wait_for_text("#log [aria-current]", "stored 16")
+            .await?;
         page.until(LABELS_ARE_APART).await?;
         page.assert_accessible().await?;
 

@@ -2,6 +2,7 @@
 
 mod args;
 mod exit;
+mod overload;
 mod plan;
 mod processes;
 mod program;
@@ -60,14 +61,9 @@ fn in_real_time(plan: &Plan, executable: &Executable) -> Result<u8, Stop> {
         let (store, status) = (Store::create(plan)?, StatusLine::new());
         let mut cluster = Processes::new(executable, &plan.program.args);
         let mut watcher = Watcher::new(plan, &store, &status);
-        let outcome = faultline_nodes::run(&plan.with_seed(seed), &mut cluster, &mut watcher)?;
-        let lost = cluster.time_lost().as_secs_f64();
+        let mut outcome = faultline_nodes::run(&plan.with_seed(seed), &mut cluster, &mut watcher)?;
+        overload::allow_for(cluster.time_lost(), &mut outcome, &status);
         drop(cluster);
-        if lost >= 1.0 {
-            status.print(&format!(
-                "warning: this machine fell {lost:.0} s behind, so the latencies are unreliable"
-            ));
-        }
         runs.push(outcome.summary());
         let tested = Tested {
             outcome,

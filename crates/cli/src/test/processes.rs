@@ -35,6 +35,7 @@ pub struct Processes<'a> {
     /// The latest time that has been reported.
     reached: Time,
     inspected: Time,
+    lost: Span,
 }
 
 impl<'a> Processes<'a> {
@@ -48,12 +49,13 @@ impl<'a> Processes<'a> {
             clock,
             reached: Time::ZERO,
             inspected: Time::ZERO,
+            lost: Span::ZERO,
         }
     }
 
-    /// For how long the clock had to wait for the simulator.
-    pub fn time_lost(&self) -> Span {
-        self.clock.lost()
+    /// For how long the clock had to wait for the simulator while the test ran.
+    pub const fn time_lost(&self) -> Span {
+        self.lost
     }
 
     fn inspect(&mut self) -> Option<Event> {
@@ -104,6 +106,7 @@ impl Cluster for Processes<'_> {
     }
 
     fn next(&mut self, until: Time) -> Option<Event> {
+        self.lost = self.clock.lost();
         if let Some(event) = self.inspect() {
             return Some(event);
         }

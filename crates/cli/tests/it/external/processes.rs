@@ -7,7 +7,7 @@ use std::{fs, thread};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::{assert_contains, each_at_once, folder};
+use super::{assert_reply, each_at_once, folder, is_full};
 use crate::scratch::Scratch;
 
 /// A node with a child that ignores both its input and polite signals.
@@ -73,7 +73,43 @@ fn a_crashed_node_starts_afresh_and_leaves_nothing_behind() {
     let reply = folder.call(&format!(
         "{TEST} --time-limit 2 --nemesis crash --nemesis-interval 0.6"
     ));
-    assert_contains(&reply.out, &["n0 crashes, then restarts"]);
+    assert_reply(&reply, 0, &["n0 crashes, then restarts"]);
     assert!(folder.read("pids").lines().count() > 1);
     assert!(eventually(|| states(&folder).is_empty()));
+}
+
+#[test]
+fn a_stalled_machine_excuses_only_what_slowness_could_cause() {
+    if !is_full() {
+        return;
+    }
+    let cases = [
+        (
+            "echo --bin sh wrapper ./echo.py",
+            0,
+            "warning: this machine fell",
+        ),
+        (
+            "unique-ids --bin sh wrapper ./store.py",
+            1,
+            "warning: this machine fell",
+        ),
+        (
+            "broadcast --bin sh wrapper ./store.py",
+            2,
+            "may be why the test failed",
+        ),
+    ];
+    each_at_once(&cases, |(args, code, part)| {
+        let folder = folder(&format!("stalled-{code}"));
+        // The wrapper's parent is the command under test.
+        folder.write(
+            "wrapper",
+            "mkdir once && { kill -STOP $PPID; sleep 4; kill -CONT $PPID; }; exec $1",
+        );
+        let reply = folder.call(&format!(
+            "test --node-count 2 --time-limit 1 --rate 50 -w {args}"
+        ));
+        assert_reply(&reply, *code, &[part]);
+    });
 }

@@ -377,7 +377,7 @@ impl LessonRef {
     }
 
     /// Lessons made from links are small, and nobody opens many.
-    fn leak(lesson: Lesson) -> Self {
+    pub fn leak(lesson: Lesson) -> Self {
         Self(Box::leak(Box::new(lesson)))
     }
 

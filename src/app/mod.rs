@@ -348,7 +348,7 @@ pub async fn prepare() {
     // Being compiled has kept the browser busy for long enough.
     dom::yield_to_browser().await;
     match Address::parse(&dom::fragment()) {
-        Ok(Address::Course | Address::Glossary(_) | Address::History) => {
+        Ok(address) if course_page::serves(&address) => {
             let _ = course_page::load().await;
         }
         Ok(address) => lesson_page::prepare(address).await,
@@ -361,7 +361,7 @@ fn stored_progress() -> Progress {
     storage::read(progress::KEY, Progress::parse).migrated(course())
 }
 
-/// A run file or a history that is dropped anywhere on the page is opened.
+/// A file that is dropped anywhere on the page is opened.
 fn drop_file(refuse: Callback<String>) -> [EventListener; 2] {
     let listen = |name: &'static str, mut on_drag: Box<dyn FnMut(&DragEvent)>| {
         let options = EventListenerOptions::enable_prevent_default();
@@ -441,15 +441,13 @@ impl App {
     fn load(&self, ctx: &Context<Self>) {
         let link = ctx.link().clone();
         match &self.address {
-            Ok(Address::Course | Address::Glossary(_) | Address::History)
-                if !matches!(self.course, Some(Ok(_))) =>
-            {
+            Ok(address) if course_page::serves(address) && !matches!(self.course, Some(Ok(_))) => {
                 spawn_local(async move {
                     link.send_message(Msg::Course(course_page::load().await));
                 });
             }
-            Ok(Address::Course | Address::Glossary(_) | Address::History | Address::Speaker) => {}
-            Ok(address) if LessonRef::at(address).is_some() => {}
+            Ok(Address::Speaker) => {}
+            Ok(address) if course_page::serves(address) || LessonRef::at(address).is_some() => {}
             _ if !matches!(self.sorry, Some(Ok(_))) => {
                 spawn_local(
                     async move { link.send_message(Msg::Sorry(error_pages::load().await)) },
@@ -461,24 +459,26 @@ impl App {
 
     fn page(&self, ctx: &Context<Self>, site: &Site) -> Html {
         let known = match &self.address {
-            Ok(address @ (Address::Course | Address::Glossary(_) | Address::History)) => self
-                .course
-                .map(|loaded| loaded.map(|page| page(site, address))),
             Ok(Address::Speaker) => {
                 let letters = site.letter_keys;
                 let content =
                     Callback::from(move |tools: &'static tools::Tools| (tools.speaker)(letters));
                 return html! { <part::Part<tools::Tools> {content} /> };
             }
-            Ok(address @ Address::Lesson { slug, .. }) => match LessonRef::at(address) {
-                Some(lesson) => {
-                    let address = address.clone();
-                    return html! {
-                        <LessonPage key={self.visit} site={site.clone()} {lesson} {address} />
-                    };
+            Ok(address @ Address::Lesson { slug, .. }) if !course_page::serves(address) => {
+                match LessonRef::at(address) {
+                    Some(lesson) => {
+                        let address = address.clone();
+                        return html! {
+                            <LessonPage key={self.visit} site={site.clone()} {lesson} {address} />
+                        };
+                    }
+                    None => self.sorry(|pages| (pages.no_lesson)(site, slug)),
                 }
-                None => self.sorry(|pages| (pages.no_lesson)(site, slug)),
-            },
+            }
+            Ok(address) => self
+                .course
+                .map(|loaded| loaded.map(|page| page(site, address))),
             Err(why) => self.sorry(|pages| (pages.nowhere)(site, why)),
         };
         const TITLE: &str = "All lessons";

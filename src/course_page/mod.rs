@@ -1,10 +1,11 @@
-//! The home page, the glossary and the frame of the history checker. They are a part of the
-//! program of their own, which a lesson does not load.
+//! The home page, the glossary and the frames of the history checker and the node tester. They are
+//! a part of the program of their own, which a lesson does not load.
 
 mod catalogue;
 mod glossary;
 mod live_cluster;
 mod loaded;
+mod node_test;
 mod results;
 mod review;
 mod thumbnail;
@@ -25,6 +26,7 @@ use crate::app::part::Part;
 use crate::app::{Site, dom};
 use crate::content::{self, LessonRef, Unloaded, course, systems};
 use crate::lazy::lazy;
+use crate::lesson_page::node_test::SLUG;
 use crate::lesson_page::tools::Tools;
 use catalogue::Catalogue;
 use glossary::Glossary;
@@ -51,12 +53,23 @@ pub async fn load() -> Result<Page, Unloaded> {
     loader().await?().await
 }
 
+/// Whether an address leads to one of these pages. A course's own system may be called `test`.
+pub fn serves(address: &Address) -> bool {
+    match address {
+        Address::Lesson { slug, .. } => slug == SLUG && LessonRef::at(address).is_none(),
+        Address::Speaker => false,
+        Address::Course | Address::Glossary(_) | Address::History => true,
+    }
+}
+
 fn page(site: &Site, address: &Address) -> Html {
     let link = |id: &'static str, words: &'static str, to: Address| {
-        let is_current = std::mem::discriminant(&to) == std::mem::discriminant(address);
+        let is_current = std::mem::discriminant(&to) == std::mem::discriminant(address)
+            && !matches!(to, Address::Lesson { .. });
         // A phone's header has room for two links.
         let is_spare = match (address, &to) {
-            (_, Address::History) | (Address::History, Address::Glossary(_)) => true,
+            (_, Address::History)
+            | (Address::History | Address::Lesson { .. }, Address::Glossary(_)) => true,
             _ => is_current,
         };
         el("a")
@@ -78,9 +91,11 @@ fn page(site: &Site, address: &Address) -> Html {
     let main = match address {
         Address::Glossary(id) => main.child(html! { <Glossary id={id.clone()} /> }),
         Address::History => history_checker(main),
+        Address::Lesson { .. } => return node_test::page(site, header(site, links), main),
         _ => main
             .child(html! { <Home site={site.clone()} /> })
             .child(playgrounds())
+            .child(node_test::link())
             .child(history_link()),
     };
     html! { <>{ header(site, links) }{ main }<Foot site={site.clone()} /></> }

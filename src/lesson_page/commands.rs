@@ -95,8 +95,15 @@ struct OptionsProps {
 /// another one.
 #[component]
 fn Options(props: &OptionsProps) -> Html {
-    let option = |name: &Label| Html::from(el("option").text(name.to_string()));
-    props.nodes.iter().map(option).collect()
+    // Yew inserts the last option first, which the browser would otherwise keep selected.
+    let option = |(index, name): (usize, &Label)| {
+        Html::from(
+            el("option")
+                .flag("selected", index == 0)
+                .text(name.to_string()),
+        )
+    };
+    props.nodes.iter().enumerate().map(option).collect()
 }
 
 fn text_field(spec: &CommandSpec, hint: &str) -> El {

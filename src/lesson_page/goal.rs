@@ -53,7 +53,7 @@ enum Loaded {
     Ready(Box<dyn Host>),
 }
 
-/// What plays a lesson's goals.
+/// What plays a lesson's goals, or a [test](super::node_test).
 pub trait Host {
     /// Takes a message that means something to the goal, and returns any other.
     fn handle(
@@ -79,6 +79,8 @@ pub trait Host {
 #[derive(Default)]
 pub struct Screen {
     pub class: &'static str,
+    /// A header in place of the lesson's.
+    pub top: Option<Html>,
     pub heading: Html,
     pub card: Html,
     pub sentence: Html,
@@ -94,6 +96,15 @@ lazy! { goals:
 }
 
 impl Goals {
+    /// Gives a host the stage for good.
+    pub fn hosted_by(host: Box<dyn Host>) -> Self {
+        Self {
+            is_active: true,
+            host: Loaded::Ready(host),
+            ..Self::default()
+        }
+    }
+
     pub fn host(&self) -> Option<&dyn Host> {
         match &self.host {
             Loaded::Ready(host) => Some(&**host),

@@ -171,7 +171,8 @@ impl LessonPage {
             .set("role", "status")
             .id("said")
             .text(self.said.clone());
-        let top = (!self.walk.presenting).then(|| self.top(ctx, player));
+        let top =
+            (!self.walk.presenting).then(|| goal.top.unwrap_or_else(|| self.top(ctx, player)));
         let over = self.over.map(|over| self.over(ctx, player, over));
         // Each has its own place, there or not, so that none is taken for another.
         let (top, over) = (top.unwrap_or_default(), over.unwrap_or_default());
@@ -224,7 +225,7 @@ impl LessonPage {
         html! { <Still {panel} theme={ctx.props().site.theme} class="legend" {label} /> }
     }
 
-    fn view_switch(&self, ctx: &Context<Self>, player: &Player) -> El {
+    pub(super) fn view_switch(&self, ctx: &Context<Self>, player: &Player) -> El {
         let on_choice = ctx.link().callback(Msg::Choose);
         player.read(|session| self.stage_view.switch(session, &on_choice))
     }
@@ -259,6 +260,7 @@ impl LessonPage {
     fn player_strip(&self, ctx: &Context<Self>, player: &Player) -> Html {
         let link = ctx.link();
         let (now, end) = player.read(|session| (session.now(), session.end()));
+        let has_marks = !self.goals.is_active || ctx.props().guest.is_some();
         strip::player(&strip::Time {
             playing: player.playing() || player.hunting(),
             at_start: now == Time::ZERO,
@@ -267,7 +269,7 @@ impl LessonPage {
             end: end.as_nanos(),
             speed: clock::nearest_speed(player.speed()),
             slow_motion: player.slow_motion(),
-            marks: (!self.goals.is_active && player.read(marks::any))
+            marks: (has_marks && player.read(marks::any))
                 .then(|| marks::content(&self.workspace(ctx, player))),
             time: &self.time,
             scrub: &self.scrub,

@@ -14,6 +14,7 @@ mod ink;
 mod layout;
 mod live;
 mod measured;
+pub mod node_test;
 mod paper;
 mod playground;
 mod program;
@@ -68,6 +69,21 @@ pub struct Props {
     pub lesson: LessonRef,
     /// Its address, perhaps with a run to open.
     pub address: Address,
+    /// What opens the page instead of that address.
+    #[prop_or_default]
+    pub guest: Option<Guest>,
+}
+
+/// Opens the page on a run that no address can hold, and records that run itself.
+#[derive(Clone)]
+pub struct Guest(Rc<Opener>);
+
+type Opener = dyn Fn(&mut LessonPage, &Context<LessonPage>);
+
+impl PartialEq for Guest {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
 }
 
 /// A lesson that is open.
@@ -317,7 +333,10 @@ impl Component for LessonPage {
         let ready = READY.take();
         match ready.filter(|(address, _)| *address == ctx.props().address) {
             Some((_, opened)) => page.opened(ctx, opened),
-            None => page.load(ctx),
+            None => match &ctx.props().guest {
+                Some(Guest(open)) => open(&mut page, ctx),
+                None => page.load(ctx),
+            },
         }
         page
     }
@@ -477,7 +496,7 @@ impl LessonPage {
 
     /// Has the run recorded if it has a program whose answers are not known yet.
     fn record(&mut self, ctx: &Context<Self>, player: &Player) {
-        if !player.read(Session::needs_recording) {
+        if !player.read(Session::needs_recording) || ctx.props().guest.is_some() {
             return;
         }
         match self.tools {

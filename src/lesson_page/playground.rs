@@ -9,17 +9,19 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::control::{Shown, compact_control};
+use super::node_test;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::part::Lazy;
 use crate::content::{Unloaded, systems};
 use crate::lazy::lazy;
 use crate::workspace::clock;
+use crate::workspace::faults::has_python_nodes;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::rules::rule;
 
 /// How many of the latest events are listed.
-const EVENTS: usize = 5;
+pub(super) const EVENTS: usize = 5;
 
 /// What the sliders and switches are given.
 pub struct Settings {
@@ -88,10 +90,19 @@ fn toolbar(workspace: &Workspace) -> Html {
             .reform(move |_| Intent::Inject(command.to_owned()));
         button_of("btn primary", label).on_click(inject)
     };
+    let is_lab = system.protocol.is_none() && has_python_nodes(system);
+    let test = is_lab.then(|| {
+        el("a")
+            .class("btn")
+            .id("test-node")
+            .set("href", node_test::ADDRESS)
+            .text(node_test::TITLE)
+    });
     el("div")
         .class("toolbar")
         .child(scenario_list(workspace))
         .children(system.playground.actions.iter().map(action))
+        .child_some(test)
         .into()
 }
 
@@ -233,7 +244,7 @@ fn invariants_and_events(workspace: &Workspace) -> Html {
     html! { <>{ invariants }{ part("events", "Latest events", events) }</> }
 }
 
-fn event((at, words): (Time, String)) -> El {
+pub(super) fn event((at, words): (Time, String)) -> El {
     el("li")
         .child(el("time").text(clock::seconds(at.as_nanos())))
         .child(el("span").text(words))

@@ -499,7 +499,8 @@ impl LessonPage {
     /// has stood for a while.
     fn follow(&mut self, ctx: &Context<Self>, player: &Player) {
         let playing = player.playing();
-        if ctx.props().address.embeds() || playing && self.address.is_some() {
+        let keeps_address = ctx.props().address.embeds() || ctx.props().guest.is_some();
+        if keeps_address || playing && self.address.is_some() {
             return;
         }
         let after_ms = if playing {

@@ -577,7 +577,10 @@ impl Share {
         let field = el("input")
             .id("open-run")
             .set("type", "file")
-            .set("accept", ".json,.txt,application/json,text/plain")
+            .set(
+                "accept",
+                ".json,.txt,.wasm,.faultline,application/json,text/plain",
+            )
             .on_change(on_pick);
         let label = el("label")
             .set("for", "open-run")

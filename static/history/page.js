@@ -74,7 +74,8 @@ class HistoryChecker extends HTMLElement {
 
   #drop = (/** @type {DragEvent} */ event) => {
     const file = event.dataTransfer?.files[0];
-    if (!file) return;
+    // Modules and recordings are for the page at #/test.
+    if (!file || /\.(wasm|faultline)$/.test(file.name)) return;
     event.preventDefault();
     event.stopPropagation();
     this.#open(file);

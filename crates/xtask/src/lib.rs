@@ -10,6 +10,7 @@ mod cores;
 mod end_to_end;
 #[cfg(feature = "publish")]
 mod imports;
+mod manual;
 mod native;
 mod notices;
 mod package;

@@ -51,7 +51,12 @@ pub fn of_site(context: &Context) -> Result<String> {
     let mut packages = crates(
         context,
         TARGET,
-        &["faultline", "faultline-worker", "faultline-history-worker"],
+        &[
+            "faultline",
+            "faultline-worker",
+            "faultline-history-worker",
+            "faultline-nodes-worker",
+        ],
     )?;
     packages.extend(npm_packages(&context.root)?);
     packages.push(Package {

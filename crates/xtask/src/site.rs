@@ -9,6 +9,7 @@
 //! | `code/tapes/` | the lessons' own programs, recorded |
 //! | `read/` | the lessons as articles |
 //! | `history/checker*` | the history checker |
+//! | `test/` | the node tester, the report's script and style sheet, and the manual |
 //! | `notices.txt` | the licences of third-party software |
 //! | `conformance/` | for the tests: runs that must be equal natively and in a browser |
 
@@ -21,6 +22,7 @@ use anyhow::{Context as _, Result};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::context::Context;
+use crate::manual;
 use crate::notices;
 use crate::process;
 use crate::setup::npm;
@@ -36,10 +38,11 @@ pub const DEVELOPMENT: &str = "site";
 
 /// Every development build names all of these, so that cargo resolves the same features each time
 /// and compiles shared crates once.
-const PACKAGES: [&str; 4] = [
+const PACKAGES: [&str; 5] = [
     "faultline",
     "faultline-worker",
     "faultline-history-worker",
+    "faultline-nodes-worker",
     "faultline-conformance",
 ];
 
@@ -74,11 +77,25 @@ impl<'a> Site<'a> {
     pub fn copy_files(&self) -> Result<()> {
         let root = &self.context.root;
         copy_folder(&root.join("static"), &self.folder)?;
+        self.copy_tester_files()?;
         let html = fs::read_to_string(root.join("index.html"))?;
         let for_trunk = |line: &&str| line.contains("data-trunk") || line.contains("`trunk serve`");
         let lines = html.lines().filter(|line| !for_trunk(line));
         let html = lines.collect::<Vec<_>>().join("\n").replace(NONCE, "");
         fs::write(self.folder.join("index.html"), html).context("writing index.html")
+    }
+
+    /// The site's security policy forbids a report's inline script and styles, so it has copies.
+    fn copy_tester_files(&self) -> Result<()> {
+        let (root, folder) = (&self.context.root, self.folder.join("test"));
+        let report = root.join("crates/report/src");
+        copy_folder(&report.join("script"), &folder.join("report"))?;
+        fs::copy(
+            report.join("page/style.css"),
+            folder.join("report/style.css"),
+        )?;
+        let text = fs::read_to_string(root.join("docs/nodes.md")).context("reading the manual")?;
+        fs::write(folder.join("manual.html"), manual::page(&text)?).context("writing the manual")
     }
 
     /// Compiles the lessons, having built the program that does.
@@ -202,20 +219,29 @@ impl<'a> Site<'a> {
         bind(&module, name, to, false)
     }
 
-    /// Builds what runs in Web Workers, namely the engine for learner code and the history checker,
-    /// and the editor where npm is there: without it the page has a plain text area.
+    /// Builds what runs in Web Workers, namely the engine for learner code, the history checker and
+    /// the node tester, and the editor where npm is there: without it the page has a text area.
     pub fn build_learner_code(&self, toolchain: &Toolchain) -> Result<()> {
         let folder = self.folder.join("code");
         // Built by itself, the published engine carries no pictures.
         let packages: &[&str] = match self.profile {
             DEVELOPMENT => &PACKAGES,
-            _ => &["faultline-worker", "faultline-history-worker"],
+            _ => &[
+                "faultline-worker",
+                "faultline-history-worker",
+                "faultline-nodes-worker",
+            ],
         };
         self.compile(toolchain, packages, &["--lib"])?;
         self.bind_if_changed("faultline_worker", "engine", &folder)?;
         self.note_engine_size()?;
         let history = self.folder.join("history");
         self.bind_if_changed("faultline_history_worker", "checker", &history)?;
+        self.bind_if_changed(
+            "faultline_nodes_worker",
+            "tester",
+            &self.folder.join("test"),
+        )?;
         match npm::Packages::new(self.context)? {
             Some(packages) => {
                 let editor = self.context.root.join("src/workspace/code/editor.js");

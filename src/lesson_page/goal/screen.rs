@@ -62,6 +62,7 @@ impl Turn {
                 Kind::Decide => "lesson turn turn-decide",
                 _ => "lesson turn",
             },
+            top: None,
             heading: heading.into(),
             card: card.flag("data-challenge", self.goal.is_challenge()).into(),
             sentence: page.frame(ctx, player, index, above, told, go),

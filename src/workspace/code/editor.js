@@ -117,7 +117,7 @@ function mount(host, text, system, maxBytes, tell) {
           focus: allowEntry,
           drop(event) {
             const file = event.dataTransfer?.files[0];
-            if (!file) return false;
+            if (!file || /\.(wasm|faultline)$/.test(file.name)) return false;
             // Elsewhere on the page, a dropped file is taken for a run file.
             event.stopPropagation();
             open(file);

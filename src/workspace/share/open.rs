@@ -14,34 +14,56 @@ use yew::Callback;
 use crate::app::dom;
 use crate::content::course;
 use crate::content::link::{FINGERPRINTS_SINCE, note_converted, predates_fingerprints};
+use crate::lesson_page::node_test;
 
 /// How much of a file is searched for the signs of a history.
 const HEAD_BYTES: i32 = 1 << 18;
 
-/// Reads a file and goes to the run in it, or hands it to the history checker; says why not.
+/// Reads a file and goes to the run in it, or hands it to the page that can read it; says why not.
 pub fn open(file: File, refuse: Callback<String>) {
     spawn_local(async move {
         match read(&file).await {
             Ok(address) => dom::go(&address.to_string()),
+            Err(_) if is_for_tester(&file).await => hand_to_tester(&file),
             Err(_) if is_history(&file).await => {
                 // static/history/page.js takes it from there.
                 let _ = Reflect::set(&dom::window(), &"droppedHistory".into(), &file);
                 dom::go(&Address::History.to_string());
             }
+            // It can say more about a program that is not a module.
+            Err(_) if dom::fragment() == node_test::ADDRESS[1..] => hand_to_tester(&file),
             Err(why) => refuse.emit(format!("Could not open {}: {why}", file.name())),
         }
     });
 }
 
-/// Whether a file is meant as a history. The checker's own reader has the last word.
-async fn is_history(file: &File) -> bool {
+/// static/test/page.js takes it from there.
+fn hand_to_tester(file: &File) {
+    let _ = Reflect::set(&dom::window(), &"droppedNode".into(), file);
+    let _ = Reflect::set(&dom::window(), &"droppedAt".into(), &dom::fragment().into());
+    dom::go(node_test::ADDRESS);
+}
+
+async fn head(file: &File) -> String {
     let Ok(head) = file.slice_with_i32_and_i32(0, HEAD_BYTES) else {
-        return false;
+        return String::new();
     };
     let head = JsFuture::from(head.text()).await.ok();
+    head.and_then(|text| text.as_string()).unwrap_or_default()
+}
+
+/// Whether a file is meant as a WASI module or as the recording of a test.
+async fn is_for_tester(file: &File) -> bool {
+    let (name, head) = (file.name(), head(file).await);
+    [(".wasm", "\0asm"), (".faultline", "faultline-recording ")]
+        .into_iter()
+        .any(|(extension, magic)| name.ends_with(extension) || head.starts_with(magic))
+}
+
+/// Whether a file is meant as a history. The checker's own reader has the last word.
+async fn is_history(file: &File) -> bool {
     // Without its zeros, ASCII in UTF-16 reads as it does in UTF-8.
-    let head = head.and_then(|text| text.as_string()).unwrap_or_default();
-    let head: String = head.chars().filter(|c| *c != '\0').collect();
+    let head: String = head(file).await.chars().filter(|c| *c != '\0').collect();
     let has = |word: &str| head.contains(word);
     file.name().ends_with(".edn")
         || [":invoke", "\"invoke\"", "jepsen.", "\"txns\""]

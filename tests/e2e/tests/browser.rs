@@ -27,6 +27,8 @@ mod browser {
     mod keys;
     mod link;
     mod messages;
+    mod node_report;
+    mod node_test;
     mod panic;
     mod preflight;
     mod present;

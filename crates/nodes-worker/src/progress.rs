@@ -1,0 +1,38 @@
+//! Telling the page how far a run has come. The page stops one by terminating the worker.
+
+use std::ops::ControlFlow;
+
+use faultline_nodes::{Observer, Progress};
+use faultline_sim::Time;
+use js_sys::Function;
+use wasm_bindgen::JsValue;
+
+pub struct Meter<'a> {
+    callback: &'a Function,
+    /// Counts the runs of a shrinking.
+    pub attempt: u32,
+}
+
+impl<'a> Meter<'a> {
+    pub const fn new(callback: &'a Function) -> Self {
+        Self {
+            callback,
+            attempt: 0,
+        }
+    }
+
+    pub fn show(&self, now: Time, end: Time) {
+        let done = (now.as_nanos() as f64 / end.as_nanos().max(1) as f64).min(1.0);
+        let _ = self
+            .callback
+            .call2(&JsValue::NULL, &done.into(), &self.attempt.into());
+    }
+}
+
+impl Observer for Meter<'_> {
+    fn progress(&mut self, now: Time, progress: &Progress) -> ControlFlow<()> {
+        let end = progress.workload.map_or(Time::MAX, |(_, end)| end);
+        self.show(now, progress.final_reads.unwrap_or(end));
+        ControlFlow::Continue(())
+    }
+}

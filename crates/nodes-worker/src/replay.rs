@@ -1,0 +1,105 @@
+//! Preparing a recording for the workspace. It is replayed here first, so that a file that is
+//! damaged or takes for ever costs only a worker.
+
+use faultline_nodes::{Recording, Results, Validity, system};
+use faultline_programmable::stdio;
+use faultline_run::run::{Run, TimedCommand};
+use faultline_sim::Time;
+use js_sys::{Function, Uint8Array};
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+use crate::progress::Meter;
+use crate::wire::{self, Answer, PlainTest, Verdict, refusal};
+
+/// In the page's memory, a tape takes about ten times this.
+const TAPE_BYTES_MAX: usize = 64 << 20;
+const EVENTS_PER_TICK: u64 = 2_000;
+
+/// Reads a recording, and returns a `Replay` that opens at a time in nanoseconds.
+#[wasm_bindgen]
+pub fn open(bytes: &[u8], moment: Option<f64>, on_progress: &Function) -> Answer {
+    let recording = Recording::from_bytes(bytes).map_err(refusal)?;
+    let mut lab = recording.lab().map_err(refusal)?;
+    while !lab.seek(recording.end, EVENTS_PER_TICK).reached {
+        Meter::new(on_progress).show(lab.now(), recording.end);
+    }
+    let results = stdio::results(&lab);
+    let names = lab.node_names().into_iter().map(|name| name.to_string());
+    // The file does not say whether the program or one of our limits cut the run short.
+    let (validity, reason, start) = match &recording.mistake {
+        Some(cause) => (Validity::Unknown, cause, recording.end),
+        None => (results.validity, &results.reason, first_evidence(&results)),
+    };
+    let mut faults = recording.test.episodes().into_iter();
+    let unrepaired = faults.find(|fault| fault.kind.is_some() && fault.until.is_none());
+    let answer = wire::write(&json!({
+        "program": recording.program,
+        "test": PlainTest::from(&recording.test),
+        "verdict": Verdict(validity),
+        "headline": reason,
+        "isCutShort": recording.mistake.is_some(),
+        "unrepaired": unrepaired.map(|fault| fault.words),
+        "isFaithful": lab.fingerprint() == recording.fingerprint,
+        "nodes": names.take(recording.logs.len()).collect::<Vec<_>>(),
+    }))?;
+    drop(lab);
+    let start = moment.map_or(start, |nanos| Time::from_nanos(nanos as u64));
+    let tape = encode(&recording, start.min(recording.end))?;
+    let answer = wire::with(answer, "log", log(&recording)?)?;
+    wire::with(answer, "tape", Uint8Array::from(&tape[..]))
+}
+
+/// When the first request that shows the anomaly was sent, or else the first of all.
+fn first_evidence(results: &Results) -> Time {
+    let index = results
+        .finding
+        .as_ref()
+        .and_then(|finding| finding.requests.first());
+    let request = results.requests.get(index.copied().unwrap_or(0));
+    request.map_or(Time::ZERO, |request| request.start)
+}
+
+/// Every node's standard error, in order of time.
+fn log(recording: &Recording) -> Answer {
+    let mut lines = Vec::new();
+    for (node, log) in recording.logs.iter().enumerate() {
+        lines.extend(
+            log.iter()
+                .map(|line| (line.at.as_nanos(), node, &line.text, line.is_note)),
+        );
+    }
+    lines.sort_by_key(|(at, ..)| *at);
+    wire::write(&lines)
+}
+
+/// The run and its end, then the tape's turns one by one, so that
+/// src/lesson_page/node_test/replay.rs can pause between them.
+fn encode(recording: &Recording, start: Time) -> Answer<Vec<u8>> {
+    let test = &recording.test;
+    let commands = test
+        .commands
+        .iter()
+        .filter(|(at, _)| *at <= recording.end.as_nanos());
+    let run = Run {
+        params: test.params.clone(),
+        commands: commands
+            .map(|(at, text)| TimedCommand::new(*at, text))
+            .collect(),
+        at: start.as_nanos(),
+        ..Run::of_system(system().name, test.seed)
+    };
+    run.check_limits().map_err(refusal)?;
+    let mut bytes = postcard::to_allocvec(&(run, recording.end)).map_err(refusal)?;
+    for turn in recording.tape().map_err(refusal)?.turns.iter() {
+        bytes = postcard::to_extend(&turn, bytes).map_err(refusal)?;
+        if bytes.len() > TAPE_BYTES_MAX {
+            return Err(refusal(format_args!(
+                "The page can step through {} MiB of messages, and this run has more. Lower the \
+                 rate or the time limit.",
+                TAPE_BYTES_MAX >> 20
+            )));
+        }
+    }
+    Ok(bytes)
+}

@@ -1,0 +1,79 @@
+//! Values on their way to and from JavaScript. Seeds travel as text, since they have 64 bits.
+
+use std::fmt::Display;
+
+use faultline_nodes::{Nemesis, Test, Validity};
+use faultline_run::run::Run;
+use js_sys::{JSON, Reflect};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::prelude::*;
+
+pub type Answer<T = JsValue> = Result<T, JsValue>;
+
+pub fn refusal(why: impl Display) -> JsValue {
+    why.to_string().into()
+}
+
+pub fn read<T: DeserializeOwned>(value: &JsValue) -> Answer<T> {
+    serde_json::from_str(&String::from(JSON::stringify(value)?)).map_err(refusal)
+}
+
+pub fn write(value: &impl Serialize) -> Answer {
+    JSON::parse(&serde_json::to_string(value).map_err(refusal)?)
+}
+
+/// An object with one more field, for what JSON would hold badly.
+pub fn with(object: JsValue, name: &str, value: impl Into<JsValue>) -> Answer {
+    Reflect::set(&object, &name.into(), &value.into())?;
+    Ok(object)
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Validity", rename_all = "lowercase")]
+enum ValidityName {
+    Valid,
+    Invalid,
+    Unknown,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Verdict(#[serde(with = "ValidityName")] pub Validity);
+
+#[derive(Serialize, Deserialize)]
+pub struct PlainTest {
+    params: Vec<(String, String)>,
+    seed: String,
+    nemesis: Vec<String>,
+    commands: Vec<(u64, String)>,
+}
+
+impl From<&Test> for PlainTest {
+    fn from(test: &Test) -> Self {
+        Self {
+            params: test.params.clone(),
+            seed: test.seed.to_string(),
+            nemesis: test.nemesis.iter().map(|kind| kind.name().into()).collect(),
+            commands: test.commands.clone(),
+        }
+    }
+}
+
+pub fn read_test(value: &JsValue) -> Answer<Test> {
+    let plain: PlainTest = read(value)?;
+    let kind = |name: &String| Nemesis::named(name).ok_or("there is no such fault");
+    let mut test = Test::new(plain.params, plain.seed.parse().map_err(refusal)?);
+    test.nemesis = plain.nemesis.iter().map(kind).collect::<Result<_, _>>()?;
+    test.commands = plain.commands;
+    Ok(test)
+}
+
+/// The test that the workspace's run stands for.
+#[wasm_bindgen(js_name = testOf)]
+pub fn test_of(run: &[u8]) -> Answer {
+    let run: Run = postcard::from_bytes(run).map_err(refusal)?;
+    let mut test = Test::new(run.params, run.seed);
+    test.commands
+        .extend(run.commands.into_iter().map(|one| (one.at, one.text)));
+    write(&PlainTest::from(&test))
+}

@@ -1,0 +1,118 @@
+//! Stepping through a test of the reader's own node, at `#/test?step=run`.
+//!
+//! The scripts in static/test own the files, the workers, the verdict and the nodes' logs. This
+//! part, which loads on demand, puts their run on the ordinary stage.
+
+mod bridge;
+mod host;
+mod replay;
+mod screen;
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use faultline_course::{Address, Course, Lesson, Run, Session};
+use faultline_systems::stdio;
+use js_sys::Reflect;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::{Guest, LessonPage};
+use crate::app::part::Lazy;
+use crate::app::{Site, dom, opening};
+use crate::content::{Extras, LessonRef, Unloaded};
+use crate::lazy::lazy;
+use bridge::Bridge;
+use replay::Replay;
+
+/// The page's name in addresses.
+pub const SLUG: &str = "test";
+pub const ADDRESS: &str = "#/test";
+pub const TITLE: &str = "Test your own node";
+
+/// The workspace of a test.
+pub struct Stepping {
+    pub page: fn(&Site) -> Html,
+}
+
+lazy! { node_test:
+    fn load() -> Result<&'static Stepping, Unloaded> {
+        Ok(&Stepping { page: |site| html! { <Page site={site.clone()} /> } })
+    }
+}
+
+impl Lazy for Stepping {
+    async fn load() -> Result<&'static Self, Unloaded> {
+        load().await
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    site: Site,
+}
+
+struct Page(Option<(LessonRef, Guest)>);
+
+impl Component for Page {
+    type Message = Result<(LessonRef, Guest), String>;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let link = ctx.link().clone();
+        spawn_local(async move { link.send_message(open().await) });
+        Self(None)
+    }
+
+    fn update(&mut self, _: &Context<Self>, opened: Self::Message) -> bool {
+        match opened {
+            Ok(opened) => self.0 = Some(opened),
+            Err(why) => {
+                // static/test/page.js shows it.
+                let _ = Reflect::set(&dom::window(), &"steppingProblem".into(), &why.into());
+                // Replaced, so that Back does not lead here again.
+                dom::replace_fragment(ADDRESS);
+                dom::go(ADDRESS);
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (site, address) = (ctx.props().site.clone(), Address::lesson(SLUG));
+        match self.0.clone() {
+            Some((lesson, guest)) => html! { <LessonPage {site} {lesson} {address} {guest} /> },
+            None => opening::loading(&site, TITLE),
+        }
+    }
+}
+
+async fn open() -> Result<(LessonRef, Guest), String> {
+    let bridge = Bridge::find().ok_or(
+        "A test\u{2019}s run is not kept in its address. Choose the module or recording again.",
+    )?;
+    let replay = Replay::read(&bridge.tape()).await?;
+    let run = Run {
+        lesson: SLUG.to_owned(),
+        // A session plays a tape only for a run that has a program.
+        code: "external".to_owned(),
+        at: 0,
+        ..replay.run.clone()
+    };
+    let lesson = LessonRef::leak(Lesson {
+        code: None,
+        ..Lesson::standalone(&run, stdio::info())
+    });
+    let mut session = Session::open_among(&[stdio::info()], &Course::of(lesson.0.clone()), run)
+        .map_err(|why| why.to_string())?;
+    replay.open_in(&mut session).await?;
+
+    let parts = Cell::new(Some((session, bridge)));
+    let guest = Guest(Rc::new(move |page, ctx| {
+        if let Some((session, bridge)) = parts.take() {
+            page.opened(ctx, Ok(((lesson, Extras::default()), session, Vec::new())));
+            host::take_over(page, bridge);
+        }
+    }));
+    Ok((lesson, guest))
+}

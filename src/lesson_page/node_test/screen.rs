@@ -1,0 +1,84 @@
+//! What surrounds a test's stage. static/test defines `<run-verdict>` and `<node-log>`.
+
+use faultline_course::{Session, playground};
+use faultline_view::Selection;
+use yew::prelude::*;
+
+use super::{ADDRESS, TITLE};
+use crate::app::el::{El, button_of, el};
+use crate::app::header::header;
+use crate::lesson_page::goal::Screen;
+use crate::lesson_page::playground::{EVENTS, event};
+use crate::lesson_page::{LessonPage, Msg};
+use crate::workspace::door::Door;
+use crate::workspace::keys::Press;
+use crate::workspace::player::Player;
+
+pub fn view(
+    page: &LessonPage,
+    ctx: &Context<LessonPage>,
+    player: &Player,
+    has_module: bool,
+) -> Screen {
+    let heading = el("div")
+        .class("event")
+        .child(el("run-verdict"))
+        .child(page.view_switch(ctx, player));
+    Screen {
+        class: match has_module {
+            true => "lesson playground node-test",
+            false => "lesson playground node-test recorded",
+        },
+        top: Some(top(page, ctx, player, has_module)),
+        heading: heading.into(),
+        card: player
+            .read(|session| side(session, &page.selected.what))
+            .into(),
+        sentence: page.refusal().map(Html::from).unwrap_or_default(),
+        menu: Html::default(),
+    }
+}
+
+fn top(page: &LessonPage, ctx: &Context<LessonPage>, player: &Player, has_module: bool) -> Html {
+    let press = |class, id, name, press| {
+        button_of(class, name)
+            .id(id)
+            .on_click(ctx.link().callback(move |_| Msg::Press(press)))
+    };
+    let back = if has_module { "Report" } else { "Close" };
+    let items = [
+        el("h1").id("test-title").text(TITLE),
+        el("a")
+            .class("plain")
+            .id("test-back")
+            .set("href", ADDRESS)
+            .text(back),
+        press("plain", "undo", "Undo", Press::Undo)
+            .flag("hidden", !has_module)
+            .state("aria-disabled", !player.read(Session::can_undo)),
+        press("plain", "share-run", "Share", Press::Share),
+        press("plain", "words", "In words", Press::Words)
+            .state("aria-expanded", page.door == Some(Door::Words)),
+        press("plain wide-only", "present", "Present", Press::Present),
+        press("plain wide-only", "help", "Help", Press::Help),
+    ];
+    header(&ctx.props().site, items.map(Html::from).into())
+}
+
+fn side(session: &Session, selected: &Selection) -> El {
+    let node = match selected {
+        Selection::Node(name) => Some(name.to_string()),
+        _ => None,
+    };
+    let log = el("node-log")
+        .set("at", session.now().as_nanos().to_string())
+        .set_some("node", node);
+    let events = playground::latest_events(session, EVENTS);
+    let events = el("section")
+        .id("events")
+        .set("aria-label", "Latest events")
+        .set("tabindex", "0")
+        .child(el("h2").text("Latest events"))
+        .child(el("ol").children(events.into_iter().map(event)));
+    el("div").class("test-side").child(log).child(events)
+}

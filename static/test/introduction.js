@@ -1,0 +1,37 @@
+// What the page says before it has a file.
+
+import { make } from "../history/elements.js";
+import { chooser } from "./files.js";
+
+const WAYS = [
+  ["Go", "Your code and Maelstrom’s library work unchanged.", "GOOS=wasip1 GOARCH=wasm go build -o node.wasm"],
+  ["Rust", "The program must not start threads.", "rustup target add wasm32-wasip1\ncargo build --release --target wasm32-wasip1"],
+  ["Any language", "Test it in a terminal, then drop its run.faultline here.", "faultline test -w echo --bin ./node \\\n  --time-limit 10"],
+];
+
+/** @param {string} words */
+export const manual = (words) => make("a", { href: new URL("manual.html", import.meta.url).href, target: "_blank" }, words);
+
+export function introduction() {
+  const lede =
+    "A node is a program that reads and writes JSON messages, as in Maelstrom and Gossip Glomers. Faultline runs a " +
+    "cluster of them, breaks the network and checks every response. If something goes wrong, you can rewind to see why.";
+  const target = make(
+    "div",
+    { className: "drop-target" },
+    make("h2", {}, "Drop a .wasm module or a run.faultline here"),
+    chooser("test-choose", "Choose a file"),
+    make("p", { className: "muted" }, "It never leaves this device, and a module cannot reach your files or the network."),
+  );
+  const ways = WAYS.map(([language, note, command]) =>
+    make("section", {}, make("h2", {}, language), make("p", {}, note), make("pre", { translate: false }, command)),
+  );
+  return make(
+    "div",
+    { id: "test-introduction" },
+    make("p", { className: "prose" }, lede),
+    target,
+    make("div", { className: "builds" }, ...ways),
+    make("p", {}, "No node yet? ", manual("The manual"), " takes you from an empty folder to your first report."),
+  );
+}

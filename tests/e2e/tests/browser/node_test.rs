@@ -1,0 +1,236 @@
+//! The page that tests a WASI module, and steps through its run or a recording.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Result, ensure};
+use faultline_e2e::{Page, Visit, visit};
+
+use super::support::cli::faultline_output;
+use super::support::course::checkout;
+use super::support::keyboard::press;
+use super::support::{lesson, saved};
+
+const VERDICT: &str = "#test-verdict";
+const MESSAGE: &str = "#test-message";
+const REPORT: &str = "document.querySelector('#test-report')?.contentDocument";
+
+/// It passes without faults, and loses values in a partition.
+fn module() -> Result<Vec<u8>> {
+    Ok(wat::parse_file(
+        checkout().join("crates/wasi/tests/nodes/broadcast-no-retry.wat"),
+    )?)
+}
+
+async fn drop_bytes(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
+    drop_on(page, "document", name, bytes).await
+}
+
+async fn drop_on(page: &Page, document: &str, name: &str, bytes: &[u8]) -> Result<()> {
+    let script = format!(
+        "const dataTransfer = new DataTransfer();
+        const {{ File }} = {document}.defaultView;
+        dataTransfer.items.add(new File([new Uint8Array({bytes:?})], {name:?}));
+        {document}.body.dispatchEvent(new DragEvent('drop', {{ dataTransfer, bubbles: true }}));"
+    );
+    page.run(&script).await.map(drop)
+}
+
+/// Drops the module on the home page, and starts a test with these fields of the form.
+async fn start(page: &Page, fields: &[(&str, &str)]) -> Result<()> {
+    page.open("#/").await?;
+    page.wait_for("#test-node").await?;
+    drop_bytes(page, "node.wasm", &module()?).await?;
+    page.wait_for("#test-form:not([hidden])").await?;
+    for (name, value) in fields {
+        let script = format!(
+            "const field = document.getElementById('test-{name}');
+            field.value = {value:?};
+            field.dispatchEvent(new Event('change', {{ bubbles: true }}));"
+        );
+        page.run(&script).await?;
+    }
+    page.click("#test-run").await
+}
+
+async fn until_reported(page: &Page, words: &str) -> Result<()> {
+    page.until(&format!(
+        "document.querySelector('#test-activity[hidden]') && {REPORT}?.readyState === 'complete'
+            && {REPORT}.querySelector('#step')
+            && {REPORT}.querySelector('#verdict').textContent.includes({words:?})"
+    ))
+    .await
+}
+
+async fn step_through(page: &Page) -> Result<()> {
+    page.run(&format!("{REPORT}.querySelector('#step').click();"))
+        .await?;
+    page.wait_for(VERDICT).await.map(drop)
+}
+
+/// Runs three seeds of challenge 3c on the command line, and returns the folder of results.
+fn test_natively(name: &str) -> Result<PathBuf> {
+    let store = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&store);
+    fs::create_dir_all(&store)?;
+    fs::write(store.join("node.wasm"), module()?)?;
+    let command = "test -w broadcast --node-count 5 --time-limit 20 --rate 10 \
+                   --nemesis partition --test-count 3";
+    let [bin, folder] = [&store.join("node.wasm"), &store].map(|path| path.display().to_string());
+    let arguments = command
+        .split(' ')
+        .chain(["--bin", &bin, "--store", &folder]);
+    let output = faultline_output(&arguments.collect::<Vec<_>>())?;
+    ensure!(output.status.code() == Some(1), "{output:?}");
+    Ok(store.join("latest"))
+}
+
+async fn last_fingerprint(page: &Page) -> Result<String> {
+    lesson::seek_to_end(page).await?;
+    lesson::door(page, "#tab-figures").await?;
+    lesson::fingerprint(page).await
+}
+
+#[tokio::test]
+async fn a_module_fails_and_shrinks_exactly_as_on_the_command_line() -> Result<()> {
+    let recording = fs::read(test_natively("node-module")?.join("run.faultline"))?;
+    visit("node-module", Visit::default(), async |page| {
+        saved::catch(page).await?;
+        start(
+            page,
+            &[("preset", "3c: Broadcast with partitions"), ("seeds", "3")],
+        )
+        .await?;
+        until_reported(page, "of 3 runs").await?;
+        let (name, html) = saved::by(page, "#test-save-report").await?;
+        ensure!(name == "report.html" && html.contains("<style>"), "{name}");
+
+        drop_on(page, REPORT, "rebuilt.wasm", &module()?).await?;
+        page.wait_for_text("#test-name", "rebuilt.wasm").await?;
+        until_reported(page, "of 3 runs").await?;
+        let reported = page
+            .run("return document.querySelector('#test-report').dataset.fingerprint;")
+            .await?;
+
+        drop_bytes(page, "run.faultline", &recording).await?;
+        page.wait_for_text(VERDICT, "A recording of").await?;
+        assert_eq!(reported, last_fingerprint(page).await?);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_fault_by_hand_runs_the_module_again_and_can_be_undone() -> Result<()> {
+    visit("node-fault", Visit::default(), async |page| {
+        start(
+            page,
+            &[("preset", "3b: Broadcast on five nodes"), ("time", "5")],
+        )
+        .await?;
+        until_reported(page, "no anomaly").await?;
+        step_through(page).await?;
+        lesson::seek(page, 2_000).await?;
+        page.wait_for_text("#test-log", "stored").await?;
+        page.assert_accessible().await?;
+
+        lesson::door(page, "#door-break").await?;
+        page.click("#more-faults summary").await?;
+        page.click("[data-command^='isolate'] button").await?;
+        page.wait_for_text(VERDICT, "Never repaired: n0").await?;
+        lesson::seek(page, 4_000).await?;
+        press(page, ['j']).await?;
+        page.wait_for_text(VERDICT, "Failed").await?;
+        page.click("#undo").await?;
+        page.click("#undo").await?;
+        page.wait_for_text(VERDICT, "Passed").await?;
+        lesson::seek(page, 0).await?;
+        page.wait_for_text("#test-log", "Nothing has been logged yet")
+            .await?;
+        page.click("#test-back").await?;
+        until_reported(page, "no anomaly").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_recording_is_shared_as_a_file_and_is_fixed_until_its_module_comes() -> Result<()> {
+    let recording = fs::read(test_natively("node-recording")?.join("run.faultline"))?;
+    visit("node-recording", Visit::default(), async |page| {
+        saved::catch(page).await?;
+        page.open("#/history").await?;
+        page.wait_for("#history-example").await?;
+        drop_bytes(page, "run.faultline", &recording).await?;
+        page.wait_for_text(VERDICT, "Failed").await?;
+        press(page, ['j']).await?;
+        page.wait_for_text("#refused", ".wasm module").await?;
+        let recorded = last_fingerprint(page).await?;
+
+        page.click("#share-run").await?;
+        let (name, text) = saved::by(page, "#test-save-run").await?;
+        ensure!(
+            name == "run.faultline" && text.starts_with("faultline-recording"),
+            "{name}"
+        );
+        page.click("#close").await?;
+
+        drop_bytes(page, "node.wasm", &module()?).await?;
+        page.wait_for_text(VERDICT, "it runs again").await?;
+        assert_eq!(last_fingerprint(page).await?, recorded);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_opener_can_hand_over_a_recording_but_not_a_module() -> Result<()> {
+    let recording = fs::read(test_natively("node-opener")?.join("run.faultline"))?;
+    visit("node-opener", Visit::default(), async |page| {
+        // The page plays its own opener.
+        let opener = "window.opener = window;
+            addEventListener('message', ({ data }) => window.heard = data.type);";
+        page.before_load(opener).await?;
+        page.open("#/test").await?;
+        page.until("window.heard === 'faultline-ready'").await?;
+        let send = |bytes: &[u8]| {
+            format!(
+                "const bytes = new Uint8Array({bytes:?});
+                postMessage({{ type: 'faultline-recording', bytes, moment: 1.5e9 }});"
+            )
+        };
+        page.run(&send(&module()?)).await?;
+        page.wait_for_text(MESSAGE, "not a recording").await?;
+        page.run(&send(&recording)).await?;
+        page.wait_for_text("[data-time]", "1.5").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn bad_files_are_explained_and_a_long_test_can_be_stopped() -> Result<()> {
+    visit("node-refusals", Visit::default(), async |page| {
+        page.open("#/test?step=run").await?;
+        page.wait_for_text(MESSAGE, "not kept in its address")
+            .await?;
+        page.wait_for("#test-choose").await?;
+        page.assert_accessible().await?;
+        for (name, text, why) in [
+            ("empty.wasm", "", "is empty"),
+            ("node", "\x7fELF", "Compile your program for WASI"),
+            ("cut.wasm", "\0asm\x01\0\0\0\x01", "Could not open cut.wasm"),
+            ("run.faultline", "faultline-recording 4\nx", "cut short"),
+        ] {
+            drop_bytes(page, name, text.as_bytes()).await?;
+            page.wait_for_text(MESSAGE, why).await?;
+        }
+        start(
+            page,
+            &[("preset", "3d, 3e: Efficient broadcast"), ("seeds", "1000")],
+        )
+        .await?;
+        page.click("#test-stop").await?;
+        page.wait_for_text(MESSAGE, "Stopped").await?;
+        page.assert_accessible().await
+    })
+    .await
+}

@@ -27,7 +27,7 @@ pub use catalogue::{find, module_name, registry};
 pub use checkers::checkers;
 pub use faultline_consensus::{canary, kv, raft, transactions};
 pub use faultline_load::{breaker, rate_limit, registry, rpc, service, stampede};
-pub use faultline_programmable::{capstone, datacenter, hosted, maelstrom, own_nodes};
+pub use faultline_programmable::{capstone, datacenter, hosted, maelstrom, own_nodes, stdio};
 pub use faultline_replication::{bully, gossip, quorum, sharding};
 pub use faultline_runtime::*;
 pub use first_sweeps::{FirstSweep, first_sweep};

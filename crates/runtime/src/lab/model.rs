@@ -48,11 +48,13 @@ impl Model for LabModel {
     }
 
     fn next_time(&self) -> Option<Time> {
-        self.0.kernel().next_time()
+        let (_, input) = self.0.inputs();
+        self.0.kernel().next_time().into_iter().chain(input).min()
     }
 
     fn event_count(&self) -> u64 {
-        self.0.kernel().event_count()
+        let (taken, _) = self.0.inputs();
+        self.0.kernel().event_count() + taken
     }
 
     fn run_until(&mut self, until: Time, max_events: u64) -> Outcome {

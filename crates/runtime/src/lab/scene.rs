@@ -9,7 +9,7 @@ use faultline_isolation::Transaction;
 use faultline_sim::property::{Quantifier, Verdict};
 use faultline_sim::{
     Entry, EntryId, Fault, FaultError, Kernel, MessageId, Monitor, NodeId, Outcome, Payload,
-    Process, Property, Status, Time, World,
+    Process, Property, Status, Stop, Time, World,
 };
 use faultline_view::picture::Block;
 use faultline_view::{Label, View};
@@ -94,6 +94,8 @@ pub(super) struct Watched<S: System> {
     monitor: Monitor<Scene<S>>,
     /// How many lines of the log the system has seen.
     lines: u64,
+    /// How many [inputs](System::input_time) it has taken.
+    inputs: u64,
 }
 
 impl<S: System> Watched<S> {
@@ -111,6 +113,7 @@ impl<S: System> Watched<S> {
             },
             monitor,
             lines: 0,
+            inputs: 0,
         };
         watched.look();
         watched
@@ -168,6 +171,8 @@ pub(super) trait DynScene {
     fn keep_entries_from(&mut self, id: EntryId);
     fn drain_entries(&mut self, into: &mut Vec<Entry>);
     fn size_bytes(&self) -> usize;
+    /// How many inputs have been taken, and when the next is due.
+    fn inputs(&self) -> (u64, Option<Time>);
     /// Runs at most one event.
     fn run_one(&mut self, until: Time) -> Outcome;
     fn apply_fault(&mut self, fault: &Fault) -> Result<(), FaultError>;
@@ -237,8 +242,18 @@ impl<S: System> DynScene for Watched<S> {
         self.scene.world.size_bytes() + self.scene.system.size_bytes()
     }
 
+    fn inputs(&self) -> (u64, Option<Time>) {
+        (self.inputs, S::input_time(&self.scene, self.inputs))
+    }
+
     fn run_one(&mut self, until: Time) -> Outcome {
-        let outcome = self.scene.world.run_until(until, 1);
+        let input = S::input_time(&self.scene, self.inputs).filter(|due| *due <= until);
+        let mut outcome = self.scene.world.run_until(input.unwrap_or(until), 1);
+        if input.is_some() && outcome.events == 0 {
+            S::on_input(&mut self.scene, self.inputs);
+            self.inputs += 1;
+            (outcome.events, outcome.stop) = (1, Stop::Budget);
+        }
         // Time alone changes nothing: a run that was looked at in between must not differ from
         // one that was not.
         if outcome.events > 0 {

@@ -133,6 +133,19 @@ pub trait System: Clone + 'static {
         Vec::new()
     }
 
+    /// When the input with this index arrives from outside the simulation, such as a line that a
+    /// real process wrote. Inputs are numbered from 0 in order of time. Each counts as an event,
+    /// and follows the kernel's own events of the same time.
+    fn input_time(run: &Scene<Self>, index: u64) -> Option<Time> {
+        let _ = (run, index);
+        None
+    }
+
+    /// Applies that input.
+    fn on_input(run: &mut Scene<Self>, index: u64) {
+        let _ = (run, index);
+    }
+
     /// Reacts to a fault that the user has just injected.
     fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
         let _ = (run, fault);

@@ -335,9 +335,9 @@ impl Chart {
             return extent;
         }
         for line in &self.lines {
-            for (_, y) in line.pieces(visible).concat() {
-                extent = extent.with(y);
-            }
+            line.trace(visible, &mut |corner| {
+                extent = corner.map_or(extent, |(_, y)| extent.with(y));
+            });
             for (_, low, high) in &line.spread {
                 extent = extent.with(*low).with(*high);
             }

@@ -206,7 +206,7 @@ impl Labels<'_, '_> {
         // No label stands left of the latest measurement, where it would cover another line.
         let mut front = plot.area.x;
         for line in &chart.lines {
-            let Some(end) = line.pieces(plot.x.range).concat().pop() else {
+            let Some(end) = line.end(plot.x.range) else {
                 continue;
             };
             let (end, style) = (plot.place(end), self.style(line.tone));

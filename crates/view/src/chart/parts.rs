@@ -108,31 +108,49 @@ impl Line {
 
     /// The corners of its unbroken pieces, clipped to a range of x.
     pub(super) fn pieces(&self, range: Extent) -> Vec<Vec<(f64, f64)>> {
-        let mut pieces = Vec::new();
-        let mut piece = Vec::new();
+        let (mut pieces, mut piece) = (Vec::new(), Vec::new());
+        self.trace(range, &mut |corner| match corner {
+            Some(corner) => piece.push(corner),
+            None => pieces.push(std::mem::take(&mut piece)),
+        });
+        pieces.push(piece);
+        pieces.retain(|piece| !piece.is_empty());
+        pieces
+    }
+
+    /// The last of those corners.
+    pub(super) fn end(&self, range: Extent) -> Option<(f64, f64)> {
+        let mut last = None;
+        self.trace(range, &mut |corner| last = corner.or(last));
+        last
+    }
+
+    /// Visits those corners, with none for each gap. Layout calls this in every frame, so it does
+    /// not allocate.
+    pub(super) fn trace(&self, range: Extent, visit: &mut dyn FnMut(Option<(f64, f64)>)) {
         let mut before: Option<(f64, f64)> = None;
         for &(x, y) in self.points.iter().filter(|point| point.0.is_finite()) {
             if let Some((from, was)) = before.filter(|_| self.join != Join::None) {
                 let until = if self.join == Join::Steps { was } else { y };
                 for edge in [range.low, range.high] {
                     if from < edge && edge < x && until.is_finite() {
-                        piece.push((edge, was + (until - was) * (edge - from) / (x - from)));
+                        visit(Some((
+                            edge,
+                            was + (until - was) * (edge - from) / (x - from),
+                        )));
                     }
                 }
                 if self.join == Join::Steps && was != y && range.contains(x) {
-                    piece.push((x, was));
+                    visit(Some((x, was)));
                 }
             }
             before = y.is_finite().then_some((x, y));
             match before {
-                Some(point) if range.contains(x) => piece.push(point),
+                Some(point) if range.contains(x) => visit(Some(point)),
                 Some(_) => {}
-                None => pieces.push(std::mem::take(&mut piece)),
+                None => visit(None),
             }
         }
-        pieces.push(piece);
-        pieces.retain(|piece| !piece.is_empty());
-        pieces
     }
 }
 

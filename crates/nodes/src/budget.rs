@@ -1,0 +1,82 @@
+//! Limits on traffic, which stop a message storm and bound a test's memory.
+
+use std::collections::BTreeMap;
+
+use faultline_runtime::text::grouped;
+use faultline_sim::Time;
+
+use crate::journal::Journal;
+use crate::{Mistake, MistakeKind};
+
+pub const MESSAGES_MAX: usize = 1_500_000;
+const BYTES_MAX: usize = 192 << 20;
+
+/// What each node may send each other node: far more than flooding every request and sending
+/// frequent heartbeats would take.
+const PER_REQUEST: f64 = 10.0;
+const PER_SECOND: f64 = 100.0;
+
+/// Counts the messages that cause work or go unanswered, and decides when they are a storm.
+pub struct Budget {
+    pairs: f64,
+    allowance: f64,
+    spent: u64,
+}
+
+impl Budget {
+    pub fn new(servers: usize, is_deterministic: bool) -> Self {
+        Self {
+            pairs: (servers * servers) as f64,
+            // An interpreted node takes much longer over each message.
+            allowance: if is_deterministic { 5_000.0 } else { 30_000.0 },
+            spent: 0,
+        }
+    }
+
+    /// Counts a message from a node that reached a node or a client. Retrying into a partition and
+    /// calling a service are both free.
+    pub const fn spend(&mut self) {
+        self.spent += 1;
+    }
+
+    pub fn check(&self, journal: &Journal, requests: u64, now: Time) -> Result<(), Mistake> {
+        let seconds = now.as_secs_f64();
+        let earned = self.pairs * (PER_REQUEST * requests as f64 + PER_SECOND * seconds);
+        if self.spent as f64 > self.allowance + earned {
+            let cause = format!(
+                "The nodes are in a message storm: they sent {} messages in {seconds:.1} s{}.",
+                grouped(self.spent),
+                commonest(journal)
+            );
+            let advice = "Forward a value only the first time that you see it, never reply to a \
+                          reply, and wait before retrying.";
+            return Err(Mistake::new(MistakeKind::Storm, cause, advice));
+        }
+        let limit = match (journal.messages.len(), journal.bytes) {
+            (MESSAGES_MAX.., _) => grouped(MESSAGES_MAX as u64),
+            (_, BYTES_MAX..) => format!("{} MiB of", BYTES_MAX >> 20),
+            _ => return Ok(()),
+        };
+        let cause = format!(
+            "The test reached its limit of {limit} messages{}.",
+            commonest(journal)
+        );
+        let advice = "Look for a message storm, or lower the rate or the time limit.";
+        Err(Mistake::new(MistakeKind::Limit, cause, advice))
+    }
+}
+
+/// A clause that names the commonest type among the latest messages.
+fn commonest(journal: &Journal) -> String {
+    let mut counts = BTreeMap::<String, usize>::new();
+    for message in journal.messages.iter().rev().take(500) {
+        let kind = message.kind();
+        *counts
+            .entry(kind.trim_end_matches("_ok").into())
+            .or_default() += 1;
+    }
+    match counts.into_iter().max_by_key(|(_, count)| *count) {
+        Some((kind, _)) if !kind.is_empty() => format!(", mostly about {kind:?}"),
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,74 @@
+//! The copies of the program under test, wherever they run.
+
+use faultline_sim::{NodeId, Time};
+
+use crate::Mistake;
+
+/// One copy of a program for each node. Nodes are numbered from 0, and time never goes back.
+pub trait Cluster {
+    /// Whether it keeps virtual time, so that the same test always has the same outcome.
+    fn is_deterministic(&self) -> bool;
+
+    /// Starts a fresh copy of the program, under the name that messages for the user call it.
+    ///
+    /// # Errors
+    /// Why it cannot start.
+    fn start(&mut self, node: NodeId, name: &str, now: Time) -> Result<(), Mistake>;
+
+    /// Ends a running or paused copy. None of its events are reported afterwards.
+    fn kill(&mut self, node: NodeId);
+
+    /// Freezes a copy. Nothing is written to it until it resumes.
+    fn pause(&mut self, node: NodeId);
+
+    /// Lets it continue.
+    fn resume(&mut self, node: NodeId, now: Time);
+
+    /// Writes a line, with its line ending, to a node's standard input. It must not block.
+    fn write(&mut self, node: NodeId, line: String, now: Time);
+
+    /// The earliest event up to a time, or none once that time has come without one. The nodes do
+    /// not run past the event in virtual time, since the caller may answer it straight away.
+    fn next(&mut self, until: Time) -> Option<Event>;
+
+    /// Looks for the reason why a node has not answered, such as output that it has not flushed or
+    /// input that it has not read. The test is over by then, so the node may be stopped.
+    fn diagnose(&mut self, node: NodeId) -> Option<Mistake> {
+        let _ = node;
+        None
+    }
+}
+
+/// Something that a node did.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Event {
+    /// When.
+    pub at: Time,
+    /// Which node.
+    pub node: NodeId,
+    /// What.
+    pub kind: EventKind,
+}
+
+impl Event {
+    /// An event at a node.
+    pub const fn new(at: Time, node: NodeId, kind: EventKind) -> Self {
+        Self { at, node, kind }
+    }
+}
+
+/// What a node did. Output need not end at a line ending.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum EventKind {
+    /// It wrote to standard output.
+    Stdout(Vec<u8>),
+    /// It wrote to standard error.
+    Stderr(Vec<u8>),
+    /// It ended by itself, after all of its output. The words follow its name, as in "exited with
+    /// status 2".
+    Exited(String),
+    /// It did something that ends the test.
+    Failed(Mistake),
+}

@@ -1,0 +1,123 @@
+//! A message as a line of JSON.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use faultline_runtime::text::{listed, shortened};
+use faultline_sim::NodeId;
+use serde_json::Value;
+use serde_json::value::RawValue;
+
+use crate::{Mistake, MistakeKind};
+
+const SHAPE: &str =
+    r#"A message looks like {"src": "n1", "dest": "c1", "body": {"type": "echo_ok"}}."#;
+
+type Fields<'a> = BTreeMap<String, &'a RawValue>;
+
+pub fn write(id: usize, src: &str, dest: &str, body: &str) -> String {
+    let (src, dest) = (Value::from(src), Value::from(dest));
+    format!("{{\"id\":{id},\"src\":{src},\"dest\":{dest},\"body\":{body}}}\n")
+}
+
+/// The receiver and the body of a line that the node `name` wrote. The servers lead `names`.
+pub fn read<'a>(
+    line: &'a str,
+    name: &str,
+    names: &[String],
+    servers: usize,
+) -> Result<(NodeId, &'a str), Mistake> {
+    let bad = |what: &str, advice: &str| {
+        Mistake::new(MistakeKind::BadOutput, format!("{name} {what}."), advice).quoting(line)
+    };
+    let fields: Fields = serde_json::from_str(line).map_err(|error| {
+        let what = "wrote a line to stdout that is not a JSON message";
+        bad(what, advice_on_syntax(line, &error))
+    })?;
+    let text = |field: &str| {
+        let text = fields
+            .get(field)
+            .and_then(|raw| serde_json::from_str::<String>(raw.get()).ok());
+        text.ok_or_else(|| {
+            let advice = format!("{SHAPE} Write anything else to stderr.");
+            bad(
+                &format!("wrote JSON to stdout with no node's name in \"{field}\""),
+                &advice,
+            )
+        })
+    };
+    let (src, dest) = (text("src")?, text("dest")?);
+    if !names.contains(&src) {
+        let what = format!("sent a message whose \"src\" is {:?}", shortened(&src, 40));
+        return Err(bad(
+            &what,
+            "Use the node_id from the init message, and send nothing before that arrives.",
+        ));
+    }
+    let Some(to) = names.iter().position(|known| *known == dest) else {
+        let what = format!(
+            "sent a message to {:?}, which does not exist",
+            shortened(&dest, 40)
+        );
+        let advice = format!(
+            "It can send to {}, to a client that has called it, or to the services lin-kv, seq-kv, lww-kv and lin-tso.",
+            listed(&names[..servers], "or")
+        );
+        return Err(bad(&what, &advice));
+    };
+    match fields.get("body").map(|body| body.get()) {
+        Some(body) if body.starts_with('{') => Ok((NodeId(to as u32), body)),
+        _ => Err(bad(
+            "sent a message whose \"body\" is not a JSON object",
+            SHAPE,
+        )),
+    }
+}
+
+fn advice_on_syntax(line: &str, error: &serde_json::Error) -> &'static str {
+    if line.starts_with("{'") {
+        "It looks like a Python dict. Encode it with json.dumps."
+    } else if line.starts_with('{') && error.is_eof() {
+        "Each message must be on a single line, so turn off pretty-printing."
+    } else if line.starts_with('{') && line.matches("\"dest\"").count() > 1 {
+        "Two messages ran together. End each with a newline, and hold a lock while writing both."
+    } else {
+        "Stdout is only for messages, one per line. Write debug output to stderr."
+    }
+}
+
+/// A body with its long fields cut short. The simulator only shows what nodes send each other,
+/// and a node that gossips its whole state would otherwise fill the memory.
+pub fn abridged(body: &Arc<str>) -> Arc<str> {
+    const WHOLE_MAX: usize = 300;
+    const FIELDS_MAX: usize = 10;
+    const FIELD_MAX: usize = 80;
+    if body.len() <= WHOLE_MAX {
+        return Arc::clone(body);
+    }
+    let mut fields: Fields = serde_json::from_str(body).unwrap_or_default();
+    let kind = fields.remove_entry("type");
+    let field = |(name, value): (String, &RawValue)| {
+        let name = Value::from(shortened(&name, FIELD_MAX));
+        match value.get() {
+            short if short.len() <= FIELD_MAX => format!("{name}:{short}"),
+            long => format!("{name}:{}", Value::from(shortened(long, FIELD_MAX))),
+        }
+    };
+    let kept: Vec<String> = kind
+        .into_iter()
+        .chain(fields)
+        .take(FIELDS_MAX)
+        .map(field)
+        .collect();
+    format!("{{{}}}", kept.join(",")).into()
+}
+
+/// A body's `type`; empty if it has none.
+pub fn kind(body: &str) -> String {
+    let fields: Fields = serde_json::from_str(body).unwrap_or_default();
+    let kind = fields
+        .get("type")
+        .and_then(|raw| serde_json::from_str::<String>(raw.get()).ok());
+    shortened(&kind.unwrap_or_default(), 40)
+}

@@ -1,0 +1,119 @@
+//! Faults paired with their repairs, and put into words.
+
+use faultline_runtime::text::listed;
+use faultline_sim::Time;
+
+use crate::Nemesis;
+
+/// A fault from its start to its repair.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Episode {
+    /// Its kind; none for a command that no nemesis gives, such as dropping one message.
+    pub kind: Option<Nemesis>,
+    /// The command that starts it.
+    pub command: String,
+    /// The node that is stopped, or the first group of a partition. A ring has none.
+    pub nodes: Vec<String>,
+    /// What happens, such as "n1 is cut off from n2 and n3".
+    pub words: String,
+    /// When it starts.
+    pub from: Time,
+    /// When it is repaired, if ever.
+    pub until: Option<Time>,
+    /// The command that repairs it.
+    pub(crate) repair: String,
+}
+
+impl Episode {
+    fn new(from: Time, command: &str) -> Self {
+        let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
+        let (near, far) = rest.split_once('|').unwrap_or((rest, ""));
+        let mut nodes: Vec<String> = near.split(',').map(String::from).collect();
+        let percent = rest.trim_end_matches('%');
+        let (words, repair) = match verb {
+            "partition" | "isolate" => {
+                let is = if nodes.len() == 1 { "is" } else { "are" };
+                let others = match far.matches(',').count() {
+                    ..3 if !far.is_empty() => listed(far.split([',', '|']), "and"),
+                    _ => "the other nodes".into(),
+                };
+                let words = format!("{} {is} cut off from {others}", listed(&nodes, "and"));
+                (words, "heal".into())
+            }
+            "ring" => (
+                "Each node reaches a different majority".into(),
+                "heal".into(),
+            ),
+            "cut" => (rest.replace('>', " cannot reach "), "heal".into()),
+            "crash" => (format!("{rest} crashes"), format!("restart {rest}")),
+            "pause" => (format!("{rest} is paused"), format!("resume {rest}")),
+            "loss" => (format!("{percent}% of messages are lost"), "loss 0".into()),
+            "duplication" => (
+                format!("{percent}% of messages arrive twice"),
+                "duplication 0".into(),
+            ),
+            _ => (command.into(), String::new()),
+        };
+        if !matches!(verb, "partition" | "isolate" | "crash" | "pause") {
+            nodes.clear();
+        }
+        let kind = match repair.as_str() {
+            "" => None,
+            "heal" => Some(Nemesis::Partition),
+            _ => Nemesis::named(verb),
+        };
+        Self {
+            kind,
+            command: command.into(),
+            nodes,
+            words,
+            from,
+            until: None,
+            repair,
+        }
+    }
+
+    fn is_repaired_by(&self, command: &str) -> bool {
+        let command = command.trim_end_matches(" --empty").trim_end_matches('%');
+        self.until.is_none() && self.repair == command
+    }
+}
+
+pub fn pair(commands: &[(u64, String)]) -> Vec<Episode> {
+    let mut episodes: Vec<Episode> = Vec::new();
+    for (at, command) in commands {
+        let at = Time::from_nanos(*at);
+        let mut is_repair = command == "heal";
+        for episode in episodes
+            .iter_mut()
+            .filter(|one| one.is_repaired_by(command))
+        {
+            episode.until = Some(at);
+            if episode.kind == Some(Nemesis::Crash) {
+                episode.words += ", then restarts";
+            }
+            is_repair = true;
+        }
+        if !is_repair {
+            episodes.push(Episode::new(at, command));
+        }
+    }
+    episodes
+}
+
+/// The inverse of [`pair`].
+pub fn commands(episodes: &[Episode]) -> Vec<(u64, String)> {
+    let mut commands = Vec::new();
+    for episode in episodes {
+        commands.push((episode.from.as_nanos(), episode.command.clone()));
+        commands.extend(
+            episode
+                .until
+                .map(|at| (at.as_nanos(), episode.repair.clone())),
+        );
+    }
+    commands.sort_by_key(|(at, _)| *at);
+    commands.dedup();
+    commands
+}

@@ -1,0 +1,84 @@
+//! Problems with the program that end a test before its history can be judged.
+
+use std::fmt;
+
+use faultline_sim::{NodeId, Time};
+
+/// The kinds of mistake.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum MistakeKind {
+    /// The program could not be started.
+    CannotStart,
+    /// It did not answer `init` or `topology`.
+    NoReply,
+    /// Its output stayed in a buffer, or lacked a line ending.
+    Unflushed,
+    /// A line on standard output was not a valid message.
+    BadOutput,
+    /// It ended by itself.
+    Crashed,
+    /// The nodes kept sending each other messages.
+    Storm,
+    /// A line on standard output never ended.
+    EndlessLine,
+    /// It stopped reading standard input.
+    NotReading,
+    /// The test outgrew a limit on memory.
+    Limit,
+    /// It cannot run in virtual time.
+    Unsupported,
+}
+
+/// What went wrong, and what to do about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Mistake {
+    /// Its kind.
+    pub kind: MistakeKind,
+    /// What happened, in one sentence.
+    pub cause: String,
+    /// What to do, in a sentence or two.
+    pub advice: String,
+    /// Lines of the program's output that show it.
+    pub evidence: Vec<String>,
+    /// The node that made it. A cluster need not fill this in.
+    pub node: Option<NodeId>,
+    /// When it was noticed. A cluster need not fill this in.
+    pub at: Time,
+}
+
+impl Mistake {
+    /// A mistake without evidence.
+    pub fn new(kind: MistakeKind, cause: impl Into<String>, advice: impl Into<String>) -> Self {
+        Self {
+            kind,
+            cause: cause.into(),
+            advice: advice.into(),
+            evidence: Vec::new(),
+            node: None,
+            at: Time::ZERO,
+        }
+    }
+
+    /// Adds the start of a line as evidence.
+    #[must_use]
+    pub fn quoting(mut self, line: &str) -> Self {
+        self.evidence
+            .push(faultline_runtime::text::shortened(line, 200));
+        self
+    }
+
+    pub(crate) fn by(mut self, node: NodeId) -> Self {
+        self.node = Some(node);
+        self
+    }
+}
+
+impl fmt::Display for Mistake {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.cause, self.advice)
+    }
+}
+
+impl std::error::Error for Mistake {}

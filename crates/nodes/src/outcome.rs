@@ -1,0 +1,172 @@
+//! What came of a test.
+
+use faultline_sim::{NodeId, Span, Time};
+
+use crate::recording::Written;
+use crate::{Episode, LogLine, Message, Mistake, MistakeKind, Results, Status, Test, Validity};
+
+/// What one end of a message is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// A node that runs the program.
+    Server,
+    /// One of Maelstrom's services.
+    Service,
+    /// A client.
+    Client,
+}
+
+pub fn is_service(name: &str) -> bool {
+    matches!(name, "lin-kv" | "seq-kv" | "lww-kv" | "lin-tso")
+}
+
+/// Everything that is known about one run.
+#[derive(Clone, Debug)]
+pub struct Outcome {
+    /// The test, with the faults that the nemesis chose as fixed commands.
+    pub test: Test,
+    /// The clients' history and the checker's verdict.
+    pub results: Results,
+    /// What ended the run early. It overrides that verdict.
+    pub mistake: Option<Mistake>,
+    /// The names of the servers, followed by those of the services and clients.
+    pub names: Vec<String>,
+    /// Every message, in the order sent.
+    pub messages: Vec<Message>,
+    /// Each server's standard error.
+    pub logs: Vec<Vec<LogLine>>,
+    /// When the clients were to start and stop sending requests; none if set-up failed.
+    pub workload: Option<(Time, Time)>,
+    /// When the run ended.
+    pub end: Time,
+    /// Whether running the test again gives the same outcome.
+    pub is_deterministic: bool,
+    /// A hash of the trace.
+    pub fingerprint: u64,
+    pub(crate) written: Vec<Written>,
+}
+
+/// The verdict and main figures of a run, small enough to keep for every seed.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Summary {
+    /// The seed.
+    pub seed: u64,
+    /// The verdict.
+    pub validity: Validity,
+    /// The verdict in one sentence.
+    pub reason: String,
+    /// The name of the anomaly, if the checker found one.
+    pub anomaly: Option<String>,
+    /// The kind of mistake, if one ended the run.
+    pub mistake: Option<MistakeKind>,
+    /// How many faults were injected.
+    pub faults: usize,
+    /// How many requests the clients sent.
+    pub requests: usize,
+    /// How many of them succeeded.
+    pub succeeded: usize,
+    /// Messages among nodes and services per request, as Maelstrom counts them.
+    pub messages_per_op: f64,
+    /// The median latency of the requests that succeeded.
+    pub latency_p50: Option<Span>,
+    /// Their 95th percentile.
+    pub latency_p95: Option<Span>,
+}
+
+/// A quantile of ascending durations, as Jepsen picks it.
+pub fn quantile(sorted: &[Span], fraction: f64) -> Option<Span> {
+    let index = (sorted.len() as f64 * fraction) as usize;
+    sorted.get(index).or(sorted.last()).copied()
+}
+
+impl Outcome {
+    /// The name of a server, service or client.
+    pub fn name(&self, node: NodeId) -> &str {
+        &self.names[node.index()]
+    }
+
+    /// The names of the nodes that ran the program.
+    pub fn servers(&self) -> &[String] {
+        &self.names[..self.logs.len()]
+    }
+
+    /// What a node is.
+    pub fn role(&self, node: NodeId) -> Role {
+        if node.index() < self.logs.len() {
+            Role::Server
+        } else if is_service(self.name(node)) {
+            Role::Service
+        } else {
+            Role::Client
+        }
+    }
+
+    /// Whether a client sent or received a message.
+    pub fn involves_client(&self, message: &Message) -> bool {
+        self.role(message.from) == Role::Client || self.role(message.to) == Role::Client
+    }
+
+    /// The verdict. A limit of ours says nothing about whether the program is correct.
+    pub fn validity(&self) -> Validity {
+        match self.mistake.as_ref().map(|mistake| mistake.kind) {
+            None => self.results.validity,
+            Some(MistakeKind::Limit | MistakeKind::Unsupported) => Validity::Unknown,
+            Some(_) => Validity::Invalid,
+        }
+    }
+
+    /// The verdict in one sentence.
+    pub fn reason(&self) -> &str {
+        self.mistake
+            .as_ref()
+            .map_or(&self.results.reason, |mistake| &mistake.cause)
+    }
+
+    /// The faults that began before the run ended.
+    pub fn episodes(&self) -> Vec<Episode> {
+        let mut episodes = self.test.episodes();
+        episodes.retain(|episode| episode.from <= self.end);
+        episodes
+    }
+
+    /// The latencies of the requests that succeeded, in ascending order.
+    pub fn latencies(&self) -> Vec<Span> {
+        let succeeded = self
+            .results
+            .requests
+            .iter()
+            .filter(|one| one.status == Status::Ok);
+        let mut latencies: Vec<Span> = succeeded
+            .filter_map(|one| Some(one.end?.since(one.start)))
+            .collect();
+        latencies.sort();
+        latencies
+    }
+
+    /// Its verdict and main figures.
+    pub fn summary(&self) -> Summary {
+        let (requests, latencies) = (self.results.requests.len(), self.latencies());
+        let internal = self
+            .messages
+            .iter()
+            .filter(|one| !one.is_copy && !self.involves_client(one));
+        Summary {
+            seed: self.test.seed,
+            validity: self.validity(),
+            reason: self.reason().into(),
+            anomaly: self
+                .results
+                .finding
+                .as_ref()
+                .map(|finding| finding.name.clone()),
+            mistake: self.mistake.as_ref().map(|mistake| mistake.kind),
+            faults: self.episodes().len(),
+            requests,
+            succeeded: latencies.len(),
+            messages_per_op: internal.count() as f64 / requests.max(1) as f64,
+            latency_p50: quantile(&latencies, 0.5),
+            latency_p95: quantile(&latencies, 0.95),
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! A run that replays without its program.
+
+mod file;
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use faultline_programmable::stdio::json;
+use faultline_programmable::stdio::transcript::{self, Output};
+use faultline_runtime::Lab;
+use faultline_runtime::code::{Player, Tape};
+use faultline_sim::{NodeId, Time};
+
+use crate::{Error, LogLine, Outcome, Test};
+
+/// A message that a node wrote, as the simulator saw it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Written {
+    pub at: Time,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub body: Arc<str>,
+}
+
+impl Written {
+    pub fn output(&self) -> Result<Output, String> {
+        Ok(Output::new(
+            self.at,
+            self.from,
+            self.to,
+            json::read(&self.body)?,
+        ))
+    }
+}
+
+/// A test with everything that its nodes wrote. Replaying it starts no program.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Recording {
+    /// What the user called the program. It is only ever shown.
+    pub program: String,
+    /// The SHA-256 of the WASI module in hexadecimal; none for real processes.
+    pub module: Option<String>,
+    /// The test, with every parameter and fault spelled out.
+    pub test: Test,
+    /// The cause of the mistake that ended the run early.
+    pub mistake: Option<String>,
+    /// When the run ended.
+    pub end: Time,
+    /// The fingerprint at that time.
+    pub fingerprint: u64,
+    /// Each server's standard error.
+    pub logs: Vec<Vec<LogLine>>,
+    written: Vec<Written>,
+}
+
+impl Recording {
+    /// The recording of a run.
+    pub fn new(outcome: &Outcome, program: &str, module: Option<String>) -> Self {
+        let mut test = Test::new(Vec::new(), outcome.test.seed);
+        test.commands.clone_from(&outcome.test.commands);
+        // A later change to a default must not change the run.
+        if let Ok(values) = outcome.test.values() {
+            test.params.extend(
+                values
+                    .iter()
+                    .map(|(spec, value)| (spec.name.into(), value.to_string())),
+            );
+        }
+        Self {
+            program: program.into(),
+            module,
+            test,
+            mistake: outcome
+                .mistake
+                .as_ref()
+                .map(|mistake| mistake.cause.clone()),
+            end: outcome.end,
+            fingerprint: outcome.fingerprint,
+            logs: outcome.logs.clone(),
+            written: outcome.written.clone(),
+        }
+    }
+
+    /// The transcript that the [system](crate::system) plays. It holds only for the test's own
+    /// faults, and only until the end of the run.
+    ///
+    /// # Errors
+    /// A message in the file is damaged.
+    pub fn tape(&self) -> Result<Tape, Error> {
+        let outputs: Result<Vec<_>, _> = self.written.iter().map(Written::output).collect();
+        Ok(transcript::tape(&outputs.map_err(file::damaged)?))
+    }
+
+    /// The run at time 0.
+    ///
+    /// # Errors
+    /// As [`Recording::tape`].
+    pub fn lab(&self) -> Result<Lab, Error> {
+        self.test.start(Rc::new(Player::new(Rc::new(self.tape()?))))
+    }
+}

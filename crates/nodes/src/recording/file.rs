@@ -1,0 +1,166 @@
+//! The recording's file: a line that names the format, then JSON compressed with zlib.
+
+use std::fmt::Display;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use faultline_runtime::text::shortened;
+use faultline_sim::{NodeId, Time};
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
+use serde::{Deserialize, Serialize};
+
+use super::{Recording, Written};
+use crate::live::Live;
+use crate::{Error, LogLine, Test};
+
+const MAGIC: &[u8] = b"faultline-recording ";
+/// Versions 1 to 3 belong to run files, which hold no transcript.
+const VERSION: &[u8] = b"4\n";
+const UNPACKED_BYTES_MAX: usize = 512 << 20;
+const END_MAX: Time = Time::from_secs(24 * 60 * 60);
+
+/// The frozen layout. Times are nanoseconds, and nodes are indices.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct V4 {
+    program: String,
+    module: Option<String>,
+    seed: u64,
+    params: Vec<(String, String)>,
+    commands: Vec<(u64, String)>,
+    mistake: Option<String>,
+    end: u64,
+    fingerprint: u64,
+    /// The time, sender, receiver and body.
+    outputs: Vec<(u64, u32, u32, Arc<str>)>,
+    /// For each server: the time, the text, and whether Faultline wrote it.
+    logs: Vec<Vec<(u64, String, bool)>>,
+}
+
+pub(super) fn damaged(why: impl Display) -> Error {
+    Error::File(format!(
+        "the recording is damaged: {}",
+        shortened(&why.to_string(), 200)
+    ))
+}
+
+impl Recording {
+    /// The largest file that is read.
+    pub const BYTES_MAX: usize = 256 << 20;
+
+    /// Whether a file that starts with these bytes is meant to be a recording.
+    pub fn is_recording(bytes: &[u8]) -> bool {
+        bytes.starts_with(MAGIC)
+    }
+
+    /// The contents of its file, which is conventionally called `run.faultline`.
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let output = |one: &Written| (one.at.as_nanos(), one.from.0, one.to.0, one.body.clone());
+        let line = |line: &LogLine| (line.at.as_nanos(), line.text.clone(), line.is_note);
+        let file = V4 {
+            program: self.program.clone(),
+            module: self.module.clone(),
+            seed: self.test.seed,
+            params: self.test.params.clone(),
+            commands: self.test.commands.clone(),
+            mistake: self.mistake.clone(),
+            end: self.end.as_nanos(),
+            fingerprint: self.fingerprint,
+            outputs: self.written.iter().map(output).collect(),
+            logs: self
+                .logs
+                .iter()
+                .map(|log| log.iter().map(line).collect())
+                .collect(),
+        };
+        let json = serde_json::to_vec(&file).expect("it has no maps");
+        [MAGIC, VERSION, &compress_to_vec_zlib(&json, 2)].concat()
+    }
+
+    /// Reads a file.
+    ///
+    /// # Errors
+    /// It is of another kind or version, too large or damaged.
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, Error> {
+        let file: V4 = serde_json::from_slice(&unpack(bytes)?).map_err(damaged)?;
+        let output = |(at, from, to, body)| Written {
+            at: Time::from_nanos(at),
+            from: NodeId(from),
+            to: NodeId(to),
+            body,
+        };
+        let line = |(at, text, is_note)| LogLine {
+            at: Time::from_nanos(at),
+            text,
+            is_note,
+        };
+        let recording = Self {
+            program: shortened(&file.program, 1_000),
+            module: file.module.map(|hash| shortened(&hash, 64)),
+            test: Test {
+                commands: file.commands,
+                ..Test::new(file.params, file.seed)
+            },
+            mistake: file.mistake.map(|cause| shortened(&cause, 1_000)),
+            end: Time::from_nanos(file.end),
+            fingerprint: file.fingerprint,
+            logs: file
+                .logs
+                .into_iter()
+                .map(|log| log.into_iter().map(line).collect())
+                .collect(),
+            written: file.outputs.into_iter().map(output).collect(),
+        };
+        recording.validate()?;
+        Ok(recording)
+    }
+
+    fn validate(&self) -> Result<(), Error> {
+        let lab = self.test.start(Rc::new(Live::default())).map_err(damaged)?;
+        let (servers, nodes) = (lab.fault_targets().len(), lab.node_names().len());
+        let is_known = |one: &Written| one.from.index() < servers && one.to.index() < nodes;
+        if self.logs.len() != servers || !self.written.iter().all(is_known) {
+            return Err(damaged("its messages or logs do not match its nodes"));
+        }
+        let last = self
+            .written
+            .last()
+            .map_or(self.end, |one| one.at.max(self.end));
+        if last > END_MAX || !self.written.is_sorted_by_key(|one| one.at) {
+            return Err(damaged("its times are out of order or out of range"));
+        }
+        Ok(())
+    }
+}
+
+fn unpack(bytes: &[u8]) -> Result<Vec<u8>, Error> {
+    let too_large = || {
+        let (packed, unpacked) = (Recording::BYTES_MAX >> 20, UNPACKED_BYTES_MAX >> 20);
+        Error::File(format!(
+            "the recording exceeds {packed} MiB, or {unpacked} MiB unpacked"
+        ))
+    };
+    let Some(rest) = bytes.strip_prefix(MAGIC) else {
+        return Err(Error::File(
+            "this is not a recording made by faultline test".into(),
+        ));
+    };
+    let Some(packed) = rest.strip_prefix(VERSION) else {
+        return Err(match rest {
+            [b'4', b'0'..=b'9', ..] | [b'1'..=b'3' | b'5'..=b'9', ..] => {
+                Error::File("the recording needs a newer version of Faultline".into())
+            }
+            _ => damaged("its first line has changed, as if it had been saved as text"),
+        });
+    };
+    if bytes.len() > Recording::BYTES_MAX {
+        return Err(too_large());
+    }
+    decompress_to_vec_zlib_with_limit(packed, UNPACKED_BYTES_MAX).map_err(|error| {
+        match error.status {
+            TINFLStatus::HasMoreOutput => too_large(),
+            _ => damaged("it has been cut short or changed"),
+        }
+    })
+}

@@ -1,0 +1,127 @@
+//! The nemesis, and shrinking what it finds.
+
+use faultline_nodes::{Fate, Nemesis, Validity, shrink};
+use faultline_sim::{Span, Time};
+
+use crate::common::{forgetful, persistent, test};
+
+#[test]
+fn a_node_that_retries_survives_each_nemesis() {
+    for &kind in Nemesis::ALL {
+        for seed in faultline_testing::seeds(2, 40) {
+            let mut test = test("workload=broadcast nodes=5");
+            (test.seed, test.nemesis) = (seed, vec![kind]);
+            test.nemesis_interval = Span::from_secs(2);
+            let outcome = persistent(&test);
+            assert_eq!(
+                outcome.validity(),
+                Validity::Valid,
+                "{kind:?}, seed {seed}: {}",
+                outcome.reason()
+            );
+            let (episodes, (_, end)) = (outcome.episodes(), outcome.workload.unwrap());
+            assert!(!episodes.is_empty());
+            assert!(
+                episodes
+                    .iter()
+                    .all(|one| one.kind == Some(kind) && one.until.unwrap() <= end)
+            );
+        }
+    }
+}
+
+#[test]
+fn a_node_that_sends_once_loses_values_to_partitions_crashes_and_loss() {
+    for kind in [Nemesis::Partition, Nemesis::Crash, Nemesis::Loss] {
+        for seed in faultline_testing::seeds(3, 40) {
+            let mut test = test("workload=broadcast nodes=5");
+            (test.seed, test.nemesis) = (seed, vec![kind]);
+            assert_eq!(
+                forgetful(&test).validity(),
+                Validity::Invalid,
+                "{kind:?}, seed {seed}"
+            );
+        }
+    }
+}
+
+#[test]
+fn network_faults_spare_the_clients() {
+    let mut test = test("workload=broadcast");
+    test.nemesis = vec![Nemesis::Partition, Nemesis::Loss, Nemesis::Duplication];
+    let outcome = persistent(&test);
+    let mut affected = outcome
+        .messages
+        .iter()
+        .filter(|one| one.is_copy || matches!(one.fate, Fate::Dropped(..)));
+    assert!(affected.clone().any(|one| one.is_copy));
+    assert!(affected.all(|one| !outcome.involves_client(one)));
+}
+
+#[test]
+fn the_largest_cluster_can_be_partitioned_in_every_way() {
+    let mut test = test("workload=broadcast nodes=100 rate=1 time_limit=4s");
+    (test.nemesis, test.nemesis_interval) = (vec![Nemesis::Partition], Span::from_millis(200));
+    let episodes = forgetful(&test).episodes();
+    for verb in ["ring", "partition"] {
+        assert!(
+            episodes.iter().any(|one| one.command.starts_with(verb)),
+            "{verb}"
+        );
+    }
+}
+
+#[test]
+fn faults_are_paired_with_their_repairs_and_noted_in_the_log() {
+    let mut test = test("workload=broadcast");
+    let commands = ["partition n1|n2,n3", "crash n1", "restart n1", "heal"];
+    test.commands = (1..)
+        .zip(commands)
+        .map(|(at, text)| (Time::from_secs(at).as_nanos(), text.into()))
+        .collect();
+    let outcome = persistent(&test);
+    let episodes = outcome.episodes();
+    let told: Vec<_> = episodes
+        .iter()
+        .map(|one| (&*one.words, one.until.unwrap().as_secs_f64()))
+        .collect();
+    assert_eq!(
+        told,
+        [
+            ("n1 is cut off from n2 and n3", 4.0),
+            ("n1 crashes, then restarts", 3.0)
+        ]
+    );
+    let (notes, own): (Vec<_>, Vec<_>) = outcome.logs[0].iter().partition(|line| line.is_note);
+    let notes: Vec<_> = notes.iter().map(|line| &line.text).collect();
+    assert_eq!(
+        notes,
+        [
+            "Faultline killed the program.",
+            "Faultline started the program again."
+        ]
+    );
+    assert!(own[0].text.starts_with("stored "), "{own:?}");
+}
+
+#[test]
+fn shrinking_leaves_the_one_fault_that_matters() {
+    let mut test = test("workload=broadcast time_limit=30s");
+    test.nemesis = vec![Nemesis::Partition, Nemesis::Pause, Nemesis::Duplication];
+    test.nemesis_interval = Span::from_secs(2);
+    let failed = forgetful(&test);
+    let shrunk = shrink(failed.clone(), &mut |test| Ok(forgetful(test))).unwrap();
+    let kinds: Vec<_> = shrunk
+        .outcome
+        .episodes()
+        .iter()
+        .map(|one| one.kind)
+        .collect();
+    assert_eq!(kinds, [Some(Nemesis::Partition)]);
+    assert!(shrunk.is_minimal && shrunk.faults_before > 15);
+    assert!(shrunk.outcome.results.requests.len() < failed.results.requests.len() / 3);
+    assert_eq!(
+        forgetful(&shrunk.outcome.test).fingerprint,
+        shrunk.outcome.fingerprint
+    );
+}

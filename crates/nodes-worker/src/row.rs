@@ -1,6 +1,6 @@
 //! One seed's result, which goes from the worker that ran it to the one that writes the report.
 
-use faultline_nodes::{MistakeKind, Outcome, Summary, Validity};
+use faultline_nodes::{MistakeKind, Outcome, Summary};
 use faultline_sim::Span;
 use serde::{Deserialize, Serialize};
 
@@ -31,11 +31,7 @@ impl Row {
         Self {
             seed: run.seed.to_string(),
             verdict: Verdict(run.validity),
-            rank: match run.validity {
-                Validity::Invalid => run.faults as u32,
-                Validity::Unknown => u32::MAX - 1,
-                Validity::Valid => u32::MAX,
-            },
+            rank: run.rank(),
             is_hopeless: outcome.workload.is_none()
                 || matches!(run.mistake, Some(Limit | Storm | Unsupported)),
             reason: run.reason,

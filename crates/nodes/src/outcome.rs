@@ -74,6 +74,18 @@ pub struct Summary {
     pub latency_p95: Option<Span>,
 }
 
+impl Summary {
+    /// Of several runs, the one with the lowest rank is reported. Failures come first, and among
+    /// them those with the fewest faults.
+    pub const fn rank(&self) -> u32 {
+        match self.validity {
+            Validity::Invalid => self.faults as u32,
+            Validity::Unknown => u32::MAX - 1,
+            Validity::Valid => u32::MAX,
+        }
+    }
+}
+
 /// A quantile of ascending durations, as Jepsen picks it.
 pub fn quantile(sorted: &[Span], fraction: f64) -> Option<Span> {
     let index = (sorted.len() as f64 * fraction) as usize;

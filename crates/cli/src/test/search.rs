@@ -167,13 +167,9 @@ impl Tally {
     }
 }
 
-type Rank = (u8, usize, u64);
+type Rank = (u32, u64);
 
-/// Failures come first, and among them those with the fewest faults.
+/// The seed breaks ties, so that the choice does not depend on which thread finishes first.
 const fn rank(run: &Summary) -> Rank {
-    match run.validity {
-        Validity::Invalid => (0, run.faults, run.seed),
-        Validity::Unknown => (1, 0, run.seed),
-        Validity::Valid => (2, 0, run.seed),
-    }
+    (run.rank(), run.seed)
 }

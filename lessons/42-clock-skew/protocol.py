@@ -199,8 +199,8 @@ def stamps(cluster: Cluster) -> Timeline:
     left = max([0, *(end - 10 for _, (_, end, _) in recent)])
     title = "When each write arrived, and its timestamp"
     caption = (
-        "Replica A (blue) or B (green) stamps each write, and the later stamp "
-        "wins. Where arrows cross, the newer write is lost (×)."
+        "Replica A (blue) or B (green) stamps each write by its own clock. The "
+        "later stamp wins, so a fast clock can erase a newer write (×)."
     )
     lines = Timeline(["Arrived", "Stamped"], 14, left, title, caption)
     for x, (start, _, e) in recent:

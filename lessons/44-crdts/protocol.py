@@ -221,7 +221,7 @@ def harm(cluster: Cluster) -> str:
     for view in views(cluster):
         for item in sorted({*view.items} ^ {*view.due}):
             if item in view.items:
-                return f"Replica {view.node} has the removed {item}"
+                return f"Someone removed {item}, yet {view.node} has it"
             return f"Replica {view.node} has lost the added {item}"
     refused = len(cluster.events("refusal"))
     return f"Edits refused: {refused}" if refused else ""

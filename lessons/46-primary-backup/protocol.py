@@ -272,7 +272,7 @@ def summary(cluster):
     log, ops = cluster[primary].disk.get("log", []), operations(cluster)
     done = [op for op in ops if op["op"] == "write" and op["end"]]
     lost = [op for op in done if op["value"] not in log]
-    note = f"Server {primary} holds x = {log[-1]}, unconfirmed" if log else ""
+    note = f"Yet the write x = {log[-1]} has reached {primary}" if log else ""
     figure = Figure(0, "writes acknowledged so far", note=note)
     if done:
         share = f"{len(lost)} of {len(done)}"

@@ -236,7 +236,7 @@ def ballots(cluster):
     headings = ["Ballot", "Promises", "Proposal", "Votes"]
     caption = "A ballot is one attempt. It needs 2 promises, then 2 votes."
     if note:
-        caption += " If promises report votes, it adopts the latest value."
+        caption += " Promises reveal earlier votes, and it adopts the latest."
     figure = Figure("No value", "chosen yet")
     if len(values) == 1:
         figure = Figure(*values, "is the only value chosen", note=note)

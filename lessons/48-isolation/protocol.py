@@ -186,7 +186,7 @@ def clashes(committed: dict[str, dict]) -> dict[str, Figure]:
         if rival != name:
             words = "Write skew", "each left, relying on the other"
             if count := txn["writes"].get("patients"):
-                words = "Lost update", f"both raised the count to {count}"
+                words = "Lost update", f"both read {count - 1} and wrote {count}"
             found[rival] = found[name] = Figure(*words, "bad")
     return found
 

@@ -84,6 +84,7 @@ fn page(site: &Site, address: &Address) -> Html {
         link("lessons", "Lessons", Address::Course),
         articles_link().class("plain wide-only").into(),
         link("playground", "Playground", Address::lesson(SYSTEM)),
+        node_test::header_link(address).into(),
         link("histories", "Check a history", Address::History),
         link("glossary", "Glossary", Address::Glossary(String::new())),
     ];

@@ -48,3 +48,13 @@ pub fn link() -> El {
         )
         .child(el("div").class("row").child(link).child(hint))
 }
+
+/// Its link in the header of the page at an address.
+pub fn header_link(address: &Address) -> El {
+    let is_current = matches!(address, Address::Lesson { .. });
+    el("a")
+        .class("plain widest-only")
+        .set("href", ADDRESS)
+        .set_some("aria-current", is_current.then_some("page"))
+        .text("Test a node")
+}

@@ -53,6 +53,8 @@ class HistoryChecker extends HTMLElement {
     const choose = button("history-choose", "Choose a file", () => this.#picker.click());
     const top = make("div", { className: "row" }, make("h1", {}, "Check a history"), choose, this.#picker, this.#about);
     this.replaceChildren(top, this.#verdict, this.#actions, this.#body, this.#settings);
+    // On a second visit, the application adds its loading message after connecting the element.
+    queueMicrotask(() => this.#settings.nextSibling?.remove());
     // Before the rest of the page hears of it, which would look for a run in the file.
     addEventListener("drop", this.#drop, { capture: true });
     // A file that was dropped on another page: see src/workspace/share/open.rs.

@@ -96,6 +96,8 @@ export class Form {
     const fits = (/** @type {string} */ title) =>
       Object.entries(PRESETS[title]).every(([name, value]) => Reflect.get(settings, name) === value);
     this.#preset.value = Object.keys(PRESETS).find(fits) ?? CUSTOM;
+    const lacksNetwork = settings.nodes === "1" && /partition|loss|duplication/.test(settings.nemesis);
+    this.#fields.nodes.setCustomValidity(lacksNetwork ? "Network faults need at least two nodes." : "");
     this.#consistency.hidden = !hasTransactions(settings);
     this.#slow.hidden = Number(settings.rate) * Number(settings.time) * Number(settings.nodes) < SLOW;
   }

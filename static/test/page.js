@@ -37,6 +37,8 @@ function hear({ source, data }) {
 class NodeTester extends HTMLElement {
   connectedCallback() {
     this.replaceChildren(...bench.elements);
+    // On a second visit, the application adds its loading message after connecting the element.
+    queueMicrotask(() => bench.elements.at(-1)?.nextSibling?.remove());
     addEventListener("hashchange", takeDropped);
     addEventListener("message", hear);
     // src/lesson_page/node_test.rs has sent the user back.

@@ -74,6 +74,18 @@ impl Episode {
         }
     }
 
+    /// The network has only one partition, and one rate of loss or duplication, at a time.
+    fn is_replaced_by(&self, command: &str) -> bool {
+        let setting = |command: &str| match command.split(' ').next()? {
+            "partition" | "isolate" => Some(Nemesis::Partition),
+            verb @ ("loss" | "duplication") => Nemesis::named(verb),
+            _ => None,
+        };
+        self.until.is_none()
+            && setting(command).is_some()
+            && setting(command) == setting(&self.command)
+    }
+
     fn is_repaired_by(&self, command: &str) -> bool {
         let command = command.trim_end_matches(" --empty").trim_end_matches('%');
         self.until.is_none() && self.repair == command
@@ -96,6 +108,12 @@ pub fn pair(commands: &[(u64, String)]) -> Vec<Episode> {
             is_repair = true;
         }
         if !is_repair {
+            for replaced in episodes
+                .iter_mut()
+                .filter(|one| one.is_replaced_by(command))
+            {
+                replaced.until = Some(at);
+            }
             episodes.push(Episode::new(at, command));
         }
     }

@@ -125,3 +125,23 @@ fn shrinking_leaves_the_one_fault_that_matters() {
         shrunk.outcome.fingerprint
     );
 }
+
+#[test]
+fn a_fault_ends_when_another_replaces_it() {
+    let mut test = test("workload=broadcast");
+    let commands = [
+        "isolate n1",
+        "loss 10",
+        "partition n2",
+        "loss 50",
+        "heal",
+        "loss 0",
+    ];
+    test.commands = (1..).zip(commands.map(String::from)).collect();
+    let ends: Vec<_> = test
+        .episodes()
+        .iter()
+        .map(|one| one.until.unwrap().as_nanos())
+        .collect();
+    assert_eq!(ends, [3, 4, 5, 6]);
+}

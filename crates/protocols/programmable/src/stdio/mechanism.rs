@@ -107,8 +107,13 @@ fn status(run: &Scene<Stdio>, id: NodeId) -> String {
         .next();
     match (workload, read) {
         _ if system.setup.is_pending(id) => "starting".into(),
-        (Workload::Broadcast | Workload::GSet, Some(_)) => counted(items(read).len(), "value"),
-        (Workload::GCounter | Workload::PnCounter, Some(total)) => format!("total {total}"),
+        (Workload::Broadcast | Workload::GSet, Some(_)) => {
+            format!("read: {}", counted(items(read).len(), "value"))
+        }
+        (Workload::GCounter | Workload::PnCounter, Some(total)) => format!("read: {total}"),
+        (Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter, None) => {
+            "not read yet".into()
+        }
         _ => format!("{} sent", grouped(system.traffic[id.index()].0)),
     }
 }

@@ -248,6 +248,10 @@ impl System for Stdio {
     }
 
     fn narrate(run: &Scene<Self>, entry: &Entry) -> Option<String> {
+        if let Kind::Dropped { id, to, .. } = entry.kind {
+            let (from, to) = (run.name(id.from), run.name(to));
+            return Some(format!("A message from {from} to {to} is dropped."));
+        }
         let is_cut = matches!(
             entry.kind,
             Kind::Faulted {

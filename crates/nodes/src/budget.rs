@@ -10,6 +10,8 @@ use crate::{Mistake, MistakeKind};
 
 pub const MESSAGES_MAX: usize = 1_500_000;
 const BYTES_MAX: usize = 192 << 20;
+/// Clients and services keep what they receive parsed, at ten times the size of its text.
+const VALUES_MAX: usize = 12_000_000;
 
 /// What each node may send each other node: far more than flooding every request and sending
 /// frequent heartbeats would take.
@@ -21,6 +23,7 @@ pub struct Budget {
     pairs: f64,
     allowance: f64,
     spent: u64,
+    values: usize,
 }
 
 impl Budget {
@@ -30,6 +33,7 @@ impl Budget {
             // An interpreted node takes much longer over each message.
             allowance: if is_deterministic { 5_000.0 } else { 30_000.0 },
             spent: 0,
+            values: 0,
         }
     }
 
@@ -37,6 +41,11 @@ impl Budget {
     /// calling a service are both free.
     pub const fn spend(&mut self) {
         self.spent += 1;
+    }
+
+    /// Counts the values in a message to a client or service, roughly.
+    pub fn hold(&mut self, body: &str) {
+        self.values += body.bytes().filter(|byte| b",[{".contains(byte)).count();
     }
 
     pub fn check(&self, journal: &Journal, requests: u64, now: Time) -> Result<(), Mistake> {
@@ -55,6 +64,7 @@ impl Budget {
         let limit = match (journal.messages.len(), journal.bytes) {
             (MESSAGES_MAX.., _) => grouped(MESSAGES_MAX as u64),
             (_, BYTES_MAX..) => format!("{} MiB of", BYTES_MAX >> 20),
+            _ if self.values > VALUES_MAX => format!("{} values in", grouped(VALUES_MAX as u64)),
             _ => return Ok(()),
         };
         let cause = format!(

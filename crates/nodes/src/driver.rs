@@ -118,7 +118,8 @@ impl Driver<'_> {
                 return Ok(());
             }
             self.budget.check(&self.journal, progress.requests, now)?;
-            if let Some(workload) = progress.workload.filter(|_| !self.test.nemesis.is_empty()) {
+            let has_unplaced = !self.test.nemesis.is_empty() || !self.test.deferred.is_empty();
+            if let Some(workload) = progress.workload.filter(|_| has_unplaced) {
                 self.place_faults(workload)?;
             }
             self.advance(next_tick)?;
@@ -148,10 +149,13 @@ impl Driver<'_> {
             .is_some_and(|last| last.at > self.lab.now())
     }
 
-    /// Turns the nemesis into fixed faults. Their times depend on how long the nodes took to start.
+    /// Fixes the times of the remaining faults, which depend on how long the nodes took to start.
     fn place_faults(&mut self, workload: (Time, Time)) -> Result<(), Error> {
-        for (at, command) in nemesis::plan(&self.test, &self.names[..self.servers.len()], workload)?
-        {
+        let mut commands = nemesis::plan(&self.test, &self.names[..self.servers.len()], workload)?;
+        let start = workload.0.as_nanos();
+        let deferred = self.test.deferred.drain(..);
+        commands.extend(deferred.map(|(after, command)| (start.saturating_add(after), command)));
+        for (at, command) in commands {
             let placed = self.lab.insert(Time::from_nanos(at), &command);
             placed.map_err(|why| Error::Setting(why.to_string()))?;
             self.test.commands.push((at, command));
@@ -170,6 +174,8 @@ impl Driver<'_> {
         let end = self.lab.now();
         self.lab.seek(end, u64::MAX);
         let results = stdio::results(&self.lab);
+        // An anomaly that has been proved stands, even if the test could not go on.
+        let mistake = mistake.filter(|one| !one.is_inconclusive() || results.finding.is_none());
         let mistake = mistake.or_else(|| self.explain_timeouts(&results));
         for node in 0..self.servers.len() {
             self.flush_stderr(NodeId(node as u32), end);

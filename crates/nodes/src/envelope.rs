@@ -20,13 +20,13 @@ pub fn write(id: usize, src: &str, dest: &str, body: &str) -> String {
     format!("{{\"id\":{id},\"src\":{src},\"dest\":{dest},\"body\":{body}}}\n")
 }
 
-/// The receiver and the body of a line that the node `name` wrote. The servers lead `names`.
+/// The `src`, `dest` and body of a line that the node `name` wrote. The servers lead `names`.
 pub fn read<'a>(
     line: &'a str,
     name: &str,
     names: &[String],
     servers: usize,
-) -> Result<(NodeId, &'a str), Mistake> {
+) -> Result<(NodeId, NodeId, &'a str), Mistake> {
     let bad = |what: &str, advice: &str| {
         Mistake::new(MistakeKind::BadOutput, format!("{name} {what}."), advice).quoting(line)
     };
@@ -47,14 +47,15 @@ pub fn read<'a>(
         })
     };
     let (src, dest) = (text("src")?, text("dest")?);
-    if !names.contains(&src) {
+    let find = |name: &str| Some(NodeId(names.iter().position(|known| known == name)? as u32));
+    let Some(from) = find(&src) else {
         let what = format!("sent a message whose \"src\" is {:?}", shortened(&src, 40));
         return Err(bad(
             &what,
             "Use the node_id from the init message, and send nothing before that arrives.",
         ));
-    }
-    let Some(to) = names.iter().position(|known| *known == dest) else {
+    };
+    let Some(to) = find(&dest) else {
         let what = format!(
             "sent a message to {:?}, which does not exist",
             shortened(&dest, 40)
@@ -66,7 +67,7 @@ pub fn read<'a>(
         return Err(bad(&what, &advice));
     };
     match fields.get("body").map(|body| body.get()) {
-        Some(body) if body.starts_with('{') => Ok((NodeId(to as u32), body)),
+        Some(body) if body.starts_with('{') => Ok((from, to, body)),
         _ => Err(bad(
             "sent a message whose \"body\" is not a JSON object",
             SHAPE,

@@ -27,6 +27,8 @@ pub enum Fate {
 pub struct Message {
     /// The sender.
     pub from: NodeId,
+    /// The sender that the message names. A node that forwards a request may leave it unchanged.
+    pub src: NodeId,
     /// The receiver.
     pub to: NodeId,
     /// When it was sent.
@@ -58,12 +60,20 @@ pub struct Journal {
 
 impl Journal {
     /// Adds a message, and returns its index.
-    pub fn send(&mut self, id: MessageId, to: NodeId, sent: Time, body: Arc<str>) -> usize {
+    pub fn send(
+        &mut self,
+        id: MessageId,
+        src: NodeId,
+        to: NodeId,
+        sent: Time,
+        body: Arc<str>,
+    ) -> usize {
         let index = self.messages.len();
         self.bytes += body.len();
         self.in_flight.insert(id, index);
         self.messages.push(Message {
             from: id.from,
+            src,
             to,
             sent,
             body,
@@ -76,8 +86,14 @@ impl Journal {
 
     pub fn duplicate(&mut self, original: MessageId, copy: MessageId) {
         if let Some(&index) = self.in_flight.get(&original) {
-            let Message { to, sent, body, .. } = self.messages[index].clone();
-            let index = self.send(copy, to, sent, body);
+            let Message {
+                src,
+                to,
+                sent,
+                body,
+                ..
+            } = self.messages[index].clone();
+            let index = self.send(copy, src, to, sent, body);
             self.messages[index].is_copy = true;
         }
     }

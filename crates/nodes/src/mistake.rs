@@ -69,6 +69,11 @@ impl Mistake {
         self
     }
 
+    /// A limit of ours says nothing about whether the program is correct.
+    pub(crate) const fn is_inconclusive(&self) -> bool {
+        matches!(self.kind, MistakeKind::Limit | MistakeKind::Unsupported)
+    }
+
     pub(crate) fn by(mut self, node: NodeId) -> Self {
         self.node = Some(node);
         self

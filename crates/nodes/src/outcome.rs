@@ -119,11 +119,11 @@ impl Outcome {
         self.role(message.from) == Role::Client || self.role(message.to) == Role::Client
     }
 
-    /// The verdict. A limit of ours says nothing about whether the program is correct.
+    /// The verdict.
     pub fn validity(&self) -> Validity {
-        match self.mistake.as_ref().map(|mistake| mistake.kind) {
+        match &self.mistake {
             None => self.results.validity,
-            Some(MistakeKind::Limit | MistakeKind::Unsupported) => Validity::Unknown,
+            Some(mistake) if mistake.is_inconclusive() => Validity::Unknown,
             Some(_) => Validity::Invalid,
         }
     }

@@ -50,14 +50,17 @@ pub struct Recording {
     pub fingerprint: u64,
     /// Each server's standard error.
     pub logs: Vec<Vec<LogLine>>,
+    workload_start: Option<Time>,
     written: Vec<Written>,
 }
 
 impl Recording {
     /// The recording of a run.
     pub fn new(outcome: &Outcome, program: &str, module: Option<String>) -> Self {
-        let mut test = Test::new(Vec::new(), outcome.test.seed);
-        test.commands.clone_from(&outcome.test.commands);
+        let mut test = Test {
+            params: Vec::new(),
+            ..outcome.test.clone()
+        };
         // A later change to a default must not change the run.
         if let Ok(values) = outcome.test.values() {
             test.params.extend(
@@ -77,8 +80,21 @@ impl Recording {
             end: outcome.end,
             fingerprint: outcome.fingerprint,
             logs: outcome.logs.clone(),
+            workload_start: outcome.workload.map(|(start, _)| start),
             written: outcome.written.clone(),
         }
+    }
+
+    /// The test for running a program again. Its faults keep their place in the workload, however
+    /// long the nodes take to start.
+    pub fn retest(&self) -> Test {
+        let mut test = self.test.clone();
+        if let Some(start) = self.workload_start.map(Time::as_nanos) {
+            let later = test.commands.extract_if(.., |(at, _)| *at > start);
+            test.deferred
+                .extend(later.map(|(at, command)| (at - start, command)));
+        }
+        test
     }
 
     /// The transcript that the [system](crate::system) plays. It holds only for the test's own

@@ -22,6 +22,8 @@ pub struct Test {
     pub nemesis_interval: Span,
     /// Faults to inject at fixed times: nanoseconds and the command, in order.
     pub commands: Vec<(u64, String)>,
+    /// Faults whose times count from the start of the workload.
+    pub(crate) deferred: Vec<(u64, String)>,
 }
 
 impl Test {
@@ -33,6 +35,7 @@ impl Test {
             nemesis: Vec::new(),
             nemesis_interval: Span::from_secs(10),
             commands: Vec::new(),
+            deferred: Vec::new(),
         }
     }
 

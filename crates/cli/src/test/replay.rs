@@ -39,12 +39,8 @@ impl Rerun {
     }
 
     fn plan(&self, file: &str, bin: &Path) -> Result<Plan, Stop> {
-        let Recording {
-            test,
-            module,
-            fingerprint,
-            ..
-        } = read(file).map_err(Stop::Arguments)?;
+        let recording = read(file).map_err(Stop::Arguments)?;
+        let test = recording.retest();
         Ok(Plan {
             program: Program::open(bin, &self.args)?,
             seeds: Seeds {
@@ -56,8 +52,8 @@ impl Rerun {
             logging: Logging::default(),
             destination: self.destination.clone(),
             original: Some(Original {
-                module,
-                fingerprint,
+                module: recording.module,
+                fingerprint: recording.fingerprint,
             }),
         })
     }

@@ -128,7 +128,7 @@ fn results_name_what_went_wrong() {
         ("leases", 3, "14s", "erased"),
         ("primary-backup", 2, "11s", "x=1 stale"),
         ("paxos", 2, "7s", "No value"),
-        ("isolation", 1, "11s", "both raised the count to 1"),
+        ("isolation", 1, "11s", "both read 0 and wrote 1"),
     ] {
         let says = |index| picture::says(&scenario(system, index, until).view(), words);
         assert!(says(broken), "{system} does not say {words:?}");

@@ -69,19 +69,22 @@ impl Driver<'_> {
         if text.is_empty() {
             return Ok(());
         }
-        let (to, whole) = envelope::read(text, name, &self.names, self.servers.len())?;
+        let (src, to, whole) = envelope::read(text, name, &self.names, self.servers.len())?;
         let whole: Arc<str> = whole.into();
         let body = match self.is_server(to) {
             true => envelope::abridged(&whole),
             false => Arc::clone(&whole),
         };
+        if !self.is_server(to) {
+            self.budget.hold(&body);
+        }
         let written = Written { at, from, to, body };
         let output = written.output().map_err(|why| {
             let cause = format!("{name} sent a message that cannot be read: {why}.");
             let advice = "Check how the program encodes its messages.";
             Mistake::new(MistakeKind::BadOutput, cause, advice).quoting(text)
         })?;
-        self.live.push(output, whole);
+        self.live.push(output, src, whole);
         self.written.push(written);
         Ok(())
     }

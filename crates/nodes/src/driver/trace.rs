@@ -75,13 +75,13 @@ impl Driver<'_> {
     }
 
     fn on_sent(&mut self, id: MessageId, to: NodeId) {
-        let body = match self.is_server(id.from) {
+        let sent = match self.is_server(id.from) {
             true => self.live.pop(),
-            false => stdio::body(&self.lab, id).map(Into::into),
+            false => stdio::body(&self.lab, id).map(|body| (id.from, body.into())),
         };
         // A request that was dropped as it was sent is no longer there to be read.
-        let body = body.unwrap_or_else(|| "{}".into());
-        let index = self.journal.send(id, to, self.lab.now(), body);
+        let (src, body) = sent.unwrap_or_else(|| (id.from, "{}".into()));
+        let index = self.journal.send(id, src, to, self.lab.now(), body);
         self.observer
             .message(index, &self.journal.messages[index], &self.names);
     }
@@ -94,7 +94,7 @@ impl Driver<'_> {
         self.observer.message(index, message, &self.names);
         let (from, to) = (message.from, message.to);
         if let Fate::Delivered(now) = fate {
-            let (src, dest) = (&self.names[from.index()], &self.names[to.index()]);
+            let (src, dest) = (&self.names[message.src.index()], &self.names[to.index()]);
             if self.is_server(to) {
                 self.cluster
                     .write(to, envelope::write(index, src, dest, &message.body), now);

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use faultline_runtime::text::shortened;
-use faultline_sim::{NodeId, Time};
+use faultline_sim::{NodeId, Span, Time};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use serde::{Deserialize, Serialize};
 
 use super::{Recording, Written};
 use crate::live::Live;
-use crate::{Error, LogLine, Test};
+use crate::{Error, LogLine, Nemesis, Test};
 
 const MAGIC: &[u8] = b"faultline-recording ";
 /// Versions 1 to 3 belong to run files, which hold no transcript.
@@ -29,6 +29,10 @@ struct V4 {
     seed: u64,
     params: Vec<(String, String)>,
     commands: Vec<(u64, String)>,
+    workload_start: Option<u64>,
+    nemesis: Vec<String>,
+    nemesis_interval: u64,
+    deferred: Vec<(u64, String)>,
     mistake: Option<String>,
     end: u64,
     fingerprint: u64,
@@ -64,6 +68,15 @@ impl Recording {
             seed: self.test.seed,
             params: self.test.params.clone(),
             commands: self.test.commands.clone(),
+            workload_start: self.workload_start.map(Time::as_nanos),
+            nemesis: self
+                .test
+                .nemesis
+                .iter()
+                .map(|kind| kind.name().into())
+                .collect(),
+            nemesis_interval: self.test.nemesis_interval.as_nanos(),
+            deferred: self.test.deferred.clone(),
             mistake: self.mistake.clone(),
             end: self.end.as_nanos(),
             fingerprint: self.fingerprint,
@@ -95,11 +108,18 @@ impl Recording {
             text,
             is_note,
         };
+        let kind = |name: &String| {
+            Nemesis::named(name).ok_or_else(|| damaged(format!("there is no nemesis {name}")))
+        };
         let recording = Self {
+            workload_start: file.workload_start.map(Time::from_nanos),
             program: shortened(&file.program, 1_000),
             module: file.module.map(|hash| shortened(&hash, 64)),
             test: Test {
                 commands: file.commands,
+                nemesis: file.nemesis.iter().map(kind).collect::<Result<_, _>>()?,
+                nemesis_interval: Span::from_nanos(file.nemesis_interval),
+                deferred: file.deferred,
                 ..Test::new(file.params, file.seed)
             },
             mistake: file.mistake.map(|cause| shortened(&cause, 1_000)),

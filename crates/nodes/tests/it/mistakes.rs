@@ -136,3 +136,40 @@ fn ids_beyond_64_bits_keep_their_digits() {
         assert_eq!((outcome.validity(), outcome.mistake), (expected, None));
     }
 }
+
+#[test]
+fn a_forwarded_request_keeps_its_sender() {
+    let mut cluster = InProcess::new(
+        |(): &mut (), node: &mut Context, kind: &str, body: &Value| match kind {
+            "init" => node.reply(json!({})),
+            _ if node.name == "n1" => node.reply(json!({ "echo": body["echo"] })),
+            _ => {
+                let message = json!({ "src": node.src(), "dest": "n1", "body": body });
+                node.emit(EventKind::Stdout(format!("{message}\n").into()));
+            }
+        },
+    );
+    let outcome = run(&test("workload=echo"), &mut cluster, &mut ()).unwrap();
+    assert_eq!(outcome.validity(), Validity::Valid, "{}", outcome.reason());
+    assert!(outcome.messages.iter().any(|one| one.src != one.from));
+}
+
+#[test]
+fn a_limit_leaves_the_verdict_unknown_unless_an_anomaly_is_proved() {
+    for (step, expected) in [(1, Validity::Unknown), (0, Validity::Invalid)] {
+        let mut count = 0;
+        let outcome = outcome("workload=unique-ids", |node, kind| {
+            count += 1;
+            match (kind, count) {
+                ("init", _) => node.reply(json!({})),
+                (_, ..20) => node.reply(json!({ "id": count * step })),
+                _ => node.emit(EventKind::Failed(Mistake::new(
+                    MistakeKind::Limit,
+                    "Full.",
+                    "",
+                ))),
+            }
+        });
+        assert_eq!(outcome.validity(), expected);
+    }
+}

@@ -1,6 +1,6 @@
 //! A recording replays exactly, and a damaged one is refused.
 
-use faultline_nodes::{Nemesis, Outcome, Recording};
+use faultline_nodes::{Context, InProcess, Nemesis, Outcome, Recording, Validity, run};
 use faultline_programmable::stdio;
 use faultline_sim::{Purpose, Span, Stream, Time};
 use serde_json::{Value, json};
@@ -38,7 +38,10 @@ fn a_recording_replays_and_rewinds_without_the_program() {
         assert_eq!(stdio::results(&lab).reason, outcome.reason());
         assert!((0..20).all(|_| lab.step_back()) && (0..20).all(|_| lab.step()));
         assert_eq!(lab.fingerprint(), outcome.fingerprint);
-        assert_eq!(persistent(&recording.test).fingerprint, outcome.fingerprint);
+        assert_eq!(
+            persistent(&recording.retest()).fingerprint,
+            outcome.fingerprint
+        );
     }
 }
 
@@ -91,4 +94,48 @@ fn impossible_contents_are_refused_by_name() {
         newer.to_string(),
         "the recording needs a newer version of Faultline"
     );
+}
+
+#[test]
+fn a_retest_keeps_its_faults_however_the_nodes_start() {
+    let reread = |outcome: &Outcome| {
+        let bytes = Recording::new(outcome, "./node", None).to_bytes();
+        Recording::from_bytes(&bytes).unwrap().retest()
+    };
+    let offsets = |outcome: &Outcome| -> Vec<Span> {
+        let (start, _) = outcome.workload.unwrap();
+        outcome
+            .episodes()
+            .iter()
+            .map(|one| one.from.since(start))
+            .collect()
+    };
+    let mut test = test("workload=broadcast");
+    test.nemesis = vec![Nemesis::Partition];
+    let original = forgetful(&test);
+
+    for test in [test, reread(&original)] {
+        let mut silent = InProcess::new(|(): &mut (), _: &mut Context, _: &str, _: &Value| {});
+        let fixed = forgetful(&reread(&run(&test, &mut silent, &mut ()).unwrap()));
+        assert_eq!(fixed.validity(), Validity::Invalid);
+        assert_eq!(offsets(&fixed), offsets(&original));
+    }
+
+    let slow = InProcess::new(
+        |ready: &mut bool, node: &mut Context, kind: &str, _: &Value| match kind {
+            "tick" if !std::mem::replace(ready, true) => {
+                node.send("c0", json!({ "type": "init_ok", "in_reply_to": 1 }))
+            }
+            "init" | "tick" => {}
+            _ => node.reply(json!({})),
+        },
+    );
+    let late = run(
+        &reread(&original),
+        &mut slow.ticking(Span::from_secs(6)),
+        &mut (),
+    )
+    .unwrap();
+    assert!(late.workload.unwrap().0 > Time::from_secs(6));
+    assert_eq!(offsets(&late), offsets(&original));
 }

@@ -28,6 +28,7 @@ pub struct Node {
     input: Input,
     is_paused: bool,
     last_output: Time,
+    has_spoken: bool,
     has_stdout: bool,
     has_stderr: bool,
     /// When it was first seen to have exited or closed stdout.
@@ -59,6 +60,7 @@ impl Node {
             input,
             is_paused: false,
             last_output: now,
+            has_spoken: false,
             has_stdout: true,
             has_stderr: true,
             ending_since: None,
@@ -99,6 +101,7 @@ impl Node {
             (Stream::Stderr, true) => self.has_stderr = false,
             (Stream::Stdout, false) => {
                 self.last_output = chunk.at;
+                self.has_spoken = true;
                 return Some(EventKind::Stdout(chunk.bytes));
             }
             (Stream::Stderr, false) => return Some(EventKind::Stderr(chunk.bytes)),
@@ -121,7 +124,7 @@ impl Node {
         let stall = self.input.measure_stall(now);
         let is_stuck = stall > BUSY_STALL_MAX || stall.min(now.since(self.last_output)) > STALL_MAX;
         // A program that is still starting has until `init` times out.
-        (is_stuck && !self.is_paused && self.input.has_been_read())
+        (is_stuck && !self.is_paused && self.has_spoken && self.input.has_been_read())
             .then(|| EventKind::Failed(self.not_reading(stall)))
     }
 

@@ -1,5 +1,6 @@
 //! Process control on Linux and macOS.
 
+use std::fs;
 use std::io::{self, PipeReader, Write};
 use std::os::unix::process::{CommandExt, ExitStatusExt};
 use std::path::Path;
@@ -55,10 +56,33 @@ impl Group {
 
     fn signal(&self, signal: Signal) {
         // Some wrappers, such as `timeout`, move to a group of their own.
-        for leader in [&self.guard, &self.child] {
-            let _ = killpg(pid(leader), signal);
+        for leader in family(pid(&self.child))
+            .into_iter()
+            .chain([pid(&self.guard)])
+        {
+            let _ = killpg(leader, signal);
         }
     }
+}
+
+/// A process and, where `/proc` lists them, its descendants.
+fn family(root: Pid) -> Vec<Pid> {
+    let with_parent = |entry: fs::DirEntry| {
+        let process = entry.file_name().to_str()?.parse().ok()?;
+        let stat = fs::read_to_string(entry.path().join("stat")).ok()?;
+        let parent = stat.rsplit_once(") ")?.1.split(' ').nth(1)?.parse().ok()?;
+        Some((Pid::from_raw(process), Pid::from_raw(parent)))
+    };
+    let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
+    let mut others: Vec<_> = entries.filter_map(with_parent).collect();
+    let mut family = vec![root];
+    while let Some(child) = others
+        .iter()
+        .position(|(_, parent)| family.contains(parent))
+    {
+        family.push(others.swap_remove(child).0);
+    }
+    family
 }
 
 impl Drop for Group {

@@ -113,3 +113,14 @@ fn a_stalled_machine_excuses_only_what_slowness_could_cause() {
         assert_reply(&reply, *code, &[part]);
     });
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_descendant_in_a_group_of_its_own_ends_too() {
+    let folder = folder("own-group");
+    folder.write("inner", WRAPPER);
+    folder.write("wrapper", "timeout 600 sh inner; echo done >&2");
+    assert_reply(&folder.call(&format!("{TEST} --time-limit 1")), 0, &[]);
+    assert_eq!(folder.read("pids").lines().count(), 1);
+    assert!(eventually(|| states(&folder).is_empty()));
+}

@@ -87,7 +87,8 @@ impl Search<'_> {
         })
     }
 
-    /// Ends the workload soon after the requests that show the anomaly, or else halves it.
+    /// Ends the workload soon after the faults and the requests that show the anomaly, or else
+    /// halves it.
     fn shorten(&mut self) -> Result<(), Error> {
         while let (Some((start, end)), Some(finding)) =
             (self.best.workload, &self.best.results.finding)
@@ -100,6 +101,7 @@ impl Search<'_> {
             let last = evidence
                 .filter(|one| !one.is_final)
                 .map(|one| one.start)
+                .chain(self.best.episodes().iter().map(|episode| episode.from))
                 .max();
             let seconds = last.map_or(length / 2, |last| {
                 last.since(start).as_secs_f64() as u64 + 2

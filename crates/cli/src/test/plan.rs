@@ -137,7 +137,10 @@ fn nodes(args: &Args) -> Result<(u32, u32), String> {
     let given = args.nodes.iter().chain(&args.node).map(|name| name.trim());
     let mut names: Vec<&str> = file.split_whitespace().chain(given).collect();
     if names.is_empty() {
-        return Ok((1, 5));
+        return match &args.nodes_file {
+            Some(path) => Err(format!("--nodes-file {} names no nodes", path.display())),
+            None => Ok((1, 5)),
+        };
     }
     names.sort_by_key(|name| (name.len(), *name));
     let first = u32::from(names[0] != "n0");

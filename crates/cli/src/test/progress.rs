@@ -68,5 +68,5 @@ pub fn describe(now: Time, progress: &Progress) -> String {
         _ => "Finishing".into(),
     };
     let (requests, failed) = (grouped(progress.requests), grouped(progress.failed));
-    format!("{phase} · requests: {requests} sent, {failed} failed")
+    format!("{phase} · requests: {requests} sent, {failed} rejected or timed out")
 }

@@ -69,8 +69,8 @@ impl Observer for Watcher<'_> {
             && let Some(node) = awaited.first()
         {
             self.log(&format!(
-                "Still waiting for init_ok from {node}. Does it end each message with a newline \
-                 and flush stdout?"
+                "Still waiting for init_ok from {node}. If it has started, check that it ends each \
+                 message with a newline and flushes stdout."
             ));
         }
         self.status.show(&progress::describe(now, progress));

@@ -5,6 +5,7 @@ use super::{assert_contains, assert_reply, folder};
 #[test]
 fn a_bad_argument_exits_with_254_and_says_what_is_allowed() {
     let folder = folder("refused");
+    folder.write("empty", "");
     assert_reply(&folder.call("test"), 254, &["--bin"]);
     for (args, allowed) in [
         ("-w brodcast", "txn-list-append"),
@@ -13,6 +14,7 @@ fn a_bad_argument_exits_with_254_and_says_what_is_allowed() {
         ("--nodes a,b", "count up from n0 or n1"),
         ("--nodes n1,n1", "count up from n0 or n1"),
         ("--nodes-file nowhere", "no such file"),
+        ("--nodes-file empty", "names no nodes"),
         ("--rate -1", "--rate: '-1'"),
         ("--rate NaN", "--rate: 'NaN'"),
         ("--time-limit 0", "positive number of seconds"),

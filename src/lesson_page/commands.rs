@@ -96,10 +96,15 @@ struct OptionsProps {
 #[component]
 fn Options(props: &OptionsProps) -> Html {
     // Yew inserts the last option first, which the browser would otherwise keep selected.
+    // A system's own commands seldom apply to a client.
+    let first = props
+        .nodes
+        .iter()
+        .position(|name| !name.starts_with("client"));
     let option = |(index, name): (usize, &Label)| {
         Html::from(
             el("option")
-                .flag("selected", index == 0)
+                .flag("selected", Some(index) == first)
                 .text(name.to_string()),
         )
     };

@@ -139,3 +139,13 @@ fn a_retest_keeps_its_faults_however_the_nodes_start() {
     assert!(late.workload.unwrap().0 > Time::from_secs(6));
     assert_eq!(offsets(&late), offsets(&original));
 }
+
+#[test]
+fn a_stored_recording_still_replays() {
+    let file = include_bytes!("../../../../tests/compat/v4/run.faultline");
+    let recording = Recording::from_bytes(file).unwrap();
+    let mut lab = recording.lab().unwrap();
+    lab.seek(recording.end, u64::MAX);
+    assert_eq!(lab.fingerprint(), recording.fingerprint);
+    assert_eq!(stdio::results(&lab).finding.unwrap().name, "Missing value");
+}

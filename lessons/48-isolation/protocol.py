@@ -185,8 +185,8 @@ def clashes(committed: dict[str, dict]) -> dict[str, Figure]:
         rival = first.setdefault(str(txn["reads"]), name)
         if rival != name:
             words = "Write skew", "each left, relying on the other"
-            if count := txn["writes"].get("patients"):
-                words = "Lost update", f"both read {count - 1} and wrote {count}"
+            if new := txn["writes"].get("patients"):
+                words = "Lost update", f"both read {new - 1} and wrote {new}"
             found[rival] = found[name] = Figure(*words, "bad")
     return found
 

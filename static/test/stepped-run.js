@@ -56,7 +56,7 @@ export class SteppedRun {
     this.take = this.#latest = take;
     this.module = module;
     this.#onReport = onReport;
-    this.heading = [this.#verdict, module ? this.#activity.element : chooser("test-add-module", "Choose the module")];
+    this.heading = [this.#verdict, module ? this.#activity.element : chooser("test-add-module", "Add a .wasm build")];
   }
 
   open() {
@@ -106,7 +106,7 @@ export class SteppedRun {
     }
     return this.module
       ? `${program}, seed ${test.seed}. Add or remove a fault, and it runs again.`
-      : `A recording of ${program}, seed ${test.seed}. Changing its faults needs the .wasm module.`;
+      : `A recording of ${program}, seed ${test.seed}. Changing its faults needs a .wasm build of the program.`;
   }
 
   stop() {

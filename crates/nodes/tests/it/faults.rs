@@ -145,3 +145,13 @@ fn a_fault_ends_when_another_replaces_it() {
         .collect();
     assert_eq!(ends, [3, 4, 5, 6]);
 }
+
+#[test]
+fn a_verdict_claims_nothing_of_a_node_that_stays_down() {
+    let mut test = test("workload=broadcast");
+    test.commands = vec![(Time::from_secs(1).as_nanos(), "crash n1".into())];
+    assert_eq!(
+        persistent(&test).reason(),
+        "No anomaly was found, but the final read at n1 failed."
+    );
+}

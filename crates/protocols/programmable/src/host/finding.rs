@@ -124,6 +124,12 @@ impl Verdict {
                 format!("The workload is still running; try --until {until}s.")
             }
             Self::Passed(None) => format!("{}.", guarantee(settings)),
+            // Nothing can be claimed of every node when one of them could not be read.
+            Self::Passed(Some(warning))
+                if &*warning.name == "Unavailable" && !settings.workload.is_transactional() =>
+            {
+                format!("No anomaly was found, but {}.", warning.text)
+            }
             Self::Passed(Some(warning)) => {
                 format!("{}, but {}.", guarantee(settings), warning.text)
             }

@@ -78,11 +78,12 @@ fn warning(history: &History, settings: &Settings) -> Option<Finding> {
     if history.is_empty() {
         return Some(Finding::new("Idle", "no request was sent".into(), &[], &[]));
     }
+    if let Some(silence) = workload::silence(history, settings) {
+        return Some(silence);
+    }
     let mut malformed =
         numbered(history).filter(|(_, one)| matches!(one.outcome, Outcome::Invalid(..)));
-    let Some((first, _)) = malformed.next() else {
-        return workload::silence(history, settings);
-    };
+    let (first, _) = malformed.next()?;
     let mut finding = schema::invalid(history, first, settings)?;
     finding.text = match malformed.count() as u64 + 1 {
         1 => format!("one response was malformed: {}", finding.text),

@@ -71,6 +71,18 @@ fn every_tone_stands_out_on_paper_and_surface() {
 }
 
 #[test]
+fn text_on_a_coloured_shape_has_the_stronger_contrast() {
+    for theme in Theme::ALL {
+        for ground in tones().chain((0..8).map(Tone::Area)) {
+            let against = |text| contrast(rgb(text), rgb(theme.graphic(ground)));
+            let best = against(theme.ink.text).max(against(theme.paper));
+            let found = against(theme.letters(Tone::Ink, Some(ground)));
+            assert!(found >= best, "{} on {ground:?}: {found}", theme.name);
+        }
+    }
+}
+
+#[test]
 fn series_can_be_told_apart() {
     for theme in Theme::ALL {
         for (index, one) in theme.series.iter().enumerate() {

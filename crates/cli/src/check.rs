@@ -51,7 +51,8 @@ pub struct Args {
     /// protocol's liveness properties.
     #[arg(long, value_name = "NAME", default_value = "")]
     property: String,
-    /// The types of fault to inject, separated by commas.
+    /// The types of fault to inject, separated by commas: crash, partition, pause, loss, latency,
+    /// duplicate, slow, clock, empty or offset.
     #[arg(long, value_name = "KINDS", value_delimiter = ',')]
     faults: Option<Vec<FaultKind>>,
     /// How long to search, in real time: 30s, 5m.

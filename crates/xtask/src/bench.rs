@@ -131,7 +131,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
 
 /// Measures the finished page, and returns the test's output.
 fn of_page(context: &Context) -> Result<String> {
-    println!("  measuring the site in dist/, which `cargo xtask build` makes (four minutes)");
+    println!("  measuring the site in dist/, which `cargo xtask build` makes (six minutes)");
     let (_driver, mut tests) = end_to_end::tests(
         context,
         &context.dist(),

@@ -107,7 +107,7 @@ impl Component for BackupOffer {
                     reminder::decline(&Local, minute());
                 }
                 self.words = None;
-                dom::focus("main");
+                dom::focus_in_place("main");
             }
         }
         self.words != before
@@ -116,7 +116,7 @@ impl Component for BackupOffer {
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         // The button that had the focus is gone.
         if self.words == Some(SAVED) && dom::document().query_selector(":focus") == Ok(None) {
-            dom::focus("backup-later");
+            dom::focus_in_place("backup-later");
         }
     }
 

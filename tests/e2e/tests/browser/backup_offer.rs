@@ -128,3 +128,34 @@ async fn a_phone_sees_the_offer_and_its_backup_fills_a_fresh_editor() -> Result<
     })
     .await
 }
+
+#[tokio::test]
+async fn answering_the_offer_keeps_the_editor_in_view() -> Result<()> {
+    visit("backup-scroll", Visit::default(), async |page| {
+        saved::catch(page).await?;
+        open_as(page, SAFARI, REFUSES).await?;
+        come_back_with(page, "mine = 1").await?;
+        page.resize(390, 750).await?;
+        lesson::open(page, "#/31-echo?step=empty").await?;
+        until_written(page, "mine = 1").await?;
+        page.run("document.querySelector('.code-body').scrollIntoView();")
+            .await?;
+        for (button, focused) in [("backup-now", "#backup-later"), ("backup-later", "#main")] {
+            // The driver's own click may scroll.
+            page.run(&format!(
+                "document.activeElement.blur(); document.getElementById('{button}').click();"
+            ))
+            .await?;
+            page.wait_for(&format!("{focused}:focus")).await?;
+            let top = page
+                .run("return document.querySelector('.code-body').getBoundingClientRect().top;")
+                .await?;
+            ensure!(
+                top.as_f64().is_some_and(|top| top.abs() < 100.0),
+                "{button} moved the editor to {top}"
+            );
+        }
+        Ok(())
+    })
+    .await
+}

@@ -173,7 +173,13 @@ pub fn hold_escape(holds: bool) {
     let method = get(&keyboard, if holds { "lock" } else { "unlock" });
     if let Some(method) = method.and_then(|method| method.dyn_into::<Function>().ok()) {
         let keys = Array::of1(&"Escape".into());
-        let _ = method.call1(&keyboard, &keys);
+        if let Ok(Ok(request)) = method
+            .call1(&keyboard, &keys)
+            .map(JsValue::dyn_into::<Promise>)
+        {
+            // This handles the rejection, which is harmless and certain inside a frame.
+            drop(JsFuture::from(request));
+        }
     }
 }
 

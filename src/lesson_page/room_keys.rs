@@ -11,7 +11,8 @@ use crate::workspace::keys::Press;
 
 /// The room sees the reminder too, so it goes after this long, or at the next key.
 const REMINDER_MS: u32 = 8_000;
-const KEYS: &str = "Page ↓ next · Page ↑ back · A vote · R speaker view · ? help · F exit";
+const KEYS: &str =
+    "Page ↓ next · Page ↑ back · A vote · G, V, M panels · R speaker view · ? help · F exit";
 const VOTING: &str = "Press 1 to 4 to add a vote (Shift removes one), or type the totals.";
 
 pub fn content(is_voting: bool, on_press: Callback<Press>) -> Html {
@@ -53,6 +54,11 @@ fn RoomKeys(props: &Props) -> Html {
                 }
             });
         || drop(listener)
+    });
+    // Otherwise closing a panel or a vote with Escape would also leave full screen.
+    use_effect_with((), |()| {
+        dom::hold_escape(true);
+        || dom::hold_escape(false)
     });
     let button = |words: &'static str, press: Press| {
         button_of("btn", words).on_click(props.on_press.reform(move |_| press))

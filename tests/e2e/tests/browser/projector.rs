@@ -154,3 +154,24 @@ async fn a_room_votes_on_a_goals_decision() -> Result<()> {
     })
     .await
 }
+
+/// A driver's Escape never leaves full screen, so this watches the keyboard lock instead.
+#[tokio::test]
+async fn escape_belongs_to_the_page_only_while_presenting() -> Result<()> {
+    visit("projector-escape", Visit::default(), async |page| {
+        page.before_load(
+            "Object.defineProperty(navigator, 'keyboard', { configurable: true, value: {
+                async lock(keys) { window.lockedKeys = keys.join(); },
+                unlock() { window.lockedKeys = ''; },
+            } });",
+        )
+        .await?;
+        present(page, "#/17-agreement", 2).await?;
+        page.until("window.lockedKeys === 'Escape'").await?;
+        press(page, [Key::Escape.into()]).await?;
+        page.until("window.lockedKeys === '' && !document.querySelector('.room')")
+            .await?;
+        Ok(())
+    })
+    .await
+}

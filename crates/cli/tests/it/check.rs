@@ -166,3 +166,13 @@ fn a_run_reports_when_a_liveness_deadline_passed() {
     assert_eq!(run["liveness"]["every_key_with_its_owner"], expected);
     assert_eq!(run["properties"]["every_key_with_its_owner"], "violated");
 }
+
+#[test]
+fn the_help_names_every_type_of_fault() {
+    let help = crate::common::stdout(&["check", "--help"]);
+    let (_, rest) = help.split_once("The types of fault").unwrap();
+    let listed = rest.split("--").next().unwrap();
+    for kind in faultline_sim::FaultKind::KNOWN {
+        assert!(listed.contains(kind.name()), "{listed}");
+    }
+}

@@ -55,8 +55,21 @@ jobs:
       - run: cargo xtask build --url "$SITE_URL"
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
-      # CI tests the development build. This opens the very files that are deployed.
+      # CI tests the development build. This opens every lesson in the published one.
       - run: cargo xtask test smoke
+        if: vars.OWN_COURSE != 'true'
+      # Our download budget must not stop somebody else's course.
+      - run: cargo xtask test smoke --only any_browser
+        if: vars.OWN_COURSE == 'true'
+      - name: Apply the course's own title and options
+        if: vars.OWN_COURSE == 'true' || vars.SITE_OPTIONS != ''
+        # The smoke test has built the executable, and xargs respects quotes in the options.
+        run: |
+          mv dist built
+          xargs target/debug/faultline site --page built --out dist --url "$SITE_URL" <<< "$SITE_OPTIONS"
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+          SITE_OPTIONS: ${{ vars.SITE_OPTIONS }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

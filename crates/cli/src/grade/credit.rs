@@ -1,11 +1,14 @@
 //! Partial credit for a program that passes some of an exercise's scenarios.
 
-use faultline_course::suite::{Kind, Row, Suite, Verdict};
+use faultline_course::suite::{Kind, Report, Row, Suite, Verdict};
+
+use crate::jobs::Aborted;
 
 /// How a program's scenarios count towards its points.
 ///
-/// Doing nothing is safe and the starter is a gift, so a scenario earns credit only if it requires
-/// progress and the starter does not pass it. Every scenario that is not passed costs credit.
+/// Doing nothing is safe and the lesson's own code is a gift, so a scenario earns credit only if it
+/// requires progress and the [`baseline`] does not pass it. Every scenario that is not passed costs
+/// credit.
 pub struct Credit {
     earned: usize,
     missed: usize,
@@ -13,11 +16,11 @@ pub struct Credit {
 }
 
 impl Credit {
-    pub fn new(suite: &Suite, rows: &[Row], starter: &[Row]) -> Self {
+    pub fn new(suite: &Suite, rows: &[Row], baseline: &[Row]) -> Self {
         let needs_work = |row: &&Row| {
             let mut requirements = suite.requirements.iter();
             requirements.any(|one| one.kind == Kind::Liveness && one.applies_to(&row.id))
-                && !starter
+                && !baseline
                     .iter()
                     .any(|given| given.id == row.id && is_passed(given))
         };
@@ -50,6 +53,22 @@ impl Credit {
         let all = self.earned + self.missed;
         format!("Scenarios passed: {} of {all}{neutral}.", self.earned)
     }
+}
+
+/// The rows of the programs that a lesson gives away, from their results with the starter's first.
+/// There are none if a result is unknown.
+pub fn baseline(results: Vec<Result<Report, Aborted>>) -> Option<Vec<Row>> {
+    let mut results = results.into_iter();
+    let mut rows = results.next()?.ok()?.rows;
+    for result in results {
+        match result {
+            // A complete solution would leave nothing to earn, and `--no-solutions` withholds it.
+            Ok(report) if report.verdict != Verdict::Passed => rows.extend(report.rows),
+            Ok(_) | Err(Aborted::Exceeded(_)) => {}
+            Err(Aborted::Unfinished(_)) => return None,
+        }
+    }
+    Some(rows)
 }
 
 pub fn is_passed(row: &Row) -> bool {

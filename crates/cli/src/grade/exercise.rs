@@ -1,5 +1,7 @@
 //! Grading programs with an exercise's test suite.
 
+use std::iter;
+
 use faultline_course::Lesson;
 use faultline_course::goal::Goal;
 use faultline_course::suite::{Options, Row, Suite, Verdict};
@@ -67,15 +69,14 @@ pub fn grade(
     let is_partial =
         |one: &Grade| one.share == Some(0.0) && one.scenarios.iter().any(credit::is_passed);
     if args.shows_points(class) && grades.iter().any(is_partial) {
-        let baseline = args
-            .parallelism
-            .run(&[job(UNNAMED, starter(lesson))])?
-            .remove(0)
-            .ok();
+        let jobs: Vec<_> = given_programs(lesson)
+            .map(|code| job(UNNAMED, code))
+            .collect();
+        let baseline = credit::baseline(args.parallelism.run(&jobs)?);
         for grade in grades.iter_mut().filter(|one| is_partial(one)) {
             let credit = baseline
                 .as_ref()
-                .map(|given| Credit::new(suite, &grade.scenarios, &given.rows));
+                .map(|given| Credit::new(suite, &grade.scenarios, given));
             grade.share = credit.as_ref().map(Credit::share);
             grade.notes.extend(credit.as_ref().map(Credit::explanation));
         }
@@ -85,6 +86,14 @@ pub fn grade(
 
 fn starter(lesson: &Lesson) -> &str {
     lesson.code.as_ref().map_or("", |code| &code.starter)
+}
+
+/// The different programs that a student can take from the editor, the starter first.
+fn given_programs(lesson: &Lesson) -> impl Iterator<Item = &str> {
+    let examples = lesson.code.iter().flat_map(|code| &code.examples);
+    let others = examples.map(|one| &*one.code).chain([lesson.protocol()]);
+    let others = others.filter(|code| !code.is_empty() && *code != starter(lesson));
+    iter::once(starter(lesson)).chain(others)
 }
 
 /// The student's one program, or else a grade that says why there is none.

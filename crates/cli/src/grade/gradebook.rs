@@ -150,6 +150,12 @@ impl Gradebook {
             self.note_doubts(row, who, grade);
         } else {
             note(who, &mark.feedback);
+            if !old.is_empty() {
+                note(
+                    who,
+                    &format!("left as {old}, which may be for an earlier hand-in"),
+                );
+            }
         }
         // What an instructor has entered for an unmarked hand-in survives grading again.
         if let Some(column) = layout.feedback

@@ -21,6 +21,10 @@ pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
         ),
     };
     let tests = grade.scenarios.iter().map(|row| test(row, visibility));
+    // The top-level output has no visibility of its own, so a test carries the feedback.
+    let summary = is_withheld.then(
+        || json!({"name": "Summary", "output": grade.mark.feedback, "visibility": visibility}),
+    );
     json!({
         // Gradescope rejects results without a score.
         "score": grade.mark.points.unwrap_or(0.0),
@@ -29,7 +33,7 @@ pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
         "test_output_format": "text",
         "test_name_format": "text",
         "extra_data": {"verdict": grade.verdict, "needs_review": grade.mark.points.is_none()},
-        "tests": tests.collect::<Vec<_>>(),
+        "tests": tests.chain(summary).collect::<Vec<_>>(),
     })
 }
 

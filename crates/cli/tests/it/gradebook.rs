@@ -102,6 +102,76 @@ fn neither_the_starters_passes_nor_idleness_earn_credit() {
 }
 
 #[test]
+fn what_an_unfinished_example_passes_earns_no_credit() {
+    let scratch = course("book-examples");
+    let lesson = scratch.read("lessons/01-ids/lesson.toml");
+    let examples = "[code]\nexamples = [{ label = \"An idea\", file = \"idea.py\" }]";
+    scratch.write(
+        "lessons/01-ids/lesson.toml",
+        format!("{lesson}\n{examples}\n"),
+    );
+    scratch.write("edited.py", scratch.read("forgets.py") + "\nunused = 1\n");
+    for (example, points) in [("forgets.py", 0.0), ("right.py", 10.0)] {
+        scratch.write("lessons/01-ids/idea.py", scratch.read(example));
+        let expected = ("edited", Some(points), "returned twice");
+        check_marks(&scratch, "01-ids edited.py --points 30", &[expected]);
+    }
+}
+
+#[test]
+fn a_lessons_own_protocol_earns_no_credit() {
+    let scratch = course("book-protocol");
+    scratch.write(
+        "given.py",
+        include_str!("../../../../lessons/44-crdts/protocol.py"),
+    );
+    let expected = ("given", Some(0.0), "Scenarios passed: 0 of");
+    check_marks(&scratch, "44-crdts given.py --points 30", &[expected]);
+}
+
+#[test]
+fn gradescope_shows_withheld_feedback_with_the_grades() {
+    let scratch = course("book-withheld");
+    let results = scratch
+        .call("grade 01-ids forgets.py --seed 7 --format gradescope")
+        .json();
+    let summary = results["tests"].as_array().unwrap().last().unwrap();
+    let explains = |part: &Value| {
+        part["output"]
+            .as_str()
+            .unwrap()
+            .contains("Scenarios passed: 1 of")
+    };
+    assert!(explains(summary) && !explains(&results), "{results}");
+    assert_eq!(summary["visibility"], "after_published");
+}
+
+#[test]
+fn a_short_canvas_id_needs_the_whole_name() {
+    let scratch = course("book-short-id");
+    let book = "Student;ID;Section;IDs (8)\nPoints Possible;;;10\nLi, Jo A.;2;A;\n";
+    for name in ["ann", "julia", "john"] {
+        let rows = rows_reached(&scratch, book, &format!("{name}_2_10_final.zip"));
+        assert!(rows.is_empty(), "{name}");
+    }
+    assert_eq!(
+        rows_reached(&scratch, book, "lijoa_2_10_final.zip"),
+        ["Li, Jo A."]
+    );
+}
+
+#[test]
+fn points_that_outlast_an_unreadable_hand_in_get_a_note() {
+    let scratch = course("book-stale");
+    let book = "Student,ID,Section,IDs (8)\nPoints Possible,,,10\nAnn,4711,A,7\n";
+    scratch.write("book.csv", book);
+    scratch.write("in/ann_4711_9000_essay.pdf", b"\xff");
+    let reply = scratch.call("grade 01-ids in --gradebook book.csv");
+    assert_eq!(reply.out, book);
+    assert!(reply.err.contains("left as 7"), "{reply:?}");
+}
+
+#[test]
 fn a_canvas_export_fills_in_one_column() {
     let scratch = course("book-canvas");
     let link = scratch.call("run 01-ids --code right.py --link").out;

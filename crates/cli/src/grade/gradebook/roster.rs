@@ -55,8 +55,8 @@ impl Gradebook {
         // `ann_2_10_final.py` must not give its points to whoever has the ID 2.
         let (row, name) = (&self.sheet.rows[rows[0]], folded(&owner.name));
         let listed = words(&self.full_name(row));
-        let is_coincidence =
-            is_short(&row[self.layout.id].text) && !listed.iter().any(|word| name.contains(word));
+        let is_coincidence = is_short(&row[self.layout.id].text)
+            && (listed.is_empty() || !listed.iter().all(|word| name.contains(word)));
         if is_coincidence {
             Err(NOBODY)
         } else {

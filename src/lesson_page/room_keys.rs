@@ -11,8 +11,8 @@ use crate::workspace::keys::Press;
 
 /// The room sees the reminder too, so it goes after this long, or at the next key.
 const REMINDER_MS: u32 = 8_000;
-const KEYS: &str =
-    "Page ↓ next · Page ↑ back · A vote · G, V, M panels · R speaker view · ? help · F exit";
+const KEYS: &str = "Page ↓ next · Page ↑ back · A vote · G messages · V charts · M metrics · \
+    R speaker view · ? help · F exit";
 const VOTING: &str = "Press 1 to 4 to add a vote (Shift removes one), or type the totals.";
 
 pub fn content(is_voting: bool, on_press: Callback<Press>) -> Html {

@@ -288,6 +288,12 @@ fn keeps(target: &HtmlElement, key: &str) -> bool {
         "Escape" if target.matches("#console-line, .room .drawer input") == Ok(true) => {
             return false;
         }
+        // A vote's totals are digits, so the panels' keys can work from there.
+        _ if matches!(meaning(key), Some(Press::Door(_)))
+            && target.matches(".vote input") == Ok(true) =>
+        {
+            return false;
+        }
         // A slider takes no letters, a field does.
         _ => "input:not([type=range]):not([type=checkbox]):not([type=radio]), select, textarea",
     };

@@ -175,3 +175,17 @@ async fn escape_belongs_to_the_page_only_while_presenting() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn a_panel_opens_while_a_total_is_being_typed() -> Result<()> {
+    visit("projector-total", Visit::default(), async |page| {
+        present(page, "#/17-agreement", 2).await?;
+        press(page, ['a']).await?;
+        page.click("#vote input").await?;
+        press(page, ['3', '0', 'g']).await?;
+        page.wait_for("#space-time").await?;
+        page.until("document.querySelector('#vote input').value === '30'")
+            .await
+    })
+    .await
+}

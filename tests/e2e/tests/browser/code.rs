@@ -457,3 +457,15 @@ async fn nothing_takes_the_learners_program_away() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn skipping_an_exercise_explains_why_the_stage_differs() -> Result<()> {
+    visit("code-skipped", Visit::default(), async |page| {
+        // The step before this lesson's exercise loads a program other than the starter.
+        lesson::open(page, "#/31-echo?step=back").await?;
+        page.wait_for_text("#elsewhere", "follows an exercise")
+            .await?;
+        Ok(())
+    })
+    .await
+}

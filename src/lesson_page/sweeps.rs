@@ -4,7 +4,7 @@ use faultline_course::Address;
 use yew::prelude::*;
 
 use super::live::LeadIn;
-use super::{LessonPage, Msg, Over};
+use super::{LessonPage, Msg, Over, top};
 use crate::app::dom;
 use crate::app::part::Part;
 use crate::sweep::Sweeps;
@@ -56,6 +56,10 @@ impl LessonPage {
         } else if self.over == Some(Over::WhatIf) {
             dom::replace_fragment(&format!("#{}", self.fragment.trim_end_matches(['?', '&'])));
             self.fragment = dom::fragment();
+        }
+        if top::close_menu() {
+            // A dialog gives the focus back when it closes, and the menu's item is hidden by then.
+            dom::focus("more-toggle");
         }
         self.over = over;
     }

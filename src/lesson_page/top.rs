@@ -147,7 +147,7 @@ impl LessonPage {
         el("details")
             .class("menu")
             .id("more")
-            .child(el("summary").class("plain").text("More"))
+            .child(el("summary").class("plain").id("more-toggle").text("More"))
             .child(
                 el("ul")
                     .child_some(self.playground_link().map(narrow))

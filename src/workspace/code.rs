@@ -161,6 +161,8 @@ enum Msg {
     Load(usize),
     /// A program that the reader wrote before.
     Design(String),
+    /// That program came unasked, so the learner may take the stage's run for its own.
+    Resumed,
     /// A version from the history.
     Restore(String),
     /// The version history opens or closes.
@@ -453,6 +455,10 @@ impl Component for Code {
                 }
             }
             Msg::Design(code) => self.show(code),
+            Msg::Resumed => {
+                self.is_resumed = (workspace.player)
+                    .read(|session| session.code() != self.text && self.file.takes(session.code()));
+            }
             Msg::Restore(code) => {
                 storage::report(self.draft.restore(&Local, &code));
                 self.show(code);
@@ -597,7 +603,8 @@ impl Code {
             && self.file.is_given(&self.text)
             && let Some(own) = Some(self.file.written()).filter(|own| !own.is_empty())
         {
-            ctx.link().send_message(Msg::Design(own));
+            ctx.link()
+                .send_message_batch(vec![Msg::Design(own), Msg::Resumed]);
         }
     }
 

@@ -122,6 +122,9 @@ async fn a_phone_sees_the_offer_and_its_backup_fills_a_fresh_editor() -> Result<
         let field = page.wait_for("#open-progress").await?;
         field.send_keys(&file.to_string_lossy()).await?;
         until_written(page, "mine = 1").await?;
+        page.wait_for_text("#code-said", "not on the stage yet")
+            .await?;
+        page.wait_for("#more:not([open])").await?;
         page.open("").await?;
         ensure!(!is_offered(page).await?, "the backup has all the work");
         Ok(())

@@ -288,8 +288,9 @@ fn keeps(target: &HtmlElement, key: &str) -> bool {
         "Escape" if target.matches("#console-line, .room .drawer input") == Ok(true) => {
             return false;
         }
-        // A vote's totals are digits, so the panels' keys can work from there.
+        // A vote's totals are digits, so the panels' letters can work from there.
         _ if matches!(meaning(key), Some(Press::Door(_)))
+            && key.bytes().all(|byte| byte.is_ascii_alphabetic())
             && target.matches(".vote input") == Ok(true) =>
         {
             return false;

@@ -352,7 +352,9 @@ impl Component for Code {
         if is_replaced || matches!(msg, Msg::Run) {
             self.rest = None;
         }
-        if is_replaced || matches!(msg, Msg::Run | Msg::Text(_)) {
+        // The editor also reports a text that we have just given it.
+        let is_edit = matches!(&msg, Msg::Text(text) if *text != self.text);
+        if is_replaced || is_edit || matches!(msg, Msg::Run) {
             (self.refused, self.is_resumed) = (None, false);
         }
         if is_replaced || matches!(msg, Msg::Run | Msg::Opened(_) | Msg::GoTo(..)) {

@@ -140,7 +140,7 @@ async fn answering_the_offer_keeps_the_editor_in_view() -> Result<()> {
         come_back_with(page, "mine = 1").await?;
         page.resize(390, 750).await?;
         lesson::open(page, "#/31-echo?step=empty").await?;
-        until_written(page, "mine = 1").await?;
+        until_written(page, "class Echo").await?;
         page.run("document.querySelector('.code-body').scrollIntoView();")
             .await?;
         for (button, focused) in [("backup-now", "#backup-later"), ("backup-later", "#main")] {

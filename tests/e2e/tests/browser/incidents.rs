@@ -51,6 +51,35 @@ async fn the_cause_is_found_by_keyboard_on_a_phone() -> Result<()> {
 }
 
 #[tokio::test]
+async fn two_rows_of_buttons_never_cover_the_focus() -> Result<()> {
+    // At this width, the buttons take two rows in any font.
+    let phone = Visit {
+        size: (320, 640),
+        still: true,
+        ..Visit::default()
+    };
+    visit("covered-focus", phone, async |page| {
+        for (address, control) in [
+            ("#/93-slow-site?step=respond", ".option-card:last-child"),
+            ("#/58-shuffle-sharding?step=everyone", "#goal-card summary"),
+        ] {
+            open(page, address).await?;
+            let script = format!(
+                "const control = document.querySelector({control:?});
+                 const bar = document.querySelector('.turn-actions');
+                 const bottom = () => control.getBoundingClientRect().bottom;
+                 scrollBy(0, bottom() - innerHeight + 60);
+                 control.focus();
+                 return bottom() <= bar.getBoundingClientRect().top;"
+            );
+            ensure!(page.run(&script).await? == true, "{control} is covered");
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_response_is_scored_graded_and_kept_for_the_post_mortem() -> Result<()> {
     visit("incident-response", Visit::default(), async |page| {
         open(page, &format!("#/{INCIDENT}?step=respond")).await?;

@@ -151,6 +151,8 @@ async fn a_search_goes_on_while_its_panel_is_closed() -> Result<()> {
     visit("search-closed", Visit::default(), async |page| {
         lesson::open(page, &super::explore::weak_quorums()?).await?;
         door(page, "#door-break").await?;
+        // The published site loads the panel's contents on demand.
+        page.wait_for("#explore").await?;
         // The panel opens again when the search ends, so the page itself must see it closed.
         page.run(
             "new MutationObserver(() => { window.wasClosed ||= !document.getElementById('drawer'); })

@@ -116,6 +116,29 @@ async fn requests_are_routed_by_clicking_servers() -> Result<()> {
 }
 
 #[tokio::test]
+async fn a_decision_shows_the_focus_of_the_button_that_it_hides() -> Result<()> {
+    let phone = Visit {
+        size: (390, 750),
+        still: true,
+        ..Visit::default()
+    };
+    visit("goal-decide-focus", phone, async |page| {
+        open(page, "#/05-sharding?step=owner").await?;
+        page.wait_for(".offer").await?;
+        let ring = "return getComputedStyle(document.querySelector('.asking')).outlineStyle;";
+        page.run("document.getElementById('goal-skip').focus();")
+            .await?;
+        ensure!(page.run(ring).await? == "none");
+        press(page, [Key::Tab.into()]).await?;
+        ensure!(page.run(ring).await? == "solid");
+        press(page, [Key::Enter.into()]).await?;
+        page.wait_for("#first-offer:focus").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn paxos_proposers_in_python_are_made_to_duel() -> Result<()> {
     visit("goal-python", Visit::default(), async |page| {
         open(page, "#/47-paxos?step=duel").await?;

@@ -328,15 +328,23 @@ impl Labels<'_, '_> {
                 })
             };
             let places = sides.map(|(dx, dy)| at.moved(dx * beside, dy * row));
-            let mut inside: Vec<Point> = places
+            let free = places
                 .into_iter()
                 .filter(|at| at.x - beside >= plot.area.x - 0.5 * row && at.y < plot.area.bottom())
                 .filter(|place| !is_ambiguous(place))
-                .collect();
-            inside.small_sort_by_key(|at| {
-                self.crossings(Rect::around(*at, beside - 0.5 * row, 0.3 * row))
-            });
-            self.over_plot(&note.words, &inside, style);
+                .filter(|place| self.room_for(&note.words, *place, style).is_some());
+            let (mut best, mut fewest) = (None, usize::MAX);
+            for place in free {
+                let crossings = self.crossings(Rect::around(place, beside - 0.5 * row, 0.3 * row));
+                if crossings < fewest {
+                    (best, fewest) = (Some(place), crossings);
+                }
+                // Each count walks every point of every line, in every frame.
+                if fewest == 0 {
+                    break;
+                }
+            }
+            self.over_plot(&note.words, best.as_slice(), style);
         }
     }
 

@@ -40,6 +40,11 @@ pub(crate) fn of(lesson: &LessonOutline) -> Results {
     results
 }
 
+/// The address of the learner's best solution to a goal.
+pub(crate) fn solution(slug: &str, id: &str) -> Option<String> {
+    read(slug).goal(id)?.link().map(str::to_owned)
+}
+
 /// A result in words.
 pub(crate) fn standing(result: Option<&GoalResult>) -> String {
     match result {

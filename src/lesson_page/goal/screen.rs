@@ -113,6 +113,14 @@ impl Turn {
         )
     }
 
+    /// A solved goal starts afresh, but its solution may still have to be handed in.
+    fn saved_solution_link(&self, page: &LessonPage) -> Option<El> {
+        let is_wanted = self.is_fresh && !self.board.is_won() && !page.walk.presenting;
+        let address = self.saved_solution.clone().filter(|_| is_wanted)?;
+        let link = el("a").id("saved-solution").set("href", address);
+        Some(link.text("\u{2713} Open your solution"))
+    }
+
     /// The task, and what has come of the attempt.
     pub fn told(&self, page: &LessonPage, ctx: &Context<LessonPage>, player: &Player) -> El {
         let step = &page.lesson.0.steps[player.read(Session::step_index)];
@@ -144,7 +152,7 @@ impl Turn {
         });
         el("div")
             .class("told")
-            .child(task)
+            .child(task.child_some(self.saved_solution_link(page)))
             .child_some(outcome.map(|words| words.child_some(has_why.then(|| page.why(ctx, step)))))
             .child_some(link)
             .child_some(page.refusal())

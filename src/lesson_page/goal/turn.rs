@@ -67,6 +67,8 @@ pub struct Turn {
     pub before: Option<Run>,
     /// The run that it began with, until the judge has accepted that.
     unjudged: Option<Run>,
+    /// The address of the learner's solution from an earlier attempt.
+    pub saved_solution: Option<String>,
     pub hints_seen: usize,
     pub shows_hint: bool,
     /// The learner has done nothing yet.
@@ -127,6 +129,7 @@ impl Turn {
             },
             before: matches!(entry, Entry::Puzzle(_)).then(|| run.clone()),
             unjudged: Some(run),
+            saved_solution: results::solution(&page.lesson.0.slug, &goal.id),
             hints_seen: 0,
             shows_hint: false,
             is_fresh: true,

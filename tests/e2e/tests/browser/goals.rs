@@ -52,6 +52,10 @@ async fn a_stale_read_is_caused_by_hand_and_its_link_is_graded() -> Result<()> {
         );
         page.client.refresh().await?;
         page.wait_for("#verdict.won").await?;
+        open(page, STALE_READ).await?;
+        page.click("#saved-solution").await?;
+        page.wait_for("#goal-copy").await?;
+        faultline(&["grade", "06-quorums", &lesson::address(page).await?])?;
         page.open("").await?;
         page.wait_for_text("[data-lesson='06-quorums']", "1 of")
             .await?;

@@ -34,6 +34,24 @@ impl LessonPage {
         (*step == session.step_index() && !summary.is_empty()).then(|| summary.clone())
     }
 
+    /// Whether the step describes one of the lesson's programs, but the stage runs the learner's.
+    pub(super) fn has_replaced_example(&self, player: &Player) -> bool {
+        let (lesson, index) = (self.lesson.0, player.read(Session::step_index));
+        let mut example = lesson.opening.code.as_str();
+        for step in lesson.steps.iter().take(index) {
+            if step.by_code {
+                example = "";
+            } else if !step.action.code.is_empty() {
+                example = &step.action.code;
+            }
+        }
+        // A step that is playing may have loaded the next example.
+        !example.is_empty()
+            && !self.is_story()
+            && !self.walk.is_playing()
+            && player.read(|session| session.code() != example)
+    }
+
     pub(super) fn leave_exercise(&mut self, ctx: &Context<Self>, player: &Player) {
         player.pause();
         self.leave_the_stage(player);

@@ -13,6 +13,8 @@ use crate::workspace::player::Player;
 
 const ELSEWHERE: &str = "The stage shows a different run from the one that this task describes.";
 const UNSOLVED: &str = "This step follows an exercise. The stage may differ from the text until you run your solution there.";
+const REPLACED: &str =
+    "The stage runs your program, while this text describes the lesson\u{2019}s.";
 
 impl LessonPage {
     pub(super) fn sentence(&self, ctx: &Context<Self>, player: &Player) -> Html {
@@ -35,6 +37,9 @@ impl LessonPage {
         let feedback = match !self.is_narrated(player) && !self.goals.is_awaited(player) {
             true => note(ELSEWHERE),
             false if has_jumped => feedback.or_else(|| note(UNSOLVED)),
+            false if !step.by_code && self.has_replaced_example(player) => {
+                feedback.or_else(|| note(REPLACED))
+            }
             false => feedback,
         };
         let feedback = self.test_feedback(player).or(feedback);

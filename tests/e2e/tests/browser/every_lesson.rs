@@ -25,6 +25,8 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
             events.dedup();
             steps.dedup();
             ensure!(events.len() == steps.len(), "{address}: {events:?}");
+            let is_replaced = |event: &String| event.starts_with("Your program in the lesson");
+            ensure!(!events.iter().any(is_replaced), "{address}: {events:?}");
             ensure!(steps.len() + 1 >= last, "{address}: only {steps:?}");
             page.assert_accessible().await?;
             page.click("#go").await?;
@@ -45,6 +47,25 @@ async fn every_lesson_leads_to_its_end() -> Result<()> {
 #[tokio::test]
 async fn every_other_lesson_leads_to_its_end() -> Result<()> {
     to_the_end("lessons-odd", true).await
+}
+
+#[tokio::test]
+async fn the_first_button_shows_on_a_small_phone() -> Result<()> {
+    let phone = Visit {
+        size: (360, 640),
+        still: true,
+        ..Visit::default()
+    };
+    visit("first-button", phone, async |page| {
+        lesson::open(page, "#/01-nodes").await?;
+        let script = "const top = (it) => document.querySelector(it).getBoundingClientRect().top;
+            return top('#go') + 10 < top('.strip');";
+        ensure!(page.run(script).await? == true, "the strip hides it");
+        go_on(page).await?;
+        ensure!(step(page).await?.0 == 2);
+        Ok(())
+    })
+    .await
 }
 
 #[tokio::test]

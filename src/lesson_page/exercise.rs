@@ -2,7 +2,7 @@
 //! learner has solved it or viewed the solution.
 
 use faultline_course::walkthrough::Walkthrough;
-use faultline_course::{Run, Session};
+use faultline_course::{Run, Session, Step};
 use yew::prelude::*;
 
 use super::LessonPage;
@@ -50,6 +50,26 @@ impl LessonPage {
             && !self.is_story()
             && !self.walk.is_playing()
             && player.read(|session| session.code() != example)
+    }
+
+    /// Whether the step expects the solution to an earlier exercise, but the stage runs a program
+    /// from before it, or an attempt while it is still unsolved.
+    pub(super) fn lacks_solution(&self, player: &Player) -> bool {
+        let (lesson, index) = (self.lesson.0, player.read(Session::step_index));
+        let steps = lesson.steps.get(..=index).unwrap_or_default();
+        let exercise = steps.iter().rposition(|step| step.by_code);
+        let Some(exercise) = exercise.filter(|exercise| *exercise < index) else {
+            return false;
+        };
+        player.read(|session| {
+            let (code, task) = (session.code(), &steps[exercise]);
+            let loads = |steps: &[Step]| {
+                !code.is_empty() && steps.iter().any(|step| step.action.code == code)
+            };
+            let is_older = code == lesson.opening.code || loads(&steps[..exercise]);
+            let is_solved = session.is_done(&task.id) || code == lesson.solution(Some(task));
+            (is_older || !is_solved) && !loads(&steps[exercise + 1..])
+        })
     }
 
     pub(super) fn leave_exercise(&mut self, ctx: &Context<Self>, player: &Player) {

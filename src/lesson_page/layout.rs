@@ -213,7 +213,11 @@ impl LessonPage {
             true => "Your own experiment",
             // The step's heading sets a task, which begins after the vote.
             false if has_bars && is_task => "The result of the vote",
-            false if is_tested || self.has_replaced_example(player) => {
+            false
+                if is_tested
+                    || self.has_replaced_example(player)
+                    || self.lacks_solution(player) =>
+            {
                 "Your program in the lesson\u{2019}s run"
             }
             // The heading states an outcome, which is not on the stage yet.

@@ -31,12 +31,10 @@ impl LessonPage {
             .feedback(player, index)
             .filter(|_| !self.walk.is_playing() && !has_vote);
         // An exercise stays in view whatever is on the stage, so say when the two differ.
-        let has_jumped =
-            !step.by_code && player.read(|session| self.predates_exercise(session.code(), index));
         let note = |words| Some(el("p").class("feedback muted").id("elsewhere").text(words));
         let feedback = match !self.is_narrated(player) && !self.goals.is_awaited(player) {
             true => note(ELSEWHERE),
-            false if has_jumped => feedback.or_else(|| note(UNSOLVED)),
+            false if self.lacks_solution(player) => feedback.or_else(|| note(UNSOLVED)),
             false if !step.by_code && self.has_replaced_example(player) => {
                 feedback.or_else(|| note(REPLACED))
             }
@@ -72,19 +70,6 @@ impl LessonPage {
             .child(self.go(ctx, player, index))
             .child_some(self.for_room(ctx, player));
         self.frame(ctx, player, index, feedback, told, go)
-    }
-
-    /// Whether a step that expects the learner's solution still has a program from before the
-    /// exercise.
-    fn predates_exercise(&self, code: &str, index: usize) -> bool {
-        let earlier = &self.lesson.0.steps[..index];
-        let Some(exercise) = earlier.iter().rposition(|step| step.by_code) else {
-            return false;
-        };
-        let loads =
-            |steps: &[Step]| !code.is_empty() && steps.iter().any(|step| step.action.code == code);
-        (code == self.lesson.0.opening.code || loads(&earlier[..exercise]))
-            && !loads(&earlier[exercise + 1..])
     }
 
     /// The button that opens a step's longer text.

@@ -482,6 +482,14 @@ async fn an_examples_outcome_is_not_claimed_for_the_learners_program() -> Result
             .await?;
         page.wait_for_text("#event", "Your program in the lesson")
             .await?;
+
+        // The last step praises a solution, and this program has passed no test.
+        page.click("#jump").await?;
+        page.click("#steps-dialog li:last-child button").await?;
+        page.wait_for_text("#elsewhere", "follows an exercise")
+            .await?;
+        page.wait_for_text("#event", "Your program in the lesson")
+            .await?;
         Ok(())
     })
     .await

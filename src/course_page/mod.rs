@@ -162,17 +162,22 @@ fn hero(site: &Site, next: Option<LessonRef>) -> El {
 }
 
 fn begin(site: &Site, LessonRef(lesson): LessonRef) -> El {
+    let progress = site.progress.of(&lesson.slug);
     let words = match site.progress.lessons().next() {
         None => "Start the first lesson".to_owned(),
-        Some(_) if site.progress.of(&lesson.slug).done.is_empty() => {
-            format!("Next: {}", lesson.title)
-        }
+        Some(_) if progress.done.is_empty() => format!("Next: {}", lesson.title),
         Some(_) => format!("Continue: {}", lesson.title),
+    };
+    let steps = &lesson.steps;
+    let furthest = steps.iter().rposition(|step| progress.is_done(&step.id));
+    let address = match furthest.and_then(|index| steps.get(index + 1)) {
+        Some(step) => Address::of_step(&lesson.slug, &step.id),
+        None => Address::lesson(&lesson.slug).to_string(),
     };
     el("a")
         .class("black")
         .id("begin")
-        .set("href", Address::lesson(&lesson.slug).to_string())
+        .set("href", address)
         .text(words)
 }
 

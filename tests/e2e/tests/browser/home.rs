@@ -143,6 +143,20 @@ async fn a_missed_question_is_asked_again_on_the_home_page() -> Result<()> {
 }
 
 #[tokio::test]
+async fn continue_leads_to_the_step_that_the_learner_has_reached() -> Result<()> {
+    visit("home-continue", Visit::default(), async |page| {
+        lesson::open(page, "#/17-agreement").await?;
+        lesson::go_on(page).await?;
+        page.open("").await?;
+        page.wait_for_text("#begin", "Continue: ").await?;
+        page.click("#begin").await?;
+        page.wait_for(".dots[aria-label^='Step 2 ']").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn goals_and_old_puzzle_scores_are_counted_until_progress_is_reset() -> Result<()> {
     visit("home-goals", Visit::at_start(), async |page| {
         let stored = fs::read_to_string(checkout().join("tests/compat/1386b63/storage.json"))?;

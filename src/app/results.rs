@@ -40,9 +40,14 @@ pub(crate) fn of(lesson: &LessonOutline) -> Results {
     results
 }
 
+/// The learner's best result in a goal.
+pub(crate) fn goal(slug: &str, id: &str) -> Option<GoalResult> {
+    read(slug).goal(id).cloned()
+}
+
 /// The address of the learner's best solution to a goal.
 pub(crate) fn solution(slug: &str, id: &str) -> Option<String> {
-    read(slug).goal(id)?.link().map(str::to_owned)
+    goal(slug, id)?.link().map(str::to_owned)
 }
 
 /// A result in words.

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::{LessonPage, Msg, Over};
 use crate::app::el::{El, button_of, el};
+use crate::app::results::{self, GoalResult};
 use crate::content::LessonRef;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::keys::Press;
@@ -74,7 +75,11 @@ pub fn content(
             true => format!("After the question in step {index}"),
             false => step.event.clone(),
         };
+        // A presenter's rehearsal is not for the class to see.
+        let standing = (goals.contains(&step.id) && !workspace.presenting)
+            .then(|| standing(results::goal(&lesson.slug, &step.id).as_ref()));
         let button = button_of("", format!("{}. {title}", index + 1))
+            .child_some(standing)
             .set_some("aria-current", (index == current).then_some("step"))
             .on_click(workspace.on_intent.reform(move |_| Intent::Step(index)));
         el("li").child(button)
@@ -83,4 +88,11 @@ pub fn content(
         .class("menu")
         .children(steps.iter().enumerate().map(item))
         .into()
+}
+
+fn standing(result: Option<&GoalResult>) -> El {
+    let is_solved = result.is_some_and(GoalResult::is_solved);
+    el("small")
+        .class(if is_solved { "right" } else { "muted" })
+        .text(format!(" {}", results::standing(result)))
 }

@@ -53,6 +53,10 @@ async fn a_stale_read_is_caused_by_hand_and_its_link_is_graded() -> Result<()> {
         page.client.refresh().await?;
         page.wait_for("#verdict.won").await?;
         open(page, STALE_READ).await?;
+        page.click("#jump").await?;
+        page.wait_for_text("#steps-dialog [aria-current]", "Solved in 1 move")
+            .await?;
+        press(page, [Key::Escape.into()]).await?;
         page.click("#saved-solution").await?;
         page.wait_for("#goal-copy").await?;
         faultline(&["grade", "06-quorums", &lesson::address(page).await?])?;
@@ -193,6 +197,8 @@ async fn what_is_shown_or_skipped_comes_up_for_review() -> Result<()> {
         ensure!(content(page, "#tally b").await? == "1");
 
         page.click("#jump").await?;
+        page.wait_for_text("#steps-dialog [aria-current]", "Solution shown")
+            .await?;
         page.click("#steps-dialog li:first-child button").await?;
         page.wait_for("#main:not(.turn)").await?;
         ensure!(step(page).await?.0 == 1);

@@ -3,6 +3,7 @@
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, eventually, visit};
 
+use super::code::until_written;
 use super::support::keyboard::{Key, press};
 use super::support::lesson;
 
@@ -118,6 +119,18 @@ async fn a_remote_gets_past_goals_and_exercises() -> Result<()> {
             click_through(page).await.context(address)?;
         }
         Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_presenter_can_bring_back_a_prepared_program() -> Result<()> {
+    visit("projector-restore", Visit::default(), async |page| {
+        page.before_load("localStorage['faultline.code.31-echo'] = 'prepared = 1';")
+            .await?;
+        present(page, "#/31-echo?step=empty", 1).await?;
+        page.click("#code-own").await?;
+        until_written(page, "prepared = 1").await
     })
     .await
 }

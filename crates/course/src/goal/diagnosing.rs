@@ -60,17 +60,17 @@ impl Diagnosing {
         }
     }
 
-    fn is_found(&self) -> bool {
-        self.named
-            .iter()
-            .any(|index| self.causes[*index].refuted.is_none())
+    /// The real cause, once it has been named.
+    fn found(&self) -> Option<&Cause> {
+        let mut named = self.named.iter().map(|index| &self.causes[*index]);
+        named.find(|cause| cause.refuted.is_none())
     }
 
     /// The index of the cause that a command names, if that is still open.
     fn admit(&self, command: &str) -> Result<usize, String> {
         match self.causes.iter().position(|one| one.command() == command) {
             None => Err(format!("this goal does not allow \"{command}\"")),
-            Some(_) if self.is_found() => Err("the cause has been found".to_owned()),
+            Some(_) if self.found().is_some() => Err("the cause has been found".to_owned()),
             Some(index) if self.named.contains(&index) => {
                 Err("that cause has been ruled out".to_owned())
             }
@@ -112,7 +112,7 @@ impl Game for Diagnosing {
     }
 
     fn board(&self, _: &Session) -> Board {
-        let (is_won, moves) = (self.is_found(), self.named.len());
+        let (is_won, moves) = (self.found().is_some(), self.named.len());
         let mut board = Board {
             checklist: vec![Line {
                 says: "Name the cause".to_owned(),
@@ -128,10 +128,11 @@ impl Game for Diagnosing {
             heading,
             reason: self.reason.clone(),
         };
-        if is_won {
+        if let Some(Cause { label, .. }) = self.found() {
+            // The cards are gone by now, and whoever opens a link never saw them.
             board.verdict = Some(verdict(match moves {
-                1 => "That is the cause.".to_owned(),
-                _ => format!("That is the cause, found in {moves} tries."),
+                1 => format!("\u{201c}{label}\u{201d} is the cause."),
+                _ => format!("\u{201c}{label}\u{201d} is the cause, found in {moves} tries."),
             }));
             return board;
         }

@@ -96,7 +96,7 @@ fn causes_are_ruled_out_until_the_real_one_is_named() {
     assert!(name("surge").is_err() && name("gremlins").is_err());
     assert_eq!(
         name("clients").unwrap().verdict.unwrap().heading,
-        "That is the cause, found in 2 tries."
+        "\u{201c}Our own clients\u{201d} is the cause, found in 2 tries."
     );
     assert!(name("network").is_err());
 }

@@ -8,7 +8,7 @@
 //! - [`backup`]: everything in one file.
 //! - [`recovery`]: values that could not be read.
 //!
-//! `docs/storage.md` describes the keys and their formats.
+//! `docs/formats.md` describes the keys and their formats.
 
 pub mod backup;
 pub mod draft;

@@ -179,7 +179,6 @@ fn api_json(entries: &[Entry]) -> String {
 }
 
 fn api_markdown(entries: &[Entry]) -> String {
-    let modules = faultline_script::MODULES.map(|name| format!("`{name}`"));
     let mut page = format!(
         "# API reference\n\n\
          <!-- Generated from {STUB} by crates/script/tests/it/reference.rs. -->\n\n\
@@ -187,9 +186,7 @@ fn api_markdown(entries: &[Entry]) -> String {
          For completion and type checking in your own editor, save [faultline.pyi](../{STUB}) \
          beside your program.\n\
          A system's built-ins need no import, but importing them tells the editor what they are: \
-         `from faultline import Worker`.\n\n\
-         Programs can import these modules, and [a few more](learner-code.md#the-language): {}.\n",
-        modules.join(", ")
+         `from faultline import Worker`.\n"
     );
     let mut names: Vec<&String> = Vec::new();
     for name in entries.iter().flat_map(|entry| &entry.systems) {
@@ -218,13 +215,16 @@ fn section(title: &str, above: &[&Entry], entries: &[&Entry]) -> String {
         text += &format!("\nAs described above: {}.\n", shared.join(", "));
     }
     if !entries.is_empty() {
-        text += "\n| name | kind | description |\n| --- | --- | --- |\n";
+        text += "\n| name | description |\n| --- | --- |\n";
     }
     for entry in entries {
         let signature = entry.signature().replacen(&entry.name, &entry.path(), 1);
-        let kind = entry.kind.replace("handler", "you define it");
+        let note = match entry.kind {
+            "handler" => "*You define this.* ",
+            _ => "",
+        };
         let doc = entry.doc.replace("\n\n", " ");
-        text += &format!("| `{signature}` | {kind} | {doc} |\n");
+        text += &format!("| `{signature}` | {note}{doc} |\n");
     }
     text
 }

@@ -126,12 +126,9 @@ fn the_catalogue_is_current() {
         &list["common_commands"],
         ["usage", "help"],
     );
-    let parts = [
-        ("lessons", lessons()),
-        ("systems", systems),
-        ("faults", faults),
-    ];
+    let parts = [("lessons", lessons()), ("systems", systems)];
     check_page("docs/catalogue.md", &parts);
+    check_page("docs/faults.md", &[("faults", faults)]);
 }
 
 #[test]

@@ -92,7 +92,7 @@ resultsStyle.replaceSync(`
     .explanation { flex-direction: column; align-items: stretch; gap: 0.3em; }
     .explanation > div { display: contents; }
     .found { order: -2; }
-    .show { order: -1; width: auto; }
+    .show { order: var(--show-order, -1); width: auto; }
   }
   @media (pointer: coarse) {
     .link, .line[data-action], .plain, .black, .show { min-height: 2.5rem; }

@@ -136,6 +136,31 @@ async fn a_presenter_can_bring_back_a_prepared_program() -> Result<()> {
 }
 
 #[tokio::test]
+async fn a_failed_tests_button_is_in_view() -> Result<()> {
+    visit("projector-failure", Visit::default(), async |page| {
+        present(page, "#/34-cut-cable?step=joined", 1).await?;
+        until_written(page, "").await?;
+        page.click("#go").await?;
+        page.wait_for_text("#goal", "runs passed").await?;
+        for (width, height) in SCREENS {
+            page.resize(width, height).await?;
+            page.until(
+                "(() => {
+                    const results = document.querySelector('test-results');
+                    const box = results.shadowRoot.querySelector('.show')?.getBoundingClientRect();
+                    const panel = results.closest('.code-panel').getBoundingClientRect();
+                    return box?.top >= panel.top && box.bottom <= panel.bottom;
+                })()",
+            )
+            .await
+            .with_context(|| format!("at {width}x{height}"))?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn the_terminal_traps_no_remote() -> Result<()> {
     visit("projector-terminal", Visit::default(), async |page| {
         present(page, "#/17-agreement", 2).await?;

@@ -14,6 +14,7 @@ import { verdict } from "./testing.js";
  * @property {Attempt | undefined} attempt
  * @property {boolean} isStale The program has been edited since the attempt.
  * @property {string | undefined} open The id of the row whose failure is shown.
+ * @property {string | undefined} staged The id of the row whose failure was last put on the stage.
  * @property {boolean} isExpanded The results take the place of the stage.
  */
 
@@ -56,7 +57,7 @@ function tally(state) {
 
 /**
  * The outcome in a sentence or two, for the task, the speaker and screen readers. It does not change
- * while the tests run.
+ * while the tests run, and describes the failure on the stage if there is one.
  * @param {State} state
  */
 export function summary(state) {
@@ -65,9 +66,10 @@ export function summary(state) {
   if (!attempt) return "";
   if (attempt.isRunning) return "Running the tests…";
   if (isStale) return "You have edited the program since its tests ran.";
-  const [outcome, row] = [verdict(attempt), worst(rowsOf(state))];
+  const staged = rowsOf(state).find((row) => row.id === state.staged);
+  const [outcome, row] = [verdict(attempt), staged ?? worst(rowsOf(state))];
   if (outcome === "passed") return `${tally(state)}.`;
-  const isEnding = !row || attempt.ending?.verdict === outcome;
+  const isEnding = !row || (!staged && attempt.ending?.verdict === outcome);
   const why = isEnding ? attempt.ending?.why : `${row.name}: ${row.failure?.found}`;
   return `${outcome === "failed" ? tally(state) : "Undecided"}. ${why}`;
 }

@@ -29,6 +29,7 @@ import { Tester, verdict } from "./testing.js";
  * @property {Attempt | undefined} attempt
  * @property {boolean} [isWanted] The tests are to run once the suite has loaded.
  * @property {string} [open] The id of the row whose failure is shown; empty for none.
+ * @property {string} [staged] The id of the row whose failure was last put on the stage.
  * @property {boolean} [isChosen] The learner chose that row.
  * @property {boolean} [isExpanded] The results take the place of the stage.
  */
@@ -82,7 +83,7 @@ export class Tests {
     if (exercise.attempt?.isRunning && exercise.attempt.code === code) return;
     exercise.isWanted = !exercise.suite;
     if (exercise.suite) {
-      Object.assign(exercise, { attempt: this.#tester.start(exercise.suite, code), open: "", isChosen: false, isExpanded: false });
+      Object.assign(exercise, { attempt: this.#tester.start(exercise.suite, code), open: "", staged: "", isChosen: false, isExpanded: false });
       this.#editor.light(0, "");
       for (const view of views) view.reveal(".top");
     }
@@ -111,8 +112,8 @@ export class Tests {
   /** @returns {State | undefined} */
   state() {
     if (!this.#exercise) return undefined;
-    const { suite, attempt, open, isExpanded = false } = this.#exercise;
-    return { suite, attempt, open, isExpanded, isStale: Boolean(attempt) && attempt?.code !== this.#editor.text() };
+    const { suite, attempt, open, staged, isExpanded = false } = this.#exercise;
+    return { suite, attempt, open, staged, isExpanded, isStale: Boolean(attempt) && attempt?.code !== this.#editor.text() };
   }
 
   /** Does what a button of the tab says. @param {DOMStringMap} button */
@@ -128,7 +129,7 @@ export class Tests {
     if (action === "toggle") Object.assign(exercise, { open: exercise.open === id ? "" : id, isChosen: true });
     if (action === "show" && row?.failure?.link) {
       const { link, seed, line: involved } = row.failure;
-      Object.assign(exercise, { isChosen: true, isExpanded: false });
+      Object.assign(exercise, { staged: id, isChosen: true, isExpanded: false });
       const program = this.state()?.isStale ? " (before your edits)" : "";
       this.#editor.tell("show", `${link}\n${row.name}, seed ${seed}${program}`);
       if (involved) this.#editor.light(this.#follow(involved), "");

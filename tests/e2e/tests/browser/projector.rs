@@ -161,6 +161,27 @@ async fn a_failed_tests_button_is_in_view() -> Result<()> {
 }
 
 #[tokio::test]
+async fn the_narration_describes_the_failed_test_on_the_stage() -> Result<()> {
+    visit("projector-staged", Visit::default(), async |page| {
+        present(page, "#/31-echo?step=empty", 1).await?;
+        until_written(page, "").await?;
+        page.click("#go").await?;
+        page.wait_for_text("#goal", "One client:").await?;
+        page.run(
+            "const results = document.querySelector('test-results').shadowRoot;
+             const names = [...results.querySelectorAll('.name')];
+             names.find((name) => name.textContent === 'Three servers').click();
+             Promise.resolve().then(() => results.querySelector('.show').click());",
+        )
+        .await?;
+        page.wait_for_text("#event", "Three servers").await?;
+        page.wait_for_text("#goal", "Three servers:").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn the_terminal_traps_no_remote() -> Result<()> {
     visit("projector-terminal", Visit::default(), async |page| {
         present(page, "#/17-agreement", 2).await?;

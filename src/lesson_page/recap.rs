@@ -142,7 +142,7 @@ fn goal_standing(result: Option<&GoalResult>) -> El {
 }
 
 /// A link within the lesson. The browser would ignore it if its address were open already.
-fn link(to: String) -> El {
+pub(super) fn link(to: String) -> El {
     el("a")
         .set("href", to.clone())
         .on_click(Callback::from(move |_| {

@@ -2,11 +2,16 @@
 
 use std::cmp::Ordering;
 
-use faultline_course::{Session, Step};
+use faultline_course::outline::GoalOutline;
+use faultline_course::{Address, Session, Step};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{LessonPage, Msg, Over};
+use super::{LessonPage, Msg, Over, recap};
+use crate::app::Site;
 use crate::app::el::{El, button_of, el};
+use crate::app::outline::{self, outline};
+use crate::app::progress::Standing;
 use crate::app::results::{self, GoalResult};
 use crate::content::LessonRef;
 use crate::workspace::intent::{Intent, Workspace};
@@ -49,8 +54,9 @@ impl LessonPage {
     }
 }
 
-/// The list of a lesson's steps, for its dialog.
+/// The list of a lesson's steps and challenges, for its dialog.
 pub fn content(
+    site: &Site,
     workspace: &Workspace,
     LessonRef(lesson): LessonRef,
     goals: &[String],
@@ -62,6 +68,13 @@ pub fn content(
         .iter()
         .position(|step| Some(&*step.id) == open)
         .filter(|place| *place >= current);
+    let progress = site.progress.of(&lesson.slug);
+    let standing = |step: &Step| match step {
+        // A presenter's rehearsal is not for the class to see.
+        _ if workspace.presenting => None,
+        _ if step.by_code => Some(exercise_standing(progress.standing(&step.id))),
+        _ => (goals.contains(&step.id)).then(|| goal_standing(&lesson.slug, &step.id)),
+    };
     let item = |(index, step): (usize, &'static Step)| {
         // The heading after a question states its answer.
         let is_spoiler = index > current
@@ -75,24 +88,72 @@ pub fn content(
             true => format!("After the question in step {index}"),
             false => step.event.clone(),
         };
-        // A presenter's rehearsal is not for the class to see.
-        let standing = (goals.contains(&step.id) && !workspace.presenting)
-            .then(|| standing(results::goal(&lesson.slug, &step.id).as_ref()));
         let button = button_of("", format!("{}. {title}", index + 1))
-            .child_some(standing)
+            .child_some(standing(step))
             .set_some("aria-current", (index == current).then_some("step"))
             .on_click(workspace.on_intent.reform(move |_| Intent::Step(index)));
         el("li").child(button)
     };
-    el("ol")
+    let list = el("ol")
         .class("menu")
-        .children(steps.iter().enumerate().map(item))
-        .into()
+        .children(steps.iter().enumerate().map(item));
+    let has_challenges = goals.iter().any(|id| !is_step(LessonRef(lesson), id));
+    let challenges = (has_challenges && mystery.is_none()).then(|| {
+        html! { <Challenges lesson={LessonRef(lesson)} is_room={workspace.presenting} /> }
+    });
+    el("div").child(list).child_some(challenges).into()
 }
 
-fn standing(result: Option<&GoalResult>) -> El {
-    let is_solved = result.is_some_and(GoalResult::is_solved);
+fn is_step(LessonRef(lesson): LessonRef, id: &str) -> bool {
+    lesson.steps.iter().any(|step| step.id == id)
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    lesson: LessonRef,
+    is_room: bool,
+}
+
+/// Their titles are in the course's outline, which may have yet to load.
+#[component]
+fn Challenges(&Props { lesson, is_room }: &Props) -> Html {
+    let update = use_force_update();
+    use_effect_with((), move |()| {
+        spawn_local(async move {
+            if outline::load().await.is_ok() {
+                update.force_update();
+            }
+        });
+    });
+    let slug = &lesson.0.slug;
+    let goals = outline().lesson(slug).map_or(&[][..], |one| &one.goals);
+    let challenge = |goal: &'static GoalOutline| {
+        el("p")
+            .class("challenge")
+            .child(recap::link(Address::of_step(slug, &goal.id)).text(goal.title.as_str()))
+            .child_some((!is_room).then(|| goal_standing(slug, &goal.id)))
+    };
+    let challenges = goals.iter().filter(|goal| !is_step(lesson, &goal.id));
+    el("div").children(challenges.map(challenge)).into()
+}
+
+fn goal_standing(slug: &str, id: &str) -> El {
+    let result = results::goal(slug, id);
+    let is_solved = result.as_ref().is_some_and(GoalResult::is_solved);
+    note(is_solved, &results::standing(result.as_ref()))
+}
+
+fn exercise_standing(standing: Standing) -> El {
+    let words = match standing {
+        Standing::Open => "Exercise, not solved yet",
+        Standing::Viewed => "Exercise, solution viewed",
+        Standing::Solved => "Exercise, solved",
+    };
+    note(standing == Standing::Solved, words)
+}
+
+fn note(is_solved: bool, words: &str) -> El {
     el("small")
         .class(if is_solved { "right" } else { "muted" })
-        .text(format!(" {}", results::standing(result)))
+        .text(format!(" {words}"))
 }

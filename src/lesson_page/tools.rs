@@ -158,7 +158,7 @@ fn over(
 ) -> Html {
     match over {
         Over::Recap => recap::content(lesson),
-        Over::Steps => step_picker::content(workspace, lesson, goals, diagnosis),
+        Over::Steps => step_picker::content(site, workspace, lesson, goals, diagnosis),
         Over::Share => share::content(workspace, lesson),
         Over::Backup => progress_dialog::content(site, false),
         Over::Help => text::help(),

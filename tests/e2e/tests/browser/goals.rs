@@ -69,6 +69,27 @@ async fn a_stale_read_is_caused_by_hand_and_its_link_is_graded() -> Result<()> {
 }
 
 #[tokio::test]
+async fn the_list_of_steps_has_the_challenges_and_marks_the_exercises() -> Result<()> {
+    visit("goal-list", Visit::default(), async |page| {
+        open(page, STALE_READ).await?;
+        page.click("#jump").await?;
+        page.wait_for_text(".challenge", "Not solved yet").await?;
+        page.assert_accessible().await?;
+        page.click(".challenge a").await?;
+        page.wait_for_text("#event", "Challenge").await?;
+        page.until("!document.querySelector('dialog[open]')")
+            .await?;
+
+        lesson::open(page, "#/31-echo").await?;
+        page.click("#jump").await?;
+        page.wait_for_text("#steps-dialog li:nth-child(2)", "Exercise, not solved yet")
+            .await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn quorums_are_tuned_on_a_phone() -> Result<()> {
     let phone = Visit {
         size: (390, 750),

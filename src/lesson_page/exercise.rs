@@ -120,6 +120,10 @@ impl LessonPage {
         self.linked_test = None;
         self.name_counterexample(player, heading);
         dom::show_soon(".lesson > .event");
+        // Presenter mode has no Play button, and Space would press the focused one instead.
+        if self.walk.presenting {
+            self.focus_soon("main");
+        }
     }
 
     /// Presents the run on the stage as a failed test.

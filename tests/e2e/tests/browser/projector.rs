@@ -171,11 +171,15 @@ async fn the_narration_describes_the_failed_test_on_the_stage() -> Result<()> {
             "const results = document.querySelector('test-results').shadowRoot;
              const names = [...results.querySelectorAll('.name')];
              names.find((name) => name.textContent === 'Three servers').click();
-             Promise.resolve().then(() => results.querySelector('.show').click());",
+             queueMicrotask(() => {
+                 results.querySelector('.show').focus();
+                 results.querySelector('.show').click();
+             });",
         )
         .await?;
         page.wait_for_text("#event", "Three servers").await?;
         page.wait_for_text("#goal", "Three servers:").await?;
+        page.wait_for("#main:focus").await?;
         Ok(())
     })
     .await

@@ -62,7 +62,7 @@ enum Task {
     },
     /// Build a release archive with the command line, the page and the lessons into target/package/.
     Package(package::Options),
-    /// Run every check and test there is, in a real browser too.
+    /// Run the checks and tests, in a real browser too; --full adds the slow ones.
     Test(test::Options),
     /// Run the quick part of the tests: format, clippy and tests, natively.
     Check,

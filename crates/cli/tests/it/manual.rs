@@ -58,9 +58,9 @@ fn lessons() -> String {
     for track in &course.tracks {
         let rows = course.lessons_of(track).map(|lesson| {
             let system = format!("`{}`", lesson.opening.system);
-            [&lesson.slug, &lesson.title, &lesson.subtitle, &system].map(String::clone)
+            [&lesson.slug, &lesson.title, &system].map(String::clone)
         });
-        let table = table(["lesson", "topic", "question", "system"], rows);
+        let table = table(["lesson", "topic", "system"], rows);
         let summary = track.summary.replace(". ", ".\n");
         tracks.push(format!("### {}\n\n{summary}\n\n{table}", track.title));
     }

@@ -52,3 +52,9 @@ mod release_84052046 {
         programmable replication run runtime script sim site storage systems tapes testing view);
     pinned!("84052046/examples": ring);
 }
+
+mod release_d0ac6bed {
+    pinned!("d0ac6bed/api":
+        article course declarations history input lessons load nodes programmable release report
+        run runtime script sim site storage systems view wasi);
+}

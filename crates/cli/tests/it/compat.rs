@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::scratch::{Reply, call, pinned};
+use crate::scratch::{Reply, Scratch, call, pinned};
 
 #[allow(unused_imports, deprecated)]
 mod public_paths {
@@ -187,12 +187,14 @@ fn json_case(line: &str) -> Case {
 fn commands_flags_exit_codes_and_json_fields_remain() {
     check_file("1386b63/cli.jsonl", 64, json_case);
     check_file("84052046/cli.jsonl", 67, json_case);
+    check_file("d0ac6bed/cli.jsonl", 65, json_case);
 }
 
 #[test]
 fn pinned_programs_give_the_same_results() {
     check_file("1386b63/results.jsonl", 27, json_case);
     check_file("84052046/results.jsonl", 26, json_case);
+    check_file("d0ac6bed/results.jsonl", 28, json_case);
 }
 
 /// Checks every eighth line by default, and all in a full sweep.
@@ -210,6 +212,12 @@ fn links_with_each_starlark_lesson_program_give_the_same_results() {
 #[test]
 fn links_with_each_python_lesson_program_give_the_same_results() {
     check_sample("84052046/programs.jsonl", 126);
+    check_sample("d0ac6bed/programs.jsonl", 23);
+}
+
+#[test]
+fn protocols_in_python_keep_their_json_fields() {
+    check_sample("d0ac6bed/protocols.jsonl", 21);
 }
 
 #[test]
@@ -238,6 +246,56 @@ fn links_replay_with_their_fingerprints() {
     };
     check_file("1386b63/links.tsv", 20, case);
     check_file("84052046/links.tsv", 30, case);
+    check_file("d0ac6bed/links.tsv", 12, case);
+}
+
+/// Checks every third goal by default, and all in a full sweep.
+#[test]
+fn solved_goals_are_still_accepted() {
+    let here = Scratch::new("released-goals");
+    let goals = read("d0ac6bed/goals.tsv");
+    assert_eq!(goals.lines().count(), 22);
+    let sample = |first: u64| goals.lines().skip(first as usize % 3).step_by(3);
+    for line in faultline_testing::seeds(1, 3).flat_map(sample) {
+        let [lesson, goal, link] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{line}");
+        };
+        here.write("hand-in.txt", link);
+        let reply = here.call(&format!("grade {lesson} hand-in.txt --goal {goal}"));
+        assert_eq!(reply.code, 0, "{lesson} {goal}: {reply:?}");
+    }
+}
+
+#[test]
+fn a_recording_keeps_its_finding() {
+    let replayed = call(&pinned(""), &["replay", "d0ac6bed/run.faultline"], b"").json();
+    assert_eq!(replayed["fingerprint"], "dba303d8c2596d15");
+    let reason = replayed["metrics"]["reason"].as_str().unwrap();
+    assert!(reason.contains("Duplicate ID"), "{reason}");
+}
+
+#[test]
+#[cfg(unix)]
+fn a_module_fails_its_test_and_its_recording_as_it_did() {
+    let here = Scratch::new("released-module");
+    for file in ["broadcast.wasm", "broadcast.faultline"] {
+        here.write(file, std::fs::read(pinned("d0ac6bed").join(file)).unwrap());
+    }
+    let test = "test -w broadcast --bin broadcast.wasm --node-count 3 --time-limit 12";
+    assert_eq!(here.call(test).code, 0);
+    for command in [
+        "replay broadcast.faultline --bin broadcast.wasm",
+        &format!("{test} --nemesis partition --nemesis-interval 2 --no-shrink"),
+    ] {
+        let reply = here.call(command);
+        assert_eq!(reply.code, 1, "{reply:?}");
+        let results = here.read("store/latest/results.edn");
+        for part in [":ok-count 65", ":msgs-per-op 1.2", ":lost-count 19"] {
+            assert!(results.contains(part), "{command}: {results}");
+        }
+        let replayed = here.call("replay store/latest/run.faultline").json();
+        assert_eq!(replayed["fingerprint"], "3423fcdd8b169fe1", "{command}");
+    }
 }
 
 #[test]
@@ -250,7 +308,8 @@ fn names_remain() {
             .expect(name)
     }
     let all = call(&pinned(""), &["list", "--format", "json"], b"").json();
-    let released = ["1386b63/names.txt", "84052046/names.txt"].map(read);
+    let released =
+        ["1386b63", "84052046", "d0ac6bed"].map(|folder| read(&format!("{folder}/names.txt")));
     for line in released.iter().flat_map(|names| names.lines()) {
         let (place, names) = line.split_once(": ").expect(line);
         let system = |name| named(&all["systems"], name);

@@ -4,6 +4,8 @@ use faultline_course::designs::Designs;
 use faultline_course::format::v0;
 use faultline_course::puzzle::Puzzles;
 use faultline_course::story::Story;
+use faultline_course::suite::Feedback;
+use faultline_course::sweep::{Curves, Plan};
 use faultline_course::{Address, Run, SavedRun, link};
 use serde_json::{Value, json};
 
@@ -146,6 +148,27 @@ fn browser_storage_is_read_without_loss() {
         let text = released[key].as_str().unwrap();
         assert_eq!(parse(&rewritten(key, text).unwrap()), parse(text));
     }
+}
+
+#[test]
+fn a_sweeps_link_gives_the_same_curves() {
+    let link = pinned("d0ac6bed/sweep-link.txt");
+    let plan = Plan::from_link(Address::sweep_in(link.trim()).unwrap()).unwrap();
+    let curves = Curves::compute(plan, None).unwrap();
+    let mean = |line, stop| curves.point(line, stop).unwrap().mean.round();
+    assert_eq!(
+        [0, 1].map(|line| [mean(line, 0), mean(line, 1)]),
+        [[4937.0, 6786.0], [2757.0, 7011.0]]
+    );
+}
+
+#[test]
+fn a_graders_link_keeps_its_feedback() {
+    let link = pinned("d0ac6bed/test-link.txt");
+    let feedback = Feedback::from_link(Address::test_in(link.trim()).unwrap()).unwrap();
+    assert_eq!(feedback.scenario, "One client");
+    assert!(feedback.expected.ends_with("a field called echo."));
+    assert!(feedback.found.contains("it has no field echo"));
 }
 
 /// Stored designs hold their figures by position.

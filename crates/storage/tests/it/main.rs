@@ -4,6 +4,7 @@ mod backup;
 mod history;
 mod measured;
 mod progress;
+mod released;
 mod results;
 
 use std::cell::RefCell;

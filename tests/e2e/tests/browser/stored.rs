@@ -13,7 +13,7 @@ use super::support::keyboard::press;
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, door};
 use super::support::run::shared;
-use super::support::saved;
+use super::support::{goal, saved};
 
 /// What the page says of a run that was saved without a fingerprint.
 const OLDER: &str = "saved by an earlier version";
@@ -122,6 +122,49 @@ async fn the_third_releases_work_is_there_and_its_backup_restores_it() -> Result
         lesson::open(page, "#/17-agreement").await?;
         press(page, ['s']).await?;
         story_is_called(page, "Who leads after node 2?").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_fourth_releases_results_are_there_and_its_backup_restores_them() -> Result<()> {
+    visit("stored-fourth", Visit::at_start(), async |page| {
+        let stored = fs::read_to_string(pinned("d0ac6bed/storage.json"))?;
+        come_back_with(page, &stored).await?;
+        for (place, text) in [
+            ("#goals-solved", "5 of"),
+            ("[data-lesson='06-quorums']", "2 of"),
+            ("[data-lesson='31-echo']", "3 of"),
+            ("#review-begin", "2 missed questions"),
+        ] {
+            page.wait_for_text(place, text).await?;
+        }
+        page.wait_for("#review a[href='#/09-bully?step=two-leaders']")
+            .await?;
+
+        come_back_with(page, "{}").await?;
+        page.click("#your-progress").await?;
+        choose(page, "#open-progress", &pinned("d0ac6bed/backup.json")).await?;
+        page.wait_for_text("#kept", "Backup restored: 4 steps done.")
+            .await?;
+        assert_eq!(
+            page.run("return { ...localStorage };").await?,
+            serde_json::from_str::<Value>(&stored)?
+        );
+
+        goal::open(page, "#/06-quorums?step=in-both").await?;
+        page.click("#saved-solution").await?;
+        page.wait_for_text("#verdict.won", "Solved in 1 move.")
+            .await?;
+        for (slug, failed, action) in [
+            ("91-table-errors", "160,115", "Add metadata servers"),
+            ("93-slow-site", "3,942", "Make E1 the primary"),
+        ] {
+            page.open(&format!("#/{slug}?step=post-mortem")).await?;
+            page.wait_for_text("#post-mortem .own", failed).await?;
+            page.wait_for_text("#own-timeline", action).await?;
+        }
+        Ok(())
     })
     .await
 }
@@ -253,6 +296,46 @@ async fn the_third_releases_links_open_with_the_command_lines_fingerprint() -> R
             lesson::follow(page, link).await?;
             agrees_with_replay(page, link).await?;
         }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_fourth_releases_links_open_with_the_command_lines_fingerprint() -> Result<()> {
+    visit("stored-fourth-links", Visit::default(), async |page| {
+        lesson::open_with_figures(page, lesson::SHARDING).await?;
+        let links = fs::read_to_string(pinned("d0ac6bed/links.tsv"))?;
+        // The last two are incidents, whose pages show no fingerprint.
+        let links = links.lines().take(10);
+        for (link, _) in links.filter_map(|line| line.split_once('\t')) {
+            lesson::follow(page, link).await?;
+            agrees_with_replay(page, link).await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn pinned_links_to_a_goal_a_sweep_and_a_failed_test_open() -> Result<()> {
+    visit("stored-link-kinds", Visit::default(), async |page| {
+        let goals = fs::read_to_string(pinned("d0ac6bed/goals.tsv"))?;
+        let first = goals.lines().find_map(|line| line.split('\t').nth(2));
+        page.open(first.context("no goal")?).await?;
+        page.wait_for_text("#verdict.won", "5 of 5").await?;
+
+        let sweep = fs::read_to_string(pinned("d0ac6bed/sweep-link.txt"))?;
+        page.open(sweep.trim()).await?;
+        page.wait_for(".sweep[data-complete] canvas").await?;
+        page.click("[data-action=table]").await?;
+        page.wait_for_text(".sweep-table tbody tr:last-child", "6,786")
+            .await?;
+
+        let failure = fs::read_to_string(pinned("d0ac6bed/test-link.txt"))?;
+        page.open(failure.trim()).await?;
+        page.wait_for_text("#test-feedback", "it has no field echo")
+            .await?;
         Ok(())
     })
     .await

@@ -264,7 +264,7 @@ pub fn read_files(folder: &Path) -> Result<Files, Failure> {
     let files = read_folder(folder).map_err(Failure::Failed)?;
     if files.get("lesson.toml").is_some_and(|text| is_old(text)) {
         return Err(Failure::Failed(format!(
-            "{0} is a lesson in the format of release 4f50318; convert it with `faultline migrate {0}`",
+            "{0} is a lesson in the format of release 0.0.1; convert it with `faultline migrate {0}`",
             folder.display()
         )));
     }

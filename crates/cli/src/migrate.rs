@@ -12,7 +12,7 @@ use faultline_lessons::{ORIGINAL_SUFFIX, read_folder};
 use crate::failure::{Failure, one_line};
 use crate::lint::{Engine, counted};
 
-/// Convert lesson folders from release 4f50318 to the current format.
+/// Convert lesson folders from release 0.0.1 to the current format.
 ///
 /// Lessons are converted in place, and the originals are kept as lesson.toml.orig and
 /// lesson.md.orig. No text is lost. The report lists what the author should review. The exit code

@@ -249,7 +249,7 @@ pub(super) fn read<T: de::DeserializeOwned>(
     match toml::from_str(source.text) {
         Ok(read) => Some(read),
         Err(_) if super::migrate::is_old(source.text) => {
-            let message = "this lesson is in the format of release 4f50318; convert it with \
+            let message = "this lesson is in the format of release 0.0.1; convert it with \
                            `faultline migrate FOLDER`";
             diagnostics.add_file(source.path, message);
             None

@@ -169,7 +169,7 @@ impl Run {
         };
         let base = base.ok_or_else(|| LinkError::Limit {
             what: format!("lesson {:?}", self.of),
-            problem: "is not in this course, and a run saved by release 4f50318 needs its lesson"
+            problem: "is not in this course, and a run saved by release 0.0.1 needs its lesson"
                 .to_owned(),
         })?;
         let mut run = run::Run {

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use anyhow::{Context as _, Result, anyhow, ensure};
 use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
 use fantoccini::elements::Element;
 use fantoccini::{Client, Locator};
@@ -60,50 +60,59 @@ impl Page {
     /// The element, as soon as there is one.
     pub async fn wait_for(&self, selector: &str) -> Result<Element> {
         let is_there = format!("document.querySelector({})", json!(selector));
-        let deadline = Deadline::start();
-        loop {
-            match self.client.find(Locator::Css(selector)).await {
-                Err(error) if error.is_no_such_element() && !deadline.has_passed() => {}
-                found => return found.with_context(|| format!("no element {selector}")),
-            }
-            self.watch(&is_there).await;
-        }
+        self.wait(&is_there, async || self.find(selector).await)
+            .await
     }
 
     /// Waits until the text of an element contains `text`, and gives it whole.
     pub async fn wait_for_text(&self, selector: &str, text: &str) -> Result<String> {
-        let deadline = Deadline::start();
-        loop {
-            // The element may be replaced between being found and being read.
-            let found = match self.wait_for(selector).await?.text().await {
-                Ok(found) => found,
-                Err(error) if error.is_stale_element_reference() => continue,
-                Err(error) => return Err(error.into()),
-            };
-            if found.contains(text) {
-                return Ok(found);
-            }
-            if deadline.has_passed() {
-                bail!("{selector} should say {text:?}, but says {found:?}");
-            }
-            let (selector, text) = (json!(selector), json!(text));
-            let element = format!("document.querySelector({selector})");
-            self.watch(&format!("{element}?.innerText.includes({text})"))
-                .await;
-        }
+        let element = format!("document.querySelector({})", json!(selector));
+        let has_text = format!("{element}?.innerText.includes({})", json!(text));
+        self.wait(&has_text, async || {
+            let found = self.find(selector).await?.text().await?;
+            ensure!(
+                found.contains(text),
+                "{selector} should say {text:?}, but says {found:?}"
+            );
+            Ok(found)
+        })
+        .await
     }
 
     /// Waits until a JavaScript expression is true.
     pub async fn until(&self, condition: &str) -> Result<()> {
         let script = format!("return Boolean({condition});");
         let deadline = Deadline::start();
-        while self.run(&script).await? != true {
-            ensure!(!deadline.has_passed(), "still false: {condition}");
+        loop {
+            let failure = match self.run(&script).await {
+                Ok(holds) if holds == true => return Ok(()),
+                Ok(_) => anyhow!("still false: {condition}"),
+                Err(error) => error.context(format!("waiting until {condition}")),
+            };
+            deadline.allows(failure)?;
+            // What the page has seen counts, even if it is over by now.
             if self.watch(condition).await {
-                break;
+                return Ok(());
             }
         }
-        Ok(())
+    }
+
+    /// Repeats a look at the page until it succeeds, and in between has the page watch for a sign
+    /// that it will.
+    async fn wait<T>(&self, sign: &str, look: impl AsyncFn() -> Result<T>) -> Result<T> {
+        let deadline = Deadline::start();
+        loop {
+            match look().await {
+                Ok(found) => return Ok(found),
+                Err(failure) => deadline.allows(failure)?,
+            }
+            self.watch(sign).await;
+        }
+    }
+
+    async fn find(&self, selector: &str) -> Result<Element> {
+        let found = self.client.find(Locator::Css(selector)).await;
+        found.with_context(|| format!("no element {selector}"))
     }
 
     /// Whether an expression comes true within half a second. The page looks by itself, which
@@ -128,15 +137,24 @@ impl Page {
 
     /// The visible text of an element.
     pub async fn text(&self, selector: &str) -> Result<String> {
-        self.updated().await?;
-        Ok(self.wait_for(selector).await?.text().await?)
+        let is_there = format!("document.querySelector({})", json!(selector));
+        self.wait(&is_there, async || {
+            self.updated().await?;
+            Ok(self.find(selector).await?.text().await?)
+        })
+        .await
     }
 
     /// Clicks an element.
     pub async fn click(&self, selector: &str) -> Result<()> {
-        let element = self.wait_for(selector).await?;
-        let point = self.run_with(CLICK_POINT, vec![json!(element)]);
-        let clicked = match serde_json::from_value(point.await?)? {
+        let is_there = format!("document.querySelector({})", json!(selector));
+        let aim = async || {
+            let element = self.find(selector).await?;
+            let point = self.run_with(CLICK_POINT, vec![json!(element)]).await?;
+            Ok((element, point))
+        };
+        let (element, point) = self.wait(&is_there, aim).await?;
+        let clicked = match serde_json::from_value(point)? {
             // The driver's own click takes five times as long to find the same point.
             Some((x, y)) => {
                 let (duration, button) = (None, MOUSE_BUTTON_LEFT);

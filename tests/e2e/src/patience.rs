@@ -4,7 +4,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use anyhow::Result;
+use anyhow::{Error, Result};
 use tokio::time::{Instant, sleep};
 
 /// The longest wait.
@@ -12,6 +12,13 @@ pub const PATIENCE: Duration = Duration::from_secs(180);
 /// The longest wait once another has run out. The run has failed by then, and should end soon.
 const AFTER_FAILURE: Duration = Duration::from_secs(20);
 const POLL_EVERY: Duration = Duration::from_millis(30);
+
+/// What the driver says of a test's own malformed selector or script.
+const MISTAKES: [&str; 3] = [
+    "invalid selector",
+    "not a valid selector",
+    "Unexpected token",
+];
 
 static HAS_RUN_OUT: AtomicBool = AtomicBool::new(false);
 
@@ -23,7 +30,20 @@ impl Deadline {
         Self(Instant::now())
     }
 
-    pub(crate) fn has_passed(&self) -> bool {
+    /// Whether a wait may go on after a look has failed; if not, it ends with that failure.
+    ///
+    /// While a page is being replaced, the driver fails in many ways that differ between its
+    /// versions, and a script may find half a document. So only what cannot get better ends a wait.
+    pub(crate) fn allows(&self, failure: Error) -> Result<()> {
+        let text = format!("{failure:#}");
+        let is_mistake = MISTAKES.iter().any(|words| text.contains(words));
+        match is_mistake || crate::visit::lost_its_browser(&failure) || self.has_passed() {
+            true => Err(failure),
+            false => Ok(()),
+        }
+    }
+
+    fn has_passed(&self) -> bool {
         let limit = match HAS_RUN_OUT.load(Ordering::Relaxed) {
             true => AFTER_FAILURE,
             false => PATIENCE,
@@ -40,11 +60,10 @@ pub async fn eventually<T>(mut check: impl AsyncFnMut() -> Result<T>) -> Result<
     let deadline = Deadline::start();
     loop {
         match check().await {
-            Err(error) if !crate::visit::lost_its_browser(&error) && !deadline.has_passed() => {
-                sleep(POLL_EVERY).await;
-            }
-            result => return result,
+            Ok(found) => return Ok(found),
+            Err(failure) => deadline.allows(failure)?,
         }
+        sleep(POLL_EVERY).await;
     }
 }
 

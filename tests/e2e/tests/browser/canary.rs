@@ -53,6 +53,40 @@ async fn a_covered_button_cannot_be_clicked() -> Result<()> {
     .await
 }
 
+/// Reloads itself many times in a row, at ever different moments, and only then has a button.
+const RESTLESS: &str = "<script>
+    const left = Number(sessionStorage.left ?? 0);
+    sessionStorage.left = Math.max(left - 1, 0);
+    if (left) setTimeout(() => location.reload(), (left * 7) % 40);
+    else document.write('<button id=calm onclick=this.append(1)>Calm</button>');
+</script>";
+
+#[tokio::test]
+async fn every_wait_survives_a_page_that_is_being_replaced() -> Result<()> {
+    let canary = support::canary::page("canary-reload", RESTLESS)?;
+    visit("canary-reload", canary, async |page| {
+        let disturb = "sessionStorage.left = 8;
+            document.getElementById('calm').remove();
+            setTimeout(() => location.reload(), 20);";
+        for helper in 0..5 {
+            // Its answer may itself be lost to the reload.
+            let _ = page.run(disturb).await;
+            match helper {
+                0 => drop(page.wait_for("#calm").await?),
+                1 => drop(page.wait_for_text("#calm", "Calm").await?),
+                2 => page.until("document.getElementById('calm').id").await?,
+                3 => ensure!(page.text("#calm").await? == "Calm"),
+                _ => page.click("#calm").await?,
+            }
+        }
+        page.wait_for_text("#calm", "Calm1").await?;
+        let mistake = page.wait_for("#(").await.err().context("it was found")?;
+        ensure!(format!("{mistake:#}").contains("selector"), "{mistake:#}");
+        Ok(())
+    })
+    .await
+}
+
 #[tokio::test]
 async fn a_missing_file_is_seen() -> Result<()> {
     must_fail("canary-missing", "<img alt='' src='none.png'>", "404").await

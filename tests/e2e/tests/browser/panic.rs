@@ -34,6 +34,7 @@ async fn a_failed_program_leaves_a_page_with_the_run() -> Result<()> {
             .await?;
         ensure!(link == address, "it keeps {link}, not {address}");
         page.click("#panic button").await?;
+        page.until("!document.getElementById('panic')").await?;
         lesson::shown(page).await?;
         let after = lesson::moment(page).await?;
         ensure!(after == before, "before {before:?}, opened again {after:?}");

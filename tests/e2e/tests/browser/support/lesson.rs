@@ -47,7 +47,7 @@ pub async fn leave<T>(page: &Page, action: impl Future<Output = Result<T>>) -> R
     page.run("window.oldStage = document.getElementById('stage');")
         .await?;
     action.await?;
-    page.until("!oldStage.isConnected").await?;
+    page.until("!window.oldStage?.isConnected").await?;
     shown(page).await
 }
 

@@ -4,6 +4,10 @@
 //! Nothing of one visit is seen in the next. What a page keeps belongs to its host and port, and
 //! each visit has a server on a port of its own; what the DevTools protocol sets belongs to a
 //! tab, and each visit has a new one.
+//!
+//! Only compiled code is shared. On the development site all tabs are in one process, where the first
+//! holds on to the large modules, so V8 need not validate and compile them for each visit. That halves
+//! the cost of loading a page.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -13,7 +17,17 @@ use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Map, Value, json};
 
-use crate::{PATIENCE, driver, setting};
+use crate::{PATIENCE, Site, dist, driver, is_development, setting};
+
+const IN_ONE_PROCESS: [&str; 3] = [
+    "--disable-site-isolation-trials",
+    "--process-per-site",
+    "--renderer-process-limit=1",
+];
+
+const HOLD_MODULES: &str = "const files = ['app_bg.wasm', 'code/engine_bg.wasm'];
+    const compiled = files.map((file) => WebAssembly.compileStreaming(fetch(file)));
+    return Promise.all(compiled).then((modules) => void (window.modules = modules));";
 
 /// A browser of the kind that `FAULTLINE_BROWSER` names, with an empty window.
 pub async fn any() -> Result<Client> {
@@ -54,6 +68,11 @@ pub async fn take() -> Result<Browser> {
     }
     let client = start().await?;
     let first_tab = client.window().await?;
+    if is_development()? {
+        let site = Site::new(&dist()?, "/")?;
+        client.goto(&format!("{}icon.svg", site.address())).await?;
+        client.execute(HOLD_MODULES, Vec::new()).await?;
+    }
     with_new_tab(Browser { client, first_tab }).await
 }
 
@@ -94,7 +113,7 @@ async fn with_new_tab(browser: Browser) -> Result<Browser> {
 }
 
 async fn start() -> Result<Client> {
-    let arguments = [
+    let mut arguments = vec![
         "--headless=new",
         // Without a sandbox it also runs as root, in a container.
         "--no-sandbox",
@@ -107,6 +126,9 @@ async fn start() -> Result<Client> {
         "--hide-scrollbars",
         "--window-size=1280,800",
     ];
+    if is_development()? {
+        arguments.extend(IN_ONE_PROCESS);
+    }
     // Of the performance log, only the requests are read.
     let mut options = json!({ "args": arguments, "perfLoggingPrefs": { "enablePage": false } });
     if let Ok(program) = std::env::var("FAULTLINE_CHROMIUM") {

@@ -10,6 +10,7 @@ mod classes;
 mod nesting;
 mod params;
 
+use std::cell::RefCell;
 use std::ops::Range;
 
 use faultline_runtime::protocol::{Domain, Invariant, Metric, Param, Protocol, Scenario};
@@ -22,6 +23,12 @@ pub use nesting::check_nesting;
 
 /// The metrics that every protocol has.
 const BUILT_IN_METRICS: [&str; 3] = ["messages_sent", "messages_received", "messages_lost"];
+
+thread_local! {
+    /// The source that was read last, and its checks. Compiling a lesson asks for those several
+    /// times, and parsing again would take a fifth of the time of every command that names a lesson.
+    static LATEST: RefCell<Option<(String, Checks)>> = const { RefCell::new(None) };
+}
 
 /// What is wrong with a declaration.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,7 +60,9 @@ fn problem_at_start(message: &str) -> Problem {
 /// # Errors
 /// A syntax error, or the first declaration that is not allowed.
 pub fn read(name: &str, source: &str) -> Result<Protocol> {
-    read_all(name, source).map(|(protocol, _)| protocol)
+    let (protocol, checks) = read_all(name, source)?;
+    LATEST.set(Some((source.to_owned(), checks)));
+    Ok(protocol)
 }
 
 /// The functions that judge a protocol's runs, besides its invariants.
@@ -71,7 +80,11 @@ pub struct Checks {
 /// # Errors
 /// As [`read`].
 pub fn checks(source: &str) -> Result<Checks> {
-    read_all("", source).map(|(_, checks)| checks)
+    let latest = LATEST.with_borrow(|latest| latest.clone().filter(|(text, _)| text == source));
+    match latest {
+        Some((_, checks)) => Ok(checks),
+        None => read_all("", source).map(|(_, checks)| checks),
+    }
 }
 
 fn read_all(name: &str, source: &str) -> Result<(Protocol, Checks)> {

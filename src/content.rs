@@ -1,5 +1,5 @@
 //! The course: lessons and their small pictures are files beside the program, which
-//! `compile-lessons` has made of the lesson folders.
+//! the site assembler has made of the lesson folders.
 
 pub(crate) mod link;
 

@@ -8,22 +8,22 @@ use std::sync::{Arc, PoisonError, RwLock};
 use std::thread;
 use std::time::Duration;
 
+use faultline_assembler::{Assembly, Cache};
 use faultline_course::author::Selection;
 use faultline_course::{Course, Diagnostic};
 use faultline_site::live::Live;
-use faultline_site::{Files, Site, http};
+use faultline_site::{Site, http};
 
 use crate::failure::{Failure, one_line, say};
 use crate::lint::counted;
-use crate::site::{BUILDING, Builder, CourseArgs};
+use crate::site::{BUILDING, Builder, CourseArgs, Draft, Purpose, cache_beside, maker};
 
 /// How often the folder is read. A course is small, and unlike change notifications, polling also
 /// works on network drives and in containers.
 const POLL: Duration = Duration::from_millis(250);
 
-/// The steps that follow the page's on the progress page.
+/// The step that follows the page's on the progress page.
 const PREPARING: &str = "Preparing the lessons";
-const WRITING: &str = "Recording the lessons and writing their articles";
 /// How long an open progress page gets to fetch the error before the command ends.
 const FAREWELL: Duration = Duration::from_secs(1);
 
@@ -46,11 +46,20 @@ Examples:
   faultline serve
   faultline serve --lessons my-course --no-solutions --port 8000";
 
-/// The site as it was built last. It is served from memory, so no request can reach the disk.
+/// Finds a file of the site by its name.
+type Lookup = dyn Fn(&str) -> Option<Vec<u8>> + Send + Sync;
+
+/// The site as it was built last. It is served from memory, so no request can name a file on the disk.
 #[derive(Default)]
 struct Preview {
-    files: RwLock<Files>,
-    live: Live,
+    site: RwLock<Option<Arc<Lookup>>>,
+    live: Arc<Live>,
+}
+
+/// What every version of the site is made from.
+struct Basis {
+    page: Site,
+    cache: Arc<Cache>,
 }
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
@@ -59,7 +68,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     if let Err(refusal @ Failure::Refused(_)) = builder.select() {
         return Err(refusal);
     }
-    let page = args.course.page()?;
+    let page = args.course.page(Purpose::Preview)?;
     let port = args.port;
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|why| {
         Failure::Failed(format!(
@@ -71,8 +80,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     if !page.is_built() {
         preview.live.plan(&[BUILDING]);
     }
-    preview.live.plan(&[PREPARING, WRITING]);
-    preview.live.withhold(WRITING, &["read/"]);
+    preview.live.plan(&[PREPARING]);
     thread::spawn({
         let preview = Arc::clone(&preview);
         move || http::serve(&listener, move |target| preview.answer(target))
@@ -81,6 +89,8 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     out.flush()?;
     let page = page.provide(&preview.live);
     let page = page.inspect_err(|_| thread::sleep(FAREWELL))?;
+    let cache = Arc::new(cache_beside(&page));
+    let basis = Basis { page, cache };
     say(&format!("{PREPARING}\u{2026}"));
 
     let (mut seen, mut linted) = (None, None);
@@ -88,7 +98,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         let selection = builder.select().map_err(|why| why.to_string());
         if seen.as_ref() != Some(&selection) {
             let problems = match &selection {
-                Ok(selection) => preview.update(&mut builder, &page, selection, &mut linted),
+                Ok(selection) => preview.update(&mut builder, &basis, selection, &mut linted),
                 Err(why) => vec![why.clone()],
             };
             problems.iter().for_each(|problem| say(&one_line(problem)));
@@ -106,8 +116,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
 impl Preview {
     fn answer(&self, target: &str) -> Option<http::Found> {
         self.live.answer(target, |name| {
-            let files = self.files.read().unwrap_or_else(PoisonError::into_inner);
-            files.get(name).cloned()
+            // An article may take a while, during which an edit must not wait for the lock.
+            let site = self
+                .site
+                .read()
+                .unwrap_or_else(PoisonError::into_inner)
+                .clone();
+            site?(name)
         })
     }
 
@@ -117,39 +132,24 @@ impl Preview {
         result
     }
 
-    fn replace(&self, site: Site) {
-        *self.files.write().unwrap_or_else(PoisonError::into_inner) = site.preview();
-        self.live.say(String::new());
-    }
-
-    /// The first time, the lab opens with a draft, which is completed without reloading it.
     fn rebuild(
         &self,
         builder: &mut Builder,
-        page: &Site,
+        basis: &Basis,
         selection: &Selection,
         course: Course,
     ) -> Result<(), Failure> {
-        let is_first = self.files.read().is_ok_and(|files| files.is_empty());
-        let draft = is_first.then(|| builder.draft(page, selection, &course));
-        let draft = draft.flatten();
-        let has_draft = draft.is_some();
-        if let Some(site) = draft {
-            self.replace(site);
-            self.live.reload();
-            say("The lessons are ready, and their articles will follow.");
+        let Draft { site, assembly } = builder.draft(&basis.page, selection, course)?;
+        for warning in assembly.warnings() {
+            say(&one_line(&format!("warning: {warning}")));
         }
-        self.step(WRITING, || {
-            let built = builder.build(page, selection, course)?;
-            self.replace(built.site);
-            if !has_draft {
-                self.live.reload();
-            }
-            for warning in &built.warnings {
-                say(&one_line(&format!("warning: {warning}")));
-            }
-            Ok(())
-        })
+        let (cache, live) = (Arc::clone(&basis.cache), Arc::clone(&self.live));
+        let site =
+            site.preview_with(move |name| live.making(name, || make(&assembly, &cache, name)));
+        *self.site.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(site));
+        self.live.say(String::new());
+        self.live.reload();
+        Ok(())
     }
 
     /// Rebuilds the site if the lessons compile, and returns their problems. Lints the lessons that
@@ -157,7 +157,7 @@ impl Preview {
     fn update(
         &self,
         builder: &mut Builder,
-        page: &Site,
+        basis: &Basis,
         selection: &Selection,
         clean: &mut Option<Selection>,
     ) -> Vec<String> {
@@ -166,12 +166,14 @@ impl Preview {
             faults.map(|one| builder.locate(selection, one)).collect()
         };
         let clean = clean.get_or_insert_with(|| selection.clone());
-        let course = match self.step(PREPARING, || selection.compile()) {
-            Ok(course) => course,
-            Err(faults) => return located(builder, faults),
-        };
-        if let Err(why) = self.rebuild(builder, page, selection, course) {
-            return vec![why.to_string()];
+        let prepared = self.step(PREPARING, || {
+            let course = selection
+                .compile()
+                .map_err(|faults| located(builder, faults))?;
+            (self.rebuild(builder, basis, selection, course)).map_err(|why| vec![why.to_string()])
+        });
+        if let Err(problems) = prepared {
+            return problems;
         }
 
         let is_edited = |slug: &str| {
@@ -189,4 +191,12 @@ impl Preview {
         }
         located(builder, faults)
     }
+}
+
+/// Makes a tape or an article, when a page asks for it.
+fn make(assembly: &Assembly, cache: &Cache, name: &str) -> Option<Vec<u8>> {
+    // A thread that has run Python keeps its interpreter for ever, and each request has a new one.
+    let made = rayon::scope(|_| assembly.make(name, maker(cache)));
+    made.inspect_err(|why| say(&one_line(&format!("warning: {why}"))))
+        .ok()?
 }

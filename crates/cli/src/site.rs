@@ -1,12 +1,9 @@
 //! `faultline site`: writes a course as a static site.
 
-mod articles;
 mod builder;
 mod cache;
 mod own_source;
 mod page;
-mod solutions;
-mod tapes;
 
 use std::io::Write;
 use std::path::{self, Path, PathBuf};
@@ -17,7 +14,8 @@ use faultline_site::live::Live;
 use faultline_site::{SiteAddress, output};
 use indicatif::ProgressBar;
 
-pub use builder::{Builder, CourseArgs};
+pub use builder::{Builder, CourseArgs, Draft, cache_beside, maker};
+pub use cache::Purpose;
 pub use page::{BUILDING, Page};
 
 use crate::course::BUILT_IN_NAME;
@@ -50,7 +48,7 @@ Examples:
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let mut builder = Builder::new(&args.course)?;
-    let page = args.course.page()?;
+    let page = args.course.page(Purpose::Publishing)?;
     let target = args.out.display();
     if let Some(lessons) = builder.folder()
         && resolved(&args.out).starts_with(resolved(lessons))
@@ -75,10 +73,16 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     page::add_missing_source(&mut page)?;
     let spinner = ProgressBar::new_spinner().with_message("Running the lessons' programs");
     spinner.enable_steady_tick(Duration::from_millis(100));
-    let built = builder.build(&page, &selection, course.clone());
+    let built = builder
+        .draft(&page, &selection, course.clone())
+        .map(|draft| {
+            let made = draft.assembly.complete(maker(&cache_beside(&page)));
+            (draft, made)
+        });
     spinner.finish_and_clear();
-    let built = built?;
-    for warning in &built.warnings {
+    let (Draft { mut site, assembly }, (files, failures)) = built?;
+    site.replace_articles(files);
+    for warning in assembly.warnings().iter().chain(&failures) {
         say(&one_line(&format!("warning: {warning}")));
     }
     for mistake in faultline_article::lint(&selection) {
@@ -87,14 +91,14 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             builder.locate(&selection, &mistake)
         )));
     }
-    let site = built.site.at(args.url.clone());
+    let site = site.at(args.url.clone());
     let files = site.published().map_err(Failure::Failed)?;
     output::write(&args.out, &files).map_err(unwritable)?;
     for track in &course.tracks {
         let slugs: Vec<_> = course.lessons_of(track).map(|one| &*one.slug).collect();
         writeln!(out, "{}: {}", track.title, slugs.join(", "))?;
     }
-    for note in &built.withheld {
+    for note in assembly.withheld() {
         writeln!(out, "withheld: {}", one_line(note))?;
     }
     let megabytes = files.values().map(Vec::len).sum::<usize>() as f64 / 1e6;

@@ -14,13 +14,13 @@ mod edit;
 mod figures;
 mod folder;
 mod glossary;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(feature = "author")]
 pub(crate) mod goals;
 mod manifest;
 mod markdown;
 pub mod migrate;
 mod options;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(feature = "author")]
 mod outline;
 mod play;
 mod prose;
@@ -40,7 +40,7 @@ use std::collections::BTreeMap;
 pub use archive::MAX_ARCHIVE_BYTES;
 pub use course_file::title_problem;
 pub use diagnostic::Diagnostic;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(feature = "author")]
 pub use goals::{
     goals_of,
     incident::{incident_of, incidents_about},
@@ -131,7 +131,18 @@ impl Selection {
         is_wanted: &dyn Fn(&str) -> bool,
         engine: Option<&dyn Engine>,
     ) -> Vec<Diagnostic> {
-        lint_lessons(self, is_wanted, engine, &mut |_| {})
+        self.lint_watching(is_wanted, engine, &mut |_| {})
+    }
+
+    /// As [`lint_watching`], but plays only the lessons whose slugs are wanted.
+    #[doc(hidden)]
+    pub fn lint_watching(
+        &self,
+        is_wanted: &dyn Fn(&str) -> bool,
+        engine: Option<&dyn Engine>,
+        watch: &mut dyn FnMut(&Session),
+    ) -> Vec<Diagnostic> {
+        lint_lessons(self, is_wanted, engine, watch)
     }
 }
 
@@ -148,7 +159,7 @@ fn lint_lessons(
         if !diagnostics.any_in(&draft.lesson.slug) {
             let charts = sweeps::prove(&selection.files, &draft.lesson, engine, &mut diagnostics);
             play::play(&course, draft, &charts, engine, watch, &mut diagnostics);
-            #[cfg(not(target_arch = "wasm32"))]
+            #[cfg(feature = "author")]
             goals::prove(
                 &selection.files,
                 &course,
@@ -220,9 +231,9 @@ fn read<'a>(
             lesson.code.get_or_insert_default();
         }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
-        #[cfg(not(target_arch = "wasm32"))]
+        #[cfg(feature = "author")]
         goals::read(files, &lesson, diagnostics);
-        #[cfg(not(target_arch = "wasm32"))]
+        #[cfg(feature = "author")]
         goals::incident::check(selection, &lesson, diagnostics);
         questions::read(files, &lesson, diagnostics);
         sweeps::check(files, &lesson, diagnostics);

@@ -29,7 +29,7 @@
 //!   them through.
 
 pub mod address;
-#[cfg(feature = "author")]
+#[cfg(feature = "stories")]
 pub mod author;
 pub mod check;
 pub mod console;
@@ -61,7 +61,7 @@ pub mod walkthrough;
 pub mod words;
 
 pub use address::*;
-#[cfg(feature = "author")]
+#[cfg(feature = "stories")]
 pub use author::{Diagnostic, compile, lint, still};
 pub use check::{Found, Readings};
 pub use faultline_input::nearest;

@@ -1,16 +1,18 @@
 //! Reading a lessons folder from the disk, and compiling it for the page.
 
+#[doc(hidden)]
+pub mod disk;
 mod page_files;
 mod playgrounds;
 mod thumbnail;
 
 use std::fmt::Display;
-use std::fs;
 use std::path::Path;
 
 use faultline_course::author::Files;
 use faultline_course::format::text;
 
+use disk::{Disk, Entry, FileSystem};
 pub use page_files::{page_files, page_files_of};
 pub use playgrounds::{Playgrounds, playgrounds};
 
@@ -30,40 +32,51 @@ const DEPTH_MAX: usize = 4;
 /// # Errors
 /// The first file or folder that cannot be read, and why.
 pub fn read_folder(folder: &Path) -> Result<Files, String> {
+    read_folder_on(&FileSystem, folder)
+}
+
+/// As [`read_folder`], on any disk.
+#[doc(hidden)]
+pub fn read_folder_on(disk: &dyn Disk, folder: &Path) -> Result<Files, String> {
     let mut files = Files::new();
-    read_below(folder, "", 0, &mut files)?;
+    read_below(disk, folder, "", 0, &mut files)?;
     Ok(files)
 }
 
-fn read_below(folder: &Path, prefix: &str, depth: usize, files: &mut Files) -> Result<(), String> {
+fn read_below(
+    disk: &dyn Disk,
+    folder: &Path,
+    prefix: &str,
+    depth: usize,
+    files: &mut Files,
+) -> Result<(), String> {
     let unreadable =
         |path: &Path, why: &dyn Display| format!("cannot read {}: {why}", path.display());
-    for entry in fs::read_dir(folder).map_err(|error| unreadable(folder, &error))? {
-        let entry = entry.map_err(|error| unreadable(folder, &error))?;
-        let path = entry.path();
-        let Some(name) = entry.file_name().to_str().map(str::to_owned) else {
+    let entries = disk.list(folder);
+    for Entry { name, bytes } in entries.map_err(|error| unreadable(folder, &error))? {
+        let path = folder.join(&name);
+        let Some(name) = name.to_str() else {
             return Err(unreadable(&path, &"its name is not UTF-8 text"));
         };
         // Editors and file managers leave their own files about.
         let is_backup = name.ends_with('~') || name.ends_with(ORIGINAL_SUFFIX);
-        if name.starts_with('.') || is_backup || CLUTTER.contains(&&*name) {
+        if name.starts_with('.') || is_backup || CLUTTER.contains(&name) {
             continue;
         }
         let within = format!("{prefix}{name}");
-        if path.is_dir() {
+        let Some(bytes) = bytes else {
             if depth < DEPTH_MAX {
-                read_below(&path, &format!("{within}/"), depth + 1, files)?;
+                read_below(disk, &path, &format!("{within}/"), depth + 1, files)?;
             }
             continue;
-        }
-        let metadata = entry
-            .metadata()
-            .map_err(|error| unreadable(&path, &error))?;
-        if metadata.len() > FILE_BYTES_MAX || files.len() >= FILES_MAX {
+        };
+        if bytes > FILE_BYTES_MAX || files.len() >= FILES_MAX {
             let limit = format!("at most {FILES_MAX} files of {FILE_BYTES_MAX} bytes are read");
             return Err(unreadable(&path, &limit));
         }
-        let bytes = fs::read(&path).map_err(|error| unreadable(&path, &error))?;
+        let bytes = disk
+            .read(&path)
+            .map_err(|error| unreadable(&path, &error))?;
         let text = text::decode(&bytes).map_err(|error| unreadable(&path, &error))?;
         files.insert(within, text);
     }

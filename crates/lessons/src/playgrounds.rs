@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_systems::SystemInfo;
+use faultline_systems::{SystemInfo, scenario_program};
 
 /// By system, the program of each scenario; none for a scenario that a site leaves out.
 pub type Playgrounds = BTreeMap<&'static str, Vec<Option<String>>>;
@@ -12,7 +12,7 @@ pub fn playgrounds() -> Playgrounds {
     let programs = |system: &'static SystemInfo| {
         let programs = system.playground.scenarios.iter().map(|one| one.code);
         let has_any = programs.clone().any(|code| !code.is_empty());
-        let programs = programs.map(|code| Some(code.to_owned()));
+        let programs = programs.map(|code| Some(scenario_program(code).to_owned()));
         has_any.then(|| (system.name, programs.collect()))
     };
     let systems = faultline_systems::registry().iter().copied();

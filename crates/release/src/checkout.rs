@@ -15,8 +15,9 @@ const TOP: &str = ".cargo .ci .gitattributes .github .gitignore ARCHITECTURE.md 
 /// Folders that tools make, at any depth.
 const GENERATED: [&str; 3] = ["target", "node_modules", "__pycache__"];
 /// New code that a build needs before it has been added to git, as pathspecs.
-const NEW_CODE: [&str; 8] = [
+const NEW_CODE: [&str; 9] = [
     "crates/*/Cargo.toml",
+    "crates/*/build.rs",
     "crates/*/programs/*.py",
     "crates/*/src/*.rs",
     "crates/script/python/*.py",

@@ -6,6 +6,7 @@ mod step;
 #[cfg(test)]
 mod tests;
 
+use std::convert::Infallible;
 use std::fmt::Display;
 use std::io::{self, IsTerminal as _};
 use std::process::{Command, ExitStatus};
@@ -24,6 +25,8 @@ const SCRIPT: (&str, &str) = ("live.js", include_str!("live/follow.js"));
 const STYLE: (&str, &str) = ("live.css", include_str!("live/style.css"));
 /// Where that script asks for news, and how long it waits for any.
 const NEWS: (&str, Duration) = ("news", Duration::from_secs(25));
+
+const WRITING: &str = "Running the article's simulations";
 
 /// What is served in place of a page that has not been built yet.
 const PROGRESS_PAGE: &str = include_str!("live/progress.html");
@@ -85,6 +88,17 @@ impl Live {
         let error = result.as_ref().err().map(|why| format!("{why:#}"));
         self.tell(|state| state.step(name).end(error));
         result
+    }
+
+    /// Makes a file that a page has asked for. A browser shows the old page until an article has
+    /// arrived, so that page says what is going on.
+    #[doc(hidden)]
+    pub fn making<T>(&self, name: &str, work: impl FnOnce() -> T) -> T {
+        if !name.ends_with(INDEX) {
+            return work();
+        }
+        let Ok::<_, Infallible>(made) = self.step(WRITING, || Ok(work()));
+        made
     }
 
     /// Runs a command within a step, which shows its errors and the progress of any cargo that it

@@ -43,6 +43,8 @@ pub struct Site {
     /// All other files.
     files: Files,
     address: Option<SiteAddress>,
+    /// The articles of the published site that it was read from, without that site's version.
+    former_articles: Files,
 }
 
 impl Site {
@@ -62,12 +64,16 @@ impl Site {
         remove_canonical(&mut html);
         let mut files = Files::new();
         read_folder(folder, "", &mut files)?;
+        let mut former_articles = Files::new();
         if !version.is_empty() {
+            let articles = files.extract_if(.., |name, _| is_article(name));
+            let unplaced = |(name, html): (_, Vec<u8>)| (name, unplaced_article(&html, &version));
+            former_articles = articles.map(unplaced).collect();
             let prefix = format!("{version}/");
             html = html.replace(&format!("=\"{prefix}"), "=\"");
             let unversioned = |(name, content): (String, _)| match name.strip_prefix(&prefix) {
                 Some(name) => Some((name.to_owned(), content)),
-                None => (is_at_root(&name) && !is_article(&name)).then_some((name, content)),
+                None => is_at_root(&name).then_some((name, content)),
             };
             files = files.into_iter().filter_map(unversioned).collect();
         }
@@ -81,12 +87,20 @@ impl Site {
             worker: offline::emptied(&text(SERVICE_WORKER)?)?,
             files,
             address: None,
+            former_articles,
         })
     }
 
     /// One of its files, other than the home page and the service worker.
     pub fn file(&self, name: &str) -> Option<&[u8]> {
         self.files.get(name).map(Vec::as_slice)
+    }
+
+    /// Such a file, or else an article that it had when it was published.
+    #[doc(hidden)]
+    pub fn former_file(&self, name: &str) -> Option<&[u8]> {
+        let article = || self.former_articles.get(name).map(Vec::as_slice);
+        self.file(name).or_else(article)
     }
 
     /// Adds or replaces such a file.
@@ -155,11 +169,32 @@ impl Site {
         files
     }
 
+    /// Looks up the files of its [preview](Self::preview), and has `make` supply those that it lacks.
+    #[doc(hidden)]
+    pub fn preview_with<Make>(self, make: Make) -> impl Fn(&str) -> Option<Vec<u8>>
+    where
+        Make: Fn(&str) -> Option<Vec<u8>>,
+    {
+        let is_compressed = self.is_compressed();
+        let files = self.preview();
+        move |name| match files.get(name) {
+            Some(content) => Some(content.clone()),
+            None if is_article(name) => {
+                Some(placed_article(&make(name)?, PREVIEW, "", is_compressed))
+            }
+            None => make(name.strip_prefix(PREVIEW)?.strip_prefix('/')?),
+        }
+    }
+
+    fn is_compressed(&self) -> bool {
+        self.files.contains_key("app.bin")
+    }
+
     /// All but the service worker, with what belongs to the version in a folder.
     fn placed(self, folder: &str, version: &str) -> Files {
         let mut html = self.html.replace(VERSION, &format!("{VERSION}{version}"));
         let mut files = Files::new();
-        let is_compressed = self.files.contains_key("app.bin");
+        let is_compressed = self.is_compressed();
         for (mut name, mut content) in self.files {
             if is_article(&name) {
                 content = placed_article(&content, folder, version, is_compressed);
@@ -204,6 +239,16 @@ fn placed_article(html: &[u8], folder: &str, version: &str, is_compressed: bool)
     if is_compressed {
         html = html.replacen("<html", "<html data-compressed", 1);
     }
+    html.into_bytes()
+}
+
+/// An article as it was before it was placed in a version, and published at an address.
+fn unplaced_article(html: &[u8], version: &str) -> Vec<u8> {
+    let mut html = String::from_utf8_lossy(html)
+        .replace(&format!("{VERSION}{version}"), VERSION)
+        .replace(&format!("../{version}/article/"), "../article/")
+        .replacen("<html data-compressed", "<html", 1);
+    remove_canonical(&mut html);
     html.into_bytes()
 }
 

@@ -27,6 +27,8 @@ pub use catalogue::{find, module_name, registry};
 pub use checkers::checkers;
 pub use faultline_consensus::{canary, kv, raft, transactions};
 pub use faultline_load::{breaker, rate_limit, registry, rpc, service, stampede};
+#[doc(hidden)]
+pub use faultline_programmable::scenario_program;
 pub use faultline_programmable::{capstone, datacenter, hosted, maelstrom, own_nodes, stdio};
 pub use faultline_replication::{bully, gossip, quorum, sharding};
 pub use faultline_runtime::*;

@@ -105,6 +105,18 @@ fn the_code_map_matches_the_manifests() {
     assert!(found.is_empty(), "update ARCHITECTURE.md: {found:#?}");
 }
 
+/// Otherwise an edit to such a crate would leave stale tapes and articles in the cache.
+#[test]
+fn the_assemblers_cache_ignores_only_crates_that_it_does_not_build_on() {
+    let graph = workspace();
+    for name in include_str!("../../assembler/unrelated.txt").lines() {
+        assert!(graph.contains_key(name), "{name} is not a crate");
+        for recorder in ["assembler-wasm", "tapes", "worker"] {
+            assert!(!reaches(&graph, recorder, name), "{recorder} uses {name}");
+        }
+    }
+}
+
 #[test]
 fn an_outdated_code_map_is_noticed() {
     let actual = code_map("| `a` | | |\n| `b` | | `a` |\n| `c` | | `a`, `b` |\n| `new` | | |");

@@ -39,6 +39,12 @@ impl Context {
         }
     }
 
+    /// One of our native programs, as it was built last.
+    pub fn program(&self, name: &str) -> PathBuf {
+        let file = format!("{name}{}", env::consts::EXE_SUFFIX);
+        self.target().join("debug").join(file)
+    }
+
     /// Cargo's target folder for wasm32 builds.
     ///
     /// The two kinds of build may use different compilers, which would throw

@@ -12,15 +12,19 @@ use anyhow::{Context as _, Result};
 
 use crate::process;
 
+/// How many there are.
+pub fn count() -> usize {
+    thread::available_parallelism().map_or(1, NonZero::get)
+}
+
 /// A jobserver with one token for each core.
 pub struct Cores(jobserver::Client);
 
 impl Cores {
     /// Cargo ignores `CARGO_BUILD_JOBS` under a jobserver, so that limit is applied here.
     pub fn new() -> Result<Self> {
-        let cores = thread::available_parallelism().map_or(1, NonZero::get);
         let limit = env::var("CARGO_BUILD_JOBS").unwrap_or_default();
-        Self::with(jobs(&limit, cores))
+        Self::with(jobs(&limit, count()))
     }
 
     fn with(count: usize) -> Result<Self> {

@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail};
 
+use crate::assembler::Assembler;
 use crate::context::Context;
 use crate::process;
 use crate::setup::browser::Browser;
@@ -81,7 +82,8 @@ pub fn run(
     after_preflight(&filters(browser, suite, only), |filters| {
         let (_driver, mut tests) = tests(context, site, "browser", browser, scheduling)?;
         tests.envs((suite == Suite::Published).then_some(test::SWEEP));
-        process::run(tests.arg("--").args(filters))
+        // libtest would otherwise hold a failure's message back until every test has ended.
+        process::run(tests.args(["--", "--nocapture"]).args(filters))
     })
 }
 
@@ -125,6 +127,7 @@ pub fn tests(
         .env("FAULTLINE_DIST", site)
         .env("FAULTLINE_AXE_JS", npm::Packages::required(context)?.axe())
         .env("FAULTLINE_CLI", test::command_line(context)?)
+        .env("FAULTLINE_ASSEMBLER", Assembler::script(context))
         .env("FAULTLINE_BROWSER", browser.name())
         .env("FAULTLINE_PICTURES", context.target().join("e2e"))
         .env(

@@ -5,16 +5,24 @@
 
 #[cfg(test)]
 mod architecture;
-mod background;
+#[cfg(any(feature = "publish", test))]
+mod archive_manual;
+mod assembler;
 mod bench;
+mod binder;
+mod changes;
 mod context;
 mod cores;
 mod end_to_end;
+#[cfg(test)]
+mod features;
 #[cfg(feature = "publish")]
 mod imports;
+mod jobs;
 mod manual;
 mod native;
 mod notices;
+#[cfg(feature = "publish")]
 mod package;
 #[cfg(any(feature = "publish", test))]
 mod packs;
@@ -59,9 +67,20 @@ enum Task {
         /// The folder to write it to.
         #[arg(long, value_name = "FOLDER")]
         out: PathBuf,
+        /// Only for serving on this machine: it is much larger, and much quicker to build.
+        #[arg(long)]
+        local: bool,
     },
     /// Build a release archive with the command line, the page and the lessons into target/package/.
-    Package(package::Options),
+    Package {
+        /// The site that `cargo xtask build` made of this commit, on any platform; by default it is
+        /// built now.
+        #[arg(long, value_name = "FOLDER")]
+        page: Option<PathBuf>,
+        /// Accept an executable that needs a newer glibc than Ubuntu 22.04 has.
+        #[arg(long)]
+        any_glibc: bool,
+    },
     /// Run the checks and tests, in a real browser too; --full adds the slow ones.
     Test(test::Options),
     /// Run the quick part of the tests: format, clippy and tests, natively.
@@ -111,6 +130,23 @@ fn page(context: &Context, out: &Path) -> Result<()> {
     process::run(publisher(context).args(["page", "--out"]).arg(out))
 }
 
+#[cfg(feature = "publish")]
+fn package(context: &Context, page: Option<&Path>, any_glibc: bool) -> Result<()> {
+    package::run(context, page, any_glibc)
+}
+
+#[cfg(not(feature = "publish"))]
+fn package(context: &Context, page: Option<&Path>, any_glibc: bool) -> Result<()> {
+    let mut package = publisher(context);
+    package
+        .arg("package")
+        .args(any_glibc.then_some("--any-glibc"));
+    if let Some(page) = page {
+        package.arg("--page").arg(page);
+    }
+    process::run(&mut package)
+}
+
 #[cfg(not(feature = "publish"))]
 fn publisher(context: &Context) -> std::process::Command {
     let line = "cargo run --package xtask --features publish --bin xtask-publish --";
@@ -122,8 +158,12 @@ fn perform(task: &Task) -> Result<()> {
     match task {
         Task::Serve(options) => serve::run(&context, options),
         Task::Build { url } => build(&context, url.as_ref()),
-        Task::Page { out } => page(&context, &path::absolute(out)?),
-        Task::Package(options) => package::run(&context, options),
+        Task::Page { out, local: true } => site::local_page(&context, &path::absolute(out)?),
+        Task::Page { out, local: false } => page(&context, &path::absolute(out)?),
+        Task::Package { page, any_glibc } => {
+            let page = page.as_ref().map(path::absolute).transpose()?;
+            package(&context, page.as_deref(), *any_glibc)
+        }
         Task::Test(options) => test::run(&context, options),
         Task::Check => test::check(&context),
         Task::Bench(options) => bench::run(&context, options),

@@ -5,25 +5,23 @@
 
 use std::cmp::Reverse;
 use std::fs;
-use std::io::{self, Write as _};
-use std::num::NonZero;
 use std::path::PathBuf;
-use std::process::Command;
-use std::sync::{Mutex, PoisonError};
-use std::thread;
-use std::time::Instant;
+use std::thread::{self, JoinHandle};
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result};
 use serde_json::Value;
 
-use crate::background::Background;
+use crate::changes::Scope;
 use crate::context::Context;
-use crate::process;
+use crate::jobs::{Job, run_all};
 use crate::test::{SWEEP, WORKSPACE};
+use crate::{cores, process};
 
-/// The test that plays every lesson. It is the longest by far, so it gets a process of its own.
+/// The test that plays the lessons. It is the longest by far, so every core gets a share of it.
 const LINT_TEST: &str = "lessons::the_lessons_have_no_fault";
 const LINT_PACKAGE: &str = "faultline-course";
+/// Names the lessons that it plays, separated by commas.
+const LINTED: &str = "FAULTLINE_LESSONS";
 
 /// A compiled test target.
 #[derive(Debug, PartialEq)]
@@ -34,61 +32,99 @@ struct Program {
     file: PathBuf,
 }
 
-/// One process to run.
-struct Job {
-    name: String,
-    command: Command,
-}
-
-/// All native tests, documentation examples included. Other examples are left to clippy.
+/// The native tests, documentation examples included. Other examples are left to clippy.
 pub struct Tests {
-    lint: Option<Job>,
+    lint: Vec<Job>,
     others: Vec<Job>,
 }
 
 impl Tests {
-    /// Compiles them.
-    pub fn build(context: &Context, is_full: bool) -> Result<Self> {
+    /// Compiles them. Without a scope, all of them will run.
+    pub fn build(context: &Context, is_full: bool, scope: Option<&Scope>) -> Result<Self> {
         let build = format!("cargo test {WORKSPACE} --tests --no-run --quiet --message-format");
         let mut build = process::parsed(&build, &context.root);
         let mut programs = programs(&process::captured(build.arg("json-render-diagnostics"))?);
         // The largest have the Python engine and take longest, so they must not start last.
         let size = |one: &Program| fs::metadata(&one.file).map_or(0, |it| it.len());
         programs.sort_by_cached_key(|one| Reverse(size(one)));
+        let filters =
+            |package: &str| scope.map_or(Some(Vec::new()), |scope| scope.filters(package));
 
-        let lint = programs.iter().find(|one| one.has_lint());
-        let lint = lint.context("no test program has the lessons' lint")?;
-        let mut lint = lint.job("the lessons".to_owned(), &[LINT_TEST]);
-        let job = |one: &Program| {
-            let name = format!("{} ({})", one.package, one.target);
-            one.job(name, &["--skip", LINT_TEST])
-        };
-        let mut others: Vec<Job> = programs.iter().map(job).collect();
-        let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
-        for (name, line) in [("documentation", &*docs), ("xtask", "cargo test -p xtask")] {
-            let (name, command) = (name.to_owned(), process::parsed(line, &context.root));
-            others.push(Job { name, command });
+        let linter = programs.iter().find(|one| one.has_lint());
+        let linter = linter.context("no test program has the lessons' lint")?;
+        let mut lessons = lessons(context)?;
+        if filters(LINT_PACKAGE).is_none_or(|some| !some.is_empty()) {
+            lessons.retain(|slug| scope.is_some_and(|scope| scope.lessons.contains(slug)));
         }
-        for job in others.iter_mut().chain([&mut lint]) {
+        let lint_job = |share: String| {
+            let count = share.split(',').count();
+            let mut job = linter.job(format!("the lint of {count} of the lessons"));
+            job.command.args(["--exact", LINT_TEST]).env(LINTED, share);
+            job
+        };
+        let mut lint: Vec<_> = shares(&lessons, cores::count()).map(lint_job).collect();
+
+        let job = |one: &Program| {
+            let mut job = one.job(format!("{} ({})", one.package, one.target));
+            job.command
+                .args(filters(&one.package)?)
+                .args(["--skip", LINT_TEST]);
+            Some(job)
+        };
+        let mut others: Vec<Job> = programs.iter().filter_map(job).collect();
+        let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
+        for (name, line, is_wanted) in [
+            (
+                "documentation",
+                &*docs,
+                scope.is_none_or(|scope| scope.has_rust),
+            ),
+            ("xtask", "cargo test -p xtask", filters("xtask").is_some()),
+        ] {
+            let (name, command) = (name.to_owned(), process::parsed(line, &context.root));
+            others.extend(is_wanted.then_some(Job { name, command }));
+        }
+        for job in others.iter_mut().chain(&mut lint) {
             job.command.envs(is_full.then_some(SWEEP));
         }
-        let lint = Some(lint);
         Ok(Self { lint, others })
     }
 
-    /// Starts the lessons' lint in the background, which it can afford because it has no time
-    /// limits. Where that is not possible, it stays among the tests.
-    pub fn start_lint(&mut self) -> Result<Option<Background>> {
-        let lint = self
-            .lint
-            .take_if(|_| cfg!(unix) && process::find("nice").is_some());
-        lint.map(|job| Background::start(&job.command)).transpose()
+    /// Starts the lessons' lint in the background at low priority, which it can afford because it
+    /// has no time limits. Where that is not possible, it stays among the tests.
+    pub fn start_lint(&mut self) -> Option<JoinHandle<Result<()>>> {
+        let yielding = |job: &Job| {
+            let (name, command) = (job.name.clone(), process::at_low_priority(&job.command)?);
+            Some(Job { name, command })
+        };
+        let jobs = self.lint.iter().map(yielding).collect::<Option<_>>()?;
+        self.lint.clear();
+        Some(thread::spawn(|| run_all(jobs)))
     }
 
     /// Runs those that have not been started.
     pub fn run(self) -> Result<()> {
         run_all(self.lint.into_iter().chain(self.others).collect())
     }
+}
+
+/// The names of the lesson folders, in order.
+fn lessons(context: &Context) -> Result<Vec<String>> {
+    let entries = fs::read_dir(context.root.join("lessons"))?.flatten();
+    let folders = entries.filter(|entry| entry.path().is_dir());
+    let mut names: Vec<_> = folders
+        .filter_map(|entry| entry.file_name().into_string().ok())
+        .collect();
+    names.sort();
+    Ok(names)
+}
+
+/// Deals them out in turn, because neighbours take about equally long.
+fn shares(lessons: &[String], count: usize) -> impl Iterator<Item = String> {
+    (0..count.min(lessons.len())).map(move |first| {
+        let share: Vec<_> = lessons[first..].iter().step_by(count).cloned().collect();
+        share.join(",")
+    })
 }
 
 /// The test programs among cargo's messages.
@@ -115,57 +151,13 @@ impl Program {
         self.package == LINT_PACKAGE && self.target == "it"
     }
 
-    /// Runs the tests that these arguments select, in the surroundings that cargo would give them.
-    fn job(&self, name: String, selection: &[&str]) -> Job {
+    /// Runs it in the surroundings that cargo would give it.
+    fn job(&self, name: String) -> Job {
         let mut command = process::command(&self.file, &self.folder);
         command
-            .arg("--exact")
-            .args(selection)
             .env("CARGO_MANIFEST_DIR", &self.folder)
             .env("CARGO_PKG_NAME", &self.package);
         Job { name, command }
-    }
-}
-
-/// Runs the jobs in their order, one for each core at a time, and fails if any has failed.
-fn run_all(jobs: Vec<Job>) -> Result<()> {
-    let waiting = Mutex::new(jobs.into_iter());
-    let next = || (waiting.lock().unwrap_or_else(PoisonError::into_inner)).next();
-    let failed = Mutex::new(Vec::new());
-    thread::scope(|scope| {
-        for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
-            scope.spawn(|| {
-                while let Some(mut job) = next() {
-                    if let Err(why) = job.run() {
-                        let mut failed = failed.lock().unwrap_or_else(PoisonError::into_inner);
-                        failed.push(format!("{}: {why:#}", job.name));
-                    }
-                }
-            });
-        }
-    });
-    let failed = failed.into_inner().unwrap_or_else(PoisonError::into_inner);
-    ensure!(failed.is_empty(), "{}", failed.join("\n"));
-    Ok(())
-}
-
-impl Job {
-    /// Prints a line for a job that passes, and all the output of one that fails.
-    fn run(&mut self) -> Result<()> {
-        let start = Instant::now();
-        let output = self.command.output().context("could not start")?;
-        let (said, seconds) = (
-            String::from_utf8_lossy(&output.stdout),
-            start.elapsed().as_secs_f64(),
-        );
-        let mut out = io::stdout().lock();
-        if !output.status.success() {
-            writeln!(out, "{said}{}", String::from_utf8_lossy(&output.stderr))?;
-        }
-        let passed = said.lines().filter(|line| line.ends_with("... ok")).count();
-        writeln!(out, "{seconds:>7.1} s {passed:>5} passed  {}", self.name)?;
-        ensure!(output.status.success(), "failed ({})", output.status);
-        Ok(())
     }
 }
 
@@ -199,18 +191,11 @@ mod tests {
     }
 
     #[test]
-    fn every_failed_job_is_named() {
-        let job = |name: &str, line| Job {
-            name: name.to_owned(),
-            command: process::parsed(line, &std::env::temp_dir()),
-        };
-        let jobs = vec![
-            job("wrong", "cargo --no-such-option"),
-            job("right", "cargo --version"),
-            job("missing", "no-such-program"),
-        ];
-        let why = run_all(jobs).unwrap_err().to_string();
-        assert!(why.contains("wrong: failed") && why.contains("missing: could not start"));
-        assert!(!why.contains("right"), "{why}");
+    fn every_lesson_is_in_exactly_one_share() {
+        let lessons = ["a", "b", "c"].map(String::from);
+        assert!(shares(&lessons, 1).eq(["a,b,c"]));
+        assert!(shares(&lessons, 2).eq(["a,c", "b"]));
+        assert!(shares(&lessons, 8).eq(["a", "b", "c"]));
+        assert_eq!(shares(&[], 2).count(), 0);
     }
 }

@@ -67,6 +67,7 @@ pub fn of_site(context: &Context) -> Result<String> {
 }
 
 /// The notices for `faultline` on this platform.
+#[cfg(any(feature = "publish", test))]
 pub fn of_command_line(context: &Context) -> Result<String> {
     let host = "rustc --print host-tuple";
     let host = process::captured(&mut process::parsed(host, &context.root))?;

@@ -49,6 +49,23 @@ pub fn parsed(line: &str, folder: &Path) -> Command {
     command
 }
 
+/// The same command, which gets only the processor time that others leave unused. None where that
+/// is not possible.
+pub fn at_low_priority(command: &Command) -> Option<Command> {
+    let mut nice = Command::new(find("nice").filter(|_| cfg!(unix))?);
+    nice.args(["-n", "19"])
+        .arg(command.get_program())
+        .args(command.get_args())
+        .current_dir(command.get_current_dir()?);
+    for (name, value) in command.get_envs() {
+        match value {
+            Some(value) => nice.env(name, value),
+            None => nice.env_remove(name),
+        };
+    }
+    Some(nice)
+}
+
 /// Runs a command with its output shown, and fails if it fails.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command
@@ -163,6 +180,15 @@ mod tests {
             all.any(|(found, value)| found == name && value.is_some())
         };
         assert!(set("A") && set("B") && !set("--config"));
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn at_low_priority_a_command_keeps_its_folder_and_environment() {
+        let mut shell = parsed("WORD=a sh -c", Path::new("/"));
+        shell.arg("echo $WORD$(pwd) $(nice)");
+        let said = output(&mut at_low_priority(&shell).unwrap());
+        assert_eq!(said.as_deref(), Some("a/ 19"));
     }
 
     #[test]

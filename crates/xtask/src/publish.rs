@@ -21,7 +21,7 @@ use crate::context::Context;
 use crate::process;
 use crate::setup::npm;
 use crate::setup::wasm::Toolchain;
-use crate::site::{Site, bind};
+use crate::site::Site;
 use crate::split;
 
 /// How binaryen is called.
@@ -44,12 +44,11 @@ pub fn run(context: &Context, url: Option<&SiteAddress>) -> Result<()> {
     let packages = npm::Packages::required(context)?;
     let _lock = context.lock(&context.target(), "dist")?;
     let site = begin(context)?;
-    site.build_lessons()?;
     build_small(context, &toolchain, &packages, &site)?;
-    site.build_tapes()?;
+    site.assemble_course()?;
     let dist = context.dist();
     let _ = fs::remove_dir_all(&dist);
-    place(&site.folder, &dist, url)?;
+    site.place(&dist, url)?;
     packages.minify(context, &dist.join(SERVICE_WORKER))?;
     // The whole folder is replaced every time, so it needs no list of our files.
     fs::remove_file(dist.join(output::LIST))?;
@@ -70,11 +69,11 @@ pub fn page(context: &Context, out: &Path) -> Result<()> {
         // The loader of a split program needs a package from npm.
         None => {
             compile_app(context, &toolchain, &[])?;
-            bind(&site.compiled("app"), "app", &site.folder, false)?;
+            site.bind_page()?;
             build_workers(&toolchain, &site)?;
         }
     }
-    place(&site.folder, out, None)
+    site.place(out, None)
 }
 
 /// A fresh site with everything that needs no compiler.
@@ -124,7 +123,8 @@ fn compile_app(context: &Context, toolchain: &Toolchain, options: &[&str]) -> Re
 
 fn build_workers(toolchain: &Toolchain, site: &Site) -> Result<()> {
     println!("  building the Python engine");
-    site.build_learner_code(toolchain)?;
+    site.build_workers(toolchain)?;
+    site.bundle_editor()?;
     let engine = fs::read(site.compiled("faultline_worker"))?;
     executable::check_environment(&engine).map_err(|why| anyhow!("the Python engine {why}"))
 }
@@ -148,14 +148,6 @@ fn bundle(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()
         }
     }
     Ok(())
-}
-
-/// Writes the site with its version to where it is published from.
-fn place(site: &Path, dist: &Path, url: Option<&SiteAddress>) -> Result<()> {
-    faultline_site::Site::read(site)
-        .and_then(|site| site.at(url.cloned()).published())
-        .and_then(|files| output::write(dist, &files))
-        .map_err(Error::msg)
 }
 
 /// The files of an extension in a folder and in the folders in it.

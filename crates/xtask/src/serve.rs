@@ -1,9 +1,9 @@
 //! `cargo xtask serve`: the page on this machine, which follows every change.
 
+mod on_demand;
 mod plan;
 
 use std::net::{Ipv4Addr, TcpListener};
-use std::panic::resume_unwind;
 use std::path::{Component, Path, PathBuf};
 use std::sync::{Arc, OnceLock, mpsc};
 use std::time::{Duration, Instant};
@@ -15,23 +15,30 @@ use faultline_site::http;
 use faultline_site::live::{Live, spoken};
 use notify::{Event, RecursiveMode, Watcher as _};
 
+use crate::assembler::Assembler;
 use crate::context::Context;
 use crate::setup::wasm::Toolchain;
 use crate::site::Site;
 use crate::{notices, process};
+use on_demand::OnDemand;
 use plan::{Part, Plan, WATCHED, changed_parts};
 
 /// How long nothing must change before what has changed is built.
 const SETTLED: Duration = Duration::from_millis(50);
 
-/// The files of the parts that are built while the lab is open. Without tapes it uses the engine.
-const WITHHELD: [(Part, &[&str]); 3] = [
+/// The files of the parts that are built while the lab is open.
+const WITHHELD: [(Part, &[&str]); 2] = [
     (Part::Notices, &[notices::FILE]),
     (
         Part::LearnerCode,
-        &["code/engine", "history/checker", "test/tester"],
+        &[
+            "code/engine",
+            "history/checker",
+            "test/tester",
+            on_demand::FOLDERS[0],
+            on_demand::FOLDERS[1],
+        ],
     ),
-    (Part::Tapes, &["read/"]),
 ];
 
 /// Options of `cargo xtask serve`.
@@ -58,16 +65,24 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         site: Site::new(context).reporting_to(&live),
         live: &live,
         toolchain: OnceLock::new(),
+        assembler: Assembler::quickest_to_build(),
+        on_demand: Arc::default(),
     };
     let plan = Plan::new();
-    builder.announce(&plan)?;
+    builder.announce(&plan);
     for (part, prefixes) in WITHHELD {
         live.withhold(part.step(), prefixes);
     }
     thread::spawn({
         let (live, folder) = (Arc::clone(&live), builder.site.folder.clone());
-        let read = move |name: &str| fs::read(file(&folder, name)?).ok();
-        move || http::serve(&server, move |target| live.answer(target, &read))
+        let on_demand = Arc::clone(&builder.on_demand);
+        let answer = move |target: &str| {
+            live.answer(target, |name| match fs::read(file(&folder, name)?) {
+                Err(_) if OnDemand::makes(name) => live.making(name, || on_demand.make(name)),
+                read => read.ok(),
+            })
+        };
+        move || http::serve(&server, answer)
     });
     println!("\n  Open {address} to follow the build; it turns into the lab by itself.\n");
     if options.open {
@@ -97,15 +112,13 @@ fn follow(
     let root = &builder.context.root;
     // The time spent building, which leaves out any wait for a fix.
     let mut spent = Duration::ZERO;
-    let mut is_first = true;
     loop {
         while !plan.is_idle() {
             let (begun, was_open) = (Instant::now(), plan.is_open());
-            builder.announce(&plan)?;
-            for (part, is_built) in builder.build_next(&plan.pending(), is_first) {
-                if plan.finish(part, is_built) {
-                    builder.live.reload();
-                }
+            builder.announce(&plan);
+            let part = plan.pending()[0];
+            if plan.finish(part, builder.build(part)) {
+                builder.live.reload();
             }
             spent += begun.elapsed();
             if plan.is_open() && !was_open {
@@ -125,7 +138,7 @@ fn follow(
                 "\n  Everything works at {address} (built in {})\n",
                 spoken(spent)
             );
-            (spent, is_first) = (Duration::ZERO, false);
+            spent = Duration::ZERO;
         }
         while plan.is_idle() {
             let first = changes.recv().context("nothing is watched")?;
@@ -142,54 +155,36 @@ struct Builder<'a> {
     site: Site<'a>,
     live: &'a Live,
     toolchain: OnceLock<Toolchain>,
+    assembler: Assembler,
+    on_demand: Arc<OnDemand>,
 }
 
 impl Builder<'_> {
     /// Lists the steps to come, which also stops their old files from being served.
-    fn announce(&self, plan: &Plan) -> Result<()> {
+    fn announce(&self, plan: &Plan) {
         let parts = plan.pending();
         let steps: Vec<_> = parts.iter().map(|part| part.step()).collect();
         self.live.plan(&steps);
-        if parts.contains(&Part::Crates) {
-            // The page must not play what other code recorded.
-            self.site.clear_tapes()?;
-        }
-        Ok(())
-    }
-
-    /// Builds the first pending part, or the last two at once, and says which succeeded.
-    ///
-    /// The engine and the recorder of tapes each compile RustPython, mostly on a single core. In a
-    /// first build the recorder uses the cores that the engine leaves idle, unless jobs are limited.
-    fn build_next(&self, pending: &[Part], is_first: bool) -> Vec<(Part, bool)> {
-        let may_overlap =
-            is_first && Site::can_give_way() && env::var_os("CARGO_BUILD_JOBS").is_none();
-        let build = |part| (part, self.build(part));
-        match pending {
-            [Part::LearnerCode, Part::Tapes] if may_overlap => thread::scope(|scope| {
-                let tapes = scope.spawn(|| build(Part::Tapes));
-                let engine = build(Part::LearnerCode);
-                vec![
-                    engine,
-                    tapes.join().unwrap_or_else(|panic| resume_unwind(panic)),
-                ]
-            }),
-            _ => pending.iter().copied().take(1).map(build).collect(),
+        if parts.contains(&Part::LearnerCode) {
+            // What the old engine records must not be cached as the work of the new code.
+            self.on_demand.set(None);
         }
     }
 
     fn build(&self, part: Part) -> bool {
         let (site, step, begun) = (&self.site, part.step(), Instant::now());
         println!("  {step}");
+        let answering = || self.assembler.answering(self.context, &site.folder);
         let built = self.live.step(step, || match part {
             Part::Files => site.copy_files(),
             Part::Editor => site.bundle_editor(),
-            Part::Lessons => site.compile_lessons(),
-            Part::Program => site.build_program(self.toolchain()?),
-            Part::Crates => site.build_lessons(),
+            Part::Program => site.build_programs(self.toolchain()?),
+            Part::Lessons => {
+                (site.compile_lessons(self.assembler)).map(|()| self.on_demand.restart(answering()))
+            }
             Part::Notices => site.write_notices(),
-            Part::LearnerCode => site.build_workers(self.toolchain()?),
-            Part::Tapes => site.build_tapes(),
+            Part::LearnerCode => (site.build_workers(self.toolchain()?))
+                .map(|()| self.on_demand.set(Some(answering()))),
         });
         match &built {
             Ok(()) => println!("  {step} took {}", spoken(begun.elapsed())),

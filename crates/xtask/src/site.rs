@@ -6,8 +6,7 @@
 //! | `app.js`, `app_bg.wasm` | the page's program |
 //! | `course/` | the lessons |
 //! | `code/` | the editor and the engine for learner code |
-//! | `code/tapes/` | the lessons' own programs, recorded |
-//! | `read/` | the lessons as articles |
+//! | `code/tapes/`, `read/` | for the tests: the tapes and articles, which `serve` makes on demand |
 //! | `history/checker*` | the history checker |
 //! | `test/` | the node tester, the report's script and style sheet, and the manual |
 //! | `notices.txt` | the licences of third-party software |
@@ -18,17 +17,15 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::SystemTime;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Error, Result, ensure};
 use faultline_site::live::Live;
-use wasm_bindgen_cli_support::Bindgen;
+use faultline_site::{SiteAddress, output};
 
+use crate::assembler::Assembler;
 use crate::context::Context;
-use crate::manual;
-use crate::notices;
-use crate::process;
 use crate::setup::npm;
 use crate::setup::wasm::{TARGET, Toolchain};
-use crate::test::WORKSPACE;
+use crate::{binder, manual, notices, process};
 
 /// What trunk's server puts into the page's security policy for its own script; no other server
 /// does.
@@ -37,18 +34,16 @@ const NONCE: &str = " 'nonce-LIVE-RELOAD-NONCE'";
 /// The cargo profile of the development site.
 pub const DEVELOPMENT: &str = "site";
 
-/// Every development build names all of these, so that cargo resolves the same features each time
-/// and compiles shared crates once.
-const PACKAGES: [&str; 5] = [
-    "faultline",
-    "faultline-worker",
-    "faultline-history-worker",
-    "faultline-nodes-worker",
-    "faultline-conformance",
-];
+/// What runs in Web Workers.
+const WORKERS: &str = "-p faultline-worker -p faultline-history-worker -p faultline-nodes-worker";
+/// With the workers, every development build names these, so that cargo resolves the same features
+/// each time and compiles shared crates once.
+const OTHERS: &str = "-p faultline -p faultline-assembler-wasm -p faultline-conformance";
 
-/// The page's program, and the modules of the other packages.
-const ALL_TARGETS: [&str; 3] = ["--bin", "app", "--lib"];
+/// The page's program and the site assembler.
+const PROGRAMS: &str = "--bin app --bin assembler";
+/// The modules of the other packages.
+const MODULES: &str = "--lib";
 
 /// A folder that a web server can serve, and how its programs are compiled.
 pub struct Site<'a> {
@@ -81,11 +76,6 @@ impl<'a> Site<'a> {
     pub fn reporting_to(mut self, live: &'a Live) -> Self {
         self.live = Some(live);
         self
-    }
-
-    /// Whether a served site's recorder of tapes can be compiled at the lowest priority.
-    pub fn can_give_way() -> bool {
-        cfg!(unix) && process::find("nice").is_some()
     }
 
     fn run(&self, command: &mut Command) -> Result<()> {
@@ -124,56 +114,18 @@ impl<'a> Site<'a> {
         fs::write(folder.join("manual.html"), manual::page(root)?).context("writing the manual")
     }
 
-    /// Compiles the lessons, having built the program that does.
-    pub fn build_lessons(&self) -> Result<()> {
-        let mut build = process::command("cargo", &self.context.root);
-        build.args([
-            "build",
-            "--package",
-            "faultline-lessons",
-            "--bin",
-            LESSON_COMPILER,
-        ]);
-        self.run(&mut build)?;
-        self.compile_lessons()
-    }
-
-    /// Compiles the lessons with the program that was built last.
-    pub fn compile_lessons(&self) -> Result<()> {
-        let mut compile = self.tool(LESSON_COMPILER);
-        self.run(compile.arg("lessons").arg(self.folder.join("course")))
-    }
-
-    /// Records the lessons' own programs and writes their articles, having built the program that does.
-    pub fn build_tapes(&self) -> Result<()> {
-        // Naming a test makes cargo resolve the features of the native tests, so that they and
-        // the recorder share one build of RustPython.
-        let mut build = format!("cargo build {WORKSPACE} --bin {TAPE_RECORDER} --test tapes");
-        if self.live.is_some() && Self::can_give_way() {
-            build.insert_str(0, "nice -n 19 ");
+    /// Compiles the lessons, and deletes any tapes and articles.
+    pub fn compile_lessons(&self, assembler: Assembler) -> Result<()> {
+        if assembler == Assembler::Native {
+            self.run(&mut Assembler::cargo(self.context))?;
         }
-        self.run(&mut process::parsed(&build, &self.context.root))?;
-        let recorded = self.context.target().join("tapes");
-        let _lock = self.context.lock(&self.context.target(), "tapes")?;
-        let articles = self.context.target().join("articles");
-        let mut record = self.tool(TAPE_RECORDER);
-        record.arg("--articles").arg(&articles);
-        self.run(record.arg("lessons").arg(&recorded))?;
-        let _ = fs::remove_dir_all(self.folder.join("read"));
-        copy_folder(&articles.join("site"), &self.folder)?;
-        let folder = self.folder.join(TAPES);
-        let _ = fs::remove_dir_all(&folder);
-        copy_folder(&recorded, &folder)?;
-        // Only the recorder reads it.
-        Ok(fs::remove_file(folder.join("stamp.json"))?)
+        self.run(&mut assembler.lessons(self.context, &self.folder))
     }
 
-    /// Removes tapes that may be stale. The page uses the engine until there are new ones.
-    pub fn clear_tapes(&self) -> Result<()> {
-        let folder = self.folder.join(TAPES);
-        let _ = fs::remove_dir_all(&folder);
-        fs::create_dir_all(&folder)?;
-        fs::write(folder.join("index.json"), "[]").context("clearing the tapes")
+    /// Compiles the lessons, and makes all their tapes and articles.
+    pub fn assemble_course(&self) -> Result<()> {
+        self.run(&mut Assembler::cargo(self.context))?;
+        self.run(&mut Assembler::everything(self.context, &self.folder))
     }
 
     /// Writes the third-party notices, unless the dependencies are the same as last time.
@@ -195,82 +147,88 @@ impl<'a> Site<'a> {
         fs::write(folder.join("engine.json"), note).context("writing engine.json")
     }
 
-    /// One of our native programs, as it was built last.
-    fn tool(&self, name: &str) -> Command {
-        let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
-        let program = self.context.target().join("debug").join(file);
-        process::command(program, &self.context.root)
+    /// Builds the page's program and the site assembler.
+    pub fn build_programs(&self, toolchain: &Toolchain) -> Result<()> {
+        self.compile(self.cargo_for(toolchain, PROGRAMS)?)?;
+        self.bind_programs()
     }
 
-    /// Builds the page's program.
-    pub fn build_program(&self, toolchain: &Toolchain) -> Result<()> {
-        self.compile(toolchain, &PACKAGES, &["--bin", "app"])?;
-        self.bind_if_changed("app", "app", &self.folder)
-    }
-
-    /// Builds the page, the engine and the conformance runs in one go, which keeps all cores busy.
+    /// Builds those, the workers and the conformance runs in one go, which keeps all cores busy.
     pub fn build_all(&self, toolchain: &Toolchain) -> Result<()> {
-        self.compile(toolchain, &PACKAGES, &ALL_TARGETS)?;
-        self.build_program(toolchain)?;
-        self.build_learner_code(toolchain)?;
-        let folder = self.folder.join("conformance");
-        self.bind_if_changed("faultline_conformance", "runs", &folder)
+        self.compile(self.cargo_for_all(toolchain)?)?;
+        self.bind_programs()?;
+        self.bind_workers()?;
+        self.bind(
+            "faultline_conformance",
+            &self.folder.join("conformance/runs.js"),
+        )
     }
 
     /// The command that compiles everything for [`Self::build_all`].
     pub fn cargo_for_all(&self, toolchain: &Toolchain) -> Result<Command> {
-        self.cargo(toolchain, &PACKAGES, &ALL_TARGETS)
-    }
-
-    fn cargo(&self, toolchain: &Toolchain, packages: &[&str], targets: &[&str]) -> Result<Command> {
-        let mut cargo = toolchain.cargo(self.context, "build")?;
-        for package in packages {
-            cargo.args(["--package", package]);
-        }
-        cargo.args(["--profile", self.profile]).args(targets);
-        Ok(cargo)
-    }
-
-    fn compile(&self, toolchain: &Toolchain, packages: &[&str], targets: &[&str]) -> Result<()> {
-        self.run(&mut self.cargo(toolchain, packages, targets)?)
-    }
-
-    fn bind_if_changed(&self, compiled: &str, name: &str, to: &Path) -> Result<()> {
-        let module = self.compiled(compiled);
-        // The script is written last, so an interrupted run does not count as done.
-        if modified(&to.join(format!("{name}.js"))) > modified(&module) {
-            return Ok(());
-        }
-        bind(&module, name, to, false)
-    }
-
-    /// Builds the workers and the editor.
-    pub fn build_learner_code(&self, toolchain: &Toolchain) -> Result<()> {
-        self.build_workers(toolchain)?;
-        self.bundle_editor()
+        self.cargo_for(toolchain, &format!("{PROGRAMS} {MODULES}"))
     }
 
     /// Builds what runs in Web Workers: the Python engine, the history checker and the node tester.
     pub fn build_workers(&self, toolchain: &Toolchain) -> Result<()> {
-        let folder = self.folder.join("code");
-        // Built by itself, the published engine carries no pictures.
-        let packages: &[&str] = match self.profile {
-            DEVELOPMENT => &PACKAGES,
-            _ => &[
-                "faultline-worker",
-                "faultline-history-worker",
-                "faultline-nodes-worker",
-            ],
-        };
-        self.compile(toolchain, packages, &["--lib"])?;
-        self.bind_if_changed("faultline_worker", "engine", &folder)?;
-        self.note_engine_size()?;
-        let history = self.folder.join("history");
-        self.bind_if_changed("faultline_history_worker", "checker", &history)?;
-        self.bind_if_changed(
-            "faultline_nodes_worker",
-            "tester",
-            &self.folder.join("test"),
+        self.compile(match self.profile {
+            DEVELOPMENT => self.cargo_for(toolchain, MODULES)?,
+            // Built by itself, the published engine carries no pictures.
+            _ => self.cargo(toolchain, &format!("{WORKERS} {MODULES}"))?,
+        })?;
+        self.bind_workers()
+    }
+
+    fn cargo_for(&self, toolchain: &Toolchain, targets: &str) -> Result<Command> {
+        self.cargo(toolchain, &format!("{WORKERS} {OTHERS} {targets}"))
+    }
+
+    fn cargo(&self, toolchain: &Toolchain, selection: &str) -> Result<Command> {
+        let mut cargo = toolchain.cargo(self.context, "build")?;
+        cargo
+            .args(["--profile", self.profile])
+            .args(selection.split(' '));
+        Ok(cargo)
+    }
+
+    fn compile(&self, mut cargo: Command) -> Result<()> {
+        binder::build_during(self.context, || self.run(&mut cargo))
+    }
+
+    fn bind_programs(&self) -> Result<()> {
+        let assembler = || self.bind("assembler", &Assembler::script(self.context));
+        process::both(assembler, || self.bind_page())
+    }
+
+    /// Makes the compiled page fit for a browser.
+    pub fn bind_page(&self) -> Result<()> {
+        self.bind("app", &self.folder.join("app.js"))
+    }
+
+    fn bind_workers(&self) -> Result<()> {
+        for (compiled, script) in [
+            ("faultline_worker", "code/engine.js"),
+            ("faultline_history_worker", "history/checker.js"),
+            ("faultline_nodes_worker", "test/tester.js"),
+        ] {
+            self.bind(compiled, &self.folder.join(script))?;
+        }
+        self.note_engine_size()
+    }
+
+    /// Writes a script and its module, unless they are up to date.
+    fn bind(&self, compiled: &str, script: &Path) -> Result<()> {
+        let module = self.compiled(compiled);
+        // The script is written last, so an interrupted run does not count as done.
+        if modified(script) > modified(&module) {
+            return Ok(());
+        }
+        let name = script.file_stem().unwrap_or_default().to_string_lossy();
+        binder::bind(
+            self.context,
+            &module,
+            &name,
+            script.parent().unwrap_or(script),
         )
     }
 
@@ -288,6 +246,14 @@ impl<'a> Site<'a> {
         }
     }
 
+    /// Writes it with its version to where it is published from.
+    pub fn place(&self, dist: &Path, url: Option<&SiteAddress>) -> Result<()> {
+        faultline_site::Site::read(&self.folder)
+            .and_then(|site| site.at(url.cloned()).published())
+            .and_then(|files| output::write(dist, &files))
+            .map_err(Error::msg)
+    }
+
     /// What cargo has made of a crate.
     pub fn compiled(&self, name: &str) -> PathBuf {
         let folder = self.context.wasm_target().join(TARGET).join(self.profile);
@@ -295,31 +261,26 @@ impl<'a> Site<'a> {
     }
 }
 
-/// The program that compiles lessons.
-const LESSON_COMPILER: &str = "compile-lessons";
-/// The program that records tapes, and their folder in the site.
-const TAPE_RECORDER: &str = "record-tapes";
-const TAPES: &str = "code/tapes";
+/// `cargo xtask page --local`: the page without a course, compiled as for development.
+pub fn local_page(context: &Context, out: &Path) -> Result<()> {
+    output::prepare(out).map_err(Error::msg)?;
+    let toolchain = Toolchain::new(context)?;
+    let _lock = context.lock(&context.target(), "local")?;
+    let site = Site::with(context, "local", DEVELOPMENT);
+    let _ = fs::remove_dir_all(&site.folder);
+    site.copy_files()?;
+    site.bundle_editor()?;
+    site.compile(site.cargo(
+        &toolchain,
+        &format!("{WORKERS} -p faultline --bin app {MODULES}"),
+    )?)?;
+    process::both(|| site.bind_page(), || site.bind_workers())?;
+    site.write_notices()?;
+    site.place(out, None)
+}
 
 fn modified(path: &Path) -> Option<SystemTime> {
     fs::metadata(path).and_then(|data| data.modified()).ok()
-}
-
-/// Makes a compiled module and its JavaScript fit for a browser, as wasm-bindgen's command line
-/// does for `--target web`. Parts that were split off use the table of functions, which is the
-/// linker's.
-pub fn bind(module: &Path, name: &str, to: &Path, has_parts: bool) -> Result<()> {
-    let mut bindgen = Bindgen::new();
-    bindgen
-        .input_path(module)
-        .web(true)?
-        .typescript(false)
-        .omit_default_module_path(false)
-        .keep_lld_exports(has_parts)
-        .out_name(name);
-    bindgen
-        .generate(to)
-        .with_context(|| format!("binding {}", module.display()))
 }
 
 /// Copies a folder and the folders in it.
@@ -339,6 +300,8 @@ pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_release::Source;
+
     use super::*;
 
     #[test]
@@ -354,5 +317,21 @@ mod tests {
                 "index.html lacks {link}"
             );
         }
+    }
+
+    /// If this fails, a list in `crates/release/src/source.rs` lacks a file.
+    #[test]
+    fn the_pages_source_is_a_workspace_with_the_same_lock_file() {
+        let checkout = Context::new().unwrap();
+        let root = checkout.target().join("tmp/page-source");
+        let _ = fs::remove_dir_all(&root);
+        let source = Source::of_page(&checkout.root).unwrap();
+        source.write(&root).unwrap();
+        let resolve = "cargo tree --locked --package xtask --depth 0";
+        process::captured(&mut process::parsed(resolve, &root)).unwrap();
+        let unpacked = Context { root, ..checkout };
+        let site = Site::with(&unpacked, "tmp/page-files", "page");
+        site.copy_files().unwrap();
+        assert!(Source::of_page(&unpacked.root).unwrap() == source);
     }
 }

@@ -13,12 +13,12 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, anyhow};
+use faultline_bind::bind;
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 
 use crate::context::Context;
 use crate::imports;
 use crate::packs::{Lists, packs};
-use crate::site::bind;
 
 /// From this size on, a shared chunk is worth a request of its own.
 const LARGE_BYTES: usize = 12_000;

@@ -1,12 +1,13 @@
 //! `cargo xtask test` and `cargo xtask check`: every check, cheapest first.
 
-use std::env;
+use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
 
-use crate::background::Background;
+use crate::binder;
+use crate::changes::Scope;
 use crate::context::Context;
 use crate::cores::Cores;
 use crate::end_to_end::{self, Suite};
@@ -26,6 +27,10 @@ pub struct Options {
     /// before a release.
     #[arg(long)]
     full: bool,
+    /// Only what your changes can affect: those since this commit, or by default all that you have
+    /// not pushed.
+    #[arg(long, value_name = "COMMIT", require_equals = true, conflicts_with_all = ["full", "only"])]
+    changed: Option<Option<String>>,
     /// Run the remaining steps after one has failed.
     #[arg(long)]
     keep_going: bool,
@@ -74,7 +79,8 @@ pub const SWEEP: (&str, &str) = ("FAULTLINE_SWEEP", "full");
 
 /// The packages of every native build, so that cargo resolves the same features for all of them.
 /// xtask is tested apart, with the features that it runs with: Windows could not relink it now.
-pub const WORKSPACE: &str = "--workspace --exclude xtask";
+/// Its binder has no tests, and would add features.
+pub const WORKSPACE: &str = "--workspace --exclude xtask --exclude faultline-bind";
 
 /// Every check and test.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
@@ -84,12 +90,20 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         [] => options.full || !step.only_full(),
         some => some.contains(step),
     };
+    let scope = match &options.changed {
+        Some(since) => Scope::of_changes(context, since.as_deref())?,
+        None => None,
+    };
+    if options.changed.is_some() && scope.is_none() {
+        println!("One of the changed files can affect any test, so they all run.");
+    }
     let steps: Vec<Step> = Step::value_variants()
         .iter()
         .copied()
         .filter(wanted)
+        .filter(|step| scope.as_ref().is_none_or(|scope| step.is_in(scope)))
         .collect();
-    run_steps(context, &steps, options)
+    run_steps(context, &steps, options, scope.as_ref())
 }
 
 /// The quick part, natively.
@@ -97,14 +111,25 @@ pub fn check(context: &Context) -> Result<()> {
     let options = Options {
         steps: Vec::new(),
         full: false,
+        changed: None,
         keep_going: false,
         browser: Browser::Chromium,
         only: Vec::new(),
     };
-    run_steps(context, &[Step::Fmt, Step::Clippy, Step::Native], &options)
+    run_steps(
+        context,
+        &[Step::Fmt, Step::Clippy, Step::Native],
+        &options,
+        None,
+    )
 }
 
-fn run_steps(context: &Context, wanted: &[Step], options: &Options) -> Result<()> {
+fn run_steps(
+    context: &Context,
+    wanted: &[Step],
+    options: &Options,
+    scope: Option<&Scope>,
+) -> Result<()> {
     let mut steps = Steps::new(options.keep_going);
     // What is missing should be said now rather than after minutes of other steps.
     if wanted.iter().any(|step| step.needs_tools()) {
@@ -115,7 +140,7 @@ fn run_steps(context: &Context, wanted: &[Step], options: &Options) -> Result<()
                 .try_for_each(|step| step.prepare(context, options.browser))
         })?;
     }
-    let mut lint: Option<Background> = None;
+    let mut lint = None;
     for step in wanted {
         let name = step.name();
         let again = match step.native() {
@@ -125,18 +150,20 @@ fn run_steps(context: &Context, wanted: &[Step], options: &Options) -> Result<()
         let perform = || match step {
             // The browser tests wait often enough for the lint to run in their pauses.
             Step::Native if wanted.contains(&Step::E2e) => {
-                let mut tests = native::Tests::build(context, options.full)?;
-                lint = tests.start_lint()?;
+                let mut tests = native::Tests::build(context, options.full, scope)?;
+                lint = tests.start_lint();
                 tests.run()
             }
-            _ => step.perform(context, options),
+            _ => step.perform(context, options, scope),
         };
         let result = steps.run(name, step.expectation(), &again, perform);
         // After a failure too, because the lint may name its cause.
         if let Some(lint) = lint.take_if(|_| *step == Step::E2e || result.is_err()) {
             let expectation = "the lessons' lint, which has run in the background at low priority";
             let again = "cargo xtask test native";
-            steps.run("native lint", expectation, again, || lint.wait())?;
+            steps.run("native lint", expectation, again, || {
+                lint.join().unwrap_or_else(|panic| resume_unwind(panic))
+            })?;
         }
         result?;
     }
@@ -177,6 +204,15 @@ impl Step {
             Self::Doc => "documentation (a minute the first time, then seconds)",
             Self::Published => "the site as it is published (30 minutes the first time)",
             Self::Smoke => "every lesson of the site in dist/ (3 minutes)",
+        }
+    }
+
+    fn is_in(self, scope: &Scope) -> bool {
+        match self {
+            Self::Fmt | Self::Clippy => scope.has_rust,
+            Self::Scripts => scope.has_scripts,
+            Self::Compile | Self::Site | Self::E2e => scope.browser_filters().is_some(),
+            _ => true,
         }
     }
 
@@ -239,12 +275,14 @@ impl Step {
         Ok(())
     }
 
-    fn perform(self, context: &Context, options: &Options) -> Result<()> {
+    fn perform(self, context: &Context, options: &Options, scope: Option<&Scope>) -> Result<()> {
         if let Some(line) = self.native() {
             return process::run(&mut process::parsed(line, &context.root));
         }
+        let only = scope.and_then(Scope::browser_filters);
         let in_browser = |site: &Path, suite| {
-            end_to_end::run(context, site, options.browser, suite, &options.only)
+            let only = only.as_ref().unwrap_or(&options.only);
+            end_to_end::run(context, site, options.browser, suite, only)
         };
         match self {
             Self::Scripts => {
@@ -252,7 +290,7 @@ impl Step {
                 python::Linters::provide(context)?.check(context)
             }
             Self::Compile => compile(context),
-            Self::Native => native::Tests::build(context, options.full)?.run(),
+            Self::Native => native::Tests::build(context, options.full, scope)?.run(),
             Self::Go => {
                 let line = format!("cargo test {WORKSPACE} --test it -- --ignored external::go::");
                 let path = process::path_with(&[go::provide(context)?])?;
@@ -265,11 +303,12 @@ impl Step {
                 let toolchain = wasm::Toolchain::new(context)?;
                 let site = Site::new(context);
                 site.copy_files()?;
-                build_programs(context)?;
-                site.compile_lessons()?;
-                site.build_all(&toolchain)?;
-                site.write_notices()?;
-                site.build_tapes()
+                site.bundle_editor()?;
+                let page = || {
+                    site.build_all(&toolchain)
+                        .and_then(|()| site.write_notices())
+                };
+                process::both(page, || site.assemble_course())
             }
             Self::Wasm => {
                 let toolchain = wasm::Toolchain::new(context)?;
@@ -300,31 +339,21 @@ impl Step {
 
 fn compile(context: &Context) -> Result<()> {
     let cores = Cores::new()?;
-    let site = || {
-        let (site, toolchain) = (Site::new(context), wasm::Toolchain::new(context)?);
-        cores.run(&mut site.cargo_for_all(&toolchain)?)?;
-        site.build_all(&toolchain)
-    };
+    let site =
+        || cores.run(&mut Site::new(context).cargo_for_all(&wasm::Toolchain::new(context)?)?);
     process::both(site, || {
-        let tests = format!("cargo test {WORKSPACE} --tests --no-run");
+        let tests =
+            format!("cargo test {WORKSPACE} --tests --no-run --features faultline-e2e/browser");
         cores.run(&mut process::parsed(&tests, &context.root))?;
-        build_programs(context)
+        cores.run(&mut binder::cargo(context))
     })
-}
-
-/// Builds the command line and the lesson compiler from what the native tests have compiled.
-/// Naming a test target makes cargo resolve the same features as for those.
-fn build_programs(context: &Context) -> Result<()> {
-    let build = format!(
-        "cargo build {WORKSPACE} --bin faultline --bin compile-lessons \
-         --test browser --features faultline-e2e/browser"
-    );
-    process::run(&mut process::parsed(&build, &context.root))
 }
 
 /// The command line, built.
 pub fn command_line(context: &Context) -> Result<PathBuf> {
-    build_programs(context)?;
-    let name = format!("faultline{}", env::consts::EXE_SUFFIX);
-    Ok(context.target().join("debug").join(name))
+    process::run(&mut process::parsed(
+        "cargo build --package faultline-cli",
+        &context.root,
+    ))?;
+    Ok(context.program("faultline"))
 }

@@ -2,17 +2,16 @@
 
 use std::path::{Path, PathBuf};
 
+use faultline_assembler::{Assembly, Cache, FOLDERS, Maker, Verdicts};
 use faultline_course::author::{Selection, title_problem};
 use faultline_course::{Course, Diagnostic};
-use faultline_lessons::{page_files_of, playgrounds};
+use faultline_lessons::disk::FileSystem;
 use faultline_site::{Files, Site};
+use faultline_tapes::SharedEngine;
 
-use super::solutions::{self, Verdicts, Withheld};
-use super::{Page, articles, tapes};
+use super::{Page, Purpose};
 use crate::course::{self, LessonsFolder};
 use crate::failure::Failure;
-
-const TAPES: &str = "code/tapes";
 
 /// What goes into a site.
 #[derive(clap::Args)]
@@ -37,8 +36,8 @@ pub struct CourseArgs {
 }
 
 impl CourseArgs {
-    pub fn page(&self) -> Result<Page, Failure> {
-        Page::find(self.page.as_deref())
+    pub fn page(&self, purpose: Purpose) -> Result<Page, Failure> {
+        Page::find(self.page.as_deref(), purpose)
     }
 }
 
@@ -46,16 +45,13 @@ impl CourseArgs {
 pub struct Builder<'a> {
     args: &'a CourseArgs,
     folder: Option<PathBuf>,
-    tapes: tapes::Recorder,
-    articles: articles::Writer,
     verdicts: Verdicts,
 }
 
-pub struct Built {
+/// A site without its tapes and articles, and what can make them.
+pub struct Draft {
     pub site: Site,
-    pub warnings: Vec<String>,
-    /// What `--no-solutions` left out, apart from the solutions themselves.
-    pub withheld: Vec<String>,
+    pub assembly: Assembly,
 }
 
 impl<'a> Builder<'a> {
@@ -66,8 +62,6 @@ impl<'a> Builder<'a> {
         Ok(Self {
             args,
             folder: args.lessons.folder(),
-            tapes: tapes::Recorder::default(),
-            articles: articles::Writer::default(),
             verdicts: Verdicts::default(),
         })
     }
@@ -108,65 +102,43 @@ impl<'a> Builder<'a> {
         course::locate(self.folder(), selection, fault)
     }
 
-    /// The site without its tapes and articles, which take minutes for a whole course. The page then
-    /// runs the programs itself. There is none without solutions, whose stand-ins need their tapes.
-    pub fn draft(&self, page: &Site, selection: &Selection, course: &Course) -> Option<Site> {
-        if self.args.no_solutions || course.lessons.is_empty() {
-            return None;
-        }
-        let mut site = page.clone();
-        site.replace_folder("course", page_files_of(selection, course, &playgrounds()));
-        site.replace_articles(Files::new());
-        let no_tapes = (faultline_tapes::INDEX.to_owned(), b"[]".to_vec());
-        site.replace_folder(TAPES, Files::from([no_tapes]));
-        let (title, description) = (self.title(selection), selection.description());
-        site.name(title.as_deref(), description.as_deref()).ok()?;
-        Some(site)
-    }
-
-    fn title(&self, selection: &Selection) -> Option<String> {
-        self.args.title.clone().or_else(|| selection.title())
-    }
-
-    /// The site of a selection, which has been compiled to `course`.
-    pub fn build(
+    /// Puts a selection, which has been compiled to `course`, into the page.
+    pub fn draft(
         &mut self,
         page: &Site,
         selection: &Selection,
-        mut course: Course,
-    ) -> Result<Built, Failure> {
+        course: Course,
+    ) -> Result<Draft, Failure> {
         require_lessons(&course)?;
-        let mut playgrounds = playgrounds();
-        let mut withheld = match self.args.no_solutions {
-            true => solutions::withhold(&mut course, &mut playgrounds, &mut self.verdicts),
-            false => Withheld::default(),
-        };
-        let (tapes, unrecorded) = self.tapes.record(&course, &withheld.originals);
-        withheld.warnings.extend(unrecorded);
+        let title = self.args.title.clone().or_else(|| selection.title());
         let mut site = page.clone();
-        let mut files = page_files_of(selection, &course, &playgrounds);
-        if self.args.no_solutions {
-            files.extend(solutions::goal_files(selection, &course, &mut withheld));
-        }
-        site.replace_folder("course", files);
-        let title = self.title(selection);
-        let player = articles::Player {
-            tapes: &tapes,
-            originals: self.args.no_solutions.then_some(&withheld.originals),
-        };
-        site.replace_articles(
-            self.articles
-                .write(selection, &course, title.as_deref(), &player),
-        );
-        site.replace_folder(TAPES, tapes);
         site.name(title.as_deref(), selection.description().as_deref())
             .map_err(Failure::Failed)?;
-        Ok(Built {
-            site,
-            warnings: withheld.warnings,
-            withheld: withheld.notes,
-        })
+        let assembly = if self.args.no_solutions {
+            let runner = faultline_tapes::engine();
+            Assembly::without_solutions(selection, course, title, &runner, &mut self.verdicts)
+        } else {
+            Assembly::new(selection, course, title)
+        };
+        for folder in FOLDERS {
+            site.replace_folder(folder, Files::new());
+        }
+        site.replace_articles(assembly.files().clone());
+        Ok(Draft { site, assembly })
     }
+}
+
+/// The user's cache of tapes and articles, with those that came with the page.
+pub fn cache_beside(page: &Site) -> Cache {
+    let folder = faultline_release::cache_folder().map(|cache| cache.join("assembled"));
+    let cache = Cache::new(&FileSystem, folder);
+    cache.adopt(|name| page.former_file(name));
+    cache
+}
+
+pub fn maker(cache: &Cache) -> Maker<'_> {
+    let engine = &SharedEngine;
+    Maker { engine, cache }
 }
 
 pub fn require_lessons(course: &Course) -> Result<(), Failure> {

@@ -16,9 +16,34 @@ use sha2::{Digest as _, Sha256};
 
 use crate::failure::{Failure, say};
 
-/// `cargo xtask page`, without first compiling the xtask that would only pass it on.
-const BUILD: &str =
-    "run --locked --package xtask --features publish --bin xtask-publish -- page --out";
+/// What a page is built for.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Purpose {
+    /// Serving it on this machine, where its size does not matter.
+    Preview,
+    /// Putting it on the web. Making it small takes three times as long.
+    Publishing,
+}
+
+impl Purpose {
+    /// The arguments of cargo that build such a page into the folder that follows them.
+    fn arguments(self) -> &'static str {
+        match self {
+            Self::Preview => "run --locked --package xtask -- page --local --out",
+            // Without first compiling the xtask that would only pass it on.
+            Self::Publishing => {
+                "run --locked --package xtask --features publish --bin xtask-publish -- page --out"
+            }
+        }
+    }
+
+    fn takes(self) -> &'static str {
+        match self {
+            Self::Preview => "ten minutes",
+            Self::Publishing => "half an hour",
+        }
+    }
+}
 
 /// The place of one source's page in the cache.
 pub struct Entry {
@@ -26,10 +51,11 @@ pub struct Entry {
     pages: PathBuf,
     hash: String,
     has_npm: bool,
+    purpose: Purpose,
 }
 
 impl Entry {
-    pub fn new(source: Source) -> Result<Self, Failure> {
+    pub fn new(source: Source, purpose: Purpose) -> Result<Self, Failure> {
         let cache = faultline_release::cache_folder().ok_or_else(|| {
             Failure::Failed("there is no home folder for the page; set XDG_CACHE_HOME".to_owned())
         })?;
@@ -43,16 +69,18 @@ impl Entry {
             pages: cache.join("pages"),
             hash: short_hash(hash),
             has_npm: has_npm(),
+            purpose,
         })
     }
 
     /// The page, if it has been built. One that was built without npm lasts until there is npm.
     pub fn read(&self) -> Option<Site> {
-        let read = |with_npm| Site::read(&self.folder(with_npm)).ok();
-        if let Some(page) = read(true) {
+        if let Some(page) = self.read_built(true) {
             return Some(page);
         }
-        let page = read(false).filter(|_| !self.has_npm || !has_cargo())?;
+        let page = self
+            .read_built(false)
+            .filter(|_| !self.has_npm || !has_cargo())?;
         say(
             "note: this page was built without npm, so it loads more slowly, and its code editor \
              is a plain text area with no Tests tab; install npm to have it built again",
@@ -60,15 +88,26 @@ impl Entry {
         Some(page)
     }
 
-    fn folder(&self, with_npm: bool) -> PathBuf {
-        let suffix = if with_npm { "" } else { "-without-npm" };
-        self.pages.join(format!("{}{suffix}", self.hash))
+    /// A page for publishing does for a preview too.
+    fn read_built(&self, with_npm: bool) -> Option<Site> {
+        let read = |purpose| Site::read(&self.folder(purpose, with_npm)).ok();
+        read(Purpose::Publishing).or_else(|| read(self.purpose))
+    }
+
+    fn folder(&self, purpose: Purpose, with_npm: bool) -> PathBuf {
+        let local = if purpose == Purpose::Preview {
+            "-local"
+        } else {
+            ""
+        };
+        let npm = if with_npm { "" } else { "-without-npm" };
+        self.pages.join(format!("{}{local}{npm}", self.hash))
     }
 
     /// Builds the page. If that fails, an earlier page without npm is better than none.
     pub fn build(&self, live: &Live) -> Result<Site, Failure> {
         self.build_once(live).or_else(|why| {
-            let Ok(page) = Site::read(&self.folder(false)) else {
+            let Some(page) = self.read_built(false) else {
                 return Err(why);
             };
             say(&format!("warning: {why}"));
@@ -85,8 +124,9 @@ impl Entry {
         }
         say(&format!(
             "Building the page into {}.\n\
-             This happens once, and can take half an hour. If you stop it, it resumes next time.",
-            self.pages.display()
+             This happens once, and can take {}. If you stop it, it resumes next time.",
+            self.pages.display(),
+            self.purpose.takes()
         ));
         if !self.has_npm {
             say("note: for the full code editor, stop now and install a recent Node.js with npm");
@@ -96,7 +136,7 @@ impl Entry {
         let (root, built) = (work.join(&self.hash), work.join("page"));
         self.unpack(&work, &root)
             .map_err(|why| self.unwritable(&why))?;
-        compile(&root, &built, live).map_err(|why| {
+        compile(&root, &built, self.purpose, live).map_err(|why| {
             Failure::Failed(format!(
                 "the page could not be built ({why}); fix the cause shown and run this command \
                  again, or delete {} to start afresh",
@@ -104,7 +144,7 @@ impl Entry {
             ))
         })?;
         let page = Site::read(&built).map_err(Failure::Failed)?;
-        let folder = self.folder(self.has_npm);
+        let folder = self.folder(self.purpose, self.has_npm);
         let kept = remove(&folder).and_then(|()| fs::rename(&built, &folder));
         kept.map_err(|why| self.unwritable(&why))?;
         if let Err(why) = remove(&work) {
@@ -155,14 +195,17 @@ pub fn has_cargo() -> bool {
     which::which("cargo").is_ok()
 }
 
-fn compile(root: &Path, out: &Path, live: &Live) -> io::Result<()> {
+fn compile(root: &Path, out: &Path, purpose: Purpose, live: &Live) -> io::Result<()> {
     remove(out)?;
     let target = match env::var_os("CARGO_TARGET_DIR").filter(|value| !value.is_empty()) {
         Some(folder) => path::absolute(folder)?,
         None => root.join("target"),
     };
     let mut cargo = Command::new("cargo");
-    cargo.args(BUILD.split(' ')).arg(out).current_dir(root);
+    cargo
+        .args(purpose.arguments().split(' '))
+        .arg(out)
+        .current_dir(root);
     // Always set, because xtask knows nothing of a `build.target-dir` in the user's configuration.
     cargo.env("CARGO_TARGET_DIR", target);
     // In production mode, npm would skip the build tools.

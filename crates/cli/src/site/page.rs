@@ -6,7 +6,7 @@ use std::path::Path;
 use faultline_site::live::Live;
 use faultline_site::{INDEX, NOTICES, SOURCE, Site};
 
-use super::{cache, own_source};
+use super::{Purpose, cache, own_source};
 use crate::failure::{Failure, say};
 
 /// The page's folder in the release archive, beside the executable.
@@ -14,8 +14,8 @@ const IN_ARCHIVE: &str = "page";
 /// Where `cargo xtask build` puts it in a checkout.
 const IN_CHECKOUT: &str = "dist";
 
-/// The name of the step that builds it. Its bar fills for the tools, the page and the engine.
-pub const BUILDING: &str = "Building the page in three rounds (first start only)";
+/// The name of the step that builds it. Its bar fills for the tools, and then for the page.
+pub const BUILDING: &str = "Building the tools and the page (first start only)";
 
 pub enum Page {
     Built(Site),
@@ -24,7 +24,7 @@ pub enum Page {
 
 impl Page {
     /// The page in this folder, or else the one that belongs to the executable. Builds nothing.
-    pub fn find(given: Option<&Path>) -> Result<Self, Failure> {
+    pub fn find(given: Option<&Path>, purpose: Purpose) -> Result<Self, Failure> {
         if let Some(folder) = given {
             let mut page =
                 Site::read(folder).map_err(|why| Failure::Refused(format!("--page: {why}")))?;
@@ -43,7 +43,7 @@ impl Page {
         if let Some(page) = in_checkout(&beside)? {
             return Ok(Self::Built(page));
         }
-        let entry = cache::Entry::new(own_source::read()?)?;
+        let entry = cache::Entry::new(own_source::read()?, purpose)?;
         match entry.read() {
             Some(page) => Ok(Self::Built(page)),
             None if cache::has_cargo() => Ok(Self::Unbuilt(entry)),

@@ -15,6 +15,7 @@ set -e
 PATH=$TOOLS
 for out; do :; done
 if [ -d "$CARGO_TARGET_DIR" ]; then echo warm; else echo cold; fi >> "$HERE/calls"
+case "$*" in *--local*) echo local ;; *) echo small ;; esac >> "$HERE/pages"
 mkdir -p "$CARGO_TARGET_DIR" "$out"
 cp index.html static/sw.js "$out"
 touch "$out/app.js"
@@ -163,13 +164,46 @@ fn the_address_shows_progress_while_a_second_command_waits() {
     wait_for(&mut its_messages, "Waiting for another");
 
     fs::remove_file(here.path("hold")).unwrap();
-    wait_for(&mut messages, "The lessons are ready");
-    assert!(get("/preview/course/titles.json").contains("01-nodes"));
-    let draft = get("/");
     wait_for(&mut messages, "up to date");
+    assert!(get("/preview/course/titles.json").contains("01-nodes"));
+    let lab = get("/");
     assert!(get("/read/01-nodes/").contains("<article"));
-    assert_eq!(get("/"), draft, "an open lab must not reload");
+    assert_eq!(get("/"), lab, "an open lab must not reload");
     assert!(get("/").contains("preview/app.js"));
     assert!(second.0.wait().unwrap().success());
+    assert_eq!(here.0.read("pages"), "local\nsmall\n");
+}
+
+#[test]
+fn a_page_is_built_once_and_a_published_one_serves_for_previews_too() {
+    for (name, first, built) in [("local", None, "local\n"), ("small", Some(SITE), "small\n")] {
+        let here = Installed::new(&format!("install-{name}"));
+        first.inspect(|site| here.expect(site, 0, "Built the page"));
+        for _ in 0..2 {
+            let mut serve = here.command("serve --only 01-nodes --port 0");
+            let mut server = Running(serve.spawn().unwrap());
+            wait_for(
+                &mut BufReader::new(server.0.stderr.take().unwrap()),
+                "up to date",
+            );
+        }
+        assert_eq!(here.0.read("pages"), built);
+    }
+}
+
+#[test]
+fn a_command_that_has_waited_uses_the_page_that_the_other_built() {
+    let here = Installed::new("install-wait");
+    here.0.write("hold", "");
+    let start = |args, message| {
+        let mut running = Running(here.command(args).spawn().unwrap());
+        let mut messages = BufReader::new(running.0.stderr.take().unwrap());
+        wait_for(&mut messages, message);
+        (running, messages)
+    };
+    let _first = start(SITE, "Compiling the page");
+    let (_second, mut messages) = start("serve --only 01-nodes --port 0", "Waiting for another");
+    fs::remove_file(here.path("hold")).unwrap();
+    wait_for(&mut messages, "up to date");
     assert_eq!(here.0.read("calls"), "cold\n");
 }

@@ -154,3 +154,18 @@ fn an_unknown_option_is_found_on_a_continued_line() {
     let page = "`faultline run raft --seeds 1..9 \\\n --seed 1`, but not `--other`";
     assert_eq!(unknown_options(page, "run", "--seeds <RANGE>"), ["--seed"]);
 }
+
+#[test]
+fn the_executable_the_changelog_and_the_manual_name_one_version() {
+    let read = |page: &str| fs::read_to_string(root().join(page)).unwrap();
+    let changelog = read("CHANGELOG.md");
+    let mut headings = changelog
+        .lines()
+        .filter_map(|line| line.strip_prefix("## "));
+    let version = headings.next().unwrap();
+    assert_eq!(
+        stdout(&["--version"]).trim(),
+        format!("faultline {version}")
+    );
+    assert!(read("docs/installing.md").contains(&format!("faultline-{version}-")));
+}

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{self, BufRead as _, BufReader, Write as _};
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
@@ -616,44 +616,99 @@ fn a_program_that_raises_is_reported_unless_it_is_the_learners_to_finish() {
     );
 }
 
-struct Server(Child);
+struct Server {
+    child: Child,
+    address: String,
+}
+
+impl Server {
+    fn start(here: &Scratch, options: &str) -> Self {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+        command
+            .args(["serve", "--port", "0"])
+            .args(options.split(' '))
+            .env("XDG_CACHE_HOME", here.0.join("cache"))
+            .current_dir(&here.0);
+        let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
+        let (child, address) = (child.unwrap(), String::new());
+        let mut server = Self { child, address };
+        let mut lines = BufReader::new(server.child.stdout.take().unwrap()).lines();
+        let line = lines.next().unwrap().unwrap();
+        line.split('/')
+            .nth(2)
+            .unwrap()
+            .clone_into(&mut server.address);
+        assert!(server.address.starts_with("127.0.0.1:"), "{line}");
+        server
+    }
+
+    /// The whole response.
+    fn fetch(&self, target: &str) -> Vec<u8> {
+        let mut connection = TcpStream::connect(&self.address).unwrap();
+        write!(
+            connection,
+            "GET {target} HTTP/1.1\r\nHost: localhost\r\n\r\n"
+        )
+        .unwrap();
+        let mut response = Vec::new();
+        connection.read_to_end(&mut response).unwrap();
+        response
+    }
+
+    fn get(&self, target: &str) -> String {
+        String::from_utf8_lossy(&self.fetch(target)).into_owned()
+    }
+
+    fn wait_for(&self, target: &str, text: &str) {
+        let start = Instant::now();
+        while !self.get(target).contains(text) {
+            assert!(start.elapsed().as_secs() < 180, "{}", self.get(target));
+            std::thread::sleep(Duration::from_millis(50));
+        }
+    }
+}
 
 impl Drop for Server {
     fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
+        let _ = self.child.kill();
+        let _ = self.child.wait();
     }
+}
+
+/// As the release archive has them, or a checkout's `dist`.
+#[test]
+fn the_preview_uses_the_tapes_and_articles_of_a_published_page() {
+    let here = course("carried");
+    here.write("page/app.bin", "The compressed program.");
+    succeeds(here.call(&format!("{SITE} --url https://example.edu/")));
+    let site = Published::read(&here);
+    // Whatever it has to make goes into its cache.
+    let has_made_anything = || here.0.join("cache").exists();
+    let preview = |page: &str| {
+        let server = Server::start(&here, &format!("--page {page}"));
+        server.wait_for("/", "<title>Distributed systems");
+        for (name, content) in site.files.iter().filter(|(name, _)| name.ends_with(".bin")) {
+            let target = format!("/{}", name.replace(&site.version, "preview"));
+            assert!(server.fetch(&target).ends_with(content), "{target}");
+        }
+        let article = server.get("/read/60-mine/");
+        assert!(article.contains("<svg class=narrow") && article.contains("/preview/article/"));
+        // The rest tells this server from another.
+        let (_, page) = article.split_once("<html").unwrap();
+        page.split_once("live.js").unwrap().0.to_owned()
+    };
+    let carried = preview("public");
+    assert!(!has_made_anything());
+    assert_eq!(carried, preview("page"));
+    assert!(has_made_anything());
 }
 
 #[test]
 fn the_preview_follows_edits_and_survives_mistakes() {
     let here = course("serve");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
-    command
-        .args(["serve", "--page", "page", "--port", "0"])
-        .current_dir(&here.0);
-    let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-    let mut server = Server(child.unwrap());
-    let mut lines = BufReader::new(server.0.stdout.take().unwrap()).lines();
-    let line = lines.next().unwrap().unwrap();
-    let address = line.split('/').nth(2).unwrap();
-    assert!(address.starts_with("127.0.0.1:"), "{line}");
-    let get = |target: &str| {
-        let mut connection = TcpStream::connect(address).unwrap();
-        write!(
-            connection,
-            "GET {target} HTTP/1.1\r\nHost: {address}\r\n\r\n"
-        )
-        .unwrap();
-        io::read_to_string(connection).unwrap()
-    };
-    let wait_for = |target: &str, text: &str| {
-        let start = Instant::now();
-        while !get(target).contains(text) {
-            assert!(start.elapsed().as_secs() < 60, "{}", get(target));
-            std::thread::sleep(Duration::from_millis(50));
-        }
-    };
+    let server = Server::start(&here, "--page page");
+    let get = |target: &str| server.get(target);
+    let wait_for = |target: &str, text: &str| server.wait_for(target, text);
     wait_for("/", "<title>Distributed systems");
     for outside in [
         "/../lessons/course.toml",

@@ -58,13 +58,13 @@ fn name_problem(name: &str, taken: &[String]) -> Option<String> {
     is_taken.then(|| format!("the name {name} is taken; with a {FILE}, system names a new system"))
 }
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(feature = "author")]
 fn read(name: &str, source: &Source, diagnostics: &mut Diagnostics) -> Option<Protocol> {
     let read = faultline_declarations::read(name, source.text);
     (read.map_err(|problem| diagnostics.add(source, problem.span, problem.message))).ok()
 }
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(not(feature = "author"))]
 fn read(_: &str, source: &Source, diagnostics: &mut Diagnostics) -> Option<Protocol> {
     diagnostics.add_file(source.path, "only the command line can compile a protocol");
     None
@@ -79,7 +79,7 @@ pub(super) struct Checks {
 }
 
 impl Checks {
-    #[cfg(not(target_arch = "wasm32"))]
+    #[cfg(feature = "author")]
     pub fn of(system: &SystemInfo) -> Self {
         let checks = faultline_declarations::checks(system.source()).unwrap_or_default();
         Self {
@@ -88,7 +88,7 @@ impl Checks {
         }
     }
 
-    #[cfg(target_arch = "wasm32")]
+    #[cfg(not(feature = "author"))]
     pub fn of(_: &SystemInfo) -> Self {
         Self::default()
     }

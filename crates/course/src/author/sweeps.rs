@@ -70,7 +70,7 @@ fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<(E
     let file = toml::from_str::<File>(source.text)
         .map_err(|error| diagnostics.add_toml_error(&source, &error));
     let (mut sweeps, mut taken) = (Vec::new(), Vec::new());
-    #[cfg(not(target_arch = "wasm32"))]
+    #[cfg(feature = "author")]
     taken.extend(
         super::goals_of(files, lesson)
             .into_iter()

@@ -124,7 +124,7 @@ impl<'a> Headless<'a> {
     ///
     /// # Errors
     /// What is wrong with the expression.
-    #[cfg(all(feature = "author", not(target_arch = "wasm32")))]
+    #[cfg(feature = "author")]
     pub fn evaluate(&self, expression: &str) -> Result<String, String> {
         use super::replay::Replay;
 

@@ -79,7 +79,7 @@ impl Case {
     }
 
     /// Whether another case has the same parameters and the same commands in the same order.
-    #[cfg(feature = "author")]
+    #[cfg(feature = "stories")]
     pub(crate) fn differs_only_in_timing(&self, other: &Self) -> bool {
         let texts = |case: &Self| case.commands().into_iter().map(|command| command.text);
         self.params == other.params && texts(self).eq(texts(other))

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use faultline_course::author::{Files, compile, lint, lint_watching, screens};
+use faultline_course::author::{Files, Selection, compile, lint, screens};
 use faultline_course::{Course, Engine as _, Script, Session};
 use faultline_script::{Limits, Python};
 
@@ -40,8 +40,15 @@ pub fn engine() -> Python<'static> {
 
 /// The lint plays every lesson: what each step checks, and that the stage shows what it speaks of.
 /// At each step, the stage must also be legible on every screen, and the run must count as scripted.
+/// xtask runs this once for each core, with a share of the lessons in `FAULTLINE_LESSONS`.
 #[test]
 fn the_lessons_have_no_fault() {
+    let share = std::env::var("FAULTLINE_LESSONS").ok();
+    let is_wanted = |slug: &str| {
+        share
+            .as_ref()
+            .is_none_or(|share| share.split(',').any(|one| one == slug))
+    };
     let (mut faults, mut steps) = (Vec::new(), 0);
     let mut watch = |session: &Session| {
         let mut found = screens::faults(session);
@@ -59,12 +66,17 @@ fn the_lessons_have_no_fault() {
         faults.extend(found.iter().map(|fault| format!("{step}: {fault}")));
         steps += 1;
     };
-    let linted = lint_watching(&lessons(), Some(&engine()), &mut watch);
+    let linted = Selection::new(lessons(), Files::new()).lint_watching(
+        &is_wanted,
+        Some(&engine()),
+        &mut watch,
+    );
     faults.extend(linted.iter().map(ToString::to_string));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     let all = course()
         .lessons
         .iter()
+        .filter(|lesson| is_wanted(&lesson.slug))
         .map(|lesson| lesson.steps.len())
         .sum::<usize>();
     assert_eq!(steps, all);
@@ -143,6 +155,7 @@ fn released_steps_keep_their_ids_and_answers() {
     let releases = [
         include_str!("../../../../tests/compat/1386b63/steps.txt"),
         include_str!("../../../../tests/compat/84052046/steps.txt"),
+        include_str!("../../../../tests/compat/d0ac6bed/steps.txt"),
     ];
     for line in releases.into_iter().flat_map(str::lines) {
         let (slug, released) = line.split_once(' ').unwrap();

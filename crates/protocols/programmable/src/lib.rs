@@ -15,3 +15,6 @@ mod program;
 mod sentences;
 mod space_time;
 pub mod stdio;
+
+#[doc(hidden)]
+pub use program::scenario_program;

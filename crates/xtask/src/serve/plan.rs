@@ -9,12 +9,9 @@ use notify::{Event, EventKind};
 pub const WATCHED: [(&str, &[Part]); 8] = [
     ("static", &[Part::Files]),
     ("index.html", &[Part::Files]),
-    ("lessons", &[Part::Lessons, Part::Tapes]),
+    ("lessons", &[Part::Lessons]),
     ("src", &[Part::Program]),
-    (
-        "crates",
-        &[Part::Program, Part::Crates, Part::LearnerCode, Part::Tapes],
-    ),
+    ("crates", &[Part::Program, Part::Lessons, Part::LearnerCode]),
     ("Cargo.toml", &Part::ALL),
     ("Cargo.lock", &Part::ALL),
     ("package-lock.json", &[Part::Editor, Part::Notices]),
@@ -26,25 +23,22 @@ pub enum Part {
     Files,
     /// Before the lab opens, so that code can be written while the engine is built.
     Editor,
-    Lessons,
+    /// The page's, and the site assembler that compiles the lessons.
     Program,
-    /// The lessons, and first the program that compiles them.
-    Crates,
+    Lessons,
     Notices,
+    /// Tapes and articles are made with it, when they are asked for.
     LearnerCode,
-    /// Last, because lessons do without them.
-    Tapes,
 }
 
 impl Part {
-    const ALL: [Self; 7] = [
+    const ALL: [Self; 6] = [
         Self::Files,
         Self::Editor,
         Self::Program,
-        Self::Crates,
+        Self::Lessons,
         Self::Notices,
         Self::LearnerCode,
-        Self::Tapes,
     ];
 
     /// Its step's name, in the page and the terminal.
@@ -53,19 +47,15 @@ impl Part {
             Self::Files => "Copying static files",
             Self::Editor => "Bundling the editor",
             Self::Program => "Building the page",
-            Self::Lessons | Self::Crates => "Compiling the lessons",
+            Self::Lessons => "Compiling the lessons",
             Self::Notices => "Collecting licence notices",
             Self::LearnerCode => "Building the Python engine",
-            Self::Tapes => "Writing the articles",
         }
     }
 
     /// Whether the lab cannot open without it.
     fn is_essential(self) -> bool {
-        matches!(
-            self,
-            Self::Files | Self::Lessons | Self::Program | Self::Crates
-        )
+        matches!(self, Self::Files | Self::Program | Self::Lessons)
     }
 }
 
@@ -93,9 +83,6 @@ impl Plan {
         }
         self.pending.extend(changed);
         self.pending.append(&mut self.failed);
-        if self.pending.contains(&Part::Crates) {
-            self.pending.remove(&Part::Lessons);
-        }
     }
 
     /// The parts to build, in order.
@@ -117,11 +104,10 @@ impl Plan {
             self.failed.insert(part);
             return false;
         }
-        self.is_open |= !self
-            .pending
-            .union(&self.failed)
-            .any(|part| part.is_essential());
-        self.is_open && (part.is_essential() || part == Part::Editor)
+        let is_complete = !self.pending.iter().any(|part| part.is_essential());
+        self.is_open |= is_complete && !self.failed.iter().any(|part| part.is_essential());
+        // A new program may be unable to read the old lessons.
+        self.is_open && is_complete && (part.is_essential() || part == Part::Editor)
     }
 
     pub fn is_open(&self) -> bool {
@@ -179,7 +165,7 @@ mod tests {
     fn the_lab_opens_once_and_does_without_the_other_parts() {
         for broken in [None, Some(Part::Editor), Some(Part::LearnerCode)] {
             let mut plan = Plan::new();
-            assert_eq!(reloads(&mut plan, broken), [Part::Crates]);
+            assert_eq!(reloads(&mut plan, broken), [Part::Lessons]);
             assert_eq!(plan.pending(), []);
             assert_eq!(plan.has_failed(), broken.is_some());
         }
@@ -187,16 +173,24 @@ mod tests {
 
     #[test]
     fn a_failed_first_build_waits_for_any_edit_and_then_goes_on() {
-        for broken in [Part::Files, Part::Program, Part::Crates] {
+        for broken in [Part::Files, Part::Program, Part::Lessons] {
             let mut plan = Plan::new();
             assert_eq!(reloads(&mut plan, Some(broken)), []);
             plan.add(BTreeSet::new());
             assert!(plan.is_idle() && !plan.is_open());
             plan.add([Part::Lessons].into());
             assert_eq!(plan.pending()[0], broken);
-            assert_eq!(reloads(&mut plan, None), [Part::Crates]);
+            assert_eq!(reloads(&mut plan, None), [Part::Lessons]);
             assert!(!plan.has_failed());
         }
+    }
+
+    #[test]
+    fn pages_reload_once_when_the_program_and_the_lessons_have_both_changed() {
+        let mut plan = Plan::new();
+        reloads(&mut plan, None);
+        plan.add([Part::Program, Part::Lessons, Part::LearnerCode].into());
+        assert_eq!(reloads(&mut plan, None), [Part::Lessons]);
     }
 
     #[test]
@@ -207,10 +201,9 @@ mod tests {
             parts.into_iter().collect::<Vec<_>>()
         };
         let changed = |path: &str| parts(EventKind::Modify(ModifyKind::Any), path);
-        let lessons = [Part::Lessons, Part::Tapes];
-        assert_eq!(changed("lessons/05-sharding/lesson.md"), lessons);
+        assert_eq!(changed("lessons/05-sharding/lesson.md"), [Part::Lessons]);
         assert_eq!(changed("static/page/base.css"), [Part::Files]);
-        let all = [Part::Program, Part::Crates, Part::LearnerCode, Part::Tapes];
+        let all = [Part::Program, Part::Lessons, Part::LearnerCode];
         assert_eq!(changed("crates/sim/src/lib.rs"), all);
         assert_eq!(changed("src/lib.rs"), [Part::Program]);
         assert_eq!(changed("src/workspace/code/editor.js"), [Part::Editor]);

@@ -83,10 +83,20 @@ impl Packages {
 
     /// Lints and type-checks the JavaScript.
     pub fn check_scripts(&self, context: &Context) -> Result<()> {
-        let run = |tool: &str| {
-            process::run(process::command("node", &context.root).arg(self.folder.join(tool)))
+        let run = |tool: &str, arguments: &[&str]| {
+            process::run(
+                process::command("node", &context.root)
+                    .arg(self.folder.join(tool))
+                    .args(arguments),
+            )
         };
-        process::both(|| run("eslint/bin/eslint.js"), || run("typescript/bin/tsc"))
+        let types = |project| run("typescript/bin/tsc", &["--project", project]);
+        // The assembler's script runs under Node.js, whose types the page's scripts must not see.
+        let projects = [".", "crates/assembler-wasm"];
+        process::both(
+            || run("eslint/bin/eslint.js", &[]),
+            || projects.into_iter().try_for_each(types),
+        )
     }
 
     /// The accessibility checker that end-to-end tests load into the page.

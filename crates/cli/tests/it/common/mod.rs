@@ -22,6 +22,8 @@ pub enum Expect<'a> {
 pub fn command() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
     command.env("FAULTLINE_TIME_LIMIT", "30m");
+    // Nothing can be written below a file, so no call finds the work of an earlier one.
+    command.env("XDG_CACHE_HOME", env!("CARGO_BIN_EXE_faultline"));
     command
 }
 

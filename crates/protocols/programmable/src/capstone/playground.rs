@@ -2,26 +2,26 @@
 
 use faultline_runtime::{Playground, Scenario};
 
-use crate::program::program;
+use crate::program;
 
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
-            code: program(include_str!("programs/quorum.py")),
+            code: program::QUORUM,
             ..Scenario::titled("Quorums with read repair")
         },
         Scenario {
-            code: program(include_str!("programs/one-replica.py")),
+            code: program::ONE_REPLICA,
             ..Scenario::titled("A single replica")
         },
         Scenario {
             params: &[("returns", "empty"), ("reads", "10")],
-            code: program(include_str!("programs/quorum.py")),
+            code: program::QUORUM,
             ..Scenario::titled("Replicas lose their disks")
         },
         Scenario {
             params: &[("returns", "never")],
-            code: program(include_str!("programs/quorum.py")),
+            code: program::QUORUM,
             ..Scenario::titled("Replicas never return")
         },
     ],

@@ -2,7 +2,7 @@
 
 use faultline_runtime::{Playground, Scenario};
 
-use crate::program::program;
+use crate::program;
 
 /// Enough requests for a simulation to outlast anybody's patience at the playground's speed.
 const LONG: (&str, &str) = ("requests", "5000");
@@ -11,17 +11,17 @@ pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
             params: &[("rate", "45"), LONG],
-            code: program(include_str!("programs/balanced.py")),
+            code: program::BALANCED,
             ..Scenario::titled("Four workers behind a load balancer")
         },
         Scenario {
             params: &[("rate", "90"), LONG],
-            code: program(include_str!("programs/bottleneck.py")),
+            code: program::BOTTLENECK,
             ..Scenario::titled("The database is the bottleneck")
         },
         Scenario {
             params: &[("rate", "50"), LONG],
-            code: program(include_str!("programs/hot-key.py")),
+            code: program::HOT_KEY,
             ..Scenario::titled("Sharding with a hot key")
         },
         Scenario {
@@ -30,7 +30,7 @@ pub const PLAYGROUND: Playground = Playground {
                 ("back_after", "1s"),
                 ("lasts", "200s"),
             ],
-            code: program(include_str!("programs/replicated.py")),
+            code: program::REPLICATED,
             ..Scenario::titled("Replicated databases, with failures")
         },
     ],

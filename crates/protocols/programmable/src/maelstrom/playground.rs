@@ -2,29 +2,29 @@
 
 use faultline_runtime::{Playground, Scenario};
 
-use crate::program::program;
+use crate::program;
 
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
             params: &params("lin-kv"),
-            code: program(include_str!("programs/lin-kv-proxy.py")),
+            code: program::LIN_KV_PROXY,
             ..Scenario::titled("A store on top of lin-kv")
         },
         Scenario {
             params: &params("g-counter"),
-            code: program(include_str!("programs/seq-kv-counter.py")),
+            code: program::SEQ_KV_COUNTER,
             ..Scenario::titled("A counter on top of seq-kv")
         },
         Scenario {
             params: &params("unique-ids"),
-            code: program(include_str!("programs/timestamp-ids.py")),
+            code: program::TIMESTAMP_IDS,
             ..Scenario::titled("IDs from a timestamp oracle")
         },
         Scenario {
             params: &params("pn-counter"),
             commands: &[(5_000, "isolate n1"), (12_000, "heal")],
-            code: program(include_str!("programs/pn-counter.py")),
+            code: program::PN_COUNTER,
             ..Scenario::titled("A PN-counter in a partition")
         },
     ],

@@ -2,13 +2,13 @@
 
 use faultline_runtime::{Playground, Scenario};
 
-use crate::program::program;
+use crate::program;
 
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         Scenario {
             params: BROADCAST,
-            code: program(include_str!("programs/flooding.py")),
+            code: program::FLOODING,
             ..Scenario::titled("Broadcast by flooding")
         },
         Scenario {
@@ -17,7 +17,7 @@ pub const PLAYGROUND: Playground = Playground {
                 (3_000, "partition n1,n2,c1,c2|n3,n4,n5,c3,c4,c5"),
                 (7_000, "heal"),
             ],
-            code: program(include_str!("programs/flooding.py")),
+            code: program::FLOODING,
             ..Scenario::titled("Flooding loses values in a partition")
         },
         Scenario {
@@ -28,13 +28,13 @@ pub const PLAYGROUND: Playground = Playground {
                 ("lasts", "300s"),
             ],
             commands: &[(5_000, "crash n3"), (9_000, "restart n3")],
-            code: program(include_str!("programs/counter.py")),
+            code: program::COUNTER,
             ..Scenario::titled("A CRDT counter survives a crash")
         },
         Scenario {
             params: &[("workload", "none"), ("latency", "400ms")],
             commands: &[(4_000, "loss 100"), (5_000, "loss 0")],
-            code: program(include_str!("programs/ping.py")),
+            code: program::PING,
             ..Scenario::titled("Ping with a timeout and retries")
         },
     ],

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use faultline_course::suite::{Options, Suite, Testing, Verdict};
-use faultline_course::{Course, Lesson};
+use faultline_course::{Course, Lesson, Runner};
 
 /// A copy has at least this share of the lines that the solution adds to the starting program,
 const ADDED_SHARE: f64 = 0.9;
@@ -64,8 +64,14 @@ impl Exercise {
     }
 
     /// Whether a program for a system passes its tests.
-    pub fn accepts(&self, system: &str, program: &str, verdicts: &mut Verdicts) -> bool {
-        self.suite.system == system && verdicts.passes(&self.suite, program)
+    pub fn accepts(
+        &self,
+        system: &str,
+        program: &str,
+        runner: &dyn Runner,
+        verdicts: &mut Verdicts,
+    ) -> bool {
+        self.suite.system == system && verdicts.passes(&self.suite, program, runner)
     }
 }
 
@@ -74,7 +80,7 @@ impl Exercise {
 pub struct Verdicts(HashMap<(String, String), bool>);
 
 impl Verdicts {
-    fn passes(&mut self, suite: &Suite, program: &str) -> bool {
+    fn passes(&mut self, suite: &Suite, program: &str, runner: &dyn Runner) -> bool {
         let key = (serde_json::json!(suite).to_string(), program.to_owned());
         *self.0.entry(key).or_insert_with(|| {
             let options = Options {
@@ -82,7 +88,7 @@ impl Verdicts {
                 ..Options::default()
             };
             let testing = Testing::new(suite.clone(), program, &options);
-            let report = testing.map(|testing| testing.finish(&faultline_tapes::engine()));
+            let report = testing.map(|testing| testing.finish(runner));
             report.is_ok_and(|report| report.verdict == Verdict::Passed)
         })
     }

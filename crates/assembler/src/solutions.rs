@@ -9,7 +9,7 @@ mod goals;
 
 use std::collections::BTreeMap;
 
-use faultline_course::{Block, Course, Inline, Lesson};
+use faultline_course::{Block, Course, Inline, Lesson, Runner};
 use faultline_lessons::Playgrounds;
 
 use exercise::Exercise;
@@ -34,11 +34,13 @@ pub struct Withheld {
 pub fn withhold(
     course: &mut Course,
     playgrounds: &mut Playgrounds,
+    runner: &dyn Runner,
     verdicts: &mut Verdicts,
 ) -> Withheld {
     let exercises = Exercise::all(course);
     let mut filter = Filter {
         exercises: &exercises,
+        runner,
         verdicts,
         withheld: Withheld::default(),
     };
@@ -60,6 +62,7 @@ pub fn withhold(
 
 struct Filter<'a> {
     exercises: &'a [Exercise],
+    runner: &'a dyn Runner,
     verdicts: &'a mut Verdicts,
     withheld: Withheld,
 }
@@ -78,7 +81,9 @@ impl<'a> Filter<'a> {
         among: impl Fn(&Exercise) -> bool,
     ) -> Option<&'a Exercise> {
         let mut exercises = self.exercises.iter().filter(|one| among(one));
-        exercises.find(|one| !program.is_empty() && one.accepts(system, program, self.verdicts))
+        exercises.find(|one| {
+            !program.is_empty() && one.accepts(system, program, self.runner, self.verdicts)
+        })
     }
 
     /// Drops the examples and failure buttons that solve any exercise.

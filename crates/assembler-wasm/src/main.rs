@@ -1,0 +1,56 @@
+//! The site assembler as WebAssembly, which `run.mjs` starts under Node.js.
+//!
+//! It is linked from the crates that the page has just compiled, and records with the page's own
+//! engine, so `cargo xtask serve` compiles none of the product natively.
+
+mod host;
+
+use std::path::Path;
+
+use faultline_assembler::{Assembly, Cache, Maker, checkout};
+use wasm_bindgen::prelude::*;
+
+use host::Host;
+
+fn main() {
+    std::panic::set_hook(Box::new(|panic| host::complain(&panic.to_string())));
+}
+
+/// A compiled lessons folder.
+#[wasm_bindgen]
+pub struct Course {
+    assembly: Assembly,
+    cache: Cache,
+}
+
+#[wasm_bindgen]
+impl Course {
+    /// Compiles a folder.
+    ///
+    /// # Errors
+    /// Everything that is wrong with it.
+    #[wasm_bindgen(constructor)]
+    pub fn new(lessons: &str, cache: Option<String>) -> Result<Self, String> {
+        Ok(Self {
+            assembly: checkout::compile(&Host, Path::new(lessons))?,
+            cache: Cache::new(&Host, cache.map(Into::into)),
+        })
+    }
+
+    /// Writes the lessons into a site's folder.
+    ///
+    /// # Errors
+    /// A file cannot be written.
+    pub fn write(&self, site: &str) -> Result<(), String> {
+        checkout::write(&Host, Path::new(site), self.assembly.files())
+    }
+
+    /// Makes a tape or an article.
+    pub fn reply(&self, address: &str) -> Vec<u8> {
+        let maker = Maker {
+            engine: &Host,
+            cache: &self.cache,
+        };
+        checkout::reply(&self.assembly, address, maker)
+    }
+}

@@ -1,0 +1,227 @@
+//! One course, and the files that it adds to the page.
+
+use std::sync::OnceLock;
+
+use faultline_article::Edition;
+use faultline_course::author::Selection;
+use faultline_course::{Course, Lesson, RunError, Runner};
+use faultline_lessons::{Playgrounds, page_files_of, playgrounds};
+
+use crate::maker::{Made, Maker, Recorder};
+use crate::solutions::{self, Verdicts, Withheld};
+use crate::walk::{self, Wanted};
+use crate::{Files, tape};
+
+const COURSE: &str = "course";
+const TAPES: &str = "code/tapes";
+const ARTICLES: &str = "read";
+/// The folders of a site that belong to its course.
+pub const FOLDERS: [&str; 3] = [COURSE, TAPES, ARTICLES];
+
+/// A lesson's runs, each with the name of its tape.
+type Runs = Result<Vec<(String, Wanted)>, RunError>;
+
+/// A compiled course on its way into a site.
+pub struct Assembly {
+    selection: Selection,
+    course: Course,
+    title: Option<String>,
+    files: Files,
+    /// None if the site has its solutions.
+    withheld: Option<Withheld>,
+    /// By lesson.
+    runs: Vec<OnceLock<Runs>>,
+}
+
+impl Assembly {
+    /// A selection that has been compiled to `course`, under a title if it has its own.
+    pub fn new(selection: &Selection, course: Course, title: Option<String>) -> Self {
+        Self::with(selection, course, title, &playgrounds())
+    }
+
+    /// The same without its solutions, which takes running its programs through its tests.
+    pub fn without_solutions(
+        selection: &Selection,
+        mut course: Course,
+        title: Option<String>,
+        runner: &dyn Runner,
+        verdicts: &mut Verdicts,
+    ) -> Self {
+        let mut playgrounds = playgrounds();
+        let mut withheld = solutions::withhold(&mut course, &mut playgrounds, runner, verdicts);
+        let goals = solutions::goal_files(selection, &course, &mut withheld);
+        let mut assembly = Self::with(selection, course, title, &playgrounds);
+        assembly.files.extend(goals.into_iter().map(in_course));
+        assembly.withheld = Some(withheld);
+        assembly
+    }
+
+    fn with(
+        selection: &Selection,
+        course: Course,
+        title: Option<String>,
+        playgrounds: &Playgrounds,
+    ) -> Self {
+        let files = page_files_of(selection, &course, playgrounds);
+        let index = Edition::new(&course, title.as_deref()).index();
+        Self {
+            selection: selection.clone(),
+            files: files.into_iter().map(in_course).chain([index]).collect(),
+            runs: course.lessons.iter().map(|_| OnceLock::new()).collect(),
+            course,
+            title,
+            withheld: None,
+        }
+    }
+
+    /// The files that are there at once: the lessons, and the list of articles.
+    pub fn files(&self) -> &Files {
+        &self.files
+    }
+
+    /// What was left out with the solutions.
+    pub fn withheld(&self) -> &[String] {
+        self.withheld.as_ref().map_or(&[], |all| &all.notes)
+    }
+
+    /// What stays without the solutions, although it helps with an exercise.
+    pub fn warnings(&self) -> &[String] {
+        self.withheld.as_ref().map_or(&[], |all| &all.warnings)
+    }
+
+    /// Makes one of the other files: a tape, their index, or part of an article. None if the site
+    /// has no such file.
+    ///
+    /// # Errors
+    /// A program of the lesson fails.
+    pub fn make(&self, address: &str, maker: Maker) -> Result<Option<Vec<u8>>, String> {
+        let lessons = || self.course.lessons.iter().enumerate();
+        let runs = |index| self.runs(index).iter().flatten();
+        if address == in_tapes(tape::INDEX) {
+            let all = lessons().flat_map(|(index, _)| runs(index));
+            return Ok(Some(index_of(all.map(|(name, _)| &**name))));
+        }
+        if let Some(wanted) = tape_name(address) {
+            let find = |(index, lesson)| Some((lesson, runs(index).find(|run| run.0 == wanted)?));
+            let Some((lesson, run)) = lessons().find_map(find) else {
+                return Ok(None);
+            };
+            return Ok(self.tape(lesson, run, maker)?.map(|tape| tape.content));
+        }
+        let Some(lesson) = article_slug(address).and_then(|slug| self.course.lesson(slug)) else {
+            return Ok(None);
+        };
+        let mut files = self.article(lesson, maker).into_iter();
+        let file = files.find(|file| file.address == address);
+        Ok(file.map(|file| file.content))
+    }
+
+    /// Makes all of them, and returns every file with a warning for each lesson whose steps fail.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn complete(&self, maker: Maker) -> (Files, Vec<String>) {
+        use rayon::prelude::*;
+
+        // Only one thread runs Python at a time, but the figures take as long as that.
+        let lessons = (0..self.runs.len()).into_par_iter().with_max_len(1);
+        let made: Vec<_> = lessons.map(|index| self.all_of(index, maker)).collect();
+        let (mut files, mut warnings) = (self.files.clone(), Vec::new());
+        let mut inventory = serde_json::Map::new();
+        for (made, warning) in made {
+            warnings.extend(warning);
+            for file in made {
+                inventory.insert(file.address.clone(), file.key.into());
+                files.insert(file.address, file.content);
+            }
+        }
+        let index = index_of(files.keys().filter_map(|address| tape_name(address)));
+        files.insert(in_tapes(tape::INDEX), index);
+        let inventory = serde_json::Value::from(inventory).to_string();
+        files.insert(crate::INVENTORY.to_owned(), inventory.into_bytes());
+        (files, warnings)
+    }
+
+    /// A lesson's tapes and article, and its first failure.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn all_of(&self, index: usize, maker: Maker) -> (Vec<Made>, Option<String>) {
+        let (lesson, runs) = (&self.course.lessons[index], self.runs(index));
+        let mut warning = runs.as_ref().err().map(|why| failure(lesson, why));
+        let mut made = Vec::new();
+        for run in runs.iter().flatten() {
+            match self.tape(lesson, run, maker) {
+                Ok(tape) => made.extend(tape),
+                Err(why) => warning = warning.or(Some(why)),
+            }
+        }
+        made.extend(self.article(lesson, maker));
+        (made, warning)
+    }
+
+    fn runs(&self, lesson: usize) -> &Runs {
+        self.runs[lesson].get_or_init(|| {
+            let runs = walk::runs_of(&self.course.lessons[lesson])?;
+            let named = |run: Wanted| (tape::name(&run.request), run);
+            Ok(runs.into_iter().map(named).collect())
+        })
+    }
+
+    /// None for a program that may fail, and does. The page then runs it, to show the error.
+    fn tape(
+        &self,
+        lesson: &Lesson,
+        (name, run): &(String, Wanted),
+        maker: Maker,
+    ) -> Result<Option<Made>, String> {
+        match self.recorder(maker).tape(&run.request) {
+            Ok((key, content)) => Ok(Some(Made {
+                address: in_tapes(&format!("{name}.bin")),
+                key,
+                content,
+            })),
+            Err(why) if run.must_run => Err(failure(lesson, &why)),
+            Err(_) => Ok(None),
+        }
+    }
+
+    fn article(&self, lesson: &Lesson, maker: Maker) -> [Made; 2] {
+        let edition = Edition::new(&self.course, self.title.as_deref());
+        (self.recorder(maker)).article(&edition, self.selection.files(), lesson)
+    }
+
+    fn recorder<'a>(&'a self, maker: Maker<'a>) -> Recorder<'a> {
+        let originals = self.withheld.as_ref().map(|all| &all.originals);
+        Recorder { maker, originals }
+    }
+}
+
+fn in_course((name, content): (String, Vec<u8>)) -> (String, Vec<u8>) {
+    (format!("{COURSE}/{name}"), content)
+}
+
+fn in_tapes(name: &str) -> String {
+    format!("{TAPES}/{name}")
+}
+
+fn tape_name(address: &str) -> Option<&str> {
+    within(address, TAPES)?.strip_suffix(".bin")
+}
+
+/// The lesson to whose article a file belongs.
+fn article_slug(address: &str) -> Option<&str> {
+    let page = || within(address, ARTICLES)?.strip_suffix("/index.html");
+    page().or_else(|| within(address, COURSE)?.strip_suffix(".figures.bin"))
+}
+
+fn within<'a>(address: &'a str, folder: &str) -> Option<&'a str> {
+    address.strip_prefix(folder)?.strip_prefix('/')
+}
+
+fn index_of<'a>(names: impl Iterator<Item = &'a str>) -> Vec<u8> {
+    serde_json::Value::from_iter(names).to_string().into_bytes()
+}
+
+fn failure(lesson: &Lesson, why: &dyn std::fmt::Display) -> String {
+    format!(
+        "a step of {} fails: {why} (see faultline lint)",
+        lesson.slug
+    )
+}

@@ -1,0 +1,96 @@
+//! Tapes and articles that have been made before, each under a hash of all that went into it.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::{Mutex, MutexGuard, Once, PoisonError};
+
+use faultline_lessons::disk::Disk;
+
+use crate::tape::{encoded, short_hash};
+
+/// The file in which a site lists its tapes and articles by key, so that another can reuse them.
+pub const INVENTORY: &str = "course/inventory.json";
+
+/// The hash of the code that makes them; see `build.rs`.
+const CODE: &str = env!("FAULTLINE_CODE");
+/// The file that lists the versions of that code which have used a cache, the latest first.
+const RECENT: &str = "recent.txt";
+/// Enough to go back and forth between branches.
+const VERSIONS_MAX: usize = 4;
+
+/// The key of what this code makes of some inputs.
+pub(crate) fn key(inputs: &impl serde::Serialize) -> String {
+    short_hash(&encoded(&(CODE, inputs)))
+}
+
+/// A folder that is safe to delete, and that several programs may use at once.
+pub struct Cache {
+    disk: &'static dyn Disk,
+    folder: Option<PathBuf>,
+    /// What a site brought along, and what could not be written to the folder.
+    memory: Mutex<BTreeMap<String, Vec<u8>>>,
+    tidied: Once,
+}
+
+impl Cache {
+    /// Without a folder, it lasts only as long as the program.
+    pub fn new(disk: &'static dyn Disk, folder: Option<PathBuf>) -> Self {
+        Self {
+            disk,
+            folder,
+            memory: Mutex::default(),
+            tidied: Once::new(),
+        }
+    }
+
+    /// Adds the tapes and articles of a finished site, given its files by address.
+    pub fn adopt<'a>(&self, site: impl Fn(&str) -> Option<&'a [u8]>) {
+        let inventory = serde_json::from_slice(site(INVENTORY).unwrap_or_default());
+        let inventory: BTreeMap<String, String> = inventory.unwrap_or_default();
+        let entry = |(address, key): (String, _)| Some((key, site(&address)?.to_vec()));
+        self.memory()
+            .extend(inventory.into_iter().filter_map(entry));
+    }
+
+    pub(crate) fn get(&self, key: &str) -> Option<Vec<u8>> {
+        let known = self.memory().get(key).cloned();
+        known.or_else(|| self.disk.read(&self.file(key)?).ok())
+    }
+
+    pub(crate) fn put(&self, key: &str, content: &[u8]) {
+        self.tidied.call_once(|| self.forget_old_versions());
+        let written = self.file(key).map(|file| self.disk.write(&file, content));
+        if !matches!(written, Some(Ok(()))) {
+            self.memory().insert(key.to_owned(), content.to_vec());
+        }
+    }
+
+    fn file(&self, key: &str) -> Option<PathBuf> {
+        Some(self.folder.as_ref()?.join(CODE).join(key))
+    }
+
+    fn memory(&self) -> MutexGuard<'_, BTreeMap<String, Vec<u8>>> {
+        self.memory.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// A failure here only wastes some space.
+    fn forget_old_versions(&self) {
+        let Some(folder) = &self.folder else {
+            return;
+        };
+        let recent = self.disk.read(&folder.join(RECENT)).unwrap_or_default();
+        let recent = String::from_utf8_lossy(&recent);
+        let others = recent.lines().filter(|version| *version != CODE);
+        let kept: Vec<_> = [CODE]
+            .into_iter()
+            .chain(others)
+            .take(VERSIONS_MAX)
+            .collect();
+        let _ = (self.disk).write(&folder.join(RECENT), kept.join("\n").as_bytes());
+        for entry in self.disk.list(folder).unwrap_or_default() {
+            if entry.bytes.is_none() && !kept.iter().any(|version| entry.name == *version) {
+                let _ = self.disk.remove(&folder.join(entry.name));
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! A checkout's own course, for `cargo xtask`.
+//!
+//! xtask must compile quickly, so it cannot link the assembler. It starts one of two programs
+//! instead: `assemble-site`, or the same as WebAssembly under Node.js. Both take these arguments:
+//!
+//! | arguments | what it does |
+//! | --- | --- |
+//! | `lessons LESSONS SITE` | writes the compiled lessons, and deletes the site's tapes and articles |
+//! | `answer LESSONS CACHE` | reads an address from each line of input, and writes its [`reply`] |
+//! | `all LESSONS SITE CACHE` | writes the tapes and articles too; only natively |
+
+use std::path::Path;
+
+use faultline_course::author::Selection;
+use faultline_lessons::disk::Disk;
+use faultline_lessons::read_folder_on;
+
+use crate::{Assembly, FOLDERS, Files, Maker};
+
+/// Compiles a lessons folder.
+///
+/// # Errors
+/// Everything that is wrong with it, a line each.
+pub fn compile(disk: &dyn Disk, lessons: &Path) -> Result<Assembly, String> {
+    let selection = Selection::new(read_folder_on(disk, lessons)?, Default::default());
+    let course = selection.compile().map_err(|faults| {
+        let located = |fault| format!("{}/{fault}", lessons.display());
+        faults.iter().map(located).collect::<Vec<_>>().join("\n")
+    })?;
+    Ok(Assembly::new(&selection, course, None))
+}
+
+/// Replaces the course's files in a site's folder, which may be served meanwhile.
+///
+/// # Errors
+/// A file cannot be written or deleted.
+pub fn write(disk: &dyn Disk, site: &Path, files: &Files) -> Result<(), String> {
+    let cannot = |verb, path: &Path, why| format!("cannot {verb} {}: {why}", path.display());
+    for folder in FOLDERS {
+        for entry in disk.list(&site.join(folder)).unwrap_or_default() {
+            let address = format!("{folder}/{}", entry.name.to_string_lossy());
+            if !files.contains_key(&address) {
+                let path = site.join(address);
+                (disk.remove(&path)).map_err(|why| cannot("delete", &path, why))?;
+            }
+        }
+    }
+    files.iter().try_for_each(|(address, content)| {
+        let path = site.join(address);
+        (disk.write(&path, content)).map_err(|why| cannot("write", &path, why))
+    })
+}
+
+/// A line with a file's length and then its content, or else a line with the reason why there is
+/// none. That line is empty if nothing is wrong.
+pub fn reply(assembly: &Assembly, address: &str, maker: Maker) -> Vec<u8> {
+    match assembly.make(address, maker) {
+        Ok(Some(content)) => [format!("{}\n", content.len()).into_bytes(), content].concat(),
+        Ok(None) => b"\n".to_vec(),
+        Err(why) => format!("{}\n", why.replace('\n', " ")).into_bytes(),
+    }
+}

@@ -1,0 +1,71 @@
+//! Takes a lesson's steps as the page does, so that it makes the same requests.
+//!
+//! No request depends on the answer to an earlier one, so they are all known without the engine.
+
+use faultline_course::{Course, Lesson, RecordingRequest, RunError, Session, Step, playground};
+
+/// A run for which the site has a tape.
+pub struct Wanted {
+    /// What the page asks the engine for.
+    pub request: RecordingRequest,
+    /// Whether it is the lesson's fault if the program fails. An unfinished one may well do so.
+    pub must_run: bool,
+}
+
+/// The opening, every step's moment and what its button leads to. Where the learner writes a
+/// program, that is the one in the editor and then the solution, if there is one. A protocol's
+/// playground adds its scenarios.
+///
+/// # Errors
+/// A step cannot be taken.
+pub fn runs_of(lesson: &Lesson) -> Result<Vec<Wanted>, RunError> {
+    let mut runs = Runs::default();
+    let has_code = |step: &Step| !step.action.code.is_empty();
+    if lesson.opening.code.is_empty() && !lesson.steps.iter().any(has_code) {
+        return Ok(runs.0);
+    }
+    let course = Course::of(lesson.clone());
+    let mut session = Session::open(&course, lesson.opening.clone())?;
+    runs.add(&session, true);
+    let system = session.system();
+    if system.protocol.is_some() {
+        let scenarios = system.playground.scenarios.iter().skip(1);
+        let scenarios = scenarios.map(|scenario| playground::run_of(system, scenario));
+        for run in scenarios.chain([playground::opening(system)]) {
+            runs.add(&Session::open(&Course::default(), run)?, true);
+        }
+    }
+    let count = lesson.steps.len();
+    let first_task = lesson.steps.iter().position(|step| step.by_code);
+    let first_task = first_task.unwrap_or(count);
+    // First as a reader who skips ahead and writes nothing, then as one who solves each task.
+    for (first, solves) in [(0, false), (first_task, true)] {
+        for (index, step) in lesson.steps.iter().enumerate().skip(first) {
+            session.go_to_step(index)?;
+            runs.add(&session, index < first_task);
+            session.take_step()?;
+            runs.add(&session, index < first_task || has_code(step));
+            let solution = lesson.solution(Some(step));
+            if solves && step.by_code && !solution.is_empty() {
+                session.run_step(solution)?;
+                runs.add(&session, true);
+            }
+        }
+    }
+    Ok(runs.0)
+}
+
+#[derive(Default)]
+struct Runs(Vec<Wanted>);
+
+impl Runs {
+    fn add(&mut self, session: &Session, must_run: bool) {
+        let Some(request) = session.wanted_recording() else {
+            return;
+        };
+        match self.0.iter_mut().find(|known| known.request == request) {
+            Some(known) => known.must_run |= must_run,
+            None => self.0.push(Wanted { request, must_run }),
+        }
+    }
+}

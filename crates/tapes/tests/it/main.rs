@@ -1,0 +1,4 @@
+//! Tapes and articles, made with the real engine.
+
+mod assembly;
+mod sliders;

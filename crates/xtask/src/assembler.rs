@@ -1,0 +1,82 @@
+//! The commands that put the checkout's lessons into a site; see `crates/assembler/src/checkout.rs`.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use faultline_release::node;
+
+use crate::context::Context;
+use crate::process;
+use crate::test::WORKSPACE;
+
+const NATIVE: &str = "assemble-site";
+const LESSONS: &str = "lessons";
+
+/// Where the site assembler runs.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Assembler {
+    /// As WebAssembly under Node.js. It is linked from what the page has compiled.
+    Node,
+    /// Natively, which is faster, but takes another build of the simulator and of Python.
+    Native,
+}
+
+impl Assembler {
+    /// The one that this machine can have soonest.
+    pub fn quickest_to_build() -> Self {
+        match process::find("node").is_some() && node::check_version().is_ok() {
+            true => Self::Node,
+            false => Self::Native,
+        }
+    }
+
+    /// The command that builds the native one.
+    pub fn cargo(context: &Context) -> Command {
+        process::parsed(
+            &format!("cargo build {WORKSPACE} --bin {NATIVE}"),
+            &context.root,
+        )
+    }
+
+    /// The script that wasm-bindgen writes for the other.
+    pub fn script(context: &Context) -> PathBuf {
+        context.wasm_target().join("assembler/assembler.js")
+    }
+
+    /// Writes the compiled lessons, and deletes any tapes and articles.
+    pub fn lessons(self, context: &Context, site: &Path) -> Command {
+        let mut command = self.command(context, site);
+        command.args(["lessons", LESSONS]).arg(site);
+        command
+    }
+
+    /// Makes the tapes and articles whose addresses it reads.
+    pub fn answering(self, context: &Context, site: &Path) -> Command {
+        let mut command = self.command(context, site);
+        command.args(["answer", LESSONS]).arg(cache(context));
+        command
+    }
+
+    /// Writes the lessons with all their tapes and articles.
+    pub fn everything(context: &Context, site: &Path) -> Command {
+        let mut command = Self::Native.command(context, site);
+        command.args(["all", LESSONS]).arg(site).arg(cache(context));
+        command
+    }
+
+    fn command(self, context: &Context, site: &Path) -> Command {
+        if self == Self::Native {
+            return process::command(context.program(NATIVE), &context.root);
+        }
+        let mut node = process::command("node", &context.root);
+        node.arg("crates/assembler-wasm/run.mjs")
+            .arg(Self::script(context))
+            .arg(site.join("code/engine.js"));
+        node
+    }
+}
+
+/// Serving, testing and publishing share it.
+fn cache(context: &Context) -> PathBuf {
+    context.target().join("assembled")
+}

@@ -1,0 +1,46 @@
+//! Runs `crates/bind`, which makes a compiled module fit for a browser.
+
+use std::env;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::Result;
+
+use crate::context::Context;
+use crate::process;
+
+/// The command that builds it.
+pub fn cargo(context: &Context) -> Command {
+    process::parsed(
+        "cargo build --quiet --package faultline-bind",
+        &context.root,
+    )
+}
+
+/// Builds it during some other compiling, with the cores that this leaves idle.
+pub fn build_during(context: &Context, compile: impl FnOnce() -> Result<()>) -> Result<()> {
+    // The publisher links it.
+    if cfg!(feature = "publish") {
+        return compile();
+    }
+    match process::at_low_priority(&cargo(context)) {
+        // Whoever limits the jobs is short of memory.
+        Some(mut cargo) if env::var_os("CARGO_BUILD_JOBS").is_none() => {
+            process::both(move || process::run(&mut cargo), compile)
+        }
+        _ => compile().and_then(|()| process::run(&mut cargo(context))),
+    }
+}
+
+/// Writes `NAME.js` and `NAME_bg.wasm` into a folder.
+#[cfg(not(feature = "publish"))]
+pub fn bind(context: &Context, module: &Path, name: &str, to: &Path) -> Result<()> {
+    let mut bind = process::command(context.program("bind"), &context.root);
+    process::run(bind.arg(module).arg(name).arg(to))
+}
+
+/// Writes `NAME.js` and `NAME_bg.wasm` into a folder.
+#[cfg(feature = "publish")]
+pub fn bind(_: &Context, module: &Path, name: &str, to: &Path) -> Result<()> {
+    faultline_bind::bind(module, name, to, false)
+}

@@ -1,0 +1,303 @@
+//! `cargo xtask test --changed`: which tests a change can affect.
+//!
+//! A package is affected by its own files and by those of its dependencies. Tests also read
+//! lessons and start the command line, which no manifest shows, so those are found by searching the
+//! tests' source. A file about which nothing is known affects everything.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use anyhow::{Context as _, Result};
+use serde_json::Value;
+
+use crate::context::Context;
+use crate::process;
+
+const PAGE: &str = "faultline";
+const CLI: &str = "faultline-cli";
+const COURSE: &str = "faultline-course";
+const BROWSER: &str = "faultline-e2e";
+/// What the site that the browser tests visit is built from.
+const IN_SITE: [&str; 8] = [
+    PAGE,
+    "faultline-assembler-wasm",
+    "faultline-bind",
+    "faultline-history-worker",
+    "faultline-nodes-worker",
+    "faultline-tapes",
+    "faultline-worker",
+    "xtask",
+];
+/// A filter that every test's name passes.
+const ALL: &str = "";
+
+/// The tests to run.
+#[derive(Debug, Default, PartialEq)]
+pub struct Scope {
+    /// Packages, each with parts of its tests' names.
+    tests: BTreeMap<String, BTreeSet<String>>,
+    /// The lessons to lint, unless all the tests of their crate run.
+    pub lessons: BTreeSet<String>,
+    /// Whether any JavaScript or Python has changed.
+    pub has_scripts: bool,
+    /// Whether any Rust has.
+    pub has_rust: bool,
+}
+
+/// A package of the workspace.
+struct Package {
+    name: String,
+    /// With a slash at its end.
+    folder: String,
+    dependencies: Vec<String>,
+    test_dependencies: Vec<String>,
+}
+
+impl Scope {
+    /// What differs from a commit, by default the one at which this branch left its upstream or
+    /// `origin/main`. None if that may affect any test.
+    pub fn of_changes(context: &Context, since: Option<&str>) -> Result<Option<Self>> {
+        let git = |line: &str| process::parsed(&format!("git {line}"), &context.root);
+        let fork = |branch| process::output(&mut git(&format!("merge-base HEAD {branch}")));
+        let base = since.map(str::to_owned).or_else(|| fork("@{upstream}"));
+        let base = base
+            .or_else(|| fork("origin/main"))
+            .unwrap_or("HEAD".to_owned());
+        let changed =
+            process::captured(git("diff -z --name-only --no-renames").args([&base, "--"]))
+                .context("--changed needs a git checkout, and a commit that it has")?;
+        let new = process::captured(&mut git("ls-files -z --others --exclude-standard"))?;
+        let files: Vec<_> = [&changed, &new]
+            .map(|list| list.split_terminator('\0'))
+            .into_iter()
+            .flatten()
+            .collect();
+        Self::of(context, &files)
+    }
+
+    fn of(context: &Context, files: &[&str]) -> Result<Option<Self>> {
+        let packages = packages(context)?;
+        let (mut scope, mut edited) = (Self::default(), BTreeSet::new());
+        for file in files {
+            let extension = file.rsplit('.').next().unwrap_or_default();
+            scope.has_scripts |= ["js", "mjs", "ts", "json", "py", "pyi"].contains(&extension);
+            scope.has_rust |= extension == "rs" || file.ends_with("Cargo.toml");
+            // Its tests check the documents and the layout of the whole repository, in seconds.
+            scope.add("xtask", ALL);
+            match file.split('/').collect::<Vec<_>>()[..] {
+                ["lessons", slug, _, ..] => scope.add_lesson(context, &packages, slug),
+                ["docs", ..] | [_] if extension == "md" => {
+                    scope.add(CLI, "manual::");
+                    scope.add("faultline-script", "reference");
+                }
+                ["static", ..] | ["index.html"] => {
+                    scope.add(CLI, "site::");
+                    scope.add(BROWSER, ALL);
+                }
+                _ => match owner(&packages, file) {
+                    Some((package, path)) if path.starts_with("tests/") => {
+                        scope.add(package, &filter_of(path));
+                    }
+                    Some((package, _)) => drop(edited.insert(package)),
+                    None => return Ok(None),
+                },
+            }
+        }
+        if scope.has_rust {
+            // These search the source of other crates.
+            scope.add("faultline-sim", "invariants::");
+        }
+        let rebuilt = with_dependants(&packages, edited);
+        for package in &packages {
+            let mut used = package.test_dependencies.iter().chain([&package.name]);
+            if used.any(|name| rebuilt.contains(&**name)) {
+                scope.add(&package.name, ALL);
+            }
+        }
+        if IN_SITE.iter().any(|name| rebuilt.contains(name)) {
+            scope.add(BROWSER, ALL);
+        } else if rebuilt.contains(CLI) {
+            scope.add_tests_naming(context, &packages, "support::cli");
+        }
+        Ok(Some(scope))
+    }
+
+    /// The filters for a package's tests: none to skip them, and an empty list to run them all.
+    pub fn filters(&self, package: &str) -> Option<Vec<String>> {
+        let filters = self.tests.get(package)?;
+        let needed = filters.iter().filter(|_| !filters.contains(ALL));
+        Some(needed.cloned().collect())
+    }
+
+    /// The same for the browser tests.
+    pub fn browser_filters(&self) -> Option<Vec<String>> {
+        self.filters(BROWSER)
+    }
+
+    fn add(&mut self, package: &str, filter: &str) {
+        let filters = self.tests.entry(package.to_owned()).or_default();
+        filters.insert(filter.to_owned());
+    }
+
+    fn add_lesson(&mut self, context: &Context, packages: &[Package], slug: &str) {
+        if self.lessons.insert(slug.to_owned()) {
+            self.add(COURSE, "lessons::");
+            self.add(CLI, "manual::");
+            self.add(BROWSER, "every_lesson::");
+            self.add_tests_naming(context, packages, slug);
+        }
+    }
+
+    fn add_tests_naming(&mut self, context: &Context, packages: &[Package], text: &str) {
+        let mut grep = process::parsed("git grep --files-with-matches -F -e", &context.root);
+        let found = process::output(grep.args([text, "--", "*/tests/*.rs"]));
+        for file in found.unwrap_or_default().lines() {
+            if let Some((package, path)) = owner(packages, file) {
+                self.add(package, &filter_of(path));
+            }
+        }
+    }
+}
+
+/// The package that a file belongs to, and its path from there.
+fn owner<'a>(packages: &'a [Package], file: &'a str) -> Option<(&'a str, &'a str)> {
+    if file.starts_with("src/") {
+        return Some((PAGE, file));
+    }
+    let mut others = packages.iter().filter(|package| package.name != PAGE);
+    others.find_map(|package| Some((&*package.name, file.strip_prefix(&package.folder)?)))
+}
+
+/// The filter for the tests that a file in a package's `tests` folder can affect.
+fn filter_of(path: &str) -> String {
+    let shared = ["main", "common", "scratch", "support"];
+    match path
+        .strip_suffix(".rs")
+        .unwrap_or_default()
+        .split('/')
+        .collect::<Vec<_>>()[..]
+    {
+        ["tests", "it" | "browser", module, ..] if !shared.contains(&module) => {
+            format!("{module}::")
+        }
+        _ => ALL.to_owned(),
+    }
+}
+
+fn with_dependants<'a>(packages: &'a [Package], mut names: BTreeSet<&'a str>) -> BTreeSet<&'a str> {
+    while let Some(next) = packages.iter().find(|package| {
+        !names.contains(&*package.name)
+            && package
+                .dependencies
+                .iter()
+                .any(|name| names.contains(&**name))
+    }) {
+        names.insert(&next.name);
+    }
+    names
+}
+
+fn packages(context: &Context) -> Result<Vec<Package>> {
+    let line = "cargo metadata --format-version 1 --no-deps";
+    let metadata = process::captured(&mut process::parsed(line, &context.root))?;
+    let metadata: Value = serde_json::from_str(&metadata)?;
+    let describe = |package: &Value| {
+        let folder = Path::new(package["manifest_path"].as_str()?).parent()?;
+        let folder = folder
+            .strip_prefix(metadata["workspace_root"].as_str()?)
+            .ok()?;
+        let named = |is_for_tests: bool| {
+            let all = package["dependencies"].as_array().into_iter().flatten();
+            let some = all.filter(|one| (one["kind"] == "dev") == is_for_tests);
+            some.filter_map(|one| Some(one["name"].as_str()?.to_owned()))
+                .collect()
+        };
+        Some(Package {
+            name: package["name"].as_str()?.to_owned(),
+            folder: format!("{}/", folder.to_str()?.replace('\\', "/")),
+            dependencies: named(false),
+            test_dependencies: named(true),
+        })
+    };
+    let all = metadata["packages"].as_array().into_iter().flatten();
+    let mut packages: Vec<_> = all
+        .map(describe)
+        .collect::<Option<_>>()
+        .context("reading cargo's metadata")?;
+    // Only RustPython depends on our patch of its macros, so a change to that is not traced.
+    packages.retain(|package| package.name != "rustpython-derive");
+    Ok(packages)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn scope(file: &str) -> Option<Scope> {
+        Scope::of(&Context::new().unwrap(), &[file]).unwrap()
+    }
+
+    fn runs_all(scope: &Scope, package: &str) -> bool {
+        scope
+            .filters(package)
+            .is_some_and(|filters| filters.is_empty())
+    }
+
+    fn runs_only_some(scope: &Scope, package: &str, among: &str) -> bool {
+        (scope.filters(package)).is_some_and(|filters| filters.contains(&among.to_owned()))
+    }
+
+    #[test]
+    fn a_crate_affects_those_above_it_and_no_others() {
+        let scope = scope("crates/protocols/load/src/lib.rs").unwrap();
+        for package in [
+            "faultline-load",
+            "faultline-systems",
+            "faultline-script",
+            CLI,
+            BROWSER,
+        ] {
+            assert!(runs_all(&scope, package), "{package}");
+        }
+        assert!(runs_only_some(&scope, "faultline-sim", "invariants::"));
+        for package in ["faultline-consensus", "faultline-history"] {
+            assert_eq!(scope.filters(package), None, "{package}");
+        }
+        assert!(scope.has_rust && !scope.has_scripts);
+    }
+
+    #[test]
+    fn the_command_line_affects_only_the_browser_tests_that_start_it() {
+        let scope = scope("crates/cli/src/main.rs").unwrap();
+        assert!(runs_all(&scope, CLI) && runs_only_some(&scope, BROWSER, "node_report::"));
+        assert_eq!(scope.filters(COURSE), None);
+    }
+
+    #[test]
+    fn a_test_a_lesson_or_a_document_affects_little() {
+        let test = scope("crates/cli/tests/it/external/go.rs").unwrap();
+        assert_eq!(test.filters(CLI).unwrap(), ["external::"]);
+        let lesson = scope("lessons/36-counter/lesson.md").unwrap();
+        assert!(lesson.lessons.iter().eq(["36-counter"]) && !lesson.has_rust);
+        assert!(runs_only_some(&lesson, COURSE, "lessons::"));
+        assert_eq!(lesson.filters("faultline-sim"), None);
+        let document = scope("docs/cli.md").unwrap();
+        assert!(runs_only_some(&document, CLI, "manual::") && runs_all(&document, "xtask"));
+        assert_eq!(
+            [test.browser_filters(), document.browser_filters()],
+            [None, None]
+        );
+    }
+
+    #[test]
+    fn any_other_file_affects_everything() {
+        for file in [
+            "Cargo.lock",
+            "lessons/course.toml",
+            "tests/compat/v3/new.json",
+            "crates/rustpython-derive/src/lib.rs",
+        ] {
+            assert_eq!(scope(file), None, "{file}");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Checks that our commands ask for the same features of a crate, and so share one build of it.
+
+use std::collections::BTreeSet;
+
+use crate::context::Context;
+use crate::process;
+use crate::test::WORKSPACE;
+
+/// A crate's name and version, and its features.
+type Build = (String, String);
+
+/// What a selection of packages compiles: all of it, and what is linked into its programs. A crate
+/// may be built twice, because macros and build scripts have features of their own.
+fn builds(packages: &str, is_tested: bool) -> [BTreeSet<Build>; 2] {
+    let root = Context::new().unwrap().root;
+    let tests = if is_tested { ",dev" } else { "" };
+    ["normal,build", "normal,no-proc-macro"].map(|edges| {
+        let line = format!("cargo tree {packages} --edges {edges}{tests} --prefix none");
+        let mut tree = process::parsed(&line, &root);
+        let tree = process::captured(tree.args(["--color", "never", "--format", "{p}|{f}|"]));
+        let build = |line: &str| {
+            let mut parts = line.split('|').map(str::to_owned);
+            parts.next().zip(parts.next())
+        };
+        tree.unwrap().lines().filter_map(build).collect()
+    })
+}
+
+/// The builds of `own` that `other` does not share, among the crates that matter.
+fn differences(
+    own: &[BTreeSet<Build>; 2],
+    other: &[BTreeSet<Build>; 2],
+    matters: impl Fn(&str) -> bool,
+) -> Vec<String> {
+    let mut found = Vec::new();
+    for (own, other) in own.iter().zip(other) {
+        for (name, features) in own.difference(other).filter(|(name, _)| matters(name)) {
+            let others = other.iter().filter(|(other, _)| other == name);
+            found.extend(
+                others.map(|(_, theirs)| format!("{name} has [{features}], not [{theirs}]")),
+            );
+        }
+    }
+    found
+}
+
+fn has(builds: &[BTreeSet<Build>; 2], name: &str) -> bool {
+    builds[0].iter().any(|(known, _)| known == name)
+}
+
+#[test]
+fn the_command_line_and_xtask_share_their_crates_with_the_tests() {
+    let tests = builds(WORKSPACE, true);
+    let [cli, xtask, bind] = ["faultline-cli", "xtask", "faultline-bind"]
+        .map(|name| builds(&format!("-p {name}"), false));
+    // xtask does without zip, so that it compiles sooner.
+    let is_in_cli = |name: &str| has(&cli, name) && !name.starts_with("faultline-release ");
+    let found = [
+        differences(&cli, &tests, |_| true),
+        differences(&xtask, &tests, is_in_cli),
+        differences(&bind, &xtask, |name| has(&xtask, name)),
+    ];
+    assert!(
+        found.iter().all(Vec::is_empty),
+        "ask for the missing features in the manifests of cli, xtask and bind: {found:#?}"
+    );
+}
+
+#[test]
+fn a_crate_that_is_built_with_other_features_is_noticed() {
+    let [site, tests] = ["-p faultline-site", WORKSPACE].map(|packages| builds(packages, false));
+    let found = differences(&site, &tests, |_| true);
+    assert!(
+        found.iter().any(|one| one.starts_with("memchr ")),
+        "{found:?}"
+    );
+}

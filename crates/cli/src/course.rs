@@ -9,7 +9,7 @@ use faultline_course::format::text::decode;
 use faultline_course::suite::Suite;
 use faultline_course::{Address, Course, Diagnostic, Lesson, Run, RunError};
 use faultline_lessons::read_folder;
-use faultline_systems::{SystemInfo, find};
+use faultline_systems::{SystemInfo, find, protocol};
 
 use crate::execute::{execute, warn_if_different};
 use crate::failure::{Failure, one_line, say};
@@ -46,20 +46,34 @@ impl LessonsFolder {
 
     /// The same, with the files that it was compiled from.
     pub fn course_and_sources(&self) -> Result<(Course, Selection), Failure> {
-        let (selection, name) = match self.folder() {
+        let (selection, origin) = self.selection()?;
+        Ok((compiled(&selection, &origin)?, selection))
+    }
+
+    /// A course that has the lesson or the protocol of this name, if the whole course does.
+    fn course_with(&self, name: &str) -> Result<Course, Failure> {
+        let (selection, origin) = self.selection()?;
+        // Any other course is compiled whole, so that its problems are reported.
+        let is_built_in = *selection.files() == built_in()?;
+        let part = is_built_in.then(|| excerpt(&selection, name)).flatten();
+        part.map_or_else(|| compiled(&selection, &origin), Ok)
+    }
+
+    /// The course's files, and where they are from.
+    fn selection(&self) -> Result<(Selection, String), Failure> {
+        Ok(match self.folder() {
             Some(folder) => (select(&folder)?, folder.display().to_string()),
             None => (
                 Selection::new(built_in()?, Files::new()),
                 BUILT_IN_NAME.to_owned(),
             ),
-        };
-        Ok((compiled(&selection, &name)?, selection))
+        })
     }
 
     /// A lesson's opening run. If the course cannot be read, says why on standard error.
     pub fn opening(&self, slug: &str) -> Option<Run> {
         let course = self
-            .course_if_any()
+            .course_with(slug)
             .inspect_err(|why| say(&one_line(&format!("note: {why}"))));
         Some(course.ok()?.lesson(slug)?.opening.clone())
     }
@@ -105,15 +119,17 @@ impl LessonsFolder {
 
     /// The system of this name: a built-in one, or the protocol of one of the course's lessons.
     pub fn system(&self, name: &str) -> Result<&'static SystemInfo, Failure> {
-        let systems = self.course_for(name)?.systems();
-        find(name).ok_or_else(|| {
-            let names: Vec<_> = systems.iter().map(|info| info.name).collect();
-            let hint = did_you_mean(name, names.iter().copied());
-            Failure::Refused(format!(
-                "{name:?} is not a system; allowed: {}{hint}",
-                names.join(", ")
-            ))
-        })
+        self.course_for(name)?;
+        if let Some(system) = find(name) {
+            return Ok(system);
+        }
+        let systems = self.course_if_any()?.systems();
+        let names: Vec<_> = systems.iter().map(|info| info.name).collect();
+        let hint = did_you_mean(name, names.iter().copied());
+        Err(Failure::Refused(format!(
+            "{name:?} is not a system; allowed: {}{hint}",
+            names.join(", ")
+        )))
     }
 
     /// Installs the course's protocols if a stored run may be of one. If it is not, opening the run
@@ -127,9 +143,29 @@ impl LessonsFolder {
         if find(of).is_some() {
             Ok(Course::default())
         } else {
-            self.course_if_any()
+            self.course_with(of)
         }
     }
+}
+
+/// Only the lesson of this name, and the one that defines its protocol or the protocol of this name.
+/// Compiling the whole course would take longer than most runs.
+fn excerpt(selection: &Selection, name: &str) -> Option<Course> {
+    let files = selection.files();
+    let system_of = |slug: &str| {
+        let mut lines = files.get(&format!("{slug}/lesson.toml"))?.lines();
+        lines.find_map(|line| line.strip_prefix("system = \"")?.strip_suffix('"'))
+    };
+    let system = Some(system_of(name).unwrap_or(name));
+    let has_protocol = |slug: &str| files.contains_key(&format!("{slug}/{}", protocol::FILE));
+    let is_needed = |slug: &&str| *slug == name || has_protocol(slug) && system_of(slug) == system;
+    let needed = selection.slugs().into_iter().filter(is_needed);
+    let mut part = selection.clone();
+    part.keep_only(&Vec::from_iter(needed.map(str::to_owned)))
+        .ok()?;
+    part.compile()
+        .ok()
+        .filter(|course| !course.lessons.is_empty())
 }
 
 /// The run of a name: a lesson's as it opens, or a system's with its defaults.
@@ -269,4 +305,22 @@ pub fn read_files(folder: &Path) -> Result<Files, Failure> {
         )));
     }
     Ok(files)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_excerpt_has_the_same_opening_as_the_course_and_little_else() {
+        let selection = Selection::new(built_in().unwrap(), Files::new());
+        for lesson in selection.compile().unwrap().lessons {
+            let part = excerpt(&selection, &lesson.slug).expect(&lesson.slug);
+            assert_eq!(part.lesson(&lesson.slug).unwrap().opening, lesson.opening);
+            assert!(part.lessons.len() <= 2, "{}", lesson.slug);
+        }
+        let paxos = excerpt(&selection, "paxos").unwrap();
+        assert_eq!(paxos.lessons[0].slug, "47-paxos");
+        assert!(excerpt(&selection, "paxso").is_none());
+    }
 }

@@ -99,3 +99,11 @@ impl Engine for Recorder<'_> {
         Ok(tape::read(&tape).expect("a damaged tape is recorded again"))
     }
 }
+
+/// Records each run once. The lessons' lint shares its recordings with the site in this way.
+impl Engine for Maker<'_> {
+    fn record(&self, request: &RecordingRequest) -> Result<Recorded, ProgramError> {
+        let (maker, originals) = (*self, None);
+        Recorder { maker, originals }.record(request)
+    }
+}

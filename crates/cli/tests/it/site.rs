@@ -131,6 +131,20 @@ fn a_course_written_for_release_84052046_is_published() {
 }
 
 #[test]
+fn a_course_written_for_release_0_3_0_is_published() {
+    let here = course("released-templates");
+    fs::remove_dir_all(here.0.join("lessons")).unwrap();
+    for (name, text) in faultline_lessons::read_folder(&pinned("d0ac6bed/lessons")).unwrap() {
+        here.write(&format!("lessons/{name}"), text);
+    }
+    assert_eq!(succeeds(here.call(SITE)).err, "");
+    for slug in ["60-payments", "61-ring", "62-checkout"] {
+        let article = here.read(&format!("public/read/{slug}/index.html"));
+        assert!(article.contains("<svg class=narrow"), "{slug}");
+    }
+}
+
+#[test]
 fn a_site_carries_the_source_but_visitors_do_not_download_it() {
     let here = course("site-source");
     here.write("page/notices.txt", "See source.zip.");

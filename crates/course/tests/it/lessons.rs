@@ -2,9 +2,15 @@
 
 use std::path::Path;
 
+use faultline_assembler::{Cache, Maker};
 use faultline_course::author::{Files, Selection, compile, lint, screens};
-use faultline_course::{Course, Engine as _, Script, Session};
-use faultline_script::{Limits, Python};
+use faultline_course::{
+    Course, Engine, ProgramError, Recorded, RecordingRequest, Runner, Script, Session,
+};
+use faultline_lessons::disk::FileSystem;
+use faultline_script::Python;
+use faultline_tapes::SharedEngine;
+pub use faultline_tapes::engine;
 
 pub fn lessons() -> Files {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
@@ -29,12 +35,22 @@ pub fn course() -> Course {
     compile(&lessons()).expect("no faults")
 }
 
-pub fn engine() -> Python<'static> {
-    Python {
-        systems: faultline_systems::registry(),
-        name: "program",
-        limits: Limits::default(),
-        progress: &|_| {},
+/// The engine behind xtask's cache of tapes, so that no run of a lesson is recorded twice.
+struct Taped(Cache, Python<'static>);
+
+fn taped() -> Taped {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("assembled");
+    Taped(Cache::new(&FileSystem, Some(folder)), engine())
+}
+
+impl Engine for Taped {
+    fn record(&self, request: &RecordingRequest) -> Result<Recorded, ProgramError> {
+        let (engine, cache) = (&SharedEngine, &self.0);
+        Maker { engine, cache }.record(request)
+    }
+
+    fn runner(&self) -> Option<&dyn Runner> {
+        self.1.runner()
     }
 }
 
@@ -68,7 +84,7 @@ fn the_lessons_have_no_fault() {
     };
     let linted = Selection::new(lessons(), Files::new()).lint_watching(
         &is_wanted,
-        Some(&engine()),
+        Some(&taped()),
         &mut watch,
     );
     faults.extend(linted.iter().map(ToString::to_string));
@@ -107,7 +123,7 @@ fn a_wrong_program_that_does_the_step_is_a_fault() {
 /// Has a run's program asked, if it has one, as the command line does.
 pub fn settle(session: &mut Session) {
     if let Some(recording) = session.recording(session.end().max(session.opens_at())) {
-        let recorded = engine().record(&recording);
+        let recorded = taped().record(&recording);
         let recorded = recorded.unwrap_or_else(|fault| panic!("{}: {fault}", recording.code));
         session.play(recorded).expect("its own recording");
     }

@@ -9,8 +9,11 @@ mod tests;
 use std::convert::Infallible;
 use std::fmt::Display;
 use std::io::{self, IsTerminal as _};
+use std::panic::resume_unwind;
 use std::process::{Command, ExitStatus};
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::thread;
 use std::time::{Duration, Instant, UNIX_EPOCH};
 
 use serde_json::json;
@@ -26,7 +29,10 @@ const STYLE: (&str, &str) = ("live.css", include_str!("live/style.css"));
 /// Where that script asks for news, and how long it waits for any.
 const NEWS: (&str, Duration) = ("news", Duration::from_secs(25));
 
+/// The steps that make a file on demand, and how long that may take before a page shows them.
 const WRITING: &str = "Running the article's simulations";
+const RECORDING: &str = "Recording the lesson's program";
+const NOTICEABLE: Duration = Duration::from_millis(400);
 
 /// What is served in place of a page that has not been built yet.
 const PROGRESS_PAGE: &str = include_str!("live/progress.html");
@@ -90,15 +96,27 @@ impl Live {
         result
     }
 
-    /// Makes a file that a page has asked for. A browser shows the old page until an article has
-    /// arrived, so that page says what is going on.
+    /// Makes a tape or an article that a page has asked for. If that takes long enough to notice,
+    /// the open pages say what they are waiting for.
     #[doc(hidden)]
-    pub fn making<T>(&self, name: &str, work: impl FnOnce() -> T) -> T {
-        if !name.ends_with(INDEX) {
-            return work();
-        }
-        let Ok::<_, Infallible>(made) = self.step(WRITING, || Ok(work()));
-        made
+    pub fn making<T: Send>(&self, name: &str, work: impl FnOnce() -> T + Send) -> T {
+        let step = if name.ends_with(INDEX) {
+            WRITING
+        } else {
+            RECORDING
+        };
+        thread::scope(|scope| {
+            let (working, ended) = mpsc::channel::<()>();
+            let worker = scope.spawn(move || {
+                let _working = working;
+                work()
+            });
+            if ended.recv_timeout(NOTICEABLE) == Err(RecvTimeoutError::Timeout) {
+                // The wait ends with an error, when the worker drops its end.
+                let Ok::<_, Infallible>(_) = self.step(step, || Ok(ended.recv()));
+            }
+            worker.join().unwrap_or_else(|panic| resume_unwind(panic))
+        })
     }
 
     /// Runs a command within a step, which shows its errors and the progress of any cargo that it

@@ -98,3 +98,19 @@ fn the_progress_page_has_the_colours_of_the_lab() {
         assert!(lab.contains(colour.trim()), "{colour}");
     }
 }
+
+#[test]
+fn a_file_that_takes_long_to_make_is_shown_as_a_step() {
+    let live = Live::default();
+    let is_shown = || live.state().steps.iter().any(Step::is_running);
+    let made = live.making("read/a/index.html", || {
+        let shown = |state: &mut State| state.steps.is_empty();
+        let waited = live
+            .changed
+            .wait_timeout_while(live.state(), Duration::from_secs(60), shown);
+        drop(waited);
+        is_shown()
+    });
+    assert!(made && !is_shown());
+    assert_eq!(live.state().steps[0].name, WRITING);
+}

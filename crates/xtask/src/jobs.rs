@@ -61,10 +61,11 @@ impl Job {
                     .nth(1)
                     .and_then(|count| count.parse().ok())
                     .unwrap_or(0);
-            } else if line.ends_with("FAILED") {
+            } else if line.ends_with("... FAILED") || line == "FAILED" {
                 out.write_all(format!("\n---- {name}\n{unreported}{line}\n\n").as_bytes())?;
                 unreported.clear();
-            } else if !line.is_empty() && !line.ends_with("... ok") {
+            } else if !line.is_empty() && !line.ends_with("... ok") && !line.contains("... ignored")
+            {
                 unreported += &format!("{line}\n");
             }
         }

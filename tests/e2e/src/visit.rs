@@ -147,15 +147,16 @@ where
         page.assert_clean().await
     };
     let result = AssertUnwindSafe(checked).catch_unwind().await;
-    let mut responds = true;
+    let (mut responds, mut evidence) = (true, name.to_owned());
     if !matches!(result, Ok(Ok(()))) {
         let picture = page.picture(&format!("failed-{name}")).await;
         responds = picture.is_ok();
-        match picture {
-            Ok(path) => eprintln!("{name}: a picture is in {}", path.display()),
-            Err(error) => eprintln!("{name}: no picture: {error:#}"),
-        }
-        if let Ok(complaints) = page.console().await {
+        evidence = match picture {
+            Ok(path) => format!("{name}: a picture is in {}", path.display()),
+            Err(error) => format!("{name}: no picture: {error:#}"),
+        };
+        let complaints = page.console().await.unwrap_or_default();
+        if !complaints.is_empty() {
             eprintln!("{name}: the console says {complaints:#?}");
         }
     }
@@ -165,8 +166,12 @@ where
     } else {
         browser.client.close().await.map_err(Into::into)
     };
+    // It goes into the error, because the output of a test that expects one is shown too.
     match result {
-        Ok(result) => result.and(ended).with_context(|| name.to_owned()),
-        Err(panic) => resume_unwind(panic),
+        Ok(result) => result.and(ended).context(evidence),
+        Err(panic) => {
+            eprintln!("{evidence}");
+            resume_unwind(panic)
+        }
     }
 }

@@ -15,7 +15,7 @@ const IN_ARCHIVE: &str = "page";
 const IN_CHECKOUT: &str = "dist";
 
 /// The name of the step that builds it. Its bar fills for the tools, and then for the page.
-pub const BUILDING: &str = "Building the tools and the page (first start only)";
+pub const BUILDING: &str = "Building the page in two rounds (first start only)";
 
 pub enum Page {
     Built(Site),

@@ -28,6 +28,12 @@ const IN_SITE: [&str; 8] = [
     "faultline-worker",
     "xtask",
 ];
+/// The browser tests that are not for the development site.
+const RUN_APART: [&str; 3] = [
+    "tests/browser/any_browser",
+    "tests/browser/published/",
+    "tests/figures",
+];
 /// A filter that every test's name passes.
 const ALL: &str = "";
 
@@ -81,7 +87,9 @@ impl Scope {
         for file in files {
             let extension = file.rsplit('.').next().unwrap_or_default();
             scope.has_scripts |= ["js", "mjs", "ts", "json", "py", "pyi"].contains(&extension);
-            scope.has_rust |= extension == "rs" || file.ends_with("Cargo.toml");
+            // The examples in that page are compiled as documentation tests.
+            scope.has_rust |=
+                extension == "rs" || file.ends_with("Cargo.toml") || *file == "docs/systems.md";
             // Its tests check the documents and the layout of the whole repository, in seconds.
             scope.add("xtask", ALL);
             match file.split('/').collect::<Vec<_>>()[..] {
@@ -96,7 +104,7 @@ impl Scope {
                 }
                 _ => match owner(&packages, file) {
                     Some((package, path)) if path.starts_with("tests/") => {
-                        scope.add(package, &filter_of(path));
+                        scope.add_tests_in(package, path);
                     }
                     Some((package, _)) => drop(edited.insert(package)),
                     None => return Ok(None),
@@ -139,6 +147,13 @@ impl Scope {
         filters.insert(filter.to_owned());
     }
 
+    fn add_tests_in(&mut self, package: &str, path: &str) {
+        let is_apart = package == BROWSER && RUN_APART.iter().any(|start| path.starts_with(start));
+        if !is_apart {
+            self.add(package, &filter_of(path));
+        }
+    }
+
     fn add_lesson(&mut self, context: &Context, packages: &[Package], slug: &str) {
         if self.lessons.insert(slug.to_owned()) {
             self.add(COURSE, "lessons::");
@@ -153,7 +168,7 @@ impl Scope {
         let found = process::output(grep.args([text, "--", "*/tests/*.rs"]));
         for file in found.unwrap_or_default().lines() {
             if let Some((package, path)) = owner(packages, file) {
-                self.add(package, &filter_of(path));
+                self.add_tests_in(package, path);
             }
         }
     }
@@ -281,6 +296,8 @@ mod tests {
         assert!(lesson.lessons.iter().eq(["36-counter"]) && !lesson.has_rust);
         assert!(runs_only_some(&lesson, COURSE, "lessons::"));
         assert_eq!(lesson.filters("faultline-sim"), None);
+        let published = scope("tests/e2e/tests/browser/published/size.rs").unwrap();
+        assert_eq!(published.browser_filters(), None);
         let document = scope("docs/cli.md").unwrap();
         assert!(runs_only_some(&document, CLI, "manual::") && runs_all(&document, "xtask"));
         assert_eq!(

@@ -29,9 +29,8 @@ const STYLE: (&str, &str) = ("live.css", include_str!("live/style.css"));
 /// Where that script asks for news, and how long it waits for any.
 const NEWS: (&str, Duration) = ("news", Duration::from_secs(25));
 
-/// The steps that make a file on demand, and how long that may take before a page shows them.
+/// The step that makes an article on demand, and how long that may take before a page shows it.
 const WRITING: &str = "Running the article's simulations";
-const RECORDING: &str = "Recording the lesson's program";
 const NOTICEABLE: Duration = Duration::from_millis(400);
 
 /// What is served in place of a page that has not been built yet.
@@ -96,15 +95,14 @@ impl Live {
         result
     }
 
-    /// Makes a tape or an article that a page has asked for. If that takes long enough to notice,
-    /// the open pages say what they are waiting for.
+    /// Makes a file that a page has asked for. A browser shows the old page until an article has
+    /// arrived, so if that takes long enough to notice, the open pages say why.
     #[doc(hidden)]
     pub fn making<T: Send>(&self, name: &str, work: impl FnOnce() -> T + Send) -> T {
-        let step = if name.ends_with(INDEX) {
-            WRITING
-        } else {
-            RECORDING
-        };
+        // The stage shows by itself that it is waiting for a tape.
+        if !name.ends_with(INDEX) {
+            return work();
+        }
         thread::scope(|scope| {
             let (working, ended) = mpsc::channel::<()>();
             let worker = scope.spawn(move || {
@@ -113,7 +111,7 @@ impl Live {
             });
             if ended.recv_timeout(NOTICEABLE) == Err(RecvTimeoutError::Timeout) {
                 // The wait ends with an error, when the worker drops its end.
-                let Ok::<_, Infallible>(_) = self.step(step, || Ok(ended.recv()));
+                let Ok::<_, Infallible>(_) = self.step(WRITING, || Ok(ended.recv()));
             }
             worker.join().unwrap_or_else(|panic| resume_unwind(panic))
         })

@@ -21,7 +21,7 @@ use crate::failure::{Failure, say};
 pub enum Purpose {
     /// Serving it on this machine, where its size does not matter.
     Preview,
-    /// Putting it on the web. Making it small takes three times as long.
+    /// Putting it on the web. Making it small takes much longer.
     Publishing,
 }
 
@@ -39,7 +39,7 @@ impl Purpose {
 
     fn takes(self) -> &'static str {
         match self {
-            Self::Preview => "ten minutes",
+            Self::Preview => "a quarter of an hour",
             Self::Publishing => "half an hour",
         }
     }

@@ -11,10 +11,9 @@ use crate::process;
 
 /// The command that builds it.
 pub fn cargo(context: &Context) -> Command {
-    process::parsed(
-        "cargo build --quiet --package faultline-bind",
-        &context.root,
-    )
+    // An installed `faultline` asks every cargo for its progress bar, and wants only the page's.
+    let line = "CARGO_TERM_PROGRESS_WHEN=never cargo build --quiet --package faultline-bind";
+    process::parsed(line, &context.root)
 }
 
 /// Builds it during some other compiling, with the cores that this leaves idle.

@@ -112,6 +112,7 @@ impl Anomaly {
     pub fn text(&self, name: impl Fn(usize) -> String) -> String {
         let cycle = match self {
             Self::Read { reader, key, fault } => {
+                let key = key_in_words(key);
                 return format!("{} read {key} {}", name(*reader), fault.text());
             }
             Self::Cycle(cycle) => cycle,
@@ -119,7 +120,7 @@ impl Anomaly {
         let next = cycle.iter().cycle().skip(1);
         let steps = cycle.iter().zip(next).map(|(one, next)| {
             let (first, second) = (name(one.first), name(next.first));
-            let key = one.key.as_deref().unwrap_or_default();
+            let key = key_in_words(one.key.as_deref().unwrap_or_default());
             match one.kind {
                 DependencyKind::WriteWrite => format!("{second} wrote {key} after {first}"),
                 DependencyKind::WriteRead => format!("{second} read {key} from {first}"),
@@ -128,6 +129,15 @@ impl Anomaly {
             }
         });
         steps.collect::<Vec<_>>().join(", ")
+    }
+}
+
+/// A key as it stands in a sentence: "x", but "key 7", since a bare number would read as a value.
+pub fn key_in_words(key: &str) -> String {
+    match key.chars().next() {
+        Some(first) if first.is_alphabetic() => key.to_owned(),
+        Some(_) => format!("key {key}"),
+        None => "the empty key".to_owned(),
     }
 }
 

@@ -20,7 +20,7 @@ mod versions;
 
 use std::ops::ControlFlow;
 
-pub use anomaly::{Anomaly, Dependency, DependencyKind, ReadFault};
+pub use anomaly::{Anomaly, Dependency, DependencyKind, ReadFault, key_in_words};
 use search::{Budget, Found, search};
 use versions::{History, Reading};
 

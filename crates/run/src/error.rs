@@ -1,5 +1,6 @@
 //! Why a run cannot be opened or changed.
 
+use faultline_runtime::text::readable;
 use faultline_runtime::{CommandError, ParamError};
 use faultline_sim::Time;
 
@@ -78,6 +79,7 @@ pub enum RunError {
 }
 
 fn at_and_pane(at: &Time, pane: &Option<String>) -> String {
+    let at = readable(*at);
     match pane {
         Some(pane) => format!("at {at}, in {pane}:"),
         None => format!("at {at}:"),

@@ -22,6 +22,7 @@ mod workloads;
 use std::collections::{BTreeSet, VecDeque};
 
 use faultline_runtime::commands::{Names, fault_text};
+use faultline_runtime::text::listed;
 use faultline_runtime::{Lab, PropertyReport};
 use faultline_sim::{Fault, FaultKind, Link, Span, Time};
 use faultline_view::Label;
@@ -29,7 +30,6 @@ use faultline_view::sorting::SmallSort;
 use serde::{Deserialize, Serialize};
 
 use crate::SETTLE_EVENTS;
-use crate::error::listed;
 use crate::recording::RecordingRequest;
 use plan::{Plan, Strategy};
 use random::Nodes;
@@ -134,11 +134,21 @@ pub struct Counterexample {
 
 /// A system without a property of this name that can be violated.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[error("{system} has no property {given:?} that can be violated; use {allowed}")]
+#[error("{system} has {}", what_is_missing(.given, .allowed))]
 pub struct NoProperty {
     system: &'static str,
+    /// Empty if no property was named.
     given: String,
-    allowed: String,
+    allowed: Vec<&'static str>,
+}
+
+fn what_is_missing(given: &str, allowed: &[&str]) -> String {
+    let names = listed(allowed, "or");
+    match (given, allowed) {
+        (_, []) => "no invariant or liveness property, so there is nothing to violate".to_owned(),
+        ("", _) => format!("no invariant; name a liveness property to check: {names}"),
+        _ => format!("no property {given:?} that can be violated; use {names}"),
+    }
 }
 
 impl Exploration {
@@ -181,7 +191,7 @@ impl Exploration {
             return Err(NoProperty {
                 system: lab.info().name,
                 given: property,
-                allowed: listed(checkable.iter().map(|report| report.name)),
+                allowed: checkable.iter().map(|report| report.name).collect(),
             });
         }
         lab.seek(Time::from_nanos(run.until), SETTLE_EVENTS);

@@ -10,7 +10,8 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use faultline_runtime::text::shortened;
+use faultline_runtime::text::{readable, shortened};
+use faultline_sim::Time;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
@@ -392,7 +393,11 @@ fn check_time(what: &str, at: u64) -> Result<(), LinkError> {
     }
     Err(limit(
         what,
-        format!("is at {at} ns; at most {MAX_TIME_NS} ns are allowed"),
+        format!(
+            "is at {}; the latest time allowed is {}",
+            readable(Time::from_nanos(at)),
+            Time::from_nanos(MAX_TIME_NS)
+        ),
     ))
 }
 

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use faultline_sim::Time;
+
 /// What clients are called where each is a person.
 pub const PEOPLE: [&str; 10] = [
     "Ann", "Bob", "Cem", "Dora", "Eli", "Fay", "Gus", "Hana", "Ivo", "June",
@@ -50,6 +52,31 @@ pub fn counted(count: u64, one: &str, many: &str) -> String {
     format!("{} {}", grouped(count), if count == 1 { one } else { many })
 }
 
+/// A time as a message shows it, such as "6.449s": to the millisecond, or to four significant
+/// digits below a second.
+///
+/// It is rounded up, so that whoever types it as a command's time is not too early.
+pub fn readable(time: Time) -> String {
+    const MILLISECOND: u64 = 1_000_000;
+    let nanos = time.as_nanos();
+    let hidden_digits = nanos.checked_ilog10().unwrap_or(0).saturating_sub(3);
+    let step = 10_u64.pow(hidden_digits).min(MILLISECOND);
+    let nanos = nanos.div_ceil(step).saturating_mul(step);
+    let (unit, per_unit) = match nanos {
+        0 | 1_000_000_000.. => ("s", 1_000_000_000),
+        MILLISECOND.. => ("ms", MILLISECOND),
+        _ => ("us", 1_000),
+    };
+    match nanos % per_unit {
+        0 => Time::from_nanos(nanos).to_string(),
+        rest => {
+            let thousandths = format!("{:03}", rest / (per_unit / 1_000));
+            let decimals = thousandths.trim_end_matches('0');
+            format!("{}.{decimals}{unit}", nanos / per_unit)
+        }
+    }
+}
+
 /// The words with their first letter in upper case.
 pub fn capitalised(words: &str) -> String {
     let mut letters = words.chars();
@@ -60,6 +87,26 @@ pub fn capitalised(words: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_readable_time_is_short_and_never_early() {
+        for (nanos, text) in [
+            (0, "0s"),
+            (7, "0.007us"),
+            (1_250_000, "1.25ms"),
+            (250_000_000, "250ms"),
+            (448_404_249, "448.5ms"),
+            (999_999_999, "1s"),
+            (6_448_000_000, "6.448s"),
+            (6_448_404_249, "6.449s"),
+            (120_000_000_000, "2m"),
+            (1_234_050_000_001, "1234.051s"),
+        ] {
+            assert_eq!(readable(Time::from_nanos(nanos)), text);
+            assert!(text.parse::<Time>().unwrap().as_nanos() >= nanos);
+        }
+        assert_eq!(readable(Time::MAX), "18446744073.709s");
+    }
 
     #[test]
     fn numbers_are_grouped_by_thousands() {

@@ -41,11 +41,18 @@ impl PartialEq for Values {
     }
 }
 
+fn use_one_of(names: &str) -> String {
+    match names {
+        "" => "the system has none".to_owned(),
+        names => format!("use {names}"),
+    }
+}
+
 /// A parameter that cannot be set so. The text names what was given and what is allowed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ParamError {
     /// No parameter has this name.
-    #[error("'{given}' is not a parameter; use {allowed}")]
+    #[error("'{given}' is not a parameter; {}", use_one_of(.allowed))]
     UnknownName {
         /// The name as given, shortened.
         given: String,

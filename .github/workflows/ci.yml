@@ -19,7 +19,8 @@ jobs:
   test:
     # GitHub retires numbered images, which would stop an unattended fork from publishing.
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    # Without a cache, two cores need well over an hour.
+    timeout-minutes: 180
     env:
       # Nothing is built twice here, and the cache stays small.
       CARGO_INCREMENTAL: 0

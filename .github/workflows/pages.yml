@@ -29,7 +29,10 @@ jobs:
       (github.event.workflow_run.conclusion == 'success' &&
       contains(fromJSON('["push", "workflow_dispatch"]'), github.event.workflow_run.event))
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    # Without a cache, two cores need well over an hour.
+    timeout-minutes: 240
+    outputs:
+      version: ${{ steps.built.outputs.version }}
     permissions:
       contents: read
       pages: read
@@ -70,6 +73,12 @@ jobs:
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
           SITE_OPTIONS: ${{ vars.SITE_OPTIONS }}
+      # The service worker lists the hash of every page and lesson, so its own stands for them all.
+      - name: Note the version that was built
+        id: built
+        run: |
+          version=$(sha256sum < dist/sw.js)
+          echo "version=$version" >> "$GITHUB_OUTPUT"
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
@@ -77,7 +86,7 @@ jobs:
   publish:
     needs: build
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 40
     permissions:
       pages: write
       id-token: write
@@ -87,3 +96,26 @@ jobs:
     steps:
       - uses: actions/deploy-pages@v5
         id: deployment
+      # Pages identifies a deployment by its commit. A second one of the same commit, as after a
+      # change of SITE_OPTIONS, can report success while the old site and its solutions stay online.
+      - name: Check that the new version is being served
+        run: |
+          if [ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .public)" = false ]; then
+            echo "::warning::The site is private, so check for yourself that it has changed."
+            exit 0
+          fi
+          # GitHub's caches keep a file for up to ten minutes.
+          for attempt in $(seq 24); do
+            address="${SITE_URL%/}/sw.js?$GITHUB_RUN_ID-$attempt"
+            served=$(curl --silent --show-error --fail --location --max-time 20 "$address" | sha256sum)
+            if [ "$served" = "$BUILT" ]; then
+              exit 0
+            fi
+            sleep 30
+          done
+          echo "::error::$SITE_URL does not serve what was just built, so an older site may still be online. Push a new commit, such as one from: git commit --allow-empty -m Republish"
+          exit 1
+        env:
+          BUILT: ${{ needs.build.outputs.version }}
+          GH_TOKEN: ${{ github.token }}
+          SITE_URL: ${{ steps.deployment.outputs.page_url }}

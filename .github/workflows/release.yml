@@ -13,7 +13,8 @@ jobs:
   # The page is WebAssembly, so one build serves every platform.
   page:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    # A release is built without a cache, which takes two busy cores about 80 minutes.
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v6
         with:
@@ -41,7 +42,7 @@ jobs:
             container: ubuntu:22.04
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
-    timeout-minutes: 90
+    timeout-minutes: 180
     steps:
       - name: Install git, a C compiler and rustup in the container
         if: matrix.container
@@ -81,7 +82,9 @@ jobs:
 
   # The build's container has libraries that a user's machine may lack.
   bare-ubuntu:
-    needs: archive
+    needs: [page, archive]
+    # A failure on macOS or Windows must not hold up Linux. Without its archive, the download fails.
+    if: ${{ !cancelled() && needs.page.result == 'success' }}
     runs-on: ubuntu-latest
     container: ubuntu:22.04
     timeout-minutes: 10
@@ -93,8 +96,8 @@ jobs:
       - run: ./faultline grade 31-echo lessons/31-echo/solution.py
 
   release:
-    if: github.ref_type == 'tag'
-    needs: bare-ubuntu
+    needs: [archive, bare-ubuntu]
+    if: ${{ !cancelled() && needs.bare-ubuntu.result == 'success' && github.ref_type == 'tag' }}
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
@@ -105,7 +108,16 @@ jobs:
           pattern: archive-*
           merge-multiple: true
       - run: sha256sum faultline-* > SHA256SUMS
-      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." faultline-* SHA256SUMS
+      - run: echo "::warning::The release lacks the archive of each platform whose job failed."
+        if: needs.archive.result != 'success'
+      # Running a failed platform's job again also runs this one, when the draft exists already.
+      - name: Draft the release, or add to it
+        run: |
+          if gh release view "$GITHUB_REF_NAME" > /dev/null; then
+            gh release upload "$GITHUB_REF_NAME" --clobber faultline-* SHA256SUMS
+          else
+            gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." faultline-* SHA256SUMS
+          fi
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

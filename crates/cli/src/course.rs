@@ -52,11 +52,27 @@ impl LessonsFolder {
 
     /// A course that has the lesson or the protocol of this name, if the whole course does.
     fn course_with(&self, name: &str) -> Result<Course, Failure> {
+        Ok(self.course_and_sources_with(name)?.0)
+    }
+
+    /// The same, with the files of the whole course.
+    fn course_and_sources_with(&self, name: &str) -> Result<(Course, Selection), Failure> {
         let (selection, origin) = self.selection()?;
         // Any other course is compiled whole, so that its problems are reported.
         let is_built_in = *selection.files() == built_in()?;
         let part = is_built_in.then(|| excerpt(&selection, name)).flatten();
-        part.map_or_else(|| compiled(&selection, &origin), Ok)
+        let course = part.map_or_else(|| compiled(&selection, &origin), Ok)?;
+        Ok((course, selection))
+    }
+
+    /// As [`Self::course_and_sources_with`], for a name that must be a lesson's. For any other name
+    /// the course is whole, so that the refusal can list its lessons.
+    pub fn course_with_lesson(&self, slug: &str) -> Result<(Course, Selection), Failure> {
+        let (course, sources) = self.course_and_sources_with(slug)?;
+        match course.lesson(slug) {
+            Some(_) => Ok((course, sources)),
+            None => self.course_and_sources(),
+        }
     }
 
     /// The course's files, and where they are from.

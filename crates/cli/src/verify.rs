@@ -51,7 +51,10 @@ Examples:
   faultline verify 34-cut-cable --seeds 200 --solution-only";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let course = args.lessons.course_if_any()?;
+    let course = match &args.slugs[..] {
+        [slug] => args.lessons.course_with_lesson(slug)?.0,
+        _ => args.lessons.course_if_any()?,
+    };
     let mut suites = Vec::new();
     for slug in &args.slugs {
         let lesson = lesson_named(&course, slug)?;

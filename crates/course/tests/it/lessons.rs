@@ -1,6 +1,7 @@
 //! The real lessons: they have no fault, and each of them can be played to its end.
 
 use std::path::Path;
+use std::sync::LazyLock;
 
 use faultline_assembler::{Cache, Maker};
 use faultline_course::author::{Files, Selection, compile, lint, screens};
@@ -31,8 +32,10 @@ pub fn lessons() -> Files {
     files
 }
 
+/// The real course, which is compiled once because that takes longer than most tests.
 pub fn course() -> Course {
-    compile(&lessons()).expect("no faults")
+    static COURSE: LazyLock<Course> = LazyLock::new(|| compile(&lessons()).expect("no faults"));
+    COURSE.clone()
 }
 
 /// The engine behind xtask's cache of tapes, so that no run of a lesson is recorded twice.

@@ -6,7 +6,7 @@ import { PRESETS, hasTransactions } from "./settings.js";
 /** @import { Settings } from "./settings.js" */
 
 const WORKLOADS = "echo unique-ids broadcast g-set g-counter pn-counter kafka lin-kv txn-rw-register txn-list-append";
-const MODELS = "read-uncommitted read-committed snapshot-isolation serializable strict-serializable";
+const MODELS = "read-uncommitted read-committed read-atomic snapshot-isolation repeatable-read serializable strict-serializable";
 const FAULTS = { partition: "Partitions", crash: "Crashes", pause: "Pauses", loss: "Message loss", duplication: "Duplication" };
 const CUSTOM = "Your own settings";
 /** Requests times nodes, from which a Go program takes minutes for each seed. */

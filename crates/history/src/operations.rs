@@ -245,10 +245,9 @@ impl OperationsReport {
             Value::Null => String::new(),
             value => format!("{before}{}", brief(value)),
         };
-        let (value, key) = (
-            unless_null(" ", &line.value),
-            unless_null(" of ", &line.key),
-        );
+        let value = unless_null(" ", &line.value);
+        let preposition = if value.is_empty() { "of" } else { "on" };
+        let key = unless_null(&format!(" {preposition} key "), &line.key);
         let place = match self.line {
             Some(line) => format!("line {line}"),
             None => format!("start {}, end {}", line.start, line.end),

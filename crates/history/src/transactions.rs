@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use faultline_input::nearest::did_you_mean;
 use faultline_input::records::{TransactionRecord, TransactionsLine};
-use faultline_isolation::{Action, Anomaly, Level, Operation, Outcome, Transaction, check};
+use faultline_isolation::{
+    Action, Anomaly, Level, Operation, Outcome, Transaction, check, key_in_words,
+};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -87,6 +89,7 @@ impl Transactions {
                 None => drop(self.lists.insert(key.clone(), is_list)),
                 Some(known) if *known == is_list => {}
                 Some(_) => {
+                    let key = key_in_words(key);
                     return Err(format!(
                         "{name}: {key} is used both as a list and as a register; allowed: w for a \
                          register, a for a list"
@@ -200,18 +203,21 @@ impl Transactions {
             operations,
             ..
         } = &self.all[place];
-        let step = |Operation { key, action }: &Operation| match action {
-            Action::Read(Some(found)) if *outcome != Outcome::Aborted => {
-                let found = match (self.lists.get(key), found.as_slice()) {
-                    (Some(true), list) => format!("[{}]", list.join(" ")),
-                    (_, []) => "nothing".to_owned(),
-                    (_, values) => values.join(" "),
-                };
-                format!("read {key} = {}", shortened(found))
+        let step = |Operation { key, action }: &Operation| {
+            let (is_list, key) = (self.lists.get(key), key_in_words(key));
+            match action {
+                Action::Read(Some(found)) if *outcome != Outcome::Aborted => {
+                    let found = match (is_list, found.as_slice()) {
+                        (Some(true), list) => format!("[{}]", list.join(" ")),
+                        (_, []) => "nothing".to_owned(),
+                        (_, values) => values.join(" "),
+                    };
+                    format!("read {key} = {}", shortened(found))
+                }
+                Action::Read(_) => format!("read {key}"),
+                Action::Write(value) => format!("write {key} = {}", shortened(value.clone())),
+                Action::Append(value) => format!("append {} to {key}", shortened(value.clone())),
             }
-            Action::Read(_) => format!("read {key}"),
-            Action::Write(value) => format!("write {key} = {}", shortened(value.clone())),
-            Action::Append(value) => format!("append {} to {key}", shortened(value.clone())),
         };
         let steps: Vec<String> = operations.iter().map(step).collect();
         format!("{}: {}", self.names[place], steps.join(", "))

@@ -37,6 +37,17 @@ pub trait Cluster {
         let _ = node;
         None
     }
+
+    /// How many of the last lines that were written to a node it has not read.
+    fn unread_lines(&mut self, node: NodeId) -> usize {
+        let _ = node;
+        0
+    }
+
+    /// Something about how the program was run that could explain a failure, in a sentence or two.
+    fn caveat(&self) -> Option<String> {
+        None
+    }
 }
 
 /// Something that a node did.

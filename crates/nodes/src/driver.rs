@@ -15,7 +15,9 @@ use crate::budget::Budget;
 use crate::journal::Journal;
 use crate::live::Live;
 use crate::recording::Written;
-use crate::{Cluster, Error, Message, Mistake, Outcome, Progress, Test, nemesis};
+use crate::{
+    Cluster, Error, Fate, Message, Mistake, MistakeKind, Outcome, Progress, Test, Validity, nemesis,
+};
 use output::Streams;
 
 /// The longest wait before the observer hears of progress.
@@ -169,6 +171,22 @@ impl Driver<'_> {
         node.index() < self.servers.len()
     }
 
+    /// The last message that a node read before it crashed.
+    fn last_read(&mut self, mistake: &Mistake) -> Option<usize> {
+        let node = (mistake.node).filter(|_| mistake.kind == MistakeKind::Crashed)?;
+        let started = self.servers[node.index()].started?;
+        let messages = self.journal.messages.iter().enumerate();
+        let mut delivered: Vec<(Time, usize)> = messages
+            .filter_map(|(index, message)| match message.fate {
+                Fate::Delivered(at) if message.to == node && at >= started => Some((at, index)),
+                _ => None,
+            })
+            .collect();
+        delivered.sort_unstable();
+        let unread = self.cluster.unread_lines(node);
+        delivered.iter().rev().nth(unread).map(|(_, index)| *index)
+    }
+
     fn finish(mut self, mistake: Option<Mistake>) -> Outcome {
         // A replay can only stop between two instants.
         let end = self.lab.now();
@@ -180,10 +198,16 @@ impl Driver<'_> {
         for node in 0..self.servers.len() {
             self.flush_stderr(NodeId(node as u32), end);
         }
+        let is_blamed = match &mistake {
+            Some(mistake) => !mistake.is_inconclusive(),
+            None => results.validity != Validity::Valid,
+        };
         Outcome {
             results,
+            caveat: self.cluster.caveat().filter(|_| is_blamed),
             mistake: mistake.map(|mistake| Mistake {
                 at: mistake.at.max(end),
+                last_read: self.last_read(&mistake),
                 ..mistake
             }),
             workload: stdio::progress(&self.lab).workload,

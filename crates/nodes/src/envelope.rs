@@ -67,12 +67,35 @@ pub fn read<'a>(
         return Err(bad(&what, &advice));
     };
     match fields.get("body").map(|body| body.get()) {
-        Some(body) if body.starts_with('{') => Ok((from, to, body)),
+        Some(body) if body.starts_with('{') => match stray_field(&fields) {
+            None => Ok((from, to, body)),
+            Some((what, advice)) => Err(bad(&what, advice)),
+        },
         _ => Err(bad(
             "sent a message whose \"body\" is not a JSON object",
             SHAPE,
         )),
     }
+}
+
+/// What Maelstrom's network would reject beside the body, and advice on it.
+fn stray_field(fields: &Fields) -> Option<(String, &'static str)> {
+    let is_whole = |value: &RawValue| {
+        let mut digits = value.get().trim_start_matches('-').bytes();
+        digits.all(|one| one.is_ascii_digit())
+    };
+    fields.iter().find_map(|(name, value)| match name.as_str() {
+        "src" | "dest" | "body" => None,
+        "id" if is_whole(value) => None,
+        "id" => Some((
+            "sent a message whose \"id\" is not a whole number".into(),
+            "Maelstrom rejects such a message too. Leave \"id\" out, because the network sets it.",
+        )),
+        _ => Some((
+            format!("sent a message with {:?} outside its body", shortened(name, 40)),
+            "Maelstrom rejects such a message too. Put every field but \"src\" and \"dest\" in \"body\".",
+        )),
+    })
 }
 
 fn advice_on_syntax(line: &str, error: &serde_json::Error) -> &'static str {

@@ -46,6 +46,8 @@ pub struct Mistake {
     pub node: Option<NodeId>,
     /// When it was noticed. A cluster need not fill this in.
     pub at: Time,
+    /// After a crash, the last message that the node had read, as an index into the outcome's.
+    pub last_read: Option<usize>,
 }
 
 impl Mistake {
@@ -58,6 +60,7 @@ impl Mistake {
             evidence: Vec::new(),
             node: None,
             at: Time::ZERO,
+            last_read: None,
         }
     }
 

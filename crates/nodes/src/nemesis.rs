@@ -9,6 +9,9 @@ use crate::{Error, Test};
 const PERCENT: u32 = 25;
 /// The most names that fit in a command. The other nodes are implied.
 const NAMED_MAX: usize = 50;
+/// How much of the workload's end is kept free of some faults: this share, up to this time.
+const CALM_SHARE: f64 = 0.35;
+const CALM_MAX: Span = Span::from_secs(10);
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +63,17 @@ impl Nemesis {
         matches!(self, Self::Crash | Self::Pause)
     }
 
+    /// Whether requests must follow its repair to show what it has done. A restarted node may
+    /// reuse an ID or a sequence number, and a store has no final reads to reveal a lost write.
+    /// Otherwise a fault may last to the end, so that later requests cannot cover up for it.
+    fn needs_calm(self, workload: &str) -> bool {
+        match self {
+            Self::Crash => true,
+            Self::Partition | Self::Pause => workload == "lin-kv" || workload.starts_with("txn-"),
+            Self::Loss | Self::Duplication => false,
+        }
+    }
+
     /// A fault among these shuffled nodes, and its repair; none if there are too few.
     fn commands(self, nodes: &[&str], random: &mut Stream) -> Option<[String; 2]> {
         let node = nodes.first()?;
@@ -101,6 +115,13 @@ pub fn plan(
     (start, end): (Time, Time),
 ) -> Result<Vec<(u64, String)>, Error> {
     let interval = test.nemesis_interval.max(Span::from_millis(1));
+    let workload = test.values()?.get("workload");
+    let workload = workload.map(|name| name.to_string()).unwrap_or_default();
+    let length = end.since(start);
+    let calm = start + length.scaled(1.0 - CALM_SHARE);
+    let calm = calm.max(Time::from_nanos(
+        end.as_nanos().saturating_sub(CALM_MAX.as_nanos()),
+    ));
     let mut commands = Vec::new();
     let mut stopped: Vec<(&str, Time, Time)> = Vec::new();
     for &kind in Nemesis::ALL
@@ -109,7 +130,12 @@ pub fn plan(
     {
         let mut random = Stream::derive(test.seed, Purpose::Chaos, kind as u64);
         // The first fault comes early, so that even a short test meets one.
-        let lead = interval.min(end.since(start).scaled(0.25));
+        let lead = interval.min(length.scaled(0.25));
+        let end = if kind.needs_calm(&workload) {
+            calm
+        } else {
+            end
+        };
         let mut from = start + lead.scaled(0.5 + random.unit());
         while from < end {
             let until = end.min(from + interval.scaled(0.5 + random.unit()));

@@ -29,6 +29,8 @@ pub struct Outcome {
     pub results: Results,
     /// What ended the run early. It overrides that verdict.
     pub mistake: Option<Mistake>,
+    /// Something about how the program was run that may explain why it did not pass.
+    pub caveat: Option<String>,
     /// The names of the servers, followed by those of the services and clients.
     pub names: Vec<String>,
     /// Every message, in the order sent.

@@ -1,6 +1,6 @@
 //! A verdict in words, with the operations that a reader should look at.
 
-use faultline_isolation::{Anomaly, Dependency, DependencyKind};
+use faultline_isolation::{Anomaly, Dependency, DependencyKind, key_in_words};
 use faultline_linearizability::{Action, Model, Operation, Value as Held};
 use serde::Serialize;
 
@@ -258,7 +258,7 @@ impl Transactions {
             Some(Anomaly::Read { reader, key, .. }) => vec![Mark {
                 bar: *reader,
                 is_offence: true,
-                note: format!("Its read of {key} is invalid."),
+                note: format!("Its read of {} is invalid.", key_in_words(key)),
             }],
             Some(Anomaly::Cycle(cycle)) => {
                 let pairs = cycle.iter().zip(cycle.iter().cycle().skip(1));

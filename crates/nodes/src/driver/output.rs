@@ -12,12 +12,14 @@ use crate::{Event, EventKind, Mistake, MistakeKind, envelope};
 
 const MESSAGE_BYTES_MAX: usize = 4 << 20;
 const LOG_LINE_BYTES_MAX: usize = 64 << 10;
+const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// A node's output streams.
 pub(super) struct Streams {
     /// When the program started, while it is running.
     pub started: Option<Time>,
     pub stdout: Lines,
+    has_output: bool,
     stderr: Lines,
     pub log: Log,
 }
@@ -27,6 +29,7 @@ impl Streams {
         Self {
             started: None,
             stdout: Lines::new(MESSAGE_BYTES_MAX),
+            has_output: false,
             stderr: Lines::new(LOG_LINE_BYTES_MAX),
             log: Log::new(servers),
         }
@@ -39,7 +42,16 @@ impl Driver<'_> {
         let at = at.max(self.lab.now() + Span::from_nanos(1));
         let streams = &mut self.servers[node.index()];
         let handled = match kind {
+            EventKind::Stdout(bytes)
+                if !streams.has_output && bytes.starts_with(BYTE_ORDER_MARK) =>
+            {
+                let name = &self.names[node.index()];
+                let cause = format!("{name} began its output with a byte order mark.");
+                let advice = "Maelstrom cannot read that as JSON. Write UTF-8 without one.";
+                Err(Mistake::new(MistakeKind::BadOutput, cause, advice))
+            }
             EventKind::Stdout(bytes) => {
+                streams.has_output = true;
                 let lines = streams.stdout.push(&bytes);
                 lines
                     .iter()
@@ -67,7 +79,10 @@ impl Driver<'_> {
             return Err(Mistake::new(MistakeKind::EndlessLine, cause, advice).quoting(text));
         }
         if text.is_empty() {
-            return Ok(());
+            let cause = format!("{name} wrote an empty line to stdout.");
+            let advice = "Maelstrom stops reading a node that does so. End each message with \
+                          exactly one newline, and write anything else to stderr.";
+            return Err(Mistake::new(MistakeKind::BadOutput, cause, advice));
         }
         let (src, to, whole) = envelope::read(text, name, &self.names, self.servers.len())?;
         let whole: Arc<str> = whole.into();

@@ -111,6 +111,11 @@ impl Recording {
         let kind = |name: &String| {
             Nemesis::named(name).ok_or_else(|| damaged(format!("there is no nemesis {name}")))
         };
+        // A recording spells out every parameter, so one without this is older than it.
+        let mut params = file.params;
+        if params.iter().all(|(name, _)| name != "revision") {
+            params.push(("revision".into(), "1".into()));
+        }
         let recording = Self {
             workload_start: file.workload_start.map(Time::from_nanos),
             program: shortened(&file.program, 1_000),
@@ -120,7 +125,7 @@ impl Recording {
                 nemesis: file.nemesis.iter().map(kind).collect::<Result<_, _>>()?,
                 nemesis_interval: Span::from_nanos(file.nemesis_interval),
                 deferred: file.deferred,
-                ..Test::new(file.params, file.seed)
+                ..Test::new(params, file.seed)
             },
             mistake: file.mistake.map(|cause| shortened(&cause, 1_000)),
             end: Time::from_nanos(file.end),

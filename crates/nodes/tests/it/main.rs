@@ -1,7 +1,9 @@
 //! Whole tests of nodes that run in this process.
 
+mod caveats;
 mod common;
 mod faults;
 mod mistakes;
 mod recording;
+mod strictness;
 mod workloads;

@@ -149,3 +149,18 @@ fn a_stored_recording_still_replays() {
     assert_eq!(lab.fingerprint(), recording.fingerprint);
     assert_eq!(stdio::results(&lab).finding.unwrap().name, "Missing value");
 }
+
+#[test]
+fn stored_recordings_replay_with_the_clients_that_made_them() {
+    for name in ["lin-kv", "kafka", "txn-list-append", "null-ids"] {
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compat/v4");
+        let file = std::fs::read(format!("{folder}/{name}.faultline")).unwrap();
+        let recording = Recording::from_bytes(&file).unwrap();
+        let mut lab = recording.lab().unwrap();
+        lab.seek(recording.end, u64::MAX);
+        assert_eq!(lab.fingerprint(), recording.fingerprint, "{name}");
+        assert!(stdio::progress(&lab).is_over, "{name}");
+        let saved_again = Recording::from_bytes(&recording.to_bytes()).unwrap();
+        assert_eq!(saved_again, recording, "{name}");
+    }
+}

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::common::{forgetful, persistent, test};
 
 /// Runs nodes that answer each request at once, or not at all if the answer is null.
-fn serve<S: Default>(
+pub fn serve<S: Default>(
     test: &Test,
     mut answer: impl FnMut(&mut S, &str, &Value) -> Value,
 ) -> Outcome {
@@ -26,7 +26,7 @@ fn serve<S: Default>(
 }
 
 /// The same with one state for all nodes.
-fn shared<S: Default>(
+pub fn shared<S: Default>(
     test: &Test,
     mut answer: impl FnMut(&mut S, &str, &Value) -> Value,
 ) -> Outcome {
@@ -37,13 +37,13 @@ fn shared<S: Default>(
 }
 
 #[track_caller]
-fn passes(outcome: &Outcome) {
+pub fn passes(outcome: &Outcome) {
     assert_eq!(outcome.validity(), Validity::Valid, "{}", outcome.reason());
     assert!(outcome.results.requests.len() > 20);
 }
 
 #[track_caller]
-fn fails(outcome: &Outcome, anomaly: &str) {
+pub fn fails(outcome: &Outcome, anomaly: &str) {
     assert_eq!(
         outcome.validity(),
         Validity::Invalid,
@@ -54,11 +54,11 @@ fn fails(outcome: &Outcome, anomaly: &str) {
     assert!(finding.name.contains(anomaly), "{}", outcome.reason());
 }
 
-fn error(code: u32) -> Value {
+pub fn error(code: u32) -> Value {
     json!({ "type": "error", "code": code })
 }
 
-fn with_faults(settings: &str, faults: &[(u64, &str)]) -> Test {
+pub fn with_faults(settings: &str, faults: &[(u64, &str)]) -> Test {
     let mut test = test(settings);
     let timed = |&(ms, text): &(u64, &str)| (Time::from_millis(ms).as_nanos(), text.into());
     test.commands = faults.iter().map(timed).collect();
@@ -82,7 +82,7 @@ fn every_echo_must_come_back_unchanged() {
     fails(&echo(Value::Null), "Unavailable");
 }
 
-fn next_id(count: &mut u32, _: &str, _: &Value) -> Value {
+pub fn next_id(count: &mut u32, _: &str, _: &Value) -> Value {
     *count += 1;
     json!({ "id": count })
 }
@@ -186,7 +186,7 @@ fn a_set_has_all_that_was_added_and_nothing_else() {
     assert!(omitted.reason().contains("one response was malformed"));
 }
 
-fn counter(total: &mut i64, kind: &str, body: &Value) -> Value {
+pub fn counter(total: &mut i64, kind: &str, body: &Value) -> Value {
     *total += body["delta"].as_i64().unwrap_or(0);
     match kind {
         "add" => json!({}),
@@ -267,10 +267,10 @@ fn a_register_is_checked_beyond_ten_thousand_requests() {
     assert!(outcome.results.finding.unwrap().requests[1] >= 10_100);
 }
 
-type Lists = BTreeMap<String, Vec<Value>>;
+pub type Lists = BTreeMap<String, Vec<Value>>;
 
 /// A log that returns pages of three messages, and only the offsets that it `shows`.
-fn log(shows: fn(usize) -> bool) -> impl Fn(&mut Lists, &str, &Value) -> Value {
+pub fn log(shows: fn(usize) -> bool) -> impl Fn(&mut Lists, &str, &Value) -> Value {
     move |logs, kind, body| match kind {
         "send" => {
             let log = logs
@@ -305,7 +305,7 @@ fn a_log_returns_every_message_at_one_offset() {
 }
 
 /// A store that keeps every write of a key, and makes a read's result of them.
-fn store(read: fn(&[Value]) -> Value) -> impl Fn(&mut Lists, &str, &Value) -> Value {
+pub fn store(read: fn(&[Value]) -> Value) -> impl Fn(&mut Lists, &str, &Value) -> Value {
     move |keys, _, body| {
         let mut txn = body["txn"].clone();
         for operation in txn.as_array_mut().unwrap() {

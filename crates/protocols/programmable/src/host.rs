@@ -137,6 +137,14 @@ macro_rules! system_basics {
             node.0 >= run.config().nodes
         }
 
+        /// A node that exceeds the limit on messages is silenced, so the rest is not its own work.
+        fn early_end(run: &Scene<Self>) -> Option<faultline_runtime::EarlyEnd> {
+            let storm = $crate::host::finding::Category::Storm;
+            let storm = run.system.judge.mistake(storm)?;
+            let end = faultline_runtime::EarlyEnd::new(storm.at?, &storm.text);
+            Some(end.sparing(&["passed", "undecided", "diverged"]))
+        }
+
         /// Checkpoints share the requests themselves.
         fn size_bytes(&self) -> usize {
             20_000 + self.judge.history.len() * size_of::<usize>()

@@ -23,7 +23,7 @@ use faultline_sim::{Entry, Fault, Flight, Kind, Monitor, Network, NodeId, Span, 
 use faultline_view::{Label, View};
 
 use crate::host::faults::{self, Trouble, cuts, partition_times};
-use crate::host::finding::{OUT_OF_BUDGET, Verdict, watch};
+use crate::host::finding::{NO_TIME, OUT_OF_BUDGET, Verdict, watch};
 use crate::host::judge::Judge;
 use crate::host::message::Body;
 use crate::host::process::{self, Line, Node};
@@ -125,7 +125,7 @@ impl Maelstrom {
             history, settings, ..
         } = &self.judge;
         let transit = settings.latency.scaled(2.0);
-        (self.stable_latencies, _) = workload::set::stability(history, settings.workload, transit);
+        (self.stable_latencies, _) = workload::set::stability(history, settings, transit);
         let mut divergence = workload::divergence(history, settings).map(Rc::new);
         self.has_diverged = divergence.is_some();
         if !self.verdict.is_right() {
@@ -138,7 +138,9 @@ impl Maelstrom {
             self.has_diverged = warning.is_some();
         }
         let unavailability = match self.availability {
-            Availability::Partial => workload::never_served(history),
+            // A short run may see no compare-and-set succeed by chance, so only reads must.
+            Availability::Partial => workload::never_served(history)
+                .or_else(|| workload::register::never_succeeded(history, "read")),
             Availability::Total => workload::first_failure(history),
         };
         let repaired = self.judge.last_fault.max(self.judge.last_return);
@@ -147,9 +149,9 @@ impl Maelstrom {
             (Some(finding), ..) if had_time => Verdict::Incorrect(finding),
             (_, Some(finding), _) => Verdict::Unavailable(Rc::new(finding)),
             (.., Some(finding)) if had_time => Verdict::Unavailable(finding),
-            (None, _, None) if self.judge.gave_up => Verdict::Undecided(OUT_OF_BUDGET),
+            (None, _, None) if self.judge.gave_up => Verdict::Undecided(OUT_OF_BUDGET.into()),
             (None, _, None) => Verdict::Passed(warning),
-            _ => Verdict::Undecided("The nodes had no time to converge after the last fault."),
+            _ => Verdict::Undecided(NO_TIME.into()),
         };
     }
 }

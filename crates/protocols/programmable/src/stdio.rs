@@ -3,13 +3,17 @@
 //!
 //! The servers are the kernel's first nodes and its only [fault targets](Lab::fault_targets).
 
+mod caveats;
 mod commands;
 mod export;
 mod generator;
 pub mod json;
 mod mechanism;
+mod models;
+mod outages;
 mod picture;
 mod profile;
+mod registers;
 mod results;
 mod schedule;
 mod setup;

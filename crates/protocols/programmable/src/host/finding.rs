@@ -1,5 +1,6 @@
 //! What a checker finds, and the verdict on a run.
 
+use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_runtime::Scene;
@@ -15,6 +16,7 @@ use super::workload::guarantee;
 
 pub const OUT_OF_BUDGET: &str = "The checker found no error, but ran out of budget. Try a lower \
                                  rate or a shorter run.";
+pub const NO_TIME: &str = "The nodes had no time to converge after the last fault.";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Category {
@@ -84,7 +86,7 @@ pub enum Verdict {
     Running,
     /// It may come with a warning.
     Passed(Option<Rc<Finding>>),
-    Undecided(&'static str),
+    Undecided(Cow<'static, str>),
     /// A response was wrong.
     Incorrect(Rc<Finding>),
     /// Too many requests failed.
@@ -117,7 +119,7 @@ impl Verdict {
     pub fn reason(&self, settings: &Settings, now: Time) -> String {
         match self {
             Self::Incorrect(finding) | Self::Unavailable(finding) => finding.sentence(),
-            Self::Undecided(why) => (*why).into(),
+            Self::Undecided(why) => why.to_string(),
             Self::Running => {
                 let end = settings.final_reads().max(now) + settings.timeout;
                 let until = end.as_secs_f64().ceil() as u64;

@@ -87,6 +87,7 @@ fn validate<P: Profile>(
     let (asked, kind) = (request.kind(), response.kind());
     if kind.strip_suffix("_ok") != Some(asked) {
         return Err(match P::IS_STRICT {
+            _ if kind.is_empty() => format!("it needs the field type, set to {asked}_ok"),
             true => format!("its type must be {asked}_ok, not {kind}"),
             false => format!("{asked} is answered by {asked}_ok, not by {kind}"),
         });
@@ -116,10 +117,24 @@ fn validate<P: Profile>(
             return Err(not_a_number(other));
         }
     }
-    match response.extra_field(field.map(|field| field.name)) {
-        _ if !P::IS_STRICT => Ok(()),
-        Some(extra) => Err(format!("{kind} must not have the field {extra}")),
-        None => transactions::validate(settings.workload, request, response),
+    if !P::IS_STRICT {
+        return Ok(());
+    }
+    has_only(field.map(|field| field.name), response, settings)?;
+    transactions::validate(settings.workload, request, response)
+}
+
+/// Apart from its own field, a response may have only `in_reply_to` and a numeric `msg_id`.
+pub fn has_only(field: Option<&str>, response: &Body, settings: &Settings) -> Result<(), String> {
+    if let Some(extra) = response.extra_field(field) {
+        let kind = response.kind();
+        return Err(format!("{kind} must not have the field {extra}"));
+    }
+    match response.get("msg_id") {
+        None | Some(Datum::Int(_) | Datum::Large(_)) => Ok(()),
+        Some(Datum::Other(digits)) if digits.bytes().all(|one| one.is_ascii_digit()) => Ok(()),
+        Some(_) if settings.is_lax => Ok(()),
+        Some(_) => Err("msg_id must be a whole number, or else be left out".into()),
     }
 }
 

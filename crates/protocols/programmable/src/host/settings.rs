@@ -34,6 +34,8 @@ pub struct Settings {
     pub arrivals: Arrivals,
     pub keys: u32,
     pub consistency: Consistency,
+    /// The model that transactions are held to, as in "the history is …".
+    pub promise: &'static str,
     pub log_names: LogNames,
     pub final_offsets: bool,
     /// How long the messages of clients take, if not as long as the others.
@@ -42,6 +44,8 @@ pub struct Settings {
     pub sent_max: u32,
     /// Whether the program was written for Maelstrom itself, and may do whatever that tolerates.
     pub is_external: bool,
+    /// Whether to overlook the slips of form that 0.3.0 did, so that its recordings replay.
+    pub is_lax: bool,
     /// The handlers that every server runs.
     pub program: Option<Rc<dyn Program>>,
     roles: Vec<Role>,
@@ -92,6 +96,7 @@ impl Settings {
                 .unwrap_or(otherwise)
         }
         let (nodes, first) = (values.read("nodes"), read(values, "first_node", 1));
+        let consistency = read(values, "consistency", Consistency::StrictSerializable);
         Self {
             workload: read(values, "workload", Workload::Echo),
             nodes,
@@ -106,12 +111,14 @@ impl Settings {
             numbers: read(values, "numbers", Numbers::Sequential),
             arrivals: read(values, "arrivals", Arrivals::Staggered),
             keys: read(values, "keys", 1),
-            consistency: read(values, "consistency", Consistency::StrictSerializable),
+            consistency,
+            promise: consistency.adjective(),
             log_names: read(values, "log_names", LogNames::Short),
             final_offsets: read(values, "final_offsets", false),
             client_latency: None,
             sent_max: 500,
             is_external: false,
+            is_lax: false,
             program: None,
             roles: vec![Role::Server; nodes as usize],
             names: (first..first + nodes)

@@ -200,7 +200,7 @@ pub fn guarantee(settings: &Settings) -> String {
         Workload::GCounter | Workload::PnCounter => "Every node reads the right total",
         Workload::LinKv => "The history is linearizable",
         Workload::Kafka => "No message was lost, duplicated or reordered",
-        _ => &format!("The history is {}", settings.consistency.adjective()),
+        _ => &format!("The history is {}", settings.promise),
     };
     checked.into()
 }

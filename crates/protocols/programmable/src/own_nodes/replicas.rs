@@ -17,7 +17,7 @@ pub struct Broadcast {
     /// The node that got it from a client, and when.
     pub origin: NodeId,
     pub received: Time,
-    is_acknowledged: bool,
+    pub is_acknowledged: bool,
     /// One bit for each node that has received it or returned it.
     reached: u32,
     /// The last node that is known to have lacked it, and until when.
@@ -143,9 +143,13 @@ impl Replicas {
         all.get(place).or(all.last()).copied().unwrap_or_default()
     }
 
-    /// The first acknowledged value that is not in every node's latest read, and those nodes.
+    /// The first value that is not in every node's latest read, and those nodes. One that was never
+    /// acknowledged counts if it is in any of those reads.
     pub fn first_missing(&self, settings: &Settings) -> Option<(&Broadcast, Vec<NodeId>)> {
-        self.acknowledged().find_map(|one| {
+        let is_read = |one: &&Broadcast| self.reads.iter().any(|read| read.contains(&one.value));
+        let unacknowledged = self.broadcasts.iter().filter(|one| !one.is_acknowledged);
+        let mut due = self.acknowledged().chain(unacknowledged.filter(is_read));
+        due.find_map(|one| {
             let lacks = |node: &NodeId| !self.last_read(*node).contains(&one.value);
             let lacking: Vec<_> = settings.servers().filter(lacks).collect();
             (!lacking.is_empty()).then_some((one, lacking))

@@ -130,7 +130,11 @@ impl OwnNodes {
         let (broadcast, lacking) = replicas.first_missing(settings)?;
         let names: Vec<_> = lacking.iter().map(|node| settings.name(*node)).collect();
         let origin = settings.name(broadcast.origin);
-        Some(Wording::missing(&origin, broadcast.value, &names))
+        let verb = match broadcast.is_acknowledged {
+            true => "acknowledged",
+            false => "accepted",
+        };
+        Some(Wording::missing(&origin, verb, broadcast.value, &names))
     }
 }
 

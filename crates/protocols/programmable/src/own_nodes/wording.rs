@@ -56,7 +56,7 @@ impl Wording {
         )
     }
 
-    pub fn missing(origin: &str, value: i64, lacking: &[Label]) -> Self {
+    pub fn missing(origin: &str, verb: &str, value: i64, lacking: &[Label]) -> Self {
         let lack = |nodes: &str| match lacking.len() {
             1 => format!("{} does not", lacking[0]),
             2..=4 => format!("{} do not", listed(lacking, "and")),
@@ -65,9 +65,7 @@ impl Wording {
         let (machines, nodes) = (lack("machines"), lack("nodes"));
         Self::new(
             format!("{origin} took the value {value}, but {machines} know it at the end"),
-            format!(
-                "Missing value: {origin} acknowledged {value}, but {nodes} have it at the end."
-            ),
+            format!("Missing value: {origin} {verb} {value}, but {nodes} have it at the end."),
         )
     }
 

@@ -4,13 +4,13 @@ use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use super::system::Stdio;
-use super::verdict::{UNAVAILABLE, required_share};
+use super::verdict::{UNAVAILABLE, is_available, never_served};
 use super::{Finding, Request, Results, Status, Validity, json};
 use crate::host::finding::{self, Category, Verdict};
 use crate::host::history::{self, History, Outcome};
 use crate::host::message::{int, items};
 use crate::host::settings::Settings;
-use crate::host::workload::{Workload, never_served, set};
+use crate::host::workload::{Workload, set};
 
 pub fn results(run: &Scene<Stdio>) -> Results {
     let (system, settings) = (&run.system, run.config());
@@ -20,7 +20,7 @@ pub fn results(run: &Scene<Stdio>) -> Results {
         Verdict::Running | Verdict::Undecided(_) => (Validity::Unknown, None),
         failed => (Validity::Invalid, failed.finding()),
     };
-    let (stable_latencies, lost) = set::stability(history, settings.workload, Span::ZERO);
+    let (stable_latencies, lost) = set::stability(history, settings, Span::ZERO);
     Results {
         validity,
         reason: system.reason(),
@@ -29,11 +29,19 @@ pub fn results(run: &Scene<Stdio>) -> Results {
         requests: history.iter().map(|one| request(one, settings)).collect(),
         stable_latencies,
         lost,
+        is_available: is_available(system),
     }
 }
 
 fn request(request: &history::Request, settings: &Settings) -> Request {
+    // Maelstrom takes these for failures whatever went wrong, since they change nothing.
+    let is_idempotent = matches!(
+        (settings.workload, request.body.kind()),
+        (Workload::Broadcast | Workload::LinKv, "read") | (_, "list_committed_offsets")
+    );
     let (status, response) = match &request.outcome {
+        Outcome::Indefinite(body) if is_idempotent => (Status::Fail, Some(body)),
+        Outcome::TimedOut if is_idempotent => (Status::Fail, None),
         Outcome::Ok(body) if body.kind() != "error" => (Status::Ok, Some(body)),
         Outcome::Ok(body) | Outcome::Rejected(body) => (Status::Fail, Some(body)),
         Outcome::Indefinite(body) | Outcome::Invalid(body, _) => (Status::Info, Some(body)),
@@ -80,6 +88,8 @@ fn finding(found: &finding::Finding, history: &History, workload: Workload) -> F
 
 fn rule(system: &Stdio, found: Option<&finding::Finding>) -> String {
     let name = found.map_or("", |found| &found.name);
+    let first = found.and_then(|found| found.requests.first());
+    let is_unacknowledged = first.is_some_and(|place| !system.judge.history[*place].is_ok());
     let rule = match (name, system.params.workload) {
         _ if found.is_some_and(|found| found.category == Category::Invalid) => {
             "A response must have exactly the type and fields that its request calls for."
@@ -87,16 +97,23 @@ fn rule(system: &Stdio, found: Option<&finding::Finding>) -> String {
         (UNAVAILABLE, _) if never_served(&system.judge.history).is_some() => {
             "At least one request of each type must succeed."
         }
-        (UNAVAILABLE, _) => match required_share(system) {
+        (UNAVAILABLE, _) if !is_available(system) => match system.params.availability {
             1.0 => "Every request must succeed.",
             share => &format!(
                 "At least {}% of the requests must succeed.",
                 (share * 100.0) as f32
             ),
         },
+        (UNAVAILABLE, Workload::Echo) if system.outages.stops.is_empty() => {
+            "Every request must succeed."
+        }
+        (UNAVAILABLE, Workload::Echo) => "Every request must succeed unless a node is stopped.",
+        ("Missing value", _) if is_unacknowledged => {
+            "A value that any read has returned must reach every node."
+        }
         ("Invented value", _) => "A read may return only values that clients have sent.",
         ("Impossible total", _) => "A read must return the sum of some of the additions so far.",
-        ("Lost write", _) => "Some poll must return every acknowledged message.",
+        ("Lost write" | UNAVAILABLE, _) => "Some poll must return every acknowledged message.",
         (_, Workload::Echo) => "Every response must repeat its request's text.",
         (_, Workload::UniqueIds) => "Every ID must be unique.",
         (_, Workload::Broadcast | Workload::GSet) => {

@@ -4,15 +4,18 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{Purpose, Stream};
 
 use super::profile::Params;
+use super::registers::{REQUESTS_PER_REGISTER, Registers};
 use super::system::Stdio;
 use crate::host::client::Client;
+use crate::host::history::Request;
 use crate::host::message::Body;
 use crate::host::workload::{
     self, Workload, counter, echo, kafka, register, set, transactions, unique_ids,
 };
 
-/// After so many requests, the clients of `lin-kv` move on to a fresh key.
-const REQUESTS_PER_REGISTER: i64 = 100;
+/// As in Jepsen, 1 request of `kafka` in 64 gives a consumer new logs. The first so many come
+/// eight times as often, or the consumers of a short test would have nothing to poll.
+const EARLY_ASSIGNMENTS: i64 = 16;
 /// A group of keys ends after about so many operations, or so many replacements of a key.
 pub const OPERATIONS_PER_GROUP: u32 = 1_000;
 const REPLACEMENTS_PER_GROUP: u32 = 30;
@@ -20,17 +23,29 @@ const REPLACEMENTS_PER_GROUP: u32 = 30;
 #[derive(Clone, Debug)]
 pub struct Generator {
     random: Stream,
-    /// How many values have been added to a set, or requests made of registers.
+    /// How many values have been added to a set, requests made of registers or logs assigned.
     count: i64,
     keys: Keys,
+    registers: Registers,
 }
 
 impl Generator {
-    pub fn new(seed: u64) -> Self {
+    pub fn new(seed: u64, params: &Params) -> Self {
         Self {
             random: Stream::derive(seed, Purpose::Workload, 0),
             count: 0,
             keys: Keys::default(),
+            registers: Registers::new(teams(params)),
+        }
+    }
+
+    /// Takes in a request that has ended.
+    pub fn on_completed(&mut self, request: &Request, params: &Params) {
+        match params.workload {
+            _ if params.is_first_revision() => {}
+            Workload::LinKv => self.registers.on_completed(request),
+            _ if request.is_rejected() => self.keys.refund(request, params),
+            _ => {}
         }
     }
 
@@ -39,7 +54,12 @@ impl Generator {
             random,
             count,
             keys,
+            registers,
         } = self;
+        let assigns_one_in = match params.is_first_revision() || *count < EARLY_ASSIGNMENTS {
+            true => 8,
+            false => 64,
+        };
         let (workload, reads) = (params.workload, random.chance(0.5));
         let mut next = || std::mem::replace(count, *count + 1);
         keys.renew(params);
@@ -47,15 +67,22 @@ impl Generator {
             Workload::Echo => echo::request("Please echo", random.index(128) as i64),
             Workload::UniqueIds => unique_ids::request(),
             Workload::LinKv => {
-                // Two clients of each node make a team, which has a key to itself.
-                let teams = i64::from(params.clients().div_ceil(2 * params.nodes));
-                let team = i64::from(client.number / (2 * params.nodes));
-                let key = next() / (REQUESTS_PER_REGISTER * teams) * teams + team;
+                let team = (client.number / (2 * params.nodes)) as usize;
                 let [one, other] = [(); 2].map(|()| random.index(register::VALUES) as i64);
-                match random.index(3) {
-                    _ if reads => register::read(key),
-                    0 => register::write(key, one),
-                    _ => register::cas(key, one, other),
+                let writes = random.index(3) == 0;
+                if params.is_first_revision() {
+                    let teams = i64::from(teams(params));
+                    let key = next() / (REQUESTS_PER_REGISTER * teams) * teams + team as i64;
+                    return match (reads, writes) {
+                        (true, _) => register::read(key),
+                        (_, true) => register::write(key, one),
+                        _ => register::cas(key, one, other),
+                    };
+                }
+                match (reads, writes) {
+                    (true, _) => registers.read(team, random),
+                    (_, true) => registers.write(team, one),
+                    _ => registers.cas(team, one, other),
                 }
             }
             Workload::TxnRwRegister | Workload::TxnListAppend => {
@@ -69,7 +96,8 @@ impl Generator {
                 });
                 transactions::request(workload, &mut operations)
             }
-            Workload::Kafka if random.index(8) == 0 => {
+            Workload::Kafka if random.index(assigns_one_in) == 0 => {
+                next();
                 let mut logs = vec![log(keys.read(random)), log(keys.read(random))];
                 logs.dedup();
                 kafka::list_offsets(logs)
@@ -89,6 +117,11 @@ impl Generator {
     }
 }
 
+/// In `lin-kv`, two clients of each node make a team, which has a key to itself.
+const fn teams(params: &Params) -> u32 {
+    params.clients().div_ceil(2 * params.nodes)
+}
+
 fn log(key: i64) -> Datum {
     Datum::Text(key.to_string())
 }
@@ -97,12 +130,30 @@ fn log(key: i64) -> Datum {
 /// Now and then all are replaced at once, so that each group can be checked by itself.
 #[derive(Clone, Debug, Default)]
 pub struct Keys {
-    /// Each key, with how often it has been written.
-    active: Vec<(u32, u32)>,
+    active: Vec<Key>,
     /// The highest key so far, and the highest of this group.
     highest: u32,
     limit: u32,
     operations: u32,
+}
+
+#[derive(Clone, Debug)]
+struct Key {
+    number: u32,
+    /// The latest value that was sent for it.
+    value: u32,
+    /// How many of its writes have not been rejected.
+    writes: u32,
+}
+
+impl Key {
+    const fn new(number: u32) -> Self {
+        Self {
+            number,
+            value: 0,
+            writes: 0,
+        }
+    }
 }
 
 impl Keys {
@@ -123,9 +174,7 @@ impl Keys {
             || self.operations >= OPERATIONS_PER_GROUP
         {
             self.highest = self.limit + Self::at_a_time(params);
-            self.active = (self.limit + 1..=self.highest)
-                .map(|key| (key, 0))
-                .collect();
+            self.active = (self.limit + 1..=self.highest).map(Key::new).collect();
             self.limit += Self::per_group(params);
             self.operations = 0;
         }
@@ -138,18 +187,30 @@ impl Keys {
 
     fn read(&mut self, random: &mut Stream) -> i64 {
         let place = self.pick(random);
-        self.active[place].0.into()
+        self.active[place].number.into()
     }
 
     /// A key and its next value, from 1.
     fn write(&mut self, random: &mut Stream, params: &Params) -> (i64, i64) {
         let place = self.pick(random);
-        let (key, writes) = &mut self.active[place];
-        if *writes == params.max_writes_per_key {
+        let key = &mut self.active[place];
+        if key.writes == params.max_writes_per_key {
             self.highest += 1;
-            (*key, *writes) = (self.highest, 0);
+            *key = Key::new(self.highest);
         }
-        *writes += 1;
-        ((*key).into(), (*writes).into())
+        (key.value, key.writes) = (key.value + 1, key.writes + 1);
+        (key.number.into(), key.value.into())
+    }
+
+    /// A rejected transaction does not count against its keys, so that they outlive an outage.
+    fn refund(&mut self, request: &Request, params: &Params) {
+        let earlier_groups = i64::from(self.limit) - i64::from(Self::per_group(params));
+        for (function, number, _) in request.operations().filter(|one| one.1 > earlier_groups) {
+            self.operations -= 1;
+            let mut active = self.active.iter_mut();
+            if let Some(key) = active.find(|key| i64::from(key.number) == number) {
+                key.writes -= u32::from(function != "r");
+            }
+        }
     }
 }

@@ -6,6 +6,7 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{Kernel, Latency, Link, Network, NodeId, Span};
 
 use super::generator::{Keys, OPERATIONS_PER_GROUP};
+use super::models::{self, Model};
 use super::system::Stdio;
 use super::topology::Topology;
 use super::verdict;
@@ -17,12 +18,13 @@ use crate::host::process::{Node, Out};
 use crate::host::server::Server;
 use crate::host::settings::Settings;
 use crate::host::workload::kafka::{self, Consumer};
-use crate::host::workload::transactions::Consistency;
 use crate::host::workload::{self, Workload};
 use crate::host::{Checks, Profile};
 
 /// The type of the order to begin the final reads. For `kafka`, it has the `keys` to poll.
 pub const FINAL_READ: &str = "final_read";
+/// The type of the order to stop waiting for a response.
+pub const GIVE_UP: &str = "give_up";
 /// Few enough that a node can fetch every message from a service before the timeout.
 const LOGS_PER_FINAL_POLL: usize = 4;
 /// About what a message takes through Maelstrom. Without it, a storm would stop the clock.
@@ -62,8 +64,8 @@ pub struct Params {
     #[param("Availability", default = 0.0, range = 0.0..=1.0)]
     pub availability: f64,
     /// The isolation level that transactions must provide.
-    #[param("Consistency model", default = Consistency::StrictSerializable)]
-    pub consistency: Consistency,
+    #[param("Consistency model", default = Model::StrictSerializable)]
+    pub consistency: Model,
     /// How many logs, or keys of transactions, are in use at a time; 0 means 10.
     #[param("Keys", default = 0, range = 0..=1000)]
     pub key_count: u32,
@@ -73,6 +75,9 @@ pub struct Params {
     /// How often a key is written before a fresh one replaces it.
     #[param("Writes per key", default = 16, range = 1..=1000000, log)]
     pub max_writes_per_key: u32,
+    /// The version of the clients' behaviour. Recordings made by 0.3.0 replay with 1.
+    #[param("Client revision", default = 2, range = 1..=2)]
+    revision: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
@@ -94,6 +99,11 @@ impl Params {
         }
     }
 
+    /// Whether the clients behave as in 0.3.0, whose recordings depend on it.
+    pub const fn is_first_revision(&self) -> bool {
+        self.revision == 1
+    }
+
     pub fn settings(&self, values: &Values) -> Settings {
         let mut settings = Settings::read(values);
         settings.add_services();
@@ -108,6 +118,9 @@ impl Params {
         settings.keys = Keys::per_group(self);
         settings.client_latency = Some(Span::ZERO);
         settings.is_external = true;
+        settings.is_lax = self.is_first_revision();
+        settings.consistency = self.consistency.level();
+        settings.promise = self.consistency.adjective();
         settings
     }
 
@@ -183,6 +196,9 @@ impl Profile for Stdio {
         let Node::Client(client) = node else {
             return;
         };
+        if order.kind() == GIVE_UP {
+            return client.give_up(out);
+        }
         let (session, keys) = (&mut client.session, items(order.get("keys")));
         if order.kind() == FINAL_READ {
             session.backlog = keys.to_vec();
@@ -196,9 +212,16 @@ impl Profile for Stdio {
     }
 
     fn safety(judge: &Judge, kernel: &Kernel) -> Safety {
-        match judge.settings.workload {
-            Workload::LinKv => verdict::linearizability(&judge.history, &judge.settings),
-            _ => workload::safety(&judge.history, &judge.settings, kernel),
+        let (history, settings) = (&judge.history[..], &*judge.settings);
+        if settings.workload == Workload::LinKv {
+            return verdict::linearizability(history, settings);
+        }
+        match workload::safety(history, settings, kernel) {
+            violated @ Safety::Violated(_) => violated,
+            safety if settings.promise == Model::ReadAtomic.adjective() => {
+                models::atomicity(history).map_or(safety, Safety::Violated)
+            }
+            safety => safety,
         }
     }
 }

@@ -81,6 +81,9 @@ pub struct Results {
     /// For `broadcast` and `g-set`, how long each value took to appear in every later read, in
     /// ascending order. These are Jepsen's stable latencies.
     pub stable_latencies: Vec<Span>,
-    /// For the same workloads, the acknowledged values that were lost.
+    /// For the same workloads, the values that were acknowledged or read, and then lost.
     pub lost: Vec<i64>,
+    /// Whether as many requests succeeded as the parameter `availability` asks for. In `lin-kv`,
+    /// errors 20 and 22 count as successes.
+    pub is_available: bool,
 }

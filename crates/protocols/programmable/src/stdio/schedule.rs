@@ -5,7 +5,7 @@ use faultline_runtime::Scene;
 use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, Span, Time};
 
-use super::profile::FINAL_READ;
+use super::profile::{FINAL_READ, GIVE_UP};
 use super::system::Stdio;
 use super::{setup, verdict};
 use crate::host::client::Client;
@@ -55,6 +55,16 @@ fn free_clients(run: &Scene<Stdio>) -> impl Iterator<Item = (NodeId, &Client<Std
     clients(run).filter(|(_, one)| !one.is_waiting() && !run.system.setup.is_pending(one.server))
 }
 
+/// The clients of a node that has restarted stop waiting, as if their connections had been reset.
+/// Otherwise a short test could end before their timeouts did, with nothing asked of the node.
+pub fn reconnect(run: &mut Scene<Stdio>, node: NodeId) {
+    let waiting = clients(run).filter(|(_, one)| one.server == node && one.is_waiting());
+    let waiting: Vec<NodeId> = waiting.map(|(id, _)| id).collect();
+    for id in waiting {
+        run.world.command(id, Body::new(GIVE_UP, []));
+    }
+}
+
 /// When [`advance`] has something to do.
 pub fn due(run: &Scene<Stdio>) -> Option<Time> {
     let deadline = run.system.setup.next_deadline(run).map(|(at, ..)| at);
@@ -79,7 +89,7 @@ pub fn advance(run: &mut Scene<Stdio>) {
         run.system.silent = Some((node, request));
         return run
             .system
-            .end(Verdict::Undecided("A node did not finish starting."));
+            .end(Verdict::Undecided("A node did not finish starting.".into()));
     }
     run.system.phase = match run.system.phase {
         Phase::Starting => {

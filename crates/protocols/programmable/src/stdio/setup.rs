@@ -9,10 +9,13 @@ use super::system::{Cluster, inject};
 use super::topology::Topology;
 use crate::host::finding::{Category, Finding};
 use crate::host::message::Body;
+use crate::host::schema;
 use crate::host::settings::Settings;
 use crate::host::workload::Workload;
 
 const TIMEOUT: Span = Span::from_secs(10);
+/// Maelstrom waits as long for `init`, but only this long for `topology`.
+const MAELSTROMS_TOPOLOGY_TIMEOUT: Span = Span::from_secs(5);
 
 /// The numbers are the requests' `msg_id`s.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +47,8 @@ struct Handshake {
 pub struct Setup {
     topology: Topology,
     pending: Vec<Handshake>,
+    /// A node whose first `topology_ok` would have been too late for Maelstrom.
+    pub straggler: Option<NodeId>,
 }
 
 /// The client that sends these requests.
@@ -53,8 +58,11 @@ pub const fn sender(settings: &Settings) -> NodeId {
 
 impl Setup {
     pub fn new(topology: Topology, world: &mut Cluster) -> Self {
-        let pending = Vec::new();
-        let mut setup = Self { topology, pending };
+        let mut setup = Self {
+            topology,
+            pending: Vec::new(),
+            straggler: None,
+        };
         world.config().servers().for_each(|node| setup.begin(node));
         setup.send_requests(world);
         setup
@@ -95,15 +103,17 @@ impl Setup {
         let id = reply.number("in_reply_to")?;
         let mut all = self.pending.iter_mut();
         let handshake = all.find(|one| one.node == node && one.step as i64 == id)?;
-        let kind = handshake.step.kind();
-        if reply.kind().strip_suffix("_ok") != Some(kind) {
+        if let Err(text) = validate(handshake.step, reply, world.config()) {
             let name = format!("Invalid response from {}", world.config().name(node));
-            let reply = shortened(&json::object(&reply.0).to_string(), 120);
-            let text = format!("{kind} must be answered with {kind}_ok, not {reply}");
             return Some(Finding {
                 category: Category::Invalid,
                 ..Finding::new(&name, text, &[], &[])
             });
+        }
+        let left = handshake.deadline.map(|at| at.since(world.now()));
+        let is_late = left.is_some_and(|left| left + MAELSTROMS_TOPOLOGY_TIMEOUT < TIMEOUT);
+        if is_late && handshake.step == Step::Topology && world.life(node) == 0 {
+            self.straggler = Some(node);
         }
         if handshake.step == Step::Init && world.config().workload == Workload::Broadcast {
             (handshake.step, handshake.deadline) = (Step::Topology, None);
@@ -158,6 +168,21 @@ impl Setup {
                 inject(world, sender(world.config()), one.node, request);
             }
         }
+    }
+}
+
+fn validate(step: Step, reply: &Body, settings: &Settings) -> Result<(), String> {
+    let kind = step.kind();
+    if reply.kind().strip_suffix("_ok") != Some(kind) {
+        let reply = shortened(&json::object(&reply.0).to_string(), 120);
+        return Err(format!(
+            "{kind} must be answered with {kind}_ok, not {reply}"
+        ));
+    }
+    // Of `init_ok`, Maelstrom checks only the type.
+    match step == Step::Init || settings.is_lax {
+        true => Ok(()),
+        false => schema::has_only(None, reply, settings),
     }
 }
 

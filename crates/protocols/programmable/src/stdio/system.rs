@@ -14,6 +14,7 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 
 use super::generator::Generator;
+use super::outages::Outages;
 use super::profile::Params;
 use super::schedule::{self, Phase};
 use super::setup::{self, Setup};
@@ -52,6 +53,7 @@ pub struct Stdio {
     pub setup: Setup,
     pub phase: Phase,
     pub generator: Generator,
+    pub outages: Outages,
     /// Decides when the next request is sent, and by whom.
     pub random: Stream,
     /// These three are as in [`Progress`](super::Progress).
@@ -79,7 +81,8 @@ impl Stdio {
             verdict: Verdict::Running,
             setup: Setup::new(params.topology, &mut world),
             phase: Phase::Starting,
-            generator: Generator::new(seed),
+            generator: Generator::new(seed, &params),
+            outages: Outages::default(),
             random: Stream::derive(seed, Purpose::Workload, 1),
             workload: None,
             final_reads: None,
@@ -207,10 +210,21 @@ impl System for Stdio {
 
     fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
         run.system.setup.on_fault(fault, &mut run.world);
+        run.system.outages.on_fault(fault, &run.world);
+        if let Fault::Restart { node, .. } = *fault
+            && !run.system.params.is_first_revision()
+        {
+            schedule::reconnect(run, node);
+        }
     }
 
     fn on_line(&mut self, world: &Cluster, node: NodeId, line: &Line) {
         self.judge.record::<Self>(world, node, line);
+        if let Line::Completed { .. } = line
+            && let Some(request) = self.judge.latest_of(node)
+        {
+            self.generator.on_completed(request, &self.params);
+        }
         if let (Line::Received(..), Some((_, received))) =
             (line, self.traffic.get_mut(node.index()))
         {

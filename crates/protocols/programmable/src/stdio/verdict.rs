@@ -1,19 +1,22 @@
-//! What the judge's findings add up to, asking no more of a program than Maelstrom does.
+//! What the judge's findings add up to. It fails a program that Maelstrom would fail, apart from
+//! the exceptions that [`caveats`] names.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use faultline_linearizability::Operation;
 use faultline_runtime::code::Datum;
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::counted;
+use faultline_sim::Time;
 
+use super::caveats;
 use super::system::Stdio;
-use crate::host::finding::{Category, Finding, OUT_OF_BUDGET, Safety, Verdict};
+use crate::host::finding::{Category, Finding, NO_TIME, OUT_OF_BUDGET, Safety, Verdict};
 use crate::host::history::{History, Outcome, Request, final_reads, numbered};
-use crate::host::message::{int, plain};
+use crate::host::message::{entries, int, plain};
 use crate::host::schema;
 use crate::host::settings::Settings;
-use crate::host::workload::{self, Workload, hash, kafka, register};
+use crate::host::workload::{self, Workload, hash, kafka, register, set};
 
 pub const UNAVAILABLE: &str = "Unavailable";
 
@@ -27,73 +30,131 @@ pub fn conclude(system: &Stdio) -> Verdict {
     // Maelstrom takes a malformed response for a failed request, so it decides the verdict only
     // where that failure does.
     let unavailability = unavailability(system);
-    let finals = numbered(history).filter(|(_, one)| one.is_final);
+    let others = numbered(history).filter(|(_, one)| one.is_final || has_foreign_value(one));
     let blamed = unavailability.iter().filter_map(|one| one.blamed);
-    let mut decisive = blamed.chain(finals.map(|(place, _)| place));
+    let mut decisive = blamed.chain(others.map(|(place, _)| place));
     if let Some(finding) = decisive.find_map(|place| schema::invalid(history, place, settings)) {
         return incorrect(finding);
     }
-    let (divergence, is_unread) = match (settings.workload, system.final_reads) {
-        (_, None) => (None, false),
-        (Workload::Kafka, _) => (lost_write(history, settings), !unseen(history).is_empty()),
-        _ => (
-            workload::divergence(history, settings),
-            final_reads(history).next().is_none(),
-        ),
+    let (divergence, unread) = match (settings.workload, system.final_reads) {
+        (_, None) => (None, None),
+        (Workload::Kafka, _) => (lost_write(history, settings), failed_polls(history)),
+        _ => (workload::divergence(history, settings), None),
     };
     let repaired = judge.last_fault.max(judge.last_return);
     let had_time = system.final_reads >= Some(repaired + settings.settle.scaled(0.5));
-    match (divergence, unavailability) {
-        (Some(finding), _) if had_time => incorrect(finding),
-        (_, Some(finding)) => Verdict::Unavailable(Rc::new(finding)),
-        (Some(_), _) => {
-            Verdict::Undecided("The nodes had no time to converge after the last fault.")
-        }
-        _ if is_unread => {
-            Verdict::Undecided("The final reads failed, so the nodes' state is unknown.")
-        }
-        _ if judge.gave_up => Verdict::Undecided(OUT_OF_BUDGET),
-        _ => Verdict::Passed(warning(history, settings).map(Rc::new)),
+    match (divergence, unavailability, unread) {
+        (Some(finding), ..) if had_time => incorrect(finding),
+        (_, Some(finding), _) => Verdict::Unavailable(Rc::new(finding)),
+        (.., Some(finding)) if had_time => Verdict::Unavailable(Rc::new(finding)),
+        (Some(_), ..) => Verdict::Undecided(NO_TIME.into()),
+        _ => match doubt(system) {
+            Some(why) => Verdict::Undecided(why.into()),
+            None => Verdict::Passed(caveats::warning(system).map(Rc::new)),
+        },
     }
 }
 
-/// The share of the requests that must succeed.
-pub fn required_share(system: &Stdio) -> f64 {
-    // Maelstrom wants every echo, but then it never stops a node.
-    match system.params.workload == Workload::Echo && system.judge.stops.is_empty() {
-        true => 1.0,
-        false => system.params.availability,
+/// Maelstrom lets a read of `lin-kv` return any value, and then finds that nobody wrote it.
+fn has_foreign_value(request: &Request) -> bool {
+    let Outcome::Invalid(response, _) = &request.outcome else {
+        return false;
+    };
+    request.body.get("key").is_some()
+        && (request.body.kind(), response.kind()) == ("read", "read_ok")
+        && !matches!(
+            response.get("value"),
+            None | Some(Datum::None | Datum::Int(_))
+        )
+}
+
+/// Why a run without an anomaly shows too little to pass.
+fn doubt(system: &Stdio) -> Option<String> {
+    let (history, settings) = (&system.judge.history[..], &*system.judge.settings);
+    let workload = settings.workload;
+    let longer = "Raise the rate or the time limit.";
+    let is_unread = match workload {
+        Workload::Kafka => !unseen(history).is_empty(),
+        _ => system.final_reads.is_some() && final_reads(history).next().is_none(),
+    };
+    if is_unread {
+        return Some("The final reads failed, so the nodes' state is unknown.".into());
     }
+    let (silent, nodes) = (caveats::silent_nodes(history, settings), settings.nodes);
+    if workload != Workload::Kafka && 2 * silent.len() > nodes as usize {
+        let (count, names) = (silent.len(), caveats::named(&silent, settings));
+        return Some(format!(
+            "The final reads failed at {count} of {nodes} nodes ({names}), so their state is unknown."
+        ));
+    }
+    if system.judge.gave_up {
+        return Some(OUT_OF_BUDGET.into());
+    }
+    let is_addition = |one: &Rc<Request>| set::added(workload, &one.body).is_some();
+    match workload {
+        Workload::Broadcast | Workload::GSet if !history.iter().any(is_addition) => Some(format!(
+            "No value was added, so there was nothing to check. {longer}"
+        )),
+        _ if workload.is_transactional() && history.is_empty() => Some(format!(
+            "No transaction was sent, so there was nothing to check. {longer}"
+        )),
+        Workload::LinKv => ["read", "cas"].into_iter().find_map(|kind| {
+            let mut alike = history.iter().filter(|one| one.body.kind() == kind);
+            let is_untested =
+                alike.clone().next().is_some() && !alike.any(|one| register::has_succeeded(one));
+            is_untested.then(|| {
+                format!(
+                    "Every {kind} request was rightly answered with an error, but Maelstrom needs \
+                     one to succeed. {longer}"
+                )
+            })
+        }),
+        _ => None,
+    }
+}
+
+/// Whether as many requests succeeded as the parameter `availability` asks for.
+pub fn is_available(system: &Stdio) -> bool {
+    is_enough(system.judge.succeeded, system)
+}
+
+/// Whether so many requests would be the share that must succeed.
+pub fn is_enough(count: u64, system: &Stdio) -> bool {
+    let all = system.judge.invoked;
+    all == 0 || count as f64 / all as f64 >= system.params.availability
+}
+
+/// The first request of a type that never succeeded.
+pub fn never_served(history: &History) -> Option<Finding> {
+    let registers = || {
+        let mut kinds = ["read", "cas"].into_iter();
+        kinds.find_map(|kind| register::never_succeeded(history, kind))
+    };
+    workload::never_served(history).or_else(registers)
 }
 
 fn unavailability(system: &Stdio) -> Option<Finding> {
-    let judge = &system.judge;
-    let is_short = (judge.succeeded as f64) < required_share(system) * judge.invoked as f64;
-    let too_many = || workload::first_failure(&judge.history).filter(|_| is_short);
-    workload::never_served(&judge.history).or_else(too_many)
+    let history = &system.judge.history[..];
+    never_served(history)
+        .or_else(|| workload::first_failure(history).filter(|_| !is_available(system)))
+        .or_else(|| unanswered_echo(system))
 }
 
-/// What the author of a program that has passed should still know.
-fn warning(history: &History, settings: &Settings) -> Option<Finding> {
-    if history.is_empty() {
-        return Some(Finding::new("Idle", "no request was sent".into(), &[], &[]));
-    }
-    if let Some(silence) = workload::silence(history, settings) {
-        return Some(silence);
-    }
-    let mut malformed =
-        numbered(history).filter(|(_, one)| matches!(one.outcome, Outcome::Invalid(..)));
-    let (first, _) = malformed.next()?;
-    let mut finding = schema::invalid(history, first, settings)?;
-    finding.text = match malformed.count() as u64 + 1 {
-        1 => format!("one response was malformed: {}", finding.text),
-        count => format!(
-            "{} responses were malformed: {}",
-            grouped(count),
-            finding.text
-        ),
+/// Maelstrom wants every echo, but then it never stops a node.
+fn unanswered_echo(system: &Stdio) -> Option<Finding> {
+    let (history, stops) = (&system.judge.history[..], &system.outages.stops);
+    let met_a_stop = |request: &Request| {
+        let end = request.end.unwrap_or(Time::MAX);
+        let mut stops = stops.iter();
+        stops.any(|(from, until)| *from <= end && request.start <= *until)
     };
-    Some(finding)
+    let mut failed = numbered(history).filter(|(_, one)| one.body.kind() == "echo" && !one.is_ok());
+    let (place, _) = failed.find(|(_, one)| !met_a_stop(one))?;
+    if stops.is_empty() {
+        return workload::first_failure(history);
+    }
+    let text = "an echo request failed while every node was running".into();
+    Some(Finding::new(UNAVAILABLE, text, history, &[place]))
 }
 
 /// The acknowledged sends whose messages no poll has returned, with their logs.
@@ -117,25 +178,39 @@ pub fn unread_logs(history: &History) -> Vec<Datum> {
     keys.into_iter().map(Datum::Text).collect()
 }
 
-/// The first such message, if its log was polled to the end.
+/// The first such message whose log was polled to the end.
 fn lost_write(history: &History, settings: &Settings) -> Option<Finding> {
-    let (place, key) = *unseen(history).first()?;
-    let send = &history[place];
-    let mut polls = numbered(history).filter(|(_, poll)| {
-        poll.is_final
-            && poll.node == send.node
-            && kafka::offset_of(poll.body.get("offsets"), key).is_some()
-    });
-    let first = polls.next()?;
-    let (_, last) = polls.next_back().unwrap_or(first);
-    let text = format!(
-        "{} acknowledged message {} at offset {} of log {key}, but no poll ever returned it",
-        settings.name(send.node),
-        send.body.get("msg")?,
-        send.result("offset")?
-    );
-    last.is_ok()
-        .then(|| Finding::new("Lost write", text, history, &[place, first.0]))
+    // For each node and log, the first and last of its final polls.
+    let mut polls = BTreeMap::new();
+    for (place, poll) in numbered(history).filter(|(_, one)| one.is_final) {
+        for (key, _) in entries(poll.body.get("offsets")) {
+            let (_, last) = polls
+                .entry((poll.node, hash(key)))
+                .or_insert((place, place));
+            *last = place;
+        }
+    }
+    unseen(history).into_iter().find_map(|(place, key)| {
+        let send = &history[place];
+        let &(first, last) = polls.get(&(send.node, hash(key)))?;
+        let text = format!(
+            "{} acknowledged message {} at offset {} of log {key}, but no poll ever returned it",
+            settings.name(send.node),
+            send.body.get("msg")?,
+            send.result("offset")?
+        );
+        let is_lost = history[last].is_ok();
+        is_lost.then(|| Finding::new("Lost write", text, history, &[place, first]))
+    })
+}
+
+/// Jepsen fails a log whose messages stay unseen, whatever the reason.
+fn failed_polls(history: &History) -> Option<Finding> {
+    let (place, _) = numbered(history).rfind(|(_, one)| one.is_final && !one.is_ok())?;
+    let count = unseen(history).len() as u64;
+    let messages = counted(count, "acknowledged message", "acknowledged messages");
+    let text = format!("the final polls kept failing, and never returned {messages}");
+    (count > 0).then(|| Finding::new(UNAVAILABLE, text, history, &[place]))
 }
 
 /// Gives each key a budget of its own. The kernel's record would end at 10,000 operations.

@@ -6,7 +6,7 @@ use faultline_runtime::lab::judge::judge;
 use faultline_sim::{Kernel, Stream};
 
 use crate::host::finding::{Finding, Safety};
-use crate::host::history::{History, Outcome};
+use crate::host::history::{History, Outcome, Request, numbered};
 use crate::host::message::Body;
 use crate::host::schema::Field;
 use crate::host::settings::Settings;
@@ -86,6 +86,24 @@ pub fn completion(request: &Body, outcome: &Outcome) -> Option<Action> {
         _ => {}
     }
     Some(action)
+}
+
+/// Whether a request succeeded by Maelstrom's standard, by which errors 20 and 22 are failures.
+pub fn has_succeeded(request: &Request) -> bool {
+    let response = request.outcome.response();
+    response.is_some_and(|body| body.kind() != "error")
+}
+
+/// A request of this type that failed, if the others got no further than errors 20 and 22.
+pub fn never_succeeded(history: &History, kind: &str) -> Option<Finding> {
+    let alike = || numbered(history).filter(|(_, one)| one.body.kind() == kind);
+    if alike().any(|(_, one)| has_succeeded(one)) {
+        return None;
+    }
+    let malformed = alike().find(|(_, one)| matches!(one.outcome, Outcome::Invalid(..)));
+    let (place, _) = malformed.or_else(|| alike().find(|(_, one)| !one.is_ok()))?;
+    let text = format!("no {kind} request succeeded");
+    Some(Finding::new("Unavailable", text, history, &[place]))
 }
 
 /// Checks the operations that the kernel has recorded, which are in the history's order.

@@ -6,7 +6,7 @@ use faultline_view::sorting::SmallSort;
 
 use super::{Index, Workload};
 use crate::host::finding::Finding;
-use crate::host::history::{History, final_reads, numbered};
+use crate::host::history::{History, Request, final_reads, numbered};
 use crate::host::message::{Body, brief, int, items};
 use crate::host::schema::Field;
 use crate::host::settings::Settings;
@@ -65,44 +65,101 @@ impl Offered {
     }
 }
 
-pub fn missing(history: &History, settings: &Settings) -> Option<Finding> {
-    final_reads(history).find_map(|(place, read)| {
-        let mut held = Index::new();
-        for value in items(read.result(elements(settings.workload).name))
-            .iter()
-            .filter_map(int)
-        {
-            held.insert((value, 0), (0, place));
+/// The values of a successful read, in ascending order.
+fn held(read: &Request, workload: Workload) -> Vec<i64> {
+    let values = items(read.result(elements(workload).name));
+    let mut values: Vec<i64> = values.iter().filter_map(int).collect();
+    values.small_sort();
+    values
+}
+
+/// For each value that a read returned before any acknowledgement, the first such read.
+fn early_reads(history: &History, workload: Workload) -> Index {
+    let nanos = |end: Option<Time>| end.map_or(i64::MAX, |end| end.as_nanos() as i64);
+    let mut known = Index::new();
+    for (place, request) in numbered(history) {
+        if let Some(value) = added(workload, &request.body) {
+            let acknowledged = request.end.filter(|_| request.is_ok());
+            known.insert((value, 0), (nanos(acknowledged), place));
         }
-        numbered(history).find_map(|(add, request)| {
-            let value = added(settings.workload, &request.body)?;
-            let is_due = request.is_ok() && request.end <= Some(read.start);
-            (is_due && !held.contains_key(&(value, 0))).then(|| {
-                let (origin, node) = (settings.name(request.node), settings.name(read.node));
-                let text = format!("{origin} acknowledged {value}, but {node} lacks it at the end");
-                Finding::new("Missing value", text, history, &[add, place])
-            })
+    }
+    let mut reads = Index::new();
+    for (place, read) in numbered(history) {
+        let first = (nanos(read.end), place);
+        let values = items(read.result(elements(workload).name));
+        for value in values.iter().filter_map(int) {
+            if let Some(earliest) = known.get_mut(&(value, 0)).filter(|at| first.0 < at.0) {
+                *earliest = first;
+                reads.insert((value, 0), first);
+            }
+        }
+    }
+    reads
+}
+
+/// A value that a final read lacks, although a node had acknowledged it or a read had returned it.
+pub fn missing(history: &History, settings: &Settings) -> Option<Finding> {
+    let acknowledged = first_missing(history, settings, &|value, add, read| {
+        (add.is_ok() && add.end <= Some(read.start))
+            .then(|| format!("{} acknowledged {value}", settings.name(add.node)))
+    });
+    acknowledged.or_else(|| {
+        let reads = early_reads(history, settings.workload);
+        first_missing(history, settings, &|value, add, read| {
+            let witness = &history[reads.get(&(value, 0))?.1];
+            // Final reads overlap, and may differ on a value that has only just arrived.
+            let spread = add.received.map(|at| at + settings.settle.scaled(0.5));
+            let is_due = |at: Option<Time>| at.is_some_and(|at| at <= read.start);
+            (is_due(witness.end) || is_due(spread))
+                .then(|| format!("a read at {} returned {value}", settings.name(witness.node)))
         })
     })
 }
 
-/// For each acknowledged value of a set, the time until the last read that missed it; and apart
-/// from those, the values that a final read missed. `transit` is the time that clients' messages
-/// add to a request, which would otherwise hide as much of each latency.
-pub fn stability(history: &History, workload: Workload, transit: Span) -> (Vec<Span>, Vec<i64>) {
-    let succeeded = || history.iter().filter(|one| one.is_ok());
-    let acknowledged = succeeded().filter_map(|one| Some((added(workload, &one.body)?, one.end?)));
-    let mut open: Vec<(i64, Time)> = acknowledged.collect();
+/// Says why a value, added by the first request, had to be in the second.
+type Obligation<'a> = &'a dyn Fn(i64, &Request, &Request) -> Option<String>;
+
+fn first_missing(history: &History, settings: &Settings, why: Obligation) -> Option<Finding> {
+    final_reads(history).find_map(|(place, read)| {
+        let held = held(read, settings.workload);
+        numbered(history).find_map(|(add, request)| {
+            let value = added(settings.workload, &request.body)?;
+            held.binary_search(&value).err()?;
+            let (why, node) = (why(value, request, read)?, settings.name(read.node));
+            let text = format!("{why}, but {node} lacks it at the end");
+            Some(Finding::new("Missing value", text, history, &[add, place]))
+        })
+    })
+}
+
+/// For each value that is known to be in a set, the time until the last read that missed it; and
+/// apart from those, the values that a final read missed. `transit` is the time that clients'
+/// messages add to a request, which would otherwise hide as much of each latency.
+///
+/// A value is known from its acknowledgement, or for Jepsen from its first read if that is sooner.
+pub fn stability(history: &History, settings: &Settings, transit: Span) -> (Vec<Span>, Vec<i64>) {
+    let workload = settings.workload;
+    let reads = match settings.is_external {
+        true => early_reads(history, workload),
+        false => Index::new(),
+    };
+    let known = history.iter().filter_map(|add| {
+        let value = added(workload, &add.body)?;
+        match reads.get(&(value, 0)) {
+            Some((_, read)) => Some((value, history[*read].end?)),
+            None => Some((value, add.end.filter(|_| add.is_ok())?)),
+        }
+    });
+    let mut open: Vec<(i64, Time)> = known.collect();
     let (mut latencies, mut lost) = (Vec::new(), Vec::new());
-    for read in succeeded().rev().filter(|one| one.body.kind() == "read") {
-        let held = items(read.result(elements(workload).name));
-        let mut held: Vec<i64> = held.iter().filter_map(int).collect();
-        held.small_sort();
+    let succeeded = history.iter().filter(|one| one.is_ok());
+    for read in succeeded.rev().filter(|one| one.body.kind() == "read") {
+        let held = held(read, workload);
         let is_missed = |(value, _): &mut (i64, Time)| held.binary_search(value).is_err();
-        for (value, acknowledged) in open.extract_if(.., is_missed) {
+        for (value, known) in open.extract_if(.., is_missed) {
             match read.is_final {
                 true => lost.push(value),
-                false => latencies.push((read.start + transit).since(acknowledged)),
+                false => latencies.push((read.start + transit).since(known)),
             }
         }
     }

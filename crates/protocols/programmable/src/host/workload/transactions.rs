@@ -6,10 +6,10 @@ use faultline_isolation::{
 };
 use faultline_runtime::code::Datum;
 
-use super::Workload;
+use super::{Index, Workload};
 use crate::host::finding::{Finding, Safety};
 use crate::host::history::{History, Request, final_reads, numbered, transaction_name};
-use crate::host::message::{Body, abridged, items};
+use crate::host::message::{Body, abridged, int, items};
 use crate::host::schema::{Field, excerpt};
 use crate::host::settings::Settings;
 
@@ -120,11 +120,39 @@ pub fn export(history: &History) -> Vec<Transaction> {
     requests.map(|one| whole(one)).collect()
 }
 
+/// For each transaction, whether it was aborted and none of its writes was read. Such a one takes
+/// part in no anomaly, and an outage can add thousands of them to a group.
+fn traceless(history: &History) -> Vec<bool> {
+    let mut is_traceless: Vec<bool> = history.iter().map(|one| one.is_rejected()).collect();
+    let mut writes = Index::new();
+    for (place, request) in numbered(history).filter(|(_, one)| one.is_rejected()) {
+        for (_, key, value) in request.operations() {
+            if let Some(value) = int(value) {
+                writes.insert((key, value), (0, place));
+            }
+        }
+    }
+    for request in history.iter().filter(|one| one.is_ok()) {
+        for (_, key, read) in request.operations() {
+            for value in items(Some(read)).iter().chain([read]).filter_map(int) {
+                if let Some((_, writer)) = writes.get(&(key, value)) {
+                    is_traceless[*writer] = false;
+                }
+            }
+        }
+    }
+    is_traceless
+}
+
 /// The transactions on each group of keys, with their places in the history. Only a final read
 /// spans groups, and it is split.
 fn groups(history: &History, settings: &Settings) -> Vec<(Vec<usize>, Vec<Transaction>)> {
     let mut groups: Vec<(Vec<usize>, Vec<Transaction>)> = Vec::new();
-    for (place, request) in numbered(history) {
+    let is_skipped = match settings.is_external {
+        true => traceless(history),
+        false => vec![false; history.len()],
+    };
+    for (place, request) in numbered(history).filter(|(place, _)| !is_skipped[*place]) {
         for mut one in request.operations() {
             // Nobody writes 0, which is what a Go map returns for a missing key.
             if settings.is_external && *one.2 == Datum::Int(0) {
@@ -153,11 +181,13 @@ pub fn check(history: &History, settings: &Settings) -> Safety {
         Consistency::Serializable => Some(Level::Serializable),
         Consistency::StrictSerializable => Some(Level::Strict),
     };
+    // Elle objects to lists in conflicting orders only from read committed upwards.
+    let may_diverge = settings.is_external && settings.workload == Workload::TxnListAppend;
     let mut safety = Safety::Kept;
     for (places, transactions) in groups(history, settings) {
         let mut is_serializable = false;
         let anomaly = match level {
-            None => dirty_write(&transactions).err(),
+            None => dirty_write(&transactions, may_diverge).err(),
             Some(level) => {
                 let mut questions = 0;
                 let verdict = faultline_isolation::check(&transactions, &mut || {
@@ -250,9 +280,13 @@ fn writer(transactions: &[Transaction], key: &str, value: &str) -> Option<usize>
 
 /// Read uncommitted forbids only cycles of writes (G0). A list shows the order of its appends, and
 /// a transaction that reads a register and then writes it follows the write that it read.
-fn dirty_write(transactions: &[Transaction]) -> Result<(), Anomaly> {
+/// If lists may diverge, the longest read of each decides its order.
+fn dirty_write(transactions: &[Transaction], may_diverge: bool) -> Result<(), Anomaly> {
     let mut edges: Vec<Vec<(usize, &str)>> = vec![Vec::new(); transactions.len()];
-    let mut longest: Vec<(&str, &[String])> = Vec::new();
+    let mut longest: Vec<(&str, &[String])> = match may_diverge {
+        true => longest_reads(transactions),
+        false => Vec::new(),
+    };
     for (reader, transaction) in transactions.iter().enumerate() {
         for (place, Operation { key, action }) in transaction.operations.iter().enumerate() {
             let Action::Read(Some(found)) = action else {
@@ -269,6 +303,11 @@ fn dirty_write(transactions: &[Transaction]) -> Result<(), Anomaly> {
                 }
                 let by = writer(transactions, key, value);
                 order.push(by.ok_or_else(|| fault(ReadFault::Unwritten))?);
+            }
+            let conflicts =
+                |known: &(&str, &[String])| known.0 == key && !known.1.starts_with(found);
+            if may_diverge && longest.iter().any(conflicts) {
+                continue;
             }
             let writes =
                 |one: &Operation| one.key == *key && !matches!(one.action, Action::Read(_));
@@ -295,6 +334,20 @@ fn dirty_write(transactions: &[Transaction]) -> Result<(), Anomaly> {
     }
     let mut is_clear = vec![false; edges.len()];
     (0..edges.len()).try_for_each(|from| visit(from, &edges, &mut Vec::new(), &mut is_clear))
+}
+
+fn longest_reads(transactions: &[Transaction]) -> Vec<(&str, &[String])> {
+    let mut longest: Vec<(&str, &[String])> = Vec::new();
+    for Operation { key, action } in transactions.iter().flat_map(|one| &one.operations) {
+        if let Action::Read(Some(found)) = action {
+            match longest.iter_mut().find(|known| known.0 == key) {
+                None => longest.push((key, found)),
+                Some(known) if found.len() > known.1.len() => known.1 = found,
+                Some(_) => {}
+            }
+        }
+    }
+    longest
 }
 
 /// A depth-first search for a cycle. A group of keys has few transactions, so it stays shallow.

@@ -155,20 +155,26 @@ fn ids_must_differ_within_and_between_nodes() {
 }
 
 #[test]
-fn an_acknowledged_broadcast_must_reach_every_node() {
+fn a_broadcast_that_was_acknowledged_or_read_must_reach_every_node() {
     let n2_reads = |outcome| {
         Run::of("broadcast")
             .repeat(9, set::add(Workload::Broadcast, 7), &done())
             .request(0, set::add(Workload::Broadcast, 8), Outcome::TimedOut)
             .final_reads([values(&[7, 8]), outcome])
     };
-    n2_reads(values(&[7])).passes();
+    n2_reads(values(&[7, 8])).passes();
+    n2_reads(values(&[7])).expect(WRONG, "n1 accepted 8, but n2 does not");
+    Run::of("broadcast")
+        .repeat(9, set::add(Workload::Broadcast, 7), &done())
+        .request(0, set::add(Workload::Broadcast, 8), Outcome::TimedOut)
+        .final_reads([values(&[7]), values(&[7])])
+        .passes();
     n2_reads(values(&[8])).expect(WRONG, "value 7, but n2 does not");
     n2_reads(Outcome::TimedOut).expect(UNAVAILABLE, "n2 does not say");
     let mut late_fault = n2_reads(values(&[8]));
     late_fault.0.judge.last_fault = Time::from_secs(13);
     late_fault.expect(INCONCLUSIVE, "no time to catch up");
-    let mut caught_up = n2_reads(values(&[7]));
+    let mut caught_up = n2_reads(values(&[7, 8]));
     caught_up.0.judge.last_fault = Time::from_secs(13);
     caught_up.passes();
     n2_reads(rejected()).expect(UNAVAILABLE, "n2 does not say");

@@ -1,0 +1,170 @@
+//! A pass says what it did not test, and where Maelstrom would object.
+
+use faultline_nodes::{Context, InProcess, Nemesis, Outcome, Validity, run};
+use faultline_sim::Span;
+use serde_json::{Value, json};
+
+use crate::common::{persistent, test};
+use crate::strictness::register;
+use crate::workloads::{counter, error, fails, log, next_id, serve, shared, store, with_faults};
+
+#[track_caller]
+fn warns(outcome: &Outcome, caveat: &str) {
+    assert_eq!(outcome.validity(), Validity::Valid, "{}", outcome.reason());
+    assert!(outcome.reason().contains(caveat), "{}", outcome.reason());
+}
+
+#[track_caller]
+fn passes_plainly(outcome: &Outcome) {
+    assert_eq!(outcome.validity(), Validity::Valid, "{}", outcome.reason());
+    assert!(!outcome.reason().contains(", but"), "{}", outcome.reason());
+}
+
+#[test]
+fn the_verdict_names_every_failed_final_read_and_is_unknown_if_most_failed() {
+    let without = |crashes: &[(u64, &str)]| {
+        shared(&with_faults("workload=g-counter nodes=5", crashes), counter)
+    };
+    let crashes = [
+        (9_000, "crash n1"),
+        (9_000, "crash n2"),
+        (9_000, "crash n4"),
+    ];
+    passes_plainly(&without(&[]));
+    warns(
+        &without(&crashes[..2]),
+        "the final reads at n1 and n2 failed",
+    );
+    let most = without(&crashes);
+    assert_eq!(most.validity(), Validity::Unknown);
+    assert!(most.reason().contains("3 of 5 nodes (n1, n2 and n4)"));
+}
+
+#[test]
+fn a_restart_that_no_request_followed_is_mentioned() {
+    let restarting_at = |ms| {
+        let faults = [(3_000, "crash n2"), (ms, "restart n2")];
+        shared(&with_faults("workload=unique-ids", &faults), next_id)
+    };
+    passes_plainly(&restarting_at(7_000));
+    warns(
+        &restarting_at(10_000),
+        "n2 served no request after restarting",
+    );
+}
+
+#[test]
+fn the_nemesis_restarts_a_node_in_time_to_see_it_repeat_an_id() {
+    let handler = |count: &mut u32, node: &mut Context, kind: &str, _: &Value| {
+        *count += 1;
+        match kind {
+            "init" => node.reply(json!({})),
+            _ => node.reply(json!({ "id": format!("{}-{count}", node.name) })),
+        }
+    };
+    for settings in ["time_limit=3s rate=100", "time_limit=20s rate=5"] {
+        for seed in faultline_testing::seeds(10, 100) {
+            let mut test = test(&format!("workload=unique-ids {settings}"));
+            (test.seed, test.nemesis) = (seed, vec![Nemesis::Crash]);
+            let outcome = run(&test, &mut InProcess::new(handler), &mut ()).unwrap();
+            let crash = &outcome.episodes()[0];
+            let mut earlier = outcome.results.requests.iter();
+            let had_served = earlier
+                .any(|one| one.end < Some(crash.from) && outcome.name(one.node) == crash.nodes[0]);
+            if had_served {
+                fails(&outcome, "Duplicate ID");
+            } else {
+                assert!(settings.ends_with("rate=5"), "seed {seed}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_outage_that_no_key_lived_through_is_mentioned_but_the_nemesis_avoids_it() {
+    let lists = store(|all| json!(all));
+    for workload in ["lin-kv", "txn-list-append"] {
+        let settings = format!("workload={workload} clients=6 rate=30");
+        let outcome = |test| match workload {
+            "lin-kv" => shared(&test, register),
+            _ => shared(&test, &lists),
+        };
+        let late = with_faults(&settings, &[(3_000, "isolate n1"), (10_000, "heal")]);
+        warns(&outcome(late), "no key was written before an outage");
+        for kind in [Nemesis::Partition, Nemesis::Crash, Nemesis::Pause] {
+            for seed in faultline_testing::seeds(2, 40) {
+                let mut test = test(&settings);
+                (test.seed, test.nemesis) = (seed, vec![kind]);
+                passes_plainly(&outcome(test));
+            }
+        }
+    }
+}
+
+#[test]
+fn requests_that_were_never_sent_and_nodes_that_were_never_asked_are_mentioned() {
+    let idle = |workload| test(&format!("workload={workload} rate=0"));
+    warns(
+        &shared(&idle("g-counter"), counter),
+        "no add request was sent",
+    );
+    warns(
+        &shared(&idle("kafka"), log(|_| true)),
+        "no request was sent",
+    );
+    let lonely = persistent(&test("workload=broadcast clients=1"));
+    warns(&lonely, "no client talked to n2 and n3");
+}
+
+#[test]
+fn a_weak_model_passes_useless_stores_but_says_so() {
+    let test = |workload, model| test(&format!("workload={workload} consistency=read-{model}"));
+    let registers = test("txn-rw-register", "committed");
+    let latest = store(|all| json!(all.last()));
+    passes_plainly(&shared(&registers, &latest));
+    warns(&serve(&registers, &latest), "made at another node");
+    let empty = serve(&registers, |(), _, body| json!({ "txn": body["txn"] }));
+    warns(&empty, "transactions did not read their own writes");
+    warns(&empty, "; also, no transaction read another's write.");
+
+    let whole = store(|all| json!(all));
+    let apart = serve(&test("txn-list-append", "uncommitted"), &whole);
+    warns(&apart, "disagree about its order");
+    let apart = serve(&test("txn-list-append", "committed"), &whole);
+    fails(&apart, "Incompatible order");
+}
+
+#[test]
+fn tolerance_that_maelstrom_lacks_is_mentioned() {
+    let store = |settings| shared(&test(&format!("workload=lin-kv {settings}")), register);
+    passes_plainly(&store("clients=6 availability=0.3"));
+    warns(&store("clients=3"), "Maelstrom would need --concurrency");
+    let total = store("clients=6 availability=1");
+    warns(&total, "Maelstrom would find the availability too low");
+    assert!(total.results.is_available);
+    let test_of_ids = test("workload=unique-ids availability=1");
+    let refusing = serve(&test_of_ids, |(), _, _| error(11));
+    assert!(!refusing.results.is_available);
+
+    let objects = shared(
+        &test_of_ids,
+        |count, kind, body| json!({ "id": next_id(count, kind, body) }),
+    );
+    warns(&objects, "Maelstrom would say unknown");
+
+    let slow = |held: &mut Vec<Value>, node: &mut Context, kind: &str, body: &Value| {
+        held.extend(body.get("message").cloned());
+        match kind {
+            "topology" => {}
+            "tick" => node.send("c0", json!({ "type": "topology_ok", "in_reply_to": 2 })),
+            "read" => node.reply(json!({ "messages": held })),
+            _ => node.reply(json!({})),
+        }
+    };
+    let answering_after = |seconds| {
+        let mut cluster = InProcess::new(slow).ticking(Span::from_secs(seconds));
+        run(&test("workload=broadcast nodes=1"), &mut cluster, &mut ()).unwrap()
+    };
+    passes_plainly(&answering_after(4));
+    warns(&answering_after(6), "n1 took over 5 s to answer topology");
+}

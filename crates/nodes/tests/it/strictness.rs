@@ -1,0 +1,404 @@
+//! What Maelstrom refuses, we refuse.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use faultline_nodes::{
+    Context, EventKind, InProcess, MistakeKind, Outcome, Status, Test, Validity, run,
+};
+use serde_json::{Value, json};
+
+use crate::common::test;
+use crate::workloads::{
+    Lists, error, fails, log, next_id, passes, serve, shared, store, with_faults,
+};
+
+#[test]
+fn a_value_that_was_read_must_spread_even_if_it_was_never_acknowledged() {
+    // It tells each peer once, and acknowledges only what it heard back about from all of them.
+    type State = (BTreeSet<i64>, BTreeMap<i64, (String, Value, usize)>);
+    let handler = |(held, waiting): &mut State, node: &mut Context, kind: &str, body: &Value| {
+        let value = body["message"].as_i64().unwrap_or_default();
+        match kind {
+            "broadcast" => {
+                held.insert(value);
+                let client = node.src().to_owned();
+                waiting.insert(value, (client, body["msg_id"].clone(), node.peers.len()));
+                node.broadcast(&json!({ "type": "tell", "message": value }));
+            }
+            "tell" => {
+                held.insert(value);
+                node.reply(json!({ "message": value }));
+            }
+            "tell_ok" => {
+                let (client, id, left) = waiting.get_mut(&value).unwrap();
+                *left -= 1;
+                if *left == 0 {
+                    node.send(client, json!({ "type": "broadcast_ok", "in_reply_to": id }));
+                }
+            }
+            "read" => node.reply(json!({ "messages": held })),
+            _ => node.reply(json!({})),
+        }
+    };
+    let outcome = |faults: &[(u64, &str)]| {
+        let test = with_faults("workload=broadcast", faults);
+        run(&test, &mut InProcess::new(handler), &mut ()).unwrap()
+    };
+    passes(&outcome(&[]));
+    let split = outcome(&[(2_000, "isolate n1"), (6_000, "heal")]);
+    fails(&split, "Missing value");
+    assert!(split.reason().contains("a read at n"), "{}", split.reason());
+    let value = split.results.finding.unwrap().subject.unwrap();
+    assert!(split.results.lost.contains(&value.parse().unwrap()));
+}
+
+#[test]
+fn a_value_that_nobody_acknowledged_or_read_may_vanish_but_one_that_was_read_may_not() {
+    for (is_shown, expected) in [(false, Validity::Valid), (true, Validity::Invalid)] {
+        let mut shown = None;
+        let outcome = shared(&test("workload=g-set"), |all: &mut Vec<_>, kind, body| {
+            match (kind, body["element"].clone()) {
+                ("read", _) => {
+                    let all: Vec<_> = all.iter().cloned().chain(shown.take()).collect();
+                    return json!({ "value": all });
+                }
+                (_, element) if element == 3 => {
+                    shown = is_shown.then_some(element);
+                    return error(13);
+                }
+                (_, element) => all.push(element),
+            }
+            json!({})
+        });
+        assert_eq!(outcome.validity(), expected, "{}", outcome.reason());
+    }
+}
+
+pub type Registers = BTreeMap<String, Value>;
+
+pub fn register(store: &mut Registers, kind: &str, body: &Value) -> Value {
+    let key = body["key"].to_string();
+    let new = match (kind, store.get(&key)) {
+        ("write", _) => &body["value"],
+        (_, None) => return error(20),
+        ("read", Some(held)) => return json!({ "value": held }),
+        (_, Some(held)) if *held != body["from"] => return error(22),
+        _ => &body["to"],
+    };
+    store.insert(key, new.clone());
+    json!({})
+}
+
+/// A store that now and then rejects 1,500 requests in a row, and may come back empty.
+fn failing_over<S: Default>(
+    test: &Test,
+    forgets: bool,
+    answer: impl Fn(&mut S, &str, &Value) -> Value,
+) -> Outcome {
+    let mut count = 0;
+    shared(test, |state: &mut S, kind, body| {
+        count += 1;
+        if count % 1_650 < 150 {
+            return answer(state, kind, body);
+        }
+        if forgets {
+            *state = S::default();
+        }
+        error(11)
+    })
+}
+
+#[test]
+fn keys_outlive_an_outage_at_any_rate() {
+    let test = |workload| test(&format!("workload={workload} clients=6 rate=200"));
+    passes(&failing_over(&test("lin-kv"), false, register));
+    fails(
+        &failing_over(&test("lin-kv"), true, register),
+        "linearizable",
+    );
+    let (lists, whole) = (test("txn-list-append"), store(|all| json!(all)));
+    passes(&failing_over(&lists, false, &whole));
+    fails(&failing_over(&lists, true, &whole), "");
+}
+
+#[test]
+fn a_store_must_keep_the_keys_that_are_no_longer_written() {
+    let test = test("workload=lin-kv clients=6 rate=60");
+    let outcome = shared(&test, |store: &mut Registers, kind, body| {
+        if kind == "write" && !store.contains_key(&body["key"].to_string()) && store.len() == 3 {
+            store.pop_first();
+        }
+        register(store, kind, body)
+    });
+    fails(&outcome, "Not linearizable");
+}
+
+/// A store that replaces some of its successful responses to one type of request.
+fn spoiling(spoilt: &str, one_in: u32, response: &Value) -> Outcome {
+    let mut count = 0_u32;
+    let test = test("workload=lin-kv clients=6");
+    shared(&test, |store, kind, body| {
+        let right = register(store, kind, body);
+        let is_due = kind == spoilt && right["type"] != "error";
+        count += u32::from(is_due);
+        match is_due && count.is_multiple_of(one_in) {
+            true => response.clone(),
+            false => right,
+        }
+    })
+}
+
+#[test]
+fn errors_20_and_22_do_not_make_up_for_a_read_or_cas_that_never_succeeds() {
+    fails(
+        &spoiling("read", 1, &json!({ "val": 1 })),
+        "Invalid response",
+    );
+    let misnamed = json!({ "type": "write_ok" });
+    fails(&spoiling("cas", 1, &misnamed), "Invalid response");
+    for kind in ["read", "cas"] {
+        fails(&spoiling(kind, 1, &Value::Null), "Unavailable");
+        fails(&spoiling(kind, 1, &error(13)), "Unavailable");
+    }
+    passes(&spoiling("read", 9, &json!({ "val": 1 })));
+    let text = json!({ "value": "1" });
+    fails(&spoiling("read", 9, &text), "Invalid response");
+}
+
+#[test]
+fn a_right_store_passes_a_short_test_or_is_told_that_it_was_too_short() {
+    let verdicts = |time_limit: &str| -> Vec<Validity> {
+        let mut test = test("workload=lin-kv nodes=1 clients=2 rate=5");
+        test.set("time_limit", time_limit);
+        let verdict = |seed| {
+            test.seed = seed;
+            shared(&test, register).validity()
+        };
+        (0..20).map(verdict).collect()
+    };
+    assert_eq!(verdicts("10s"), [Validity::Valid; 20]);
+    let brief = verdicts("1s");
+    assert!(brief.contains(&Validity::Unknown) && !brief.contains(&Validity::Invalid));
+}
+
+#[test]
+fn a_read_that_times_out_has_failed_but_a_write_may_not_have() {
+    for (kind, status) in [("read", Status::Fail), ("write", Status::Info)] {
+        let requests = spoiling(kind, 5, &Value::Null).results.requests;
+        let unanswered = requests.iter().find(|one| one.response.is_none());
+        assert_eq!(unanswered.unwrap().status, status);
+    }
+}
+
+/// A broadcast node that changes the messages of one type before it writes them.
+fn with_slip(spoilt: &str, slip: fn(&mut Value) -> &'static str) -> Outcome {
+    let handler = |held: &mut Vec<Value>, node: &mut Context, kind: &str, body: &Value| {
+        held.extend(body.get("message").cloned());
+        let body = json!({ "type": format!("{kind}_ok"), "in_reply_to": body["msg_id"] });
+        let mut message = json!({ "src": node.name, "dest": node.src(), "body": body });
+        if kind == "read" {
+            message["body"]["messages"] = json!(held);
+        }
+        let before = if kind == spoilt {
+            slip(&mut message)
+        } else {
+            ""
+        };
+        node.emit(EventKind::Stdout(format!("{before}{message}\n").into()));
+    };
+    let test = test("workload=broadcast nodes=1");
+    run(&test, &mut InProcess::new(handler), &mut ()).unwrap()
+}
+
+fn set(field: &mut Value, value: Value) -> &'static str {
+    *field = value;
+    ""
+}
+
+#[test]
+fn only_init_ok_may_have_extra_fields_or_a_msg_id_that_is_no_number() {
+    let slips: [fn(&mut Value) -> &'static str; 3] = [
+        |message| set(&mut message["body"]["topology"], json!({})),
+        |message| set(&mut message["body"]["msg_id"], Value::Null),
+        |message| set(&mut message["body"]["msg_id"], json!("7")),
+    ];
+    for slip in slips {
+        passes(&with_slip("init", slip));
+        for kind in ["topology", "broadcast", "read"] {
+            fails(&with_slip(kind, slip), "Invalid response");
+        }
+    }
+}
+
+#[test]
+fn a_line_has_one_message_with_nothing_beside_its_body() {
+    passes(&with_slip("read", |message| {
+        set(&mut message["id"], json!(7))
+    }));
+    let refused = |slip: fn(&mut Value) -> &'static str, expected: &str| {
+        let mistake = with_slip("init", slip).mistake.unwrap();
+        assert_eq!(mistake.kind, MistakeKind::BadOutput);
+        assert!(mistake.cause.contains(expected), "{mistake}");
+    };
+    refused(|message| set(&mut message["id"], Value::Null), "\"id\"");
+    refused(
+        |message| set(&mut message["to"], json!(1)),
+        "\"to\" outside",
+    );
+    refused(|_| "\n", "empty line");
+    refused(|_| " \r\n", "empty line");
+    refused(|_| "\u{feff}", "byte order mark");
+}
+
+#[test]
+fn a_response_without_a_type_is_told_so() {
+    let outcome = shared(&test("workload=unique-ids"), |count, kind, body| {
+        let mut response = next_id(count, kind, body);
+        if *count == 2 {
+            response["type"] = json!(0);
+        }
+        response
+    });
+    let expected = "it needs the field type, set to generate_ok.";
+    assert!(outcome.reason().ends_with(expected), "{}", outcome.reason());
+}
+
+#[test]
+fn a_stopped_node_excuses_only_the_echoes_of_that_time() {
+    let test = with_faults(
+        "workload=echo",
+        &[(2_000, "crash n1"), (3_000, "restart n1")],
+    );
+    let echo = |dropped: u32| {
+        shared(&test, |count: &mut u32, _, body| {
+            *count += 1;
+            match *count == dropped {
+                true => Value::Null,
+                false => json!({ "echo": body["echo"] }),
+            }
+        })
+    };
+    passes(&echo(0));
+    fails(&echo(70), "Unavailable");
+}
+
+#[test]
+fn a_log_whose_final_polls_fail_is_invalid() {
+    let right = log(|_| true);
+    let outcome = shared(&test("workload=kafka"), |logs: &mut Lists, kind, body| {
+        let logs_asked = body["offsets"].as_object().map_or(0, |all| all.len());
+        match kind == "poll" && logs_asked > 2 {
+            true => error(11),
+            false => right(logs, kind, body),
+        }
+    });
+    fails(&outcome, "Unavailable");
+    assert!(outcome.reason().contains("final polls kept failing"));
+}
+
+#[test]
+fn a_long_test_of_a_log_lists_offsets_as_rarely_as_jepsen() {
+    let outcome = shared(&test("workload=kafka rate=300"), log(|_| true));
+    passes(&outcome);
+    let requests = outcome.results.requests.iter();
+    let lists = requests.filter(|one| one.kind == "list_committed_offsets");
+    assert!((40..85).contains(&lists.count()));
+}
+
+#[test]
+fn a_set_or_a_database_that_was_asked_nothing_is_unknown() {
+    for workload in ["broadcast", "g-set", "txn-list-append"] {
+        let test = test(&format!("workload={workload} rate=0"));
+        let field = if workload == "g-set" {
+            "value"
+        } else {
+            "messages"
+        };
+        let outcome = serve(&test, |(), _, _| json!({ field: [] }));
+        assert_eq!(outcome.validity(), Validity::Unknown, "{workload}");
+        assert!(outcome.reason().contains("nothing to check"));
+    }
+}
+
+/// A store whose transactions read a snapshot, and their own writes. In it, each key lacks the
+/// writes of as many of the latest transactions as `lag` says.
+fn lagging(workload: &str, model: &str, lag: fn(i64) -> usize) -> Outcome {
+    let test = test(&format!("workload={workload} rate=40 consistency={model}"));
+    shared(&test, |past: &mut Vec<Value>, _, body| {
+        let mut txn = body["txn"].as_array().unwrap().clone();
+        for place in 0..txn.len() {
+            let key = txn[place][1].as_i64().unwrap();
+            let visible = past[..past.len().saturating_sub(lag(key))].iter();
+            let earlier = visible.flat_map(|txn| txn.as_array().unwrap());
+            let all = earlier.chain(&txn[..place]);
+            let writes = all.filter(|one| one[0] != "r" && one[1] == key);
+            let writes: Vec<Value> = writes.map(|one| one[2].clone()).collect();
+            if txn[place][0] == "r" {
+                txn[place][2] = match workload {
+                    "txn-list-append" => json!(writes),
+                    _ => json!(writes.last()),
+                };
+            }
+        }
+        past.push(json!(txn));
+        json!({ "txn": txn })
+    })
+}
+
+#[test]
+fn read_atomic_forbids_fractured_reads_and_repeatable_read_lost_updates() {
+    let registers = |model, lag| lagging("txn-rw-register", model, lag);
+    let (stale, uneven): (fn(i64) -> usize, fn(i64) -> usize) =
+        (|_| 5, |key| 5 * (key as usize % 2));
+    passes(&registers("read-committed", uneven));
+    fails(&registers("read-atomic", uneven), "Fractured read");
+    let atomic = registers("read-atomic", stale);
+    assert_eq!(atomic.reason(), "The history is read atomic.");
+    fails(&registers("repeatable-read", stale), "(G");
+    let current = registers("repeatable-read", |_| 0);
+    assert_eq!(current.reason(), "The history is repeatable read.");
+    passes(&lagging("txn-list-append", "read-atomic", |_| 0));
+
+    let test = test("workload=txn-rw-register consistency=read-atomic");
+    let ignores = serve(&test, |(), _, body| json!({ "txn": body["txn"] }));
+    fails(&ignores, "Internal");
+}
+
+#[test]
+fn read_atomic_finds_fractured_reads_of_lists() {
+    // A transaction that only reads does not see the latest appends to odd keys.
+    let whole = store(|all| json!(all));
+    let outcome = |model| {
+        let test = test(&format!(
+            "workload=txn-list-append rate=60 consistency={model}"
+        ));
+        let mut before = Lists::new();
+        shared(&test, |lists: &mut Lists, kind, body| {
+            let txn = body["txn"].as_array().unwrap();
+            if txn.iter().any(|one| one[0] != "r") {
+                before.clone_from(lists);
+                return whole(lists, kind, body);
+            }
+            let mut seen = lists.clone();
+            for (key, list) in &mut seen {
+                if key.parse::<u32>().unwrap() % 2 == 1 {
+                    *list = before.get(key).cloned().unwrap_or_default();
+                }
+            }
+            whole(&mut seen, kind, body)
+        })
+    };
+    passes(&outcome("read-committed"));
+    fails(&outcome("read-atomic"), "Fractured read");
+}
+
+#[test]
+fn a_rejected_transaction_whose_write_is_read_is_an_aborted_read() {
+    let (whole, mut count) = (store(|all| json!(all)), 0);
+    let outcome = shared(&test("workload=txn-list-append"), |lists, kind, body| {
+        let response = whole(lists, kind, body);
+        count += 1;
+        if count % 5 == 0 { error(30) } else { response }
+    });
+    fails(&outcome, "G1a");
+}

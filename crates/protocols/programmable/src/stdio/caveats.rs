@@ -1,0 +1,260 @@
+//! What the author of a program that has passed should still know: what the test did not cover,
+//! and where Maelstrom would object. They are part of the verdict's sentence, so every output has
+//! them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use faultline_runtime::code::Datum;
+use faultline_runtime::text::{counted, grouped, listed};
+use faultline_sim::{NodeId, Time};
+
+use super::models::{Writers, contents};
+use super::system::Stdio;
+use super::verdict::{UNAVAILABLE, is_enough};
+use crate::host::finding::Finding;
+use crate::host::history::{History, Outcome, Request, numbered};
+use crate::host::schema;
+use crate::host::settings::Settings;
+use crate::host::workload::{Workload, register};
+
+/// More nodes than this are counted instead of named.
+const NAMED_MAX: usize = 4;
+
+/// All the caveats as one clause, with the requests that show the first.
+pub fn warning(system: &Stdio) -> Option<Finding> {
+    let (history, settings) = (&system.judge.history[..], &*system.judge.settings);
+    let shown = [silence(history, settings), malformed(history, settings)];
+    let told = [
+        unsent(history, settings),
+        unread_nodes(system),
+        idle_after_restart(system),
+        short_lived_keys(system),
+        own_writes(history, settings),
+        unshared_writes(history, settings),
+        conflicting_orders(history, settings),
+    ];
+    let told = told.into_iter().flatten().chain(objections(system));
+    let told = told.map(|text| Finding::new("Caveat", text, &[], &[]));
+    let all = shown.into_iter().flatten().chain(told);
+    all.reduce(|mut first, next| {
+        first.text += &format!("; also, {}", next.text);
+        first
+    })
+}
+
+/// "n1 and n2", or "n1, n2, n3 and 5 others".
+pub fn named(nodes: &[NodeId], settings: &Settings) -> String {
+    let shown = match nodes.len() > NAMED_MAX {
+        true => NAMED_MAX - 1,
+        false => nodes.len(),
+    };
+    let names = nodes[..shown].iter();
+    let names = names.map(|node| settings.name(*node).to_string());
+    let rest = (shown < nodes.len()).then(|| format!("{} others", nodes.len() - shown));
+    listed(names.chain(rest), "and")
+}
+
+/// The nodes that were sent a final read, and answered none.
+pub fn silent_nodes(history: &History, settings: &Settings) -> Vec<NodeId> {
+    let finals: Vec<_> = history.iter().filter(|one| one.is_final).collect();
+    let is_silent = |node: &NodeId| {
+        let mut own = finals.iter().filter(|one| one.node == *node);
+        own.clone().next().is_some() && !own.any(|one| one.is_ok())
+    };
+    settings.servers().filter(is_silent).collect()
+}
+
+fn silence(history: &History, settings: &Settings) -> Option<Finding> {
+    let failed = || numbered(history).filter(|(_, one)| one.is_final && !one.is_ok());
+    let (place, _) = failed().next()?;
+    let nodes: BTreeSet<NodeId> = failed().map(|(_, one)| one.node).collect();
+    let nodes: Vec<NodeId> = nodes.into_iter().collect();
+    let text = match (nodes.len(), named(&nodes, settings)) {
+        (1, name) => format!("the final read at {name} failed"),
+        (_, names) => format!("the final reads at {names} failed"),
+    };
+    Some(Finding::new(UNAVAILABLE, text, history, &[place]))
+}
+
+fn malformed(history: &History, settings: &Settings) -> Option<Finding> {
+    let mut malformed =
+        numbered(history).filter(|(_, one)| matches!(one.outcome, Outcome::Invalid(..)));
+    let (first, _) = malformed.next()?;
+    let mut finding = schema::invalid(history, first, settings)?;
+    finding.text = match malformed.count() as u64 + 1 {
+        1 => format!("one response was malformed: {}", finding.text),
+        count => format!(
+            "{} responses were malformed: {}",
+            grouped(count),
+            finding.text
+        ),
+    };
+    Some(finding)
+}
+
+/// The types of request that a short test never got round to.
+fn unsent(history: &History, settings: &Settings) -> Option<String> {
+    let kinds: &[&str] = match settings.workload {
+        _ if history.is_empty() => return Some("no request was sent".into()),
+        Workload::GCounter | Workload::PnCounter => &["add"],
+        Workload::LinKv => &["read", "write", "cas"],
+        Workload::Kafka => &["send", "poll", "commit_offsets", "list_committed_offsets"],
+        _ => &[],
+    };
+    let is_unsent = |kind: &&str| history.iter().all(|one| one.body.kind() != *kind);
+    let unsent = listed(kinds.iter().copied().filter(is_unsent), "or");
+    (!unsent.is_empty()).then(|| format!("no {unsent} request was sent"))
+}
+
+/// With fewer clients than nodes, some nodes are never read.
+fn unread_nodes(system: &Stdio) -> Option<String> {
+    let settings = &system.judge.settings;
+    let unread = settings.servers().skip(system.params.clients() as usize);
+    let unread: Vec<NodeId> = unread.collect();
+    (!unread.is_empty()).then(|| format!("no client talked to {}", named(&unread, settings)))
+}
+
+fn idle_after_restart(system: &Stdio) -> Option<String> {
+    let history = &system.judge.history;
+    let has_served = |node: NodeId, since: Time| {
+        let mut later = history.iter().rev().take_while(|one| one.start >= since);
+        later.any(|one| one.node == node && one.is_ok())
+    };
+    let restarts = system.outages.restarts.iter();
+    let idle = restarts.filter(|(node, at)| !has_served(**node, **at));
+    let idle: Vec<NodeId> = idle.map(|(node, _)| *node).collect();
+    let names = named(&idle, &system.judge.settings);
+    (!idle.is_empty()).then(|| format!("{names} served no request after restarting"))
+}
+
+/// A store has no final reads, so a write that a fault has lost shows only if its key is still in
+/// use. A failover can happen at either end of an outage.
+fn short_lived_keys(system: &Stdio) -> Option<String> {
+    let (workload, outages) = (system.params.workload, &system.outages);
+    let outages: Vec<_> = outages.stops.iter().chain(&outages.partitions).collect();
+    if outages.is_empty() || workload != Workload::LinKv && !workload.is_transactional() {
+        return None;
+    }
+    // For each key, its first acknowledged write and its last answered read.
+    let mut lives = BTreeMap::<i64, (Time, Time)>::new();
+    for request in system.judge.history.iter().filter(|one| one.is_ok()) {
+        let register = request.body.number("key");
+        let register = register.map(|key| (request.body.kind(), key));
+        let operations = request.operations().map(|one| (one.0, one.1));
+        for (function, key) in operations.chain(register) {
+            let (written, read) = lives.entry(key).or_insert((Time::MAX, Time::ZERO));
+            match function {
+                "r" | "read" | "cas" => *read = request.start,
+                _ => *written = request.end.map_or(*written, |end| end.min(*written)),
+            }
+        }
+    }
+    let is_spanned = |at: Time| lives.values().any(|life| life.0 <= at && at <= life.1);
+    let mut outages = outages.into_iter();
+    (!outages.any(|(from, until)| is_spanned(*from) && is_spanned(*until))).then(|| {
+        "no key was written before an outage and read after it, so lost writes would go unnoticed"
+            .into()
+    })
+}
+
+/// Below read atomic, Elle's models do not require it.
+fn own_writes(history: &History, settings: &Settings) -> Option<String> {
+    let misses_one = |request: &Request| {
+        let mut written = BTreeMap::new();
+        request.operations().any(|(function, key, value)| {
+            if function != "r" {
+                written.insert(key, value);
+            }
+            let own = written.get(&key);
+            own.is_some_and(|own| !contents(value).contains(own))
+        })
+    };
+    let count = history.iter().filter(|one| one.is_ok() && misses_one(one));
+    let (count, model) = (count.count() as u64, settings.promise);
+    let subject = counted(
+        count,
+        "transaction did not read its own write",
+        "transactions did not read their own writes",
+    );
+    (count > 0).then(|| format!("{subject}, which {model} allows"))
+}
+
+/// The weaker models are met by nodes that never replicate, and even by ones that store nothing.
+fn unshared_writes(history: &History, settings: &Settings) -> Option<String> {
+    if !settings.workload.is_transactional() {
+        return None;
+    }
+    let (writers, mut is_stored) = (Writers::new(history), false);
+    for (reader, request) in numbered(history).filter(|(_, one)| one.is_ok()) {
+        for (_, key, found) in request.operations() {
+            let values = contents(found).iter();
+            for writer in values.filter_map(|value| writers.of(key, value)) {
+                if history[writer].node != request.node {
+                    return None;
+                }
+                is_stored |= writer != reader;
+            }
+        }
+    }
+    match is_stored {
+        true if settings.nodes == 1 => None,
+        true => Some("no transaction read a write that was made at another node".into()),
+        false => Some("no transaction read another's write".into()),
+    }
+}
+
+/// Only read uncommitted passes with these.
+fn conflicting_orders(history: &History, settings: &Settings) -> Option<String> {
+    if settings.workload != Workload::TxnListAppend {
+        return None;
+    }
+    let mut longest = BTreeMap::<i64, &[Datum]>::new();
+    let committed = history.iter().filter(|one| one.is_ok());
+    let operations = committed.flat_map(|one| one.operations());
+    for (_, key, found) in operations.filter(|one| one.0 == "r") {
+        let (known, found) = (longest.entry(key).or_default(), contents(found));
+        if found.starts_with(known) {
+            *known = found;
+        } else if !known.starts_with(found) {
+            return Some(format!(
+                "reads of k{key} disagree about its order, which read committed forbids"
+            ));
+        }
+    }
+    None
+}
+
+/// Where we are more tolerant than Maelstrom on purpose.
+fn objections(system: &Stdio) -> Vec<String> {
+    let (history, settings) = (&system.judge.history[..], &*system.judge.settings);
+    let mut all = Vec::new();
+    if settings.workload == Workload::LinKv {
+        let succeeded = history.iter().filter(|one| register::has_succeeded(one));
+        let succeeded = succeeded.count();
+        if !is_enough(succeeded as u64, system) {
+            let percent = 100 * succeeded / history.len();
+            all.push(format!(
+                "Maelstrom would find the availability too low ({percent}%), because it counts \
+                 errors 20 and 22 as failures"
+            ));
+        }
+        if !system.params.clients().is_multiple_of(2 * settings.nodes) {
+            all.push("Maelstrom would need --concurrency to be a multiple of 2n".into());
+        }
+    }
+    let ids = || history.iter().filter_map(|one| one.result("id"));
+    let is_text = |id: &Datum| matches!(id, Datum::Text(_));
+    let is_number = |id: &Datum| matches!(id, Datum::Int(_) | Datum::Float(_));
+    if ids().any(|id| matches!(id, Datum::Dict(_))) || ids().any(is_text) && ids().any(is_number) {
+        all.push(
+            "Maelstrom would say unknown, because it cannot sort IDs that are objects or of mixed \
+             types"
+                .into(),
+        );
+    }
+    all.extend(system.setup.straggler.map(|node| {
+        let node = settings.name(node);
+        format!("Maelstrom would have stopped when {node} took over 5 s to answer topology")
+    }));
+    all
+}

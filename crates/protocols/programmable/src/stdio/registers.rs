@@ -1,0 +1,92 @@
+//! Which key each request of `lin-kv` is for.
+//!
+//! A key is replaced to keep its history short enough to check. Only requests that add to that
+//! history count, so a key outlives an outage, and the writes that the outage lost are missed.
+
+use faultline_sim::Stream;
+
+use crate::host::history::Request;
+use crate::host::message::Body;
+use crate::host::workload::register;
+
+/// After so many answers, a team of clients moves on to a fresh key.
+pub const REQUESTS_PER_REGISTER: i64 = 100;
+/// It also does after so many updates with an unknown outcome, which are what slows the checker.
+const UNCERTAIN_MAX: u32 = 20;
+/// The share of reads that go back to an earlier key.
+const REVISITS: f64 = 0.125;
+
+#[derive(Clone, Debug, Default)]
+struct Register {
+    key: i64,
+    answered: i64,
+    uncertain: u32,
+    /// The latest value whose write was acknowledged.
+    value: Option<i64>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Registers {
+    /// Each team's key.
+    current: Vec<Register>,
+    /// The earlier keys that hold a value.
+    retired: Vec<i64>,
+    /// Whether any compare-and-set has succeeded.
+    has_swapped: bool,
+}
+
+impl Registers {
+    pub fn new(teams: u32) -> Self {
+        let register = |team: u32| Register {
+            key: team.into(),
+            ..Register::default()
+        };
+        Self {
+            current: (0..teams).map(register).collect(),
+            retired: Vec::new(),
+            has_swapped: false,
+        }
+    }
+
+    pub fn read(&self, team: usize, random: &mut Stream) -> Body {
+        register::read(match !self.retired.is_empty() && random.chance(REVISITS) {
+            true => self.retired[random.index(self.retired.len())],
+            false => self.current[team].key,
+        })
+    }
+
+    pub fn write(&self, team: usize, value: i64) -> Body {
+        register::write(self.current[team].key, value)
+    }
+
+    /// One must succeed for the test to pass, so until then it expects the likeliest value.
+    pub fn cas(&self, team: usize, from: i64, to: i64) -> Body {
+        let Register { key, value, .. } = self.current[team];
+        let likeliest = value.filter(|_| !self.has_swapped);
+        register::cas(key, likeliest.unwrap_or(from), to)
+    }
+
+    /// Takes in a request that has ended.
+    pub fn on_completed(&mut self, request: &Request) {
+        let (body, has_succeeded) = (&request.body, register::has_succeeded(request));
+        self.has_swapped |= has_succeeded && body.kind() == "cas";
+        let (key, teams) = (body.number("key"), self.current.len() as i64);
+        let Some(register) = self.current.iter_mut().find(|one| Some(one.key) == key) else {
+            return;
+        };
+        let written = body.number("value").or(body.number("to"));
+        if request.is_ok() {
+            register.answered += 1;
+            register.value = written.filter(|_| has_succeeded).or(register.value);
+        } else if written.is_some() && !request.is_rejected() {
+            register.uncertain += 1;
+        }
+        if register.answered >= REQUESTS_PER_REGISTER || register.uncertain >= UNCERTAIN_MAX {
+            self.retired.extend(register.value.and(key));
+            *register = Register {
+                key: register.key + teams,
+                ..Register::default()
+            };
+        }
+    }
+}

@@ -18,6 +18,7 @@ use std::process::ExitCode;
 
 use faultline_nodes::{Outcome, Recording, Summary, Validity};
 use faultline_report::Report;
+use faultline_systems::text::capitalised;
 
 pub use args::{Args, NAME, repair_dashes};
 pub use exit::Stop;
@@ -36,6 +37,8 @@ struct Tested {
     /// Every seed that was tried.
     runs: Vec<Summary>,
     shrinking: Option<search::Shrinking>,
+    /// Why its figures cannot be trusted, as a clause.
+    overload: Option<String>,
 }
 
 pub fn command(args: &Args) -> ExitCode {
@@ -64,13 +67,27 @@ fn in_real_time(plan: &Plan, executable: &Executable) -> Result<u8, Stop> {
         let mut cluster = Processes::new(executable, &plan.program.args);
         let mut watcher = Watcher::new(plan, &store, &status);
         let mut outcome = faultline_nodes::run(&plan.with_seed(seed), &mut cluster, &mut watcher)?;
-        overload::allow_for(cluster.time_lost(), &mut outcome, &status);
+        overload::allow_for(cluster.time_lost(), &mut outcome);
+        // Starting the nodes keeps any machine busy, and a mistake leaves no figures to doubt.
+        let workload = outcome.workload.filter(|_| outcome.mistake.is_none());
+        if let Some((start, _)) = workload.filter(|_| std::env::var_os("CALIBRATE").is_some()) {
+            let d = cluster.delays_since(start);
+            eprintln!(
+                "DELAYS {:?}",
+                [0.5, 0.9, 0.95, 0.99, 1.0]
+                    .map(|q| faultline_nodes::quantile(&d, q).map(|s| s.as_millis_f64()))
+            );
+        } // CALIBRATE
+        let overload = workload.and_then(|(start, _)| {
+            overload::warning(cluster.time_lost(), &cluster.delays_since(start))
+        });
         drop(cluster);
         runs.push(outcome.summary());
         let tested = Tested {
             outcome,
             runs: runs.clone(),
             shrinking: None,
+            overload,
         };
         let code = publish(plan, &tested, store, status)?;
         if tested.outcome.validity() != Validity::Valid {
@@ -96,8 +113,14 @@ fn publish(plan: &Plan, tested: &Tested, store: Store, status: StatusLine) -> Re
     if let Some(shrinking) = &tested.shrinking {
         report = report.shrunk(shrinking.faults_before, shrinking.is_minimal);
     }
+    if let Some(overload) = &tested.overload {
+        let line = format!("warning: {overload}");
+        status.print(&line);
+        store.log(&line);
+        report = report.warning(&format!("{}.", capitalised(overload)));
+    }
     let page = store.path(store::REPORT);
-    let text = summary::text(plan, tested, &report.headline(), &page, &command);
+    let text = summary::text(plan, tested, &report, &page, &command);
     store.log(&console::strip_ansi_codes(&text));
     let stored = store.finish(outcome, &recording, &report.html());
     drop(status);

@@ -22,6 +22,7 @@ pub struct Report<'a> {
     runs: Vec<Summary>,
     /// How many faults there were before shrinking, and whether each of the rest is needed.
     shrunk: Option<(usize, bool)>,
+    warning: Option<String>,
     command: String,
     recording: Vec<u8>,
     site: String,
@@ -37,6 +38,7 @@ impl<'a> Report<'a> {
             language: String::new(),
             runs: Vec::new(),
             shrunk: None,
+            warning: None,
             command: String::new(),
             recording: Vec::new(),
             site: String::new(),
@@ -61,6 +63,13 @@ impl<'a> Report<'a> {
     #[must_use]
     pub fn shrunk(mut self, faults_before: usize, is_minimal: bool) -> Self {
         self.shrunk = Some((faults_before, is_minimal));
+        self
+    }
+
+    /// Shows a sentence under the verdict, such as one that says how far to trust the figures.
+    #[must_use]
+    pub fn warning(mut self, sentence: &str) -> Self {
+        self.warning = Some(sentence.into());
         self
     }
 
@@ -90,6 +99,11 @@ impl<'a> Report<'a> {
     /// The verdict in one sentence, with its cause if the messages prove one.
     pub fn headline(&self) -> String {
         self.story.headline.clone()
+    }
+
+    /// Whatever else may help to find the bug, such as the last message that a crashed node read.
+    pub fn notes(&self) -> &[String] {
+        &self.story.notes
     }
 
     /// Where stepping through the run should start.

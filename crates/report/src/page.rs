@@ -55,6 +55,7 @@ pub fn html(report: &Report) -> String {
         subject = escaped(&subject(report)),
         headline = prose(&report.story.headline),
         context = prose(&context(report)),
+        notes = notes(report),
         evidence = evidence(report),
         words = data.in_words(),
         latency = latency::html(report),
@@ -97,7 +98,7 @@ fn subject(report: &Report) -> String {
     let test = &report.outcome.test;
     let workload = test.params.iter().find(|(name, _)| name == "workload");
     format!(
-        "{} program {}{} on {}, seed {}",
+        "{} program “{}”{} on {}, seed {}",
         format!("Your {}", report.language).trim_end(),
         report.program,
         workload.map_or(String::new(), |(_, name)| format!(": {name}")),
@@ -140,6 +141,12 @@ fn context(report: &Report) -> String {
         };
     }
     text
+}
+
+fn notes(report: &Report) -> String {
+    let notes = report.story.notes.iter().chain(&report.warning);
+    let paragraph = |note: &String| format!(r#"<p class="note">{}</p>"#, prose(note));
+    notes.map(paragraph).collect()
 }
 
 fn evidence(report: &Report) -> String {

@@ -3,19 +3,26 @@
 mod carriers;
 mod journal;
 mod lost;
+mod register;
+mod rejected;
 mod requests;
 mod store;
 mod total;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_nodes::{Message, Mistake, MistakeKind, Outcome, Request, Status};
+use faultline_nodes::{Finding, Message, Mistake, MistakeKind, Outcome, Request, Status};
+use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
 
 /// Messages are named by their indices in the outcome.
 #[derive(Default)]
 pub struct Story {
     pub headline: String,
+    /// Whatever else helps to find the bug, in whole sentences.
+    pub notes: Vec<String>,
+    /// Whether its messages show the whole cause, so that a fault which they escaped is irrelevant.
+    pub has_cause: bool,
     /// Completes "6 messages", as "about value 17" does.
     pub topic: String,
     pub messages: BTreeSet<usize>,
@@ -53,22 +60,14 @@ impl Story {
         };
         match (&outcome.mistake, &outcome.results.finding) {
             (Some(mistake), _) => story.show_mistake(outcome, mistake),
-            (None, Some(finding)) => {
-                let told = match finding.name.as_str() {
-                    "Missing value" => lost::tell(&mut story, outcome, finding),
-                    "Wrong total" => total::tell(&mut story, outcome, finding),
-                    _ => None,
-                };
-                if told.is_none() {
-                    requests::tell(&mut story, outcome, finding);
-                }
-            }
+            (None, Some(finding)) => story.show_finding(outcome, finding),
             (None, None) => requests::sample(&mut story, outcome),
         }
         if story.messages.is_empty() {
             story.show_last(outcome, 6, |_| true);
         }
         story.key = story.key.or(story.messages.last().copied());
+        story.notes.extend(outcome.caveat.clone());
         story
     }
 
@@ -76,6 +75,31 @@ impl Story {
     pub fn moment(&self, outcome: &Outcome) -> Time {
         let first = self.messages.first();
         first.map_or(Time::ZERO, |index| outcome.messages[*index].sent)
+    }
+
+    fn show_finding(&mut self, outcome: &Outcome, finding: &Finding) {
+        let told = match finding.name.as_str() {
+            "Missing value" => lost::tell(self, outcome, finding),
+            "Wrong total" => total::tell(self, outcome, finding),
+            _ => None,
+        };
+        if told.is_some() {
+            return;
+        }
+        requests::tell(self, outcome, finding);
+        match finding.name.as_str() {
+            "Not linearizable" => register::tell(self, outcome, finding),
+            "Invented value" => rejected::tell_value(self, outcome, finding),
+            "Impossible total" => total::tell_impossible(self, outcome, finding),
+            "Aborted read" => rejected::tell_send(self, outcome, finding),
+            name if name.contains("G1a") => rejected::tell_transaction(self, outcome, finding),
+            _ => None,
+        };
+    }
+
+    /// Ends the headline with a clause.
+    fn add_cause(&mut self, clause: &str) {
+        self.headline = format!("{}; {clause}.", self.headline.trim_end_matches('.'));
     }
 
     fn show_mistake(&mut self, outcome: &Outcome, mistake: &Mistake) {
@@ -90,6 +114,18 @@ impl Story {
                 mistake.kind != MistakeKind::NoReply || outcome.involves_client(message);
             is_relevant && mistake.node.is_none_or(is_involved)
         });
+        if let Some(index) = mistake.last_read {
+            let message = &outcome.messages[index];
+            self.messages.insert(index);
+            self.remarks.insert(index, "Last message read".into());
+            self.key = Some(index);
+            self.notes.push(format!(
+                "The last message that {} read came from {}: {}",
+                outcome.name(message.to),
+                outcome.name(message.src),
+                shortened(&message.body, 200)
+            ));
+        }
     }
 
     fn show_last(&mut self, outcome: &Outcome, count: usize, is_wanted: impl Fn(&Message) -> bool) {
@@ -148,6 +184,15 @@ impl Story {
         }
         self.final_reads = by_node.into_values().collect();
     }
+}
+
+/// The requests that show a finding, in the order sent.
+fn involved<'a>(
+    outcome: &'a Outcome,
+    finding: &Finding,
+) -> impl DoubleEndedIterator<Item = &'a Request> {
+    let indices = finding.requests.iter();
+    indices.map(|index| &outcome.results.requests[*index])
 }
 
 fn final_reads(outcome: &Outcome) -> impl Iterator<Item = &Request> {

@@ -20,6 +20,7 @@ const QUEUED_BYTES_MAX: usize = 32 << 20;
 
 pub struct Instances {
     code: wasmi::Module,
+    has_goroutines: bool,
     seed: u64,
     args: Vec<String>,
     now: Time,
@@ -61,9 +62,10 @@ impl Node {
 }
 
 impl Instances {
-    pub fn new(code: wasmi::Module, seed: u64, args: &[String]) -> Self {
+    pub fn new(code: wasmi::Module, has_goroutines: bool, seed: u64, args: &[String]) -> Self {
         Self {
             code,
+            has_goroutines,
             seed,
             args: [&["node".into()], args].concat(),
             now: Time::ZERO,
@@ -206,6 +208,10 @@ impl Cluster for Instances {
                 .is_none_or(|due| due > now)
                 .then(|| mistakes::not_reading(&name));
         }
+        // Their replies might appear at the end of the input too, without having been buffered.
+        if self.has_goroutines && process.system().has_blocked {
+            return Some(mistakes::blocked_goroutines(&name));
+        }
         // Most programs end at the end of their input, and flush their buffers as they do.
         process.close_stdin();
         let bytes = process
@@ -218,5 +224,18 @@ impl Cluster for Instances {
         let text = String::from_utf8_lossy(&bytes);
         let reply = text.lines().find(|line| line.contains("in_reply_to"))?;
         Some(mistakes::unflushed(&name).quoting(reply))
+    }
+
+    fn unread_lines(&mut self, id: NodeId) -> usize {
+        self.process(id).map_or(0, |process| {
+            let unread = process.system().stdin.iter();
+            unread.filter(|byte| **byte == b'\n').count()
+        })
+    }
+
+    fn caveat(&self) -> Option<String> {
+        let mut processes = self.nodes.values().filter_map(|node| node.process.as_ref());
+        let has_blocked = processes.any(|process| process.system().has_blocked);
+        (self.has_goroutines && has_blocked).then(mistakes::blocked_timers)
     }
 }

@@ -54,6 +54,26 @@ pub fn endless_yield(name: &str) -> Mistake {
     or_real_time(MistakeKind::Unsupported, cause, advice)
 }
 
+const NON_BLOCKING: &str = "TinyGo reads stdin that way, so build with Go itself, and leave stdin \
+                            in non-blocking mode.";
+
+pub fn blocked_goroutines(name: &str) -> Mistake {
+    let cause = format!(
+        "{name} did not reply while it was blocked reading stdin, which under WASI stops all its \
+         goroutines."
+    );
+    let advice = format!("{NON_BLOCKING} Otherwise, write and flush each reply before reading on.");
+    or_real_time(MistakeKind::Unsupported, cause, &advice)
+}
+
+/// For a program that answers its requests, but may rely on timers too.
+pub fn blocked_timers() -> String {
+    format!(
+        "The program blocks while it reads stdin, which under WASI stops its timers and other \
+         goroutines, so this may not be its fault. {NON_BLOCKING}"
+    )
+}
+
 pub fn stored_data(name: &str) -> Mistake {
     let cause = format!("{name} keeps data in a file, but nodes have no disk in virtual time.");
     let advice = "Whatever it writes to a file goes to its log, so keep state in memory or in a \

@@ -14,6 +14,7 @@ use crate::{fuel, limits, mistakes};
 pub struct Module {
     code: wasmi::Module,
     hash: [u8; 32],
+    has_goroutines: bool,
 }
 
 impl Module {
@@ -35,8 +36,11 @@ impl Module {
         code.imports()
             .try_for_each(|import| check_import(&import))?;
         check_exports(&code)?;
-        let hash = Sha256::digest(bytes).into();
-        Ok(Self { code, hash })
+        Ok(Self {
+            hash: Sha256::digest(bytes).into(),
+            has_goroutines: has_goroutines(bytes, &code),
+            code,
+        })
     }
 
     /// The file's SHA-256 in hexadecimal.
@@ -46,7 +50,7 @@ impl Module {
 
     /// A cluster for one run. The arguments follow the program's name, which is always `node`.
     pub fn cluster(&self, seed: u64, args: &[String]) -> impl Cluster + use<> {
-        Instances::new(self.code.clone(), seed, args)
+        Instances::new(self.code.clone(), self.has_goroutines, seed, args)
     }
 }
 
@@ -64,6 +68,13 @@ fn engine() -> Engine {
         .set_max_stack_height(limits::STACK_BYTES);
     fuel::enable(&mut config);
     Engine::new(&config)
+}
+
+/// Go starts a module with its build ID, and TinyGo switches goroutines with Binaryen's Asyncify.
+fn has_goroutines(bytes: &[u8], code: &wasmi::Module) -> bool {
+    const SECTION: &[u8] = b"go:buildid";
+    let mut head = bytes.windows(SECTION.len()).take(32);
+    head.any(|name| name == SECTION) || code.get_export("asyncify_start_unwind").is_some()
 }
 
 fn check_header(bytes: &[u8]) -> Result<(), Mistake> {

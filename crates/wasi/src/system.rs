@@ -31,6 +31,8 @@ pub struct System {
     pub stdin: VecDeque<u8>,
     pub unread_since: Time,
     pub is_stdin_closed: bool,
+    /// Whether it has ever waited for input in a read, which leaves no way to wake for a timer.
+    pub has_blocked: bool,
     pub stdout: Vec<u8>,
     pub stderr: Vec<u8>,
     pub output_left: usize,
@@ -80,7 +82,7 @@ pub fn function(name: &str) -> Function {
         "fd_fdstat_get" => files::fdstat_get,
         "fd_fdstat_set_flags" => files::fdstat_set_flags,
         "fd_filestat_get" => files::filestat_get,
-        "fd_pread" | "fd_pwrite" | "path_rename" => files::refuse_storage,
+        "fd_pread" | "fd_pwrite" => files::refuse_storage,
         "fd_prestat_dir_name" => files::prestat_dir_name,
         "fd_prestat_get" => files::prestat_get,
         "fd_read" => streams::read,
@@ -88,6 +90,8 @@ pub fn function(name: &str) -> Function {
         "fd_write" => streams::write,
         "path_filestat_get" => files::path_filestat_get,
         "path_open" => files::path_open,
+        "path_rename" => files::path_rename,
+        "path_unlink_file" => files::path_unlink_file,
         "poll_oneoff" => poll::oneoff,
         "proc_exit" => |_, _, args| Err(Stop::Exit(args.get::<1>()[0]).into()),
         "random_get" => random_get,
@@ -97,8 +101,7 @@ pub fn function(name: &str) -> Function {
         | "fd_datasync"
         | "fd_filestat_set_size"
         | "fd_sync"
-        | "path_create_directory"
-        | "path_unlink_file" => |_, _, _| Ok(()),
+        | "path_create_directory" => |_, _, _| Ok(()),
         _ => |_, _, _| Err(Errno::NoSys.into()),
     }
 }
@@ -113,6 +116,7 @@ impl System {
             stdin: VecDeque::new(),
             unread_since: Time::ZERO,
             is_stdin_closed: false,
+            has_blocked: false,
             stdout: Vec::new(),
             stderr: Vec::new(),
             output_left: limits::OUTPUT_BYTES,

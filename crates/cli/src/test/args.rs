@@ -77,7 +77,7 @@ pub struct Args {
     #[arg(long, value_name = "SHARE", value_parser = availability)]
     pub availability: Option<f64>,
     /// What transactions must satisfy, separated by commas: read-uncommitted, read-committed,
-    /// snapshot-isolation, serializable, strict-serializable.
+    /// read-atomic, snapshot-isolation, repeatable-read, serializable, strict-serializable.
     #[arg(long, value_name = "MODELS", default_value = "strict-serializable")]
     pub consistency_models: String,
     /// How many keys transactions and kafka use at a time.

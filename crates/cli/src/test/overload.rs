@@ -1,30 +1,77 @@
 //! Not blaming a program for a machine that could not keep up with it.
 
-use faultline_nodes::{Mistake, MistakeKind, Outcome};
+use faultline_nodes::{Mistake, MistakeKind, Outcome, quantile};
 use faultline_sim::Span;
 
-use super::StatusLine;
-
+/// How much time may be lost before there is a warning, and before a verdict is withheld.
 const NOTICEABLE: Span = Span::from_secs(1);
 const SERIOUS: Span = Span::from_secs(3);
+/// How late one message in 20 may be, and any one message. Every hop of a request is delayed again,
+/// and so is the node at each.
+const USUAL_DELAY_MAX: Span = Span::from_millis(5);
+const DELAY_MAX: Span = Span::from_millis(100);
 
 /// The anomalies that slowness alone can cause, by timeouts or by unfinished replication.
 const MAY_BE_SLOWNESS: [&str; 3] = ["Unavailable", "Missing value", "Wrong total"];
 
-/// Warns of the time that was lost, or withholds a verdict that it may explain.
-pub fn allow_for(lost: Span, outcome: &mut Outcome, status: &StatusLine) {
-    let behind = format!("fell {:.0} s behind", lost.as_secs_f64());
+fn behind(lost: Span) -> String {
+    format!("fell {:.0} s behind", lost.as_secs_f64())
+}
+
+/// Withholds a verdict that the time lost may explain.
+pub fn allow_for(lost: Span, outcome: &mut Outcome) {
     let finding = outcome.results.finding.as_ref();
     let is_doubtful = finding.is_some_and(|one| MAY_BE_SLOWNESS.contains(&one.name.as_str()));
     if lost >= SERIOUS && is_doubtful && outcome.mistake.is_none() {
-        let cause = format!("This machine {behind}, which may be why the test failed.");
+        let cause = format!(
+            "This machine {}, which may be why the test failed.",
+            behind(lost)
+        );
         let advice = "Close other programs, send fewer messages, or lower --rate or --node-count.";
         let mut mistake = Mistake::new(MistakeKind::Limit, cause, advice);
         mistake.at = outcome.end;
         outcome.mistake = Some(mistake.quoting(&outcome.results.reason));
-    } else if lost >= NOTICEABLE {
-        status.print(&format!(
-            "warning: this machine {behind}, so the latencies and message counts are unreliable"
+    }
+}
+
+/// Why the figures cannot be trusted, as a clause. The messages' delays are in ascending order.
+pub fn warning(lost: Span, delays: &[Span]) -> Option<String> {
+    if lost >= NOTICEABLE {
+        return Some(format!(
+            "this machine {}, so the latencies and message counts are unreliable",
+            behind(lost)
         ));
+    }
+    let (usual, worst) = (quantile(delays, 0.95)?, *delays.last()?);
+    (usual > USUAL_DELAY_MAX || worst > DELAY_MAX).then(|| {
+        format!(
+            "this machine was busy and delivered messages late (p95 {:.0} ms, maximum {:.0} ms), \
+             so the latencies are unreliable",
+            usual.as_millis_f64(),
+            worst.as_millis_f64()
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The warning after 1,000 messages, of which some were late and the rest nearly on time.
+    fn after(late: usize, millis: u64) -> Option<String> {
+        let mut delays = vec![Span::from_micros(200); 1_000 - late];
+        delays.resize(1_000, Span::from_millis(millis));
+        warning(Span::ZERO, &delays)
+    }
+
+    #[test]
+    fn frequent_delays_and_long_ones_earn_a_warning() {
+        assert_eq!(after(10, 40), None);
+        assert_eq!(after(1_000, 2), None);
+        assert_eq!(warning(Span::ZERO, &[]), None);
+        assert!(after(100, 40).unwrap().contains("p95 40 ms, maximum 40 ms"));
+        assert!(after(1, 240).unwrap().contains("p95 0 ms, maximum 240 ms"));
+        let stalled = warning(Span::from_secs(2), &[]);
+        assert!(stalled.unwrap().contains("fell 2 s behind"));
     }
 }

@@ -12,14 +12,19 @@ use crate::failure::say;
 use crate::input;
 use crate::seeds::Seeds;
 
-/// Each model implies those before it.
-const MODELS: [&str; 5] = [
+/// Each model implies those before it, since no workload reads by predicate.
+const MODELS: [&str; 7] = [
     "read-uncommitted",
     "read-committed",
+    "read-atomic",
     "snapshot-isolation",
+    "repeatable-read",
     "serializable",
     "strict-serializable",
 ];
+
+/// No key gets nearly so many writes, so any higher limit means the same.
+const WRITES_PER_KEY_MAX: u64 = 1_000_000;
 
 /// What to run, and where the results go.
 pub struct Plan {
@@ -83,6 +88,10 @@ pub fn param(test: &Test, name: &str) -> String {
 /// The system's parameters. One that it refuses is reported under the name of its option.
 fn params(args: &Args) -> Result<Vec<(String, String)>, String> {
     let (first, nodes) = nodes(args)?;
+    let writes_per_key = match args.max_writes_per_key.parse::<u64>() {
+        Ok(most) => most.min(WRITES_PER_KEY_MAX).to_string(),
+        Err(_) => args.max_writes_per_key.clone(),
+    };
     let mut settings = vec![
         ("workload", args.workload.clone()),
         ("nodes", nodes.to_string()),
@@ -96,7 +105,7 @@ fn params(args: &Args) -> Result<Vec<(String, String)>, String> {
         ("availability", args.availability.unwrap_or(0.0).to_string()),
         ("key_count", args.key_count.unwrap_or(0).to_string()),
         ("max_txn_length", args.max_txn_length.clone()),
-        ("max_writes_per_key", args.max_writes_per_key.clone()),
+        ("max_writes_per_key", writes_per_key),
     ];
     if args.workload.starts_with("txn-") {
         settings.push(("consistency", strongest(&args.consistency_models)?.into()));

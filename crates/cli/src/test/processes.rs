@@ -14,10 +14,10 @@ mod os;
 mod output;
 
 use std::collections::BTreeMap;
-use std::process::Command;
+use std::mem;
 use std::sync::Arc;
 
-use faultline_nodes::{Cluster, Event, Mistake};
+use faultline_nodes::{Cluster, Event, EventKind, Mistake};
 use faultline_sim::{NodeId, Span, Time};
 
 use clock::Clock;
@@ -38,6 +38,11 @@ pub struct Processes<'a> {
     reached: Time,
     inspected: Time,
     lost: Span,
+    /// When each message was due at its node, and how much later it was handed over.
+    delays: Vec<(Time, Span)>,
+    /// How much time had been lost at the last of those.
+    lost_earlier: Span,
+    has_output: bool,
 }
 
 impl<'a> Processes<'a> {
@@ -52,12 +57,23 @@ impl<'a> Processes<'a> {
             reached: Time::ZERO,
             inspected: Time::ZERO,
             lost: Span::ZERO,
+            delays: Vec::new(),
+            lost_earlier: Span::ZERO,
+            has_output: false,
         }
     }
 
     /// For how long the clock had to wait for the simulator while the test ran.
     pub const fn time_lost(&self) -> Span {
         self.lost
+    }
+
+    /// How late each message was that was due from some time on, in ascending order.
+    pub fn delays_since(&self, start: Time) -> Vec<Span> {
+        let later = self.delays.iter().filter(|(due, _)| *due >= start);
+        let mut delays: Vec<Span> = later.map(|(_, delay)| *delay).collect();
+        delays.sort_unstable();
+        delays
     }
 
     fn inspect(&mut self) -> Option<Event> {
@@ -77,7 +93,7 @@ impl Cluster for Processes<'_> {
     }
 
     fn start(&mut self, id: NodeId, name: &str, now: Time) -> Result<(), Mistake> {
-        let mut command = Command::new(&self.executable.path);
+        let mut command = self.executable.command();
         command.args(self.args);
         let node = Node::start(command, id, name, &self.output, now)
             .map_err(|error| self.executable.explain(&error))?;
@@ -101,7 +117,12 @@ impl Cluster for Processes<'_> {
         }
     }
 
-    fn write(&mut self, id: NodeId, line: String, _now: Time) {
+    fn write(&mut self, id: NodeId, line: String, now: Time) {
+        // Setting the clock back hides some of a delay from it, but not from the nodes' timers.
+        let lost = self.clock.lost();
+        let hidden = lost - mem::replace(&mut self.lost_earlier, lost);
+        self.delays
+            .push((now, self.clock.now().since(now) + hidden));
         if let Some(node) = self.nodes.get_mut(&id) {
             node.write(line);
         }
@@ -117,6 +138,7 @@ impl Cluster for Processes<'_> {
             self.reached = self.reached.max(chunk.at);
             let id = chunk.source.node;
             if let Some(kind) = self.nodes.get_mut(&id).and_then(|node| node.accept(chunk)) {
+                self.has_output |= matches!(kind, EventKind::Stdout(_));
                 return Some(Event::new(self.reached, id, kind));
             }
         }
@@ -130,5 +152,13 @@ impl Cluster for Processes<'_> {
         self.nodes
             .remove(&id)?
             .diagnose(&mut self.output, self.reached)
+    }
+
+    fn unread_lines(&mut self, id: NodeId) -> usize {
+        self.nodes.get_mut(&id).map_or(0, Node::unread_lines)
+    }
+
+    fn caveat(&self) -> Option<String> {
+        self.executable.caveat().filter(|_| !self.has_output)
     }
 }

@@ -1,6 +1,7 @@
 //! The program that `--bin` names.
 
 use std::borrow::Cow;
+use std::env::consts::EXE_SUFFIX;
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -86,8 +87,8 @@ pub fn cannot_start(cause: String, advice: impl Into<String>) -> Mistake {
 /// Looks in the current folder, as Maelstrom does. Only a program with arguments, such as an
 /// interpreter, may be on the `PATH`: an unbuilt `node` or `echo` must not start its namesake.
 fn locate(given: &Path, name: &str, has_args: bool) -> Result<PathBuf, Mistake> {
-    if given.is_file() {
-        return Ok(Path::new(".").join(given));
+    if let Some(file) = file_named(given, EXE_SUFFIX) {
+        return Ok(Path::new(".").join(file));
     }
     if given.exists() {
         let kind = if given.is_dir() {
@@ -113,6 +114,14 @@ fn locate(given: &Path, name: &str, has_args: bool) -> Result<PathBuf, Mistake> 
     })
 }
 
+/// The file of this name, or else the one with the suffix that the platform gives to executables.
+fn file_named(given: &Path, suffix: &str) -> Option<PathBuf> {
+    let mut suffixed = given.as_os_str().to_owned();
+    suffixed.push(suffix);
+    let names: [PathBuf; 2] = [given.into(), suffixed.into()];
+    names.into_iter().find(|name| name.is_file())
+}
+
 fn head(path: &Path) -> io::Result<Vec<u8>> {
     let mut head = Vec::new();
     File::open(path)?.take(HEAD_BYTES).read_to_end(&mut head)?;
@@ -128,5 +137,21 @@ fn language(path: &Path, head: &[u8]) -> Option<&'static str> {
         // Go's linker puts a build ID near the start: a note in ELF, and text elsewhere.
         _ if head.contains("Go build ID:") || head.contains("\x04\0\0\0Go\0\0") => Some("Go"),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_suffix_of_an_executable_may_be_left_out() {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+        let found = |name, suffix| file_named(&folder.join(name), suffix);
+        assert_eq!(found("main", ".rs"), Some(folder.join("main.rs")));
+        assert_eq!(found("main.rs", ".rs"), Some(folder.join("main.rs")));
+        assert_eq!(found("main", ""), None);
+        // A folder of the same name does not hide it.
+        assert_eq!(found("test", ".rs"), Some(folder.join("test.rs")));
     }
 }

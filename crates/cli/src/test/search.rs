@@ -18,6 +18,8 @@ pub struct Shrinking {
     pub faults_before: usize,
     pub requests_before: usize,
     pub is_minimal: bool,
+    /// How many simpler tests were tried.
+    pub attempts: usize,
 }
 
 pub fn in_virtual_time(
@@ -48,6 +50,7 @@ pub fn in_virtual_time(
         outcome,
         runs,
         shrinking: None,
+        overload: None,
     };
     if plan.may_shrink && tested.outcome.validity() == Validity::Invalid {
         match search.shrink(&mut tested) {
@@ -118,6 +121,7 @@ impl Search<'_> {
             faults_before: shrunk.faults_before,
             requests_before: tested.outcome.results.requests.len(),
             is_minimal: shrunk.is_minimal,
+            attempts,
         });
         tested.outcome = shrunk.outcome;
         Ok(())

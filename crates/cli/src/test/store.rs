@@ -2,6 +2,7 @@
 
 mod edn;
 mod history;
+mod links;
 mod log_file;
 mod operation;
 mod results;
@@ -10,10 +11,6 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
-#[cfg(unix)]
-use std::os::unix::fs::symlink;
-#[cfg(windows)]
-use std::os::windows::fs::symlink_dir as symlink;
 use std::path::{Path, PathBuf};
 
 use chrono::Local;
@@ -42,7 +39,8 @@ impl Store {
     pub fn create(plan: &Plan) -> Result<Self, Stop> {
         let root = &plan.destination.store;
         let store = Self::create_files(root, plan).map_err(|why| unwritable(root, &why))?;
-        link(&store.relative(), &root.join("current"));
+        // A copy would not follow a test that is still running.
+        let _ = links::link(&store.relative(), &root.join("current"));
         store.log(&summary::heading(plan));
         for (name, value) in &plan.test.params {
             store.log(&format!("  {name} = {value}"));
@@ -108,8 +106,8 @@ impl Store {
     pub fn finish(self, outcome: &Outcome, recording: &[u8], report: &str) -> Result<(), Stop> {
         self.write_results(outcome, recording, report)
             .map_err(|why| unwritable(&self.root, &why))?;
-        link(&self.relative(), &self.root.join("latest"));
-        link(
+        links::link_or_copy(&self.relative(), &self.root.join("latest"));
+        links::link_or_copy(
             Path::new(&self.timestamp),
             &self.root.join(&self.workload).join("latest"),
         );
@@ -169,13 +167,4 @@ fn create_dated_folder(parent: &Path) -> io::Result<String> {
             created => return created.map(|()| name),
         }
     }
-}
-
-/// Creates or replaces a link, if the file system has them. Anything else of that name is kept.
-fn link(target: &Path, name: &Path) {
-    if name.is_symlink() {
-        // Windows treats a link to a folder as a folder.
-        let _ = fs::remove_file(name).or_else(|_| fs::remove_dir(name));
-    }
-    let _ = symlink(target, name);
 }

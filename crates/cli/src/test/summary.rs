@@ -4,6 +4,7 @@ use std::path::Path;
 
 use console::style;
 use faultline_nodes::{Outcome, Status, Summary, Validity, quantile};
+use faultline_report::Report;
 use faultline_sim::Span;
 use faultline_systems::text::{grouped, listed};
 
@@ -36,7 +37,7 @@ pub fn heading(plan: &Plan) -> String {
     )
 }
 
-pub fn text(plan: &Plan, tested: &Tested, headline: &str, report: &Path, command: &str) -> String {
+pub fn text(plan: &Plan, tested: &Tested, report: &Report, page: &Path, command: &str) -> String {
     let outcome = &tested.outcome;
     let verdict = match outcome.validity() {
         Validity::Valid => style("✓ Valid.").green(),
@@ -46,13 +47,16 @@ pub fn text(plan: &Plan, tested: &Tested, headline: &str, report: &Path, command
     let mut text = format!(
         "\n{} {}\n",
         verdict.bold(),
-        style(one_line(headline)).bold()
+        style(one_line(&report.headline())).bold()
     );
     if let Some(mistake) = &outcome.mistake {
         for line in &mistake.evidence {
             text += &format!("  {} {}\n", style("│").dim(), one_line(line));
         }
         text += &format!("  {}\n", one_line(&mistake.advice));
+    }
+    for note in report.notes() {
+        text += &format!("  {}\n", one_line(note));
     }
     let mut facts = Vec::new();
     facts.extend(
@@ -64,7 +68,7 @@ pub fn text(plan: &Plan, tested: &Tested, headline: &str, report: &Path, command
     facts.extend(shrinking(tested));
     facts.extend(faults(outcome));
     if outcome.mistake.is_none() && !outcome.results.requests.is_empty() {
-        facts.extend(figures(outcome));
+        facts.extend(figures(outcome, tested.overload.is_some()));
     }
     let again = if outcome.is_deterministic {
         "Reproduce"
@@ -72,7 +76,7 @@ pub fn text(plan: &Plan, tested: &Tested, headline: &str, report: &Path, command
         "Run again"
     };
     let next = vec![
-        ("Report", report.display().to_string()),
+        ("Report", page.display().to_string()),
         (again, command.into()),
     ];
     for rows in [facts, next].iter().filter(|rows| !rows.is_empty()) {
@@ -127,11 +131,19 @@ fn shrinking(
             counted(requests, "request")
         )
     };
-    let before = shrinking
-        .as_ref()
-        .map(|was| size(was.faults_before, was.requests_before))?;
+    let shrinking = shrinking.as_ref()?;
+    let before = size(shrinking.faults_before, shrinking.requests_before);
     let after = size(outcome.episodes().len(), outcome.results.requests.len());
-    (before != after).then(|| ("Shrunk", format!("from {before} to {after}")))
+    Some(match before == after {
+        true => (
+            "Not shrunk",
+            format!(
+                "{} found no simpler failure; --no-shrink skips this step",
+                counted(shrinking.attempts, "rerun")
+            ),
+        ),
+        false => ("Shrunk", format!("from {before} to {after}")),
+    })
 }
 
 fn faults(outcome: &Outcome) -> Vec<Row> {
@@ -152,7 +164,7 @@ fn faults(outcome: &Outcome) -> Vec<Row> {
     rows
 }
 
-fn figures(outcome: &Outcome) -> Vec<Row> {
+fn figures(outcome: &Outcome, was_overloaded: bool) -> Vec<Row> {
     let statuses = [
         (Status::Ok, "succeeded"),
         (Status::Fail, "failed"),
@@ -168,8 +180,13 @@ fn figures(outcome: &Outcome) -> Vec<Row> {
         (count > 0).then(|| format!("{} {name}", grouped(count as u64)))
     });
     let mut rows = vec![("Requests", counts.collect::<Vec<_>>().join(", "))];
-    rows.extend(spread("Latency", &outcome.latencies()));
-    rows.extend(spread("Stable latency", &outcome.results.stable_latencies));
+    let latencies = [
+        spread("Latency", &outcome.latencies()),
+        spread("Stable latency", &outcome.results.stable_latencies),
+    ];
+    let doubt = if was_overloaded { " (unreliable)" } else { "" };
+    let latencies = latencies.into_iter().flatten();
+    rows.extend(latencies.map(|(label, text)| (label, text + doubt)));
     let per_operation = outcome.summary().messages_per_op;
     rows.push((
         "Messages",

@@ -11,8 +11,8 @@ use faultline_sim::Time;
 use super::progress::{self, StatusLine};
 use super::{Plan, Stop, Store};
 
-/// When a node that has not answered `init` earns a hint, well before the request times out.
-const HINT_AT: Time = Time::from_secs(2);
+/// When to explain a wait for `init_ok`. The node may only be slow, so advice waits for the timeout.
+const NOTICE_AT: Time = Time::from_secs(2);
 
 static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
@@ -42,7 +42,7 @@ pub struct Watcher<'a> {
     plan: &'a Plan,
     store: &'a Store,
     status: &'a StatusLine,
-    /// The nodes that owe an `init_ok`, until the time for a hint has passed.
+    /// The nodes that owe an `init_ok`, until the time for a notice has passed.
     awaited: Option<BTreeSet<String>>,
 }
 
@@ -64,13 +64,12 @@ impl<'a> Watcher<'a> {
 
 impl Observer for Watcher<'_> {
     fn progress(&mut self, now: Time, progress: &Progress) -> ControlFlow<()> {
-        let is_due = now >= HINT_AT || progress.workload.is_some();
+        let is_due = now >= NOTICE_AT || progress.workload.is_some();
         if let Some(awaited) = self.awaited.take_if(|_| is_due)
             && let Some(node) = awaited.first()
         {
             self.log(&format!(
-                "Still waiting for init_ok from {node}. If it has started, check that it ends each \
-                 message with a newline and flushes stdout."
+                "Still waiting for init_ok from {node}, which has 10 s to start."
             ));
         }
         self.status.show(&progress::describe(now, progress));

@@ -65,6 +65,15 @@ fn only_lin_kv_is_linearizable() {
 }
 
 #[test]
+fn a_store_must_answer_some_read_with_a_value() {
+    let refuses = (
+        "self.reply(msg, value=reply.value)",
+        "self.reply(msg, \"error\", code=11)",
+    );
+    expect("Unavailable: no read", PROXY, &[refuses], "workload=lin-kv");
+}
+
+#[test]
 fn the_order_of_a_dictionary_does_not_change_a_key() {
     let call = "        try:";
     let reordered = format!(

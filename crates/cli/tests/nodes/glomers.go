@@ -14,6 +14,7 @@ import (
 	"os/signal"
 	"slices"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -118,12 +119,17 @@ func main() {
 		random: rand.New(rand.NewSource(time.Now().UnixNano())),
 	}
 	switch os.Args[len(os.Args)-1] {
+	case "blocking":
+		check(syscall.SetNonblock(syscall.Stdin, false))
 	case "buffer":
 		buffer := bufio.NewWriter(os.Stdout)
 		defer buffer.Flush()
 		n.out = buffer
 	case "log-file":
 		check(os.MkdirAll("logs", 0o755))
+		if err := os.Rename("logs/node.log", "logs/old.log"); !os.IsNotExist(err) {
+			check(err)
+		}
 		file, err := os.Create("logs/node.log")
 		check(err)
 		log.SetOutput(file)

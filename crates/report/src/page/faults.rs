@@ -1,7 +1,7 @@
 //! The faults of a run, as a list and for the diagram.
 
 use faultline_nodes::{Episode, Fate, Message, Nemesis, Outcome, Validity};
-use faultline_sim::Time;
+use faultline_sim::{DropReason, Time};
 use faultline_view::svg::escaped;
 use serde::Serialize;
 
@@ -30,10 +30,7 @@ pub fn data(report: &Report) -> Vec<Fault> {
                 .holders
                 .iter()
                 .any(|holder| holder.crash == Some(index))
-            || story
-                .messages
-                .iter()
-                .any(|id| meets(outcome, &outcome.messages[*id], &episode)),
+            || bears_on(report, &episode),
         kind: episode.kind.map_or("other", Nemesis::name),
         nodes: episode.nodes.iter().filter_map(index_of).collect(),
         from: episode.from.as_nanos(),
@@ -49,6 +46,29 @@ pub fn data(report: &Report) -> Vec<Fault> {
         .enumerate()
         .map(fault)
         .collect()
+}
+
+/// Whether a fault harmed one of the story's messages. While the cause is unknown, it is enough
+/// that it harmed some other message and was in force during the story.
+fn bears_on(report: &Report, fault: &Episode) -> bool {
+    let (outcome, story) = (report.outcome, &report.story);
+    let is_harmed = |message: &Message| {
+        let could_be = match (fault.kind, message.fate) {
+            (Some(Nemesis::Partition), Fate::Dropped(_, why)) => why == DropReason::Partition,
+            (Some(Nemesis::Loss), Fate::Dropped(_, why)) => why == DropReason::Loss,
+            (Some(Nemesis::Partition | Nemesis::Loss), _) => false,
+            (Some(Nemesis::Duplication), _) => message.is_copy,
+            _ => true,
+        };
+        could_be && meets(outcome, message, fault)
+    };
+    let mut shown = story.messages.iter().map(|id| &outcome.messages[*id]);
+    match story.has_cause {
+        true => shown.any(is_harmed),
+        false => {
+            shown.any(|one| meets(outcome, one, fault)) && outcome.messages.iter().any(is_harmed)
+        }
+    }
 }
 
 fn meets(outcome: &Outcome, message: &Message, fault: &Episode) -> bool {

@@ -1,6 +1,6 @@
 // The space-time diagram: the lanes' names, the plot, and the final reads.
 
-import { data, messageOf, seconds } from "./data.js";
+import { data, isServer, messageOf, seconds } from "./data.js";
 import { html, path, svg } from "./dom.js";
 import { Labels, along, around, beside, xAt } from "./labels.js";
 import { CLIENTS, Layout, STRIP_HEIGHT, laneOf, stopsNode } from "./layout.js";
@@ -168,8 +168,10 @@ class Plot {
    * @param {Segment} line
    */
   label({ from, to, label, remark, matters }, group, line) {
+    const { layout } = this;
     const { x1, y1, x2, y2 } = line;
-    const spots = beside(line);
+    // Next to a lane that the message only crosses, its label would seem to be that node's.
+    const spots = beside(line, isServer(from) ? layout.gap(from, to) : layout.gap(to, from));
     const isClient = [from, to].map(laneOf).includes(CLIENTS);
     if (laneOf(from) === CLIENTS) spots.unshift(...around(x1, [y1 - 13, y1 - 30], [0.7, 0.5, 0.3, 0.1]));
     else if (isClient && !this.isWordy) spots.unshift(...around(x2, [y2 - 13, y2 - 30], [0.3, 0.1, 0.5, 0.7, 0.9]));

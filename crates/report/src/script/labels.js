@@ -68,16 +68,17 @@ export class Labels {
 }
 
 /**
- * Spots beside a slanting line, from its middle outwards.
+ * Spots beside a slanting line, from some height outwards.
  * @param {Segment} segment
+ * @param {number} centre
  * @returns {Spot[]}
  */
-export function beside(segment) {
+export function beside(segment, centre = (segment.y1 + segment.y2) / 2) {
   const { y1, y2 } = segment;
   /** @type {Spot[]} */
   const spots = [];
-  for (let offset = 0; offset < Math.abs(y2 - y1) / 2; offset += 3) {
-    for (const y of [(y1 + y2) / 2 - offset, (y1 + y2) / 2 + offset]) {
+  for (let offset = 0; offset < Math.abs(y2 - y1); offset += 3) {
+    for (const y of [centre - offset, centre + offset].filter((y) => (y - y1) * (y - y2) < 0)) {
       const edges = [xAt(segment, y - HALF_LINE), xAt(segment, y + HALF_LINE)];
       spots.push([Math.max(...edges) + 6, y, 0], [Math.min(...edges) - 6, y, 1]);
     }

@@ -178,6 +178,16 @@ export class Layout {
   }
 
   /**
+   * The height halfway from a node's lane to the next, in the direction of another node.
+   * @param {number} node
+   * @param {number} towards
+   */
+  gap(node, towards) {
+    const [row, other] = [node, towards].map((one) => this.lanes.indexOf(laneOf(one)));
+    return this.rowY(row + Math.sign(other - row) / 2);
+  }
+
+  /**
    * The lane of a stopped node, or halfway between the sides of a partition; null if it has no
    * such place. Services stay reachable, so no partition is drawn across the way to them.
    * @param {Fault} fault

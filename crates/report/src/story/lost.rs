@@ -1,12 +1,12 @@
 //! Following one value of a set from node to node, to see where it was lost.
 
-use faultline_nodes::{Fate, Finding, Message, Outcome, Request};
+use faultline_nodes::{Fate, Finding, Message, Outcome, Request, Status};
 use faultline_runtime::text::shortened;
 use faultline_sim::{DropReason, NodeId, Time};
 
 use super::carriers::{self, added, returned};
 use super::journal::{self, arrival, is_dropped};
-use super::{Holder, Story, final_reads};
+use super::{Holder, Story, final_reads, rejected};
 use crate::body::Body;
 use crate::words::counted;
 
@@ -17,6 +17,8 @@ struct Trail<'a> {
     outcome: &'a Outcome,
     value: i64,
     origin: NodeId,
+    /// Why every node must have it, as in "n1 acknowledged it".
+    promise: String,
     /// The client's request, then every message that carried the value.
     messages: Vec<usize>,
     is_complete: bool,
@@ -72,8 +74,18 @@ impl<'a> Trail<'a> {
             true => (format!("has value {value}"), false),
             false => (format!("lacks value {value}"), true),
         });
+        let mut promise = format!("{} acknowledged it", outcome.name(request.node));
+        if request.status != Status::Ok {
+            let mut all = outcome.results.requests.iter();
+            let read =
+                all.find(|one| one.status == Status::Ok && returned(one).contains(&value))?;
+            story.show_request(outcome, read);
+            rejected::show(story, outcome, request, "Took effect anyway");
+            promise = format!("{} returned it in a read", outcome.name(read.node));
+        }
         let carriers = carriers::find(outcome, value);
         Some(Self {
+            promise,
             outcome,
             value,
             origin: request.node,
@@ -133,7 +145,7 @@ impl<'a> Trail<'a> {
             None => "but left it out of its final read",
         };
         let start = match read.node == self.origin {
-            true => format!("{origin} acknowledged it"),
+            true => self.promise.clone(),
             false => format!("after {origin} accepted it, {node} received it"),
         };
         (
@@ -143,7 +155,7 @@ impl<'a> Trail<'a> {
     }
 
     fn explain_absence(&self, node: NodeId) -> String {
-        let (value, origin) = (self.value, self.outcome.name(self.origin));
+        let (value, promise) = (self.value, &self.promise);
         let attempts: Vec<&Message> = self.to(node).map(|(_, one)| one).collect();
         let node = self.outcome.name(node);
         let all_met = |cause| {
@@ -172,7 +184,7 @@ impl<'a> Trail<'a> {
                 counted(count, "message")
             ),
         };
-        format!("Value {value} was lost: {origin} acknowledged it, but {but}.")
+        format!("Value {value} was lost: {promise}, but {but}.")
     }
 
     /// Adds the value's way towards a node, and in a small cluster towards the others too.

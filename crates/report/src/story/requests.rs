@@ -12,6 +12,8 @@ const REQUESTS_MAX: usize = 8;
 const CALLS_MAX: usize = 4;
 /// A longer name of an anomaly is left to the headline.
 const REMARK_MAX: usize = 24;
+const SAME_PROCESS_ID: &str = "Under WASI, every node has the same process ID: Go’s `os.Getpid` \
+    always returns 3. If your IDs rely on it, use `node_id` instead, or test a native build.";
 
 pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) {
     let shown = &finding.requests[finding.requests.len().saturating_sub(REQUESTS_MAX)..];
@@ -51,17 +53,28 @@ pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) {
                 None => format!("both times by {one}"),
             };
             story.headline = format!("The ID {} was given out twice, {by}.", shortened(id, 48));
+            if outcome.is_deterministic && may_hold_process_id(id) {
+                story.notes.push(SAME_PROCESS_ID.into());
+            }
         }
         ("Unavailable", [request], _) => {
-            let reason = outcome.reason().trim_end_matches('.');
-            story.headline = format!("{reason}; {}.", failure(outcome, request));
+            story.add_cause(&failure(outcome, request));
         }
         _ => {}
     }
 }
 
+/// Whether an ID could have been made from Go's process ID, which is 3, or C's, which is 42. A
+/// number or a long text may hide it in a sum or a hash.
+fn may_hold_process_id(id: &str) -> bool {
+    match id.parse::<u128>() {
+        Ok(number) => number >= 3,
+        Err(_) => id.contains('3') || id.contains("42") || id.len() > 16,
+    }
+}
+
 /// Labels a transaction with the number by which the checker refers to it.
-fn name_transaction(story: &mut Story, outcome: &Outcome, request: &Request, number: usize) {
+pub fn name_transaction(story: &mut Story, outcome: &Outcome, request: &Request, number: usize) {
     if let Some((sent, response)) = story.show_request(outcome, request) {
         story
             .labels

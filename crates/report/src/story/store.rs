@@ -1,14 +1,18 @@
 //! What the key-value services did: stale reads, and writes that overwrote unread ones.
 
 use std::collections::BTreeMap;
+use std::ptr;
 
-use faultline_nodes::{Outcome, Role};
+use faultline_nodes::{Outcome, Request, Role, Status};
 use faultline_sim::NodeId;
 
 use super::{Story, journal};
 use crate::body::Body;
 
-/// A successful read or write. Keys and values are JSON.
+/// The value of a key that does not exist, which no JSON value can be mistaken for.
+const ABSENT: &str = "";
+
+/// A read or a successful write. Keys and values are JSON.
 pub struct Access<'a> {
     pub call: usize,
     pub reply: usize,
@@ -16,14 +20,33 @@ pub struct Access<'a> {
     pub service: NodeId,
     pub key: &'a str,
     pub value: &'a str,
+    /// The latest value that had been written to the key.
+    previous: &'a str,
     kind: Kind,
 }
 
-#[derive(PartialEq)]
+#[derive(Clone, Copy, PartialEq)]
 enum Kind {
     Read,
+    /// A compare-and-set from a value to itself, which is no more than a read.
+    Check,
     Write,
     Swap,
+}
+
+impl Access<'_> {
+    const fn is_write(&self) -> bool {
+        matches!(self.kind, Kind::Write | Kind::Swap)
+    }
+
+    /// How much it added to a number.
+    pub fn increase(&self) -> Option<i64> {
+        let before = match self.previous {
+            ABSENT => 0,
+            previous => previous.parse().ok()?,
+        };
+        self.value.parse::<i64>().ok()?.checked_sub(before)
+    }
 }
 
 /// Every access, in the order in which the services answered.
@@ -31,7 +54,7 @@ pub struct Store<'a>(Vec<Access<'a>>);
 
 impl<'a> Store<'a> {
     pub fn new(outcome: &'a Outcome) -> Self {
-        let (mut calls, mut accesses) = (BTreeMap::new(), Vec::new());
+        let (mut calls, mut values, mut accesses) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
         for (index, message) in journal::all(outcome).filter(|(_, one)| !one.is_abridged) {
             if outcome.role(message.to) == Role::Service {
                 let body = Body::new(&message.body);
@@ -44,52 +67,86 @@ impl<'a> Store<'a> {
                 let Some((call, body)) = calls.remove(&(node, service, id)) else {
                     continue;
                 };
-                let (kind, value) = match reply.text("type") {
-                    "read_ok" => (Kind::Read, reply.get("value")),
-                    "write_ok" => (Kind::Write, body.get("value")),
-                    "cas_ok" => (Kind::Swap, body.get("to")),
-                    _ => continue,
+                let Some(key) = body.get("key") else {
+                    continue;
                 };
-                if let Some((key, value)) = body.get("key").zip(value) {
-                    accesses.push(Access {
-                        call,
-                        reply: index,
-                        node,
-                        service,
-                        key,
-                        value,
-                        kind,
-                    });
+                let previous = values.get(&(service, key)).copied().unwrap_or(ABSENT);
+                let Some((kind, value)) = interpret(&body, &reply, previous) else {
+                    continue;
+                };
+                let access = Access {
+                    call,
+                    reply: index,
+                    node,
+                    service,
+                    key,
+                    value,
+                    previous,
+                    kind,
+                };
+                if access.is_write() {
+                    values.insert((service, key), value);
                 }
+                accesses.push(access);
             }
         }
         Self(accesses)
     }
 
+    /// What a node wrote while it had a request. There is nothing if it was also serving a similar
+    /// request that was not rejected, since the writes might then be that one's.
+    pub fn writes_for(
+        &self,
+        outcome: &Outcome,
+        request: &Request,
+        is_similar: impl Fn(&Request) -> bool,
+    ) -> impl Iterator<Item = &Access<'a>> {
+        const SEARCHED: usize = 2_000;
+        let end = |one: &Request| one.end.unwrap_or(outcome.end);
+        let sent = |index: usize| outcome.messages[index].sent;
+        let has_rival = outcome.results.requests.iter().any(|other| {
+            let overlaps = other.start <= end(request) && request.start <= end(other);
+            let is_other = other.node == request.node && !ptr::eq(other, request);
+            overlaps && is_other && other.status != Status::Fail && is_similar(other)
+        });
+        let first = (self.0).partition_point(|one| sent(one.reply) < request.start);
+        let (node, period) = (request.node, request.start..=end(request));
+        let later = self.0[first..].iter().take(SEARCHED);
+        later.filter(move |one| {
+            let is_its = one.node == node && period.contains(&outcome.messages[one.call].sent);
+            is_its && one.is_write() && !has_rival
+        })
+    }
+
     /// Finds the last read among these calls that returned an overwritten value, and shows it with
     /// the write that it missed. Returns the read and the write.
     pub fn show_stale_read(&self, story: &mut Story, calls: &[usize]) -> Option<[&Access<'a>; 2]> {
-        let mut reads = self
-            .0
-            .iter()
-            .rev()
-            .filter(|one| one.kind == Kind::Read && calls.contains(&one.call));
-        let [read, write] = reads.find_map(|read| {
-            let mut writes = self.0.iter().rev().filter(|one| {
-                one.kind != Kind::Read
-                    && one.reply < read.reply
-                    && (one.service, one.key) == (read.service, read.key)
-            });
-            let latest = writes.next().filter(|one| one.value != read.value)?;
-            writes
-                .any(|one| one.value == read.value)
-                .then_some([read, latest])
-        })?;
-        story
-            .messages
-            .extend([write.call, write.reply, read.call, read.reply]);
-        story.remarks.insert(read.reply, "Stale read".into());
-        Some([read, write])
+        let mut show = |kind: Kind, remark: &str| {
+            let all = self.0.iter().rev();
+            let mut reads = all.filter(|one| one.kind == kind && calls.contains(&one.call));
+            let [read, write] = reads.find_map(|read| Some([read, self.missed_by(read)?]))?;
+            story
+                .messages
+                .extend([write.call, write.reply, read.call, read.reply]);
+            story.remarks.insert(read.reply, remark.into());
+            story.has_cause = true;
+            Some([read, write])
+        };
+        let check = show(Kind::Check, "Also stale, as it changes nothing");
+        show(Kind::Read, "Stale read").or(check)
+    }
+
+    /// The last write that changed the key, if a read returned an earlier value.
+    fn missed_by(&self, read: &Access) -> Option<&Access<'a>> {
+        let mut changes = self.0.iter().rev().filter(|one| {
+            let is_earlier = one.reply < read.reply;
+            let is_same_key = (one.service, one.key) == (read.service, read.key);
+            is_earlier && is_same_key && one.is_write() && one.value != one.previous
+        });
+        let latest = changes.next().filter(|one| one.value != read.value)?;
+        let was_held =
+            latest.previous == read.value || changes.any(|one| one.previous == read.value);
+        was_held.then_some(latest)
     }
 
     /// The first time that a node read a key and then overwrote another node's different value:
@@ -99,7 +156,7 @@ impl<'a> Store<'a> {
         let mut writes = BTreeMap::new();
         self.0.iter().find_map(|access| {
             let key = (access.service, access.key);
-            if access.kind == Kind::Read {
+            if !access.is_write() {
                 reads.insert((access.node, key), access);
                 return None;
             }
@@ -107,8 +164,25 @@ impl<'a> Store<'a> {
             let (read, other) = reads.remove(&(access.node, key)).zip(previous)?;
             let is_blind = access.kind == Kind::Write
                 && other.node != access.node
-                && other.value != read.value;
+                && other.value != read.value
+                && other.increase() != Some(0);
             is_blind.then_some([read, other, access])
         })
     }
+}
+
+/// What a call to a service did, and the value that it read or wrote.
+fn interpret<'a>(call: &Body<'a>, reply: &Body<'a>, previous: &str) -> Option<(Kind, &'a str)> {
+    Some(match reply.text("type") {
+        "read_ok" => (Kind::Read, reply.get("value")?),
+        "error" if call.text("type") == "read" && reply.text("code") == "20" => {
+            (Kind::Read, ABSENT)
+        }
+        "write_ok" => (Kind::Write, call.get("value")?),
+        "cas_ok" if call.get("from") == call.get("to") && previous != ABSENT => {
+            (Kind::Check, call.get("to")?)
+        }
+        "cas_ok" => (Kind::Swap, call.get("to")?),
+        _ => return None,
+    })
 }

@@ -1,12 +1,14 @@
 //! A counter that ends with the wrong total. Additions cannot be told apart, so the headline adds
 //! what was observed without calling it the cause.
 
-use faultline_nodes::{Finding, Outcome, Request, Status};
+use std::cmp::Reverse;
+
+use faultline_nodes::{Finding, Nemesis, Outcome, Request, Status};
 use faultline_runtime::text::shortened;
 use faultline_sim::Time;
 
-use super::store::Store;
-use super::{Story, journal, requests};
+use super::store::{Access, Store};
+use super::{Story, journal, rejected, requests};
 use crate::body::Body;
 
 pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
@@ -19,11 +21,34 @@ pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<(
         total => (total.to_string(), total == wrong),
     });
     story.topic = "leading to the wrong total".into();
-    let observed = show_store(story, outcome, read).or_else(|| show_peers(story, outcome, read));
+    let store = Store::new(outcome);
+    let (least, most) = range(outcome, Status::Info, read);
+    let excess = match wrong.saturating_sub(sum) {
+        rest if (least..=most).contains(&rest) => rest,
+        rest => rest.saturating_sub(rest.clamp(least, most)),
+    };
+    let suspects = suspects(outcome, read, excess);
+    let observed = blame_stored(story, outcome, &store, &suspects)
+        .or_else(|| show_store(story, outcome, &store, read))
+        .or_else(|| blame_likeliest(story, outcome, &suspects, excess))
+        .or_else(|| show_peers(story, outcome, read));
     story.headline = format!(
         "{node}’s final total is {wrong}, but the acknowledged additions come to {sum}{}.",
         observed.map_or(String::new(), |words| format!("; {words}"))
     );
+    Some(())
+}
+
+/// A read returned more, or less, than all the additions that were not rejected.
+pub fn tell_impossible(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
+    let read = super::involved(outcome, finding).next_back()?;
+    let [sure, unsure] = [Status::Ok, Status::Info].map(|status| range(outcome, status, read));
+    let value = total(read)?;
+    let excess = value.saturating_sub(value.clamp(sure.0 + unsure.0, sure.1 + unsure.1));
+    let suspects = suspects(outcome, read, excess);
+    let clause = blame_stored(story, outcome, &Store::new(outcome), &suspects)
+        .or_else(|| blame_likeliest(story, outcome, &suspects, excess))?;
+    story.add_cause(&clause);
     Some(())
 }
 
@@ -41,12 +66,84 @@ fn additions(outcome: &Outcome, status: Status) -> impl Iterator<Item = (&Reques
         .iter()
         .filter(move |one| one.status == status);
     requests
-        .filter_map(|one| Some((one, Body::new(&one.body).get("delta")?.parse().ok()?)))
+        .filter_map(|one| Some((one, delta(one)?)))
         .filter(|(_, delta)| *delta != 0)
 }
 
-fn show_store(story: &mut Story, outcome: &Outcome, read: &Request) -> Option<String> {
-    let store = Store::new(outcome);
+fn delta(request: &Request) -> Option<i64> {
+    Body::new(&request.body).get("delta")?.parse().ok()
+}
+
+/// The least and the most that additions with a status can contribute to a read.
+fn range(outcome: &Outcome, status: Status, read: &Request) -> (i64, i64) {
+    let earlier = additions(outcome, status).filter(|(one, _)| Some(one.start) <= read.end);
+    earlier.fold((0, 0), |(least, most), (_, delta)| {
+        (least + delta.min(0), most + delta.max(0))
+    })
+}
+
+/// The rejected additions that would move a read in the direction of its excess, if they are enough
+/// to explain it. Those that the reader itself rejected come first, and then the latest.
+fn suspects<'a>(outcome: &'a Outcome, read: &Request, excess: i64) -> Vec<(&'a Request, i64)> {
+    let (least, most) = range(outcome, Status::Fail, read);
+    let mut suspects: Vec<_> = additions(outcome, Status::Fail)
+        .filter(|(one, delta)| Some(one.start) <= read.end && delta.signum() == excess.signum())
+        .filter(|_| (least..=most).contains(&excess))
+        .collect();
+    suspects.sort_by_key(|(one, _)| (one.node != read.node, Reverse(one.start)));
+    suspects
+}
+
+/// Blames a rejected addition that a service was seen to store.
+fn blame_stored(
+    story: &mut Story,
+    outcome: &Outcome,
+    store: &Store,
+    suspects: &[(&Request, i64)],
+) -> Option<String> {
+    const SEARCHED: usize = 200;
+    let (request, write) = suspects.iter().take(SEARCHED).find_map(|&(one, amount)| {
+        let mut writes = store.writes_for(outcome, one, |other| delta(other) == Some(amount));
+        Some((one, writes.find(|write| write.increase() == Some(amount))?))
+    })?;
+    story.messages.extend([write.call, write.reply]);
+    rejected::blame(story, outcome, request, true)
+}
+
+/// Names the rejected addition that fits best, unless a fault could as well be the cause.
+fn blame_likeliest(
+    story: &mut Story,
+    outcome: &Outcome,
+    suspects: &[(&Request, i64)],
+    excess: i64,
+) -> Option<String> {
+    let is_exact = suspects.iter().map(|(_, delta)| delta).sum::<i64>() == excess;
+    // Losing an addition has the same effect as gaining its opposite.
+    let has_opposite =
+        additions(outcome, Status::Ok).any(|(_, one)| one.signum() != excess.signum());
+    let mut faults = outcome.episodes().into_iter();
+    if !is_exact && faults.any(|one| has_opposite || one.kind == Some(Nemesis::Duplication)) {
+        return None;
+    }
+    let fitting = suspects.iter().find(|(_, delta)| *delta == excess);
+    rejected::blame(story, outcome, fitting.or(suspects.first())?.0, false)
+}
+
+/// Adds the client's request that a write to a service carried out.
+fn show_addition_behind(story: &mut Story, outcome: &Outcome, write: &Access) -> Option<()> {
+    let (sent, increase) = (outcome.messages[write.call].sent, write.increase()?);
+    let mut earlier = outcome.results.requests.iter().rev();
+    let addition = earlier
+        .find(|one| one.node == write.node && one.start <= sent && delta(one) == Some(increase))?;
+    story.show_request(outcome, addition).map(drop)
+}
+
+fn show_store(
+    story: &mut Story,
+    outcome: &Outcome,
+    store: &Store,
+    read: &Request,
+) -> Option<String> {
     if let Some(accesses @ [_, lost, write]) = store.lost_update() {
         story
             .messages
@@ -57,11 +154,13 @@ fn show_store(story: &mut Story, outcome: &Outcome, read: &Request) -> Option<St
             .remarks
             .insert(write.call, format!("Overwrites {other}’s update"));
         story.key = Some(write.call);
+        story.has_cause = true;
         return Some(format!(
             "{writer} overwrote an update by {other} in {service} without having read it"
         ));
     }
-    let [stale, _] = store.show_stale_read(story, &requests::calls(outcome, read))?;
+    let [stale, missed] = store.show_stale_read(story, &requests::calls(outcome, read))?;
+    show_addition_behind(story, outcome, missed);
     story.show_request(outcome, read);
     story.key = Some(stale.reply);
     let (service, key) = (outcome.name(stale.service), shortened(stale.key, 30));

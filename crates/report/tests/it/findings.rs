@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use faultline_nodes::Outcome;
+use faultline_report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{headline, outcome, shown, test};
+use crate::common::{data, headline, outcome, shown, test};
 
 fn counting_ids(settings: &str, faults: &[(u64, &str)]) -> Outcome {
     let test = test(&format!("workload=unique-ids {settings}"), faults);
@@ -45,9 +46,24 @@ fn id_reused_after_a_crash() {
     );
 }
 
-/// A counter in a service, which an addition reads and then changes with `write` or `cas`.
-fn stored_counter(settings: &str, service: &str, update: &str) -> Outcome {
-    let test = test(&format!("workload=g-counter {settings}"), &[]);
+#[test]
+fn an_id_that_may_hold_the_process_id_gets_a_note_in_virtual_time() {
+    let test = test("workload=unique-ids", &[]);
+    let mut by_process = outcome(&test, |count: &mut u64, node, _, _| {
+        *count += 1;
+        node.reply(json!({ "id": format!("3-{count}") }));
+    });
+    let notes = |outcome: &Outcome| Report::new(outcome, "").notes().concat();
+    assert!(notes(&by_process).contains("same process ID"));
+    assert_eq!(notes(&counting_ids("", &[])), "");
+    by_process.is_deterministic = false;
+    assert_eq!(notes(&by_process), "");
+}
+
+/// A counter in a service, which an addition reads and then changes with `write` or `cas`. If it
+/// is `fenced`, a read also tries to confirm its value with a `cas` that changes nothing.
+fn stored_counter(settings: &str, faults: &[(u64, &str)], service: &str, update: &str) -> Outcome {
+    let test = test(&format!("workload=g-counter {settings}"), faults);
     outcome(
         &test,
         |waiting: &mut Vec<(String, Value)>, node, kind, body| {
@@ -57,10 +73,17 @@ fn stored_counter(settings: &str, service: &str, update: &str) -> Outcome {
             if id == waiting.len() {
                 waiting.push((node.src().into(), body.clone()));
             }
-            let (client, request) = &waiting[id];
+            let (client, request) = &mut waiting[id];
             let total = body["value"].as_i64().unwrap_or(0);
             let has_read = kind == "read_ok" || body["code"] == 20;
+            if has_read {
+                request["total"] = total.into();
+            }
             let mut next = match request["delta"].as_i64().map(|delta| total + delta) {
+                None if has_read && update == "fenced" => {
+                    json!({ "type": "cas", "from": total, "to": total, "create_if_not_exists": true })
+                }
+                None if kind == "cas_ok" => json!({ "type": "read_ok", "value": request["total"] }),
                 None if has_read => json!({ "type": "read_ok", "value": total }),
                 Some(sum) if has_read && update == "write" => {
                     json!({ "type": "write", "value": sum })
@@ -83,7 +106,7 @@ fn stored_counter(settings: &str, service: &str, update: &str) -> Outcome {
 
 #[test]
 fn stale_read_through_a_service() {
-    let outcome = stored_counter("nodes=5", "seq-kv", "cas");
+    let outcome = stored_counter("nodes=5", &[], "seq-kv", "cas");
     assert_eq!(
         headline(&outcome),
         "n1’s final total is 34, but the acknowledged additions come to 35; seq-kv gave it a stale value of \"total\"."
@@ -102,8 +125,18 @@ fn stale_read_through_a_service() {
 }
 
 #[test]
+fn a_stale_total_shows_the_addition_that_it_missed_and_no_harmless_fault() {
+    let partition = [(1_000, "partition n1"), (6_000, "heal")];
+    let outcome = stored_counter("nodes=5", &partition, "seq-kv", "fenced");
+    assert!(headline(&outcome).contains("seq-kv gave it a stale value"));
+    assert_eq!(shown(&outcome), [""]);
+    let data = data(&Report::new(&outcome, "").html());
+    assert_eq!(data["faults"][0]["matters"], false);
+}
+
+#[test]
 fn overwritten_update() {
-    let outcome = stored_counter("latency=50ms", "lin-kv", "write");
+    let outcome = stored_counter("latency=50ms", &[], "lin-kv", "write");
     assert_eq!(
         headline(&outcome),
         "n1’s final total is 26, but the acknowledged additions come to 32; n1 overwrote an update by n3 in lin-kv without having read it."

@@ -220,3 +220,26 @@ fn passes_show_a_value_spreading() {
         ]
     );
 }
+
+#[test]
+fn a_value_that_was_only_read_is_not_called_acknowledged() {
+    let test = test("workload=broadcast", &[]);
+    let outcome = outcome(&test, |seen: &mut BTreeSet<i64>, node, kind, body| {
+        seen.extend(body["message"].as_i64());
+        match kind {
+            "read" => node.reply(json!({ "messages": seen })),
+            "broadcast" if body["message"] == 3 => {
+                node.reply(json!({ "type": "error", "code": 13 }))
+            }
+            "broadcast" => {
+                node.broadcast(&json!({ "type": "gossip", "message": body["message"] }));
+                node.reply(json!({}));
+            }
+            _ => {}
+        }
+    });
+    let headline = headline(&outcome);
+    assert!(headline.starts_with("Value 3 was lost"), "{headline}");
+    assert!(headline.ends_with("returned it in a read, but never sent it to another node."));
+    assert!(shown(&outcome).iter().any(|one| one.ends_with("error 13")));
+}

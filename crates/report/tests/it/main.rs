@@ -4,3 +4,4 @@ mod common;
 mod findings;
 mod lost;
 mod page;
+mod rejected;

@@ -156,6 +156,40 @@ pub fn path_filestat_get(system: &mut System, memory: &mut Memory, args: Args) -
     memory.write(result_at, &kind.ok_or(Errno::NoEnt)?.filestat())
 }
 
+/// Rotates a log. Data that is saved by renaming a file is noticed when it is read back.
+pub fn path_rename(System { files, .. }: &mut System, memory: &mut Memory, args: Args) -> Reply {
+    let [
+        old_folder,
+        old_at,
+        old_length,
+        new_folder,
+        new_at,
+        new_length,
+    ] = args.get();
+    files.check_root(old_folder)?;
+    files.check_root(new_folder)?;
+    if new_length > PATH_BYTES_MAX {
+        return Err(Errno::NameTooLong.into());
+    }
+    let new = memory.slice(new_at, new_length)?.to_vec();
+    if !files.created.remove(&*memory.slice(old_at, old_length)?) {
+        return Err(Errno::NoEnt.into());
+    }
+    files.created.insert(new);
+    Ok(())
+}
+
+/// It succeeds for any path, since Go also removes folders this way, and those are not tracked.
+pub fn path_unlink_file(system: &mut System, memory: &mut Memory, args: Args) -> Reply {
+    let [folder, path_at, length] = args.get();
+    system.files.check_root(folder)?;
+    system
+        .files
+        .created
+        .remove(&*memory.slice(path_at, length)?);
+    Ok(())
+}
+
 pub fn refuse_storage(_: &mut System, _: &mut Memory, _: Args) -> Reply {
     Err(Stop::Mistake(mistakes::stored_data).into())
 }

@@ -15,6 +15,7 @@ pub fn read(system: &mut System, memory: &mut Memory, args: Args) -> Reply {
     }
     if !system.is_readable() {
         if file.is_blocking() {
+            system.has_blocked = true;
             return Err(Stop::Wait(Wait::INPUT).into());
         }
         system.polling.found_nothing(system.clock.now())?;

@@ -2,6 +2,7 @@
 
 use faultline_nodes::{Cluster, MistakeKind};
 use faultline_sim::{Purpose, Stream, Time};
+use faultline_wasi::Module;
 
 use crate::common::{N0, assert_ends, events, load, program, started};
 
@@ -54,6 +55,66 @@ fn a_new_file_is_the_log_and_cannot_be_read_after_a_restart() {
 }
 
 #[test]
+fn a_log_can_be_rotated_and_removed_but_not_read_under_its_new_name() {
+    // The other name is the first four letters of this one.
+    let names = [
+        "(i32.const 3) (i32.const 256) (i32.const 8)",
+        "(i32.const 3) (i32.const 256) (i32.const 4)",
+    ];
+    let [log, other] = names;
+    let create = "(drop (call $open (i32.const 1) (i64.const 64)))";
+    let exit_with_read = "(call $exit (call $open (i32.const 0) (i64.const 2)))";
+    let rotate = format!("(call $rename {log} {other})");
+    for (body, words) in [
+        (format!("(call $exit {rotate})"), "status 44"),
+        (format!("{create} (call $exit {rotate})"), "status 0"),
+        (
+            format!("{create} (drop {rotate}) {exit_with_read}"),
+            "status 44",
+        ),
+        (
+            format!("{create} (drop (call $unlink {log})) {exit_with_read}"),
+            "status 44",
+        ),
+        (
+            format!(
+                "{create} (drop {rotate}) (drop (call $rename {other} {log})) {exit_with_read}"
+            ),
+            "keeps data in a file",
+        ),
+    ] {
+        assert_ends(&mut started(&program("node.log", &body)), words);
+    }
+}
+
+#[test]
+fn goroutines_that_a_blocking_read_has_stopped_are_not_blamed() {
+    let plain = wat::parse_str(include_str!("../nodes/echo.wat")).unwrap();
+    let (header, sections) = plain.split_at(8);
+    let from_go = [header, b"\0\x0b\x0ago:buildid", sections].concat();
+    for (bytes, is_go) in [(&plain, false), (&from_go, true)] {
+        let mut cluster = started(&Module::new(bytes).unwrap());
+        assert_eq!(cluster.caveat(), None);
+        assert!(events(&mut cluster, 10).is_empty());
+        assert_eq!(cluster.caveat().is_some(), is_go);
+        let cause = cluster
+            .diagnose(N0)
+            .map(|one| (one.kind, one.cause.contains("goroutines")));
+        assert_eq!(cause, is_go.then_some((MistakeKind::Unsupported, true)));
+    }
+}
+
+#[test]
+fn lines_that_a_program_left_unread_are_counted() {
+    let mut cluster = started(&program("", "(drop (call $read))"));
+    for letter in ["a", "b", "c"] {
+        cluster.write(N0, letter.repeat(1_023) + "\n", Time::ZERO);
+    }
+    assert_ends(&mut cluster, "exited");
+    assert_eq!(cluster.unread_lines(N0), 2);
+}
+
+#[test]
 fn silence_is_explained_only_when_there_is_evidence() {
     let diagnosis = |body| {
         let mut cluster = started(&program("in_reply_to", body));
@@ -72,7 +133,8 @@ fn silence_is_explained_only_when_there_is_evidence() {
 fn calls_with_any_arguments_return_an_error_number() {
     let names = "args_get args_sizes_get clock_res_get clock_time_get environ_sizes_get fd_close \
         fd_fdstat_get fd_fdstat_set_flags fd_filestat_get fd_prestat_dir_name fd_prestat_get \
-        fd_read fd_seek fd_write path_filestat_get path_open poll_oneoff random_get";
+        fd_read fd_seek fd_write path_filestat_get path_open path_rename path_unlink_file \
+        poll_oneoff random_get";
     let values = [0, 1, 1, 2, 3, 3, 8, 1024, 65_532, 65_536, i32::MAX, -8, -1];
     for seed in faultline_testing::seeds(40, 2_000) {
         let mut random = Stream::derive(seed, Purpose::Workload, 0);

@@ -4,6 +4,7 @@
 use std::env::consts::{ARCH, OS};
 use std::io;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use faultline_nodes::Mistake;
 use faultline_systems::text::excerpt;
@@ -13,8 +14,10 @@ use crate::test::program::{cannot_start, quoted};
 
 /// A file that looks as if it will run.
 pub struct Executable {
-    pub(super) path: PathBuf,
+    path: PathBuf,
     name: String,
+    /// Whether it is a script without a `#!` line. Maelstrom runs those with `sh`, as Java does.
+    needs_shell: bool,
 }
 
 impl Executable {
@@ -23,6 +26,7 @@ impl Executable {
         let this = Self {
             path,
             name: name.into(),
+            needs_shell: cfg!(unix) && !head.contains(&0) && !head.starts_with(b"#!"),
         };
         this.check_contents(head)?;
         if !os::is_executable(&this.path) {
@@ -30,6 +34,26 @@ impl Executable {
             return Err(this.mistake("is not executable", advice));
         }
         Ok(this)
+    }
+
+    pub(super) fn command(&self) -> Command {
+        if !self.needs_shell {
+            return Command::new(&self.path);
+        }
+        let mut command = Command::new("/bin/sh");
+        command.arg(&self.path);
+        command
+    }
+
+    /// What may have kept it from starting properly.
+    pub(super) fn caveat(&self) -> Option<String> {
+        self.needs_shell.then(|| {
+            format!(
+                "{} has no #! line, so it was run by sh. If it is in another language, start it \
+                 with a line such as #!/usr/bin/env python3.",
+                self.name
+            )
+        })
     }
 
     fn mistake(&self, problem: &str, advice: impl Into<String>) -> Mistake {
@@ -79,8 +103,11 @@ impl Executable {
             "py" => self.needs_interpreter("python3"),
             "js" | "mjs" | "cjs" => self.needs_interpreter("node"),
             "rb" => self.needs_interpreter("ruby"),
-            "sh" => self.needs_interpreter("bash"),
-            _ if cfg!(unix) && !head.contains(&0) => self.needs_interpreter("INTERPRETER"),
+            "sh" if !cfg!(unix) => self.needs_interpreter("bash"),
+            _ if self.needs_shell && first_line.ends_with('\r') => self.mistake(
+                "has Windows line endings (CRLF), which sh cannot read",
+                "Save it with LF line endings.",
+            ),
             _ => return Ok(()),
         })
     }

@@ -1,5 +1,6 @@
 //! A node's standard input, which never blocks the test and knows how much has been read.
 
+use std::collections::VecDeque;
 use std::io::{self, PipeReader, PipeWriter, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -20,6 +21,8 @@ pub struct Input {
     queued: u64,
     written: Arc<AtomicU64>,
     read: u64,
+    /// Where each line starts that the node has not been seen to read.
+    unread_starts: VecDeque<u64>,
     /// When the node last read something, or had nothing to read.
     kept_up: Time,
 }
@@ -35,6 +38,7 @@ impl Input {
             queued: 0,
             written: Arc::default(),
             read: 0,
+            unread_starts: VecDeque::new(),
             kept_up: now,
         };
         let written = Arc::clone(&input.written);
@@ -44,6 +48,7 @@ impl Input {
 
     pub fn write(&mut self, line: String) {
         if let Some(queue) = &self.queue {
+            self.unread_starts.push_back(self.queued);
             self.queued += line.len() as u64;
             let _ = queue.send(line);
         }
@@ -62,10 +67,23 @@ impl Input {
         self.read > 0
     }
 
-    /// For how long input has been waiting without any of it being read.
-    pub fn measure_stall(&mut self, now: Time) -> Span {
+    /// How many bytes the node has read.
+    fn measure_read(&mut self) -> u64 {
         let written = self.written.load(Ordering::Acquire);
         let read = written.saturating_sub(os::unread(&self.pipe));
+        let begun = self.unread_starts.partition_point(|start| *start < read);
+        self.unread_starts.drain(..begun);
+        read
+    }
+
+    pub fn unread_lines(&mut self) -> usize {
+        self.measure_read();
+        self.unread_starts.len()
+    }
+
+    /// For how long input has been waiting without any of it being read.
+    pub fn measure_stall(&mut self, now: Time) -> Span {
+        let read = self.measure_read();
         if read > self.read || read == self.queued {
             (self.read, self.kept_up) = (read, now);
         }

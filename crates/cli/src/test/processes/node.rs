@@ -93,6 +93,10 @@ impl Node {
         self.failure = Some(Mistake::new(MistakeKind::Limit, cause, advice));
     }
 
+    pub fn unread_lines(&mut self) -> usize {
+        self.input.unread_lines()
+    }
+
     /// The event for a chunk; none if it ends a stream or comes from an earlier incarnation.
     pub fn accept(&mut self, chunk: Chunk) -> Option<EventKind> {
         match (chunk.stream, chunk.bytes.is_empty()) {
@@ -138,7 +142,7 @@ impl Node {
         } else {
             (
                 "did not reply to init because it never read stdin",
-                "A node must read one JSON message per line from stdin as soon as it starts.",
+                "A node has 10 s to start, and must then read one JSON message per line from stdin.",
             )
         };
         let (name, seconds) = (&self.name, stall.as_secs_f64());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_nodes::{Fate, Message, Outcome, Request, Results, Status, Validity, quantile};
+use faultline_nodes::{Fate, Message, Outcome, Results, Status, Validity, quantile};
 use faultline_sim::Span;
 
 use super::edn::Edn;
@@ -18,7 +18,7 @@ pub fn of(outcome: &Outcome) -> Edn {
             Edn::record([valid(true), ("latencies", quantiles(&outcome.latencies()))]),
         ),
         ("exceptions", exceptions(outcome)),
-        ("stats", stats(&outcome.results.requests)),
+        ("stats", stats(outcome)),
         ("availability", availability(outcome)),
         ("net", net(outcome)),
         ("workload", workload(outcome)),
@@ -35,6 +35,14 @@ fn verdict(validity: Validity) -> (&'static str, Edn) {
     match validity {
         Validity::Unknown => ("valid?", Edn::keyword("unknown")),
         _ => valid(validity == Validity::Valid),
+    }
+}
+
+/// The verdict of one section. If the whole is unknown, what a section lacks proves nothing.
+fn section(is_valid: bool, outcome: &Outcome) -> (&'static str, Edn) {
+    match outcome.validity() {
+        Validity::Unknown if !is_valid => verdict(Validity::Unknown),
+        _ => valid(is_valid),
     }
 }
 
@@ -67,7 +75,8 @@ fn exceptions(outcome: &Outcome) -> Edn {
     }
 }
 
-fn stats(requests: &[Request]) -> Edn {
+fn stats(outcome: &Outcome) -> Edn {
+    let requests = &outcome.results.requests;
     let mut by_function = BTreeMap::<String, Vec<Status>>::new();
     for request in requests {
         by_function
@@ -80,18 +89,19 @@ fn stats(requests: &[Request]) -> Edn {
     let each = by_function.iter().map(|(function, statuses)| {
         (
             function.as_str(),
-            Edn::record(counts(statuses, has_success(statuses))),
+            Edn::record(counts(statuses, section(has_success(statuses), outcome))),
         )
     });
-    let mut fields = counts(&all, by_function.values().all(has_success));
+    let is_valid = by_function.values().all(has_success);
+    let mut fields = counts(&all, section(is_valid, outcome));
     fields.push(("by-f", Edn::record(each)));
     Edn::record(fields)
 }
 
-fn counts(statuses: &[Status], is_valid: bool) -> Fields {
+fn counts(statuses: &[Status], verdict: (&'static str, Edn)) -> Fields {
     let count = |status| Edn::atom(statuses.iter().filter(|one| **one == status).count());
     vec![
-        valid(is_valid),
+        verdict,
         ("count", Edn::atom(statuses.len())),
         ("ok-count", count(Status::Ok)),
         ("fail-count", count(Status::Fail)),
@@ -105,9 +115,8 @@ fn availability(outcome: &Outcome) -> Edn {
         0 => 1.0,
         requests => summary.succeeded as f64 / requests as f64,
     };
-    let required = param(&outcome.test, "availability").parse().unwrap_or(0.0);
     Edn::record([
-        valid(fraction >= required),
+        section(outcome.results.is_available, outcome),
         ("ok-fraction", float(fraction)),
     ])
 }
@@ -147,7 +156,10 @@ fn net(outcome: &Outcome) -> Edn {
 fn workload(outcome: &Outcome) -> Edn {
     let results = &outcome.results;
     let mut fields = vec![
-        verdict(results.validity),
+        match results.validity {
+            Validity::Invalid => section(false, outcome),
+            validity => verdict(validity),
+        },
         ("reason", Edn::string(&results.reason)),
     ];
     fields.extend(

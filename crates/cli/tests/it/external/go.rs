@@ -90,6 +90,7 @@ fn a_failure_shrinks_to_one_fault_and_replays() {
 fn habits_that_matter_under_wasi_work_or_are_explained() {
     let scratch = built("habits", GLOMERS, Some("wasip1"));
     let cases: [(_, _, &[_]); _] = [
+        ("blocking", 2, &["stops all its goroutines", "TinyGo"]),
         ("buffer", 255, &["Flush stdout", "init_ok"]),
         ("panic", 255, &["exited with status 2", "not implemented"]),
         ("signal", 2, &["signal.Notify", "real time"]),

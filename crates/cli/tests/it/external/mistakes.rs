@@ -1,5 +1,8 @@
 //! Each common mistake gets a message that names its cause.
 
+use std::fs;
+use std::os::unix::fs::PermissionsExt;
+
 use super::{assert_contains, assert_reply, each_at_once, folder, is_full};
 
 #[test]
@@ -23,6 +26,7 @@ fn a_file_that_cannot_run_is_explained_before_anything_starts() {
         ("main.rs", "#![allow(unused)]\n", "is source code"),
         ("bare.py", "import sys\n", "#!/usr/bin/env python3"),
         ("crlf", "#!/bin/sh\r\n", "Windows line endings"),
+        ("bare-crlf", "./echo.py\r\n", "Windows line endings"),
         ("bom", "\u{feff}#!/bin/sh\n", "byte order mark"),
         ("direct", "#!/no/python\n", "interpreter /no/python"),
         ("by-env", "#!/usr/bin/env pithon\n", "interpreter pithon"),
@@ -33,6 +37,46 @@ fn a_file_that_cannot_run_is_explained_before_anything_starts() {
         assert_reply(&folder.call(&format!("test --bin {file}")), 255, &[cause]);
     }
     assert!(!folder.0.join("store").exists());
+}
+
+#[test]
+fn a_script_without_a_shebang_is_run_by_sh() {
+    let cases = [
+        ("launcher", r#"exec "./$1""#, 0, "Valid"),
+        (
+            "python",
+            "print(1)",
+            255,
+            "has no #! line, so it was run by sh",
+        ),
+    ];
+    each_at_once(&cases, |(name, script, code, part)| {
+        let folder = folder(name);
+        folder.write(name, script);
+        fs::set_permissions(folder.0.join(name), fs::Permissions::from_mode(0o755)).unwrap();
+        let line = format!("test -w echo --node-count 1 --time-limit 1 --bin {name} echo.py");
+        assert_reply(&folder.call(&line), *code, &[part]);
+    });
+}
+
+#[test]
+fn a_crash_quotes_the_last_message_read_and_not_those_that_were_waiting() {
+    let folder = folder("last-read");
+    // It reads init and one request, a byte at a time, and leaves later requests in the pipe.
+    folder.write(
+        "script",
+        r#"read line; echo "$line" | ./echo.py; read line; echo "$line" > last; sleep 0.3; exit 3"#,
+    );
+    let reply =
+        folder.call("test -w echo --node-count 1 --concurrency 5 --rate 100 --bin sh script");
+    let last: serde_json::Value = serde_json::from_str(&folder.read("last")).unwrap();
+    let sender = last["src"].as_str().unwrap();
+    let note = format!("The last message that n0 read came from {sender}: ");
+    assert_reply(
+        &reply,
+        255,
+        &[&note, last["body"]["echo"].as_str().unwrap()],
+    );
 }
 
 #[test]

@@ -52,6 +52,13 @@ fn a_failure_is_shrunk_and_replays_exactly() {
 }
 
 #[test]
+fn shrinking_says_when_it_gains_nothing() {
+    let folder = folder("unshrunk");
+    let reply = folder.call("test -w broadcast --bin node.wasm --node-count 3 --time-limit 2 --nemesis partition --nemesis-interval 1");
+    assert_reply(&reply, 1, &["Not shrunk", "--no-shrink skips"]);
+}
+
+#[test]
 fn the_reported_run_does_not_depend_on_the_threads() {
     let folder = folder("threads");
     let [one, three] = ["1", "3"].map(|threads| {

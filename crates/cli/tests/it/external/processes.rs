@@ -132,7 +132,9 @@ fn a_descendant_in_a_group_of_its_own_ends_too() {
 fn a_slow_start_does_not_use_up_the_time_limit() {
     let folder = folder("slow-start");
     folder.write("wrapper", "sleep 2; exec ./echo.py");
-    assert_reply(&folder.call(&format!("{TEST} --time-limit 1")), 0, &[]);
+    let reply = folder.call(&format!("{TEST} --time-limit 1"));
+    assert_reply(&reply, 0, &[]);
+    assert!(!reply.err.contains("flush"), "{reply:?}");
     let history = folder.read("store/latest/history.edn");
     assert!(history.matches(":type :ok").count() > 5, "{history}");
 }

@@ -100,3 +100,35 @@ fn results_have_each_workloads_own_figures() {
         assert_contains(&folder.read("store/latest/history.edn"), &[operation]);
     });
 }
+
+#[test]
+fn the_sections_of_the_results_agree_with_the_verdict_and_the_exit_code() {
+    let cases = [
+        ("valid", "-w lin-kv --availability total", "", 0, "true"),
+        ("invalid", "-w lin-kv", "val", 1, "false"),
+        ("unknown", "-w txn-rw-register --rate 0", "", 2, ":unknown"),
+    ];
+    each_at_once(&cases, |(name, options, misnamed, code, verdict)| {
+        let folder = folder(&format!("sections-{name}"));
+        let mut program = folder.read("store.py");
+        if !misnamed.is_empty() {
+            program = program.replace("{\"value\":", &format!("{{\"{misnamed}\":"));
+        }
+        folder.write("node.py", program);
+        let reply = folder.call(&format!(
+            "test -n n1 --concurrency 2n {BRIEFLY} {options} --max-writes-per-key 10000000 \
+             --consistency-models read-atomic,repeatable-read --bin python3 node.py"
+        ));
+        assert_reply(&reply, *code, &[]);
+        let results = folder.read("store/latest/results.edn");
+        let all = results.split(":valid? ").skip(1);
+        let all: Vec<_> = all
+            .filter_map(|rest| rest.split([',', '}']).next())
+            .collect();
+        let (whole, sections) = all.split_last().unwrap();
+        assert_eq!(whole, verdict, "{results}");
+        assert!(sections.contains(verdict), "{results}");
+        let agrees = |section: &&str| section == verdict || *section == "true";
+        assert!(sections.iter().all(agrees), "{results}");
+    });
+}

@@ -1,0 +1,245 @@
+//! Where the value came from that makes the history of a `lin-kv` key not linearizable.
+//!
+//! The checker leaves rejected requests out. One is blamed here only if the history up to the
+//! anomaly becomes linearizable once that request is assumed to have taken effect.
+
+use std::ptr;
+
+use faultline_linearizability::{Action, Model, Operation, Verdict};
+use faultline_nodes::{Finding, Outcome, Request, Status};
+use faultline_runtime::lab::judge::judge;
+
+use super::store::{Access, Store};
+use super::{Story, rejected, requests};
+use crate::body::Body;
+
+const NO_SUCH_KEY: i64 = 20;
+const PRECONDITION_FAILED: i64 = 22;
+/// How many rejected updates are considered, and how many of them the checker is asked about.
+const CANDIDATES_MAX: usize = 200;
+const TRIED_MAX: usize = 12;
+const SHOWN_MAX: usize = 3;
+
+/// When a rejected update is assumed to take effect.
+#[derive(Clone, Copy, PartialEq)]
+enum Effect {
+    BeforeItsError,
+    AtAnyTime,
+}
+
+struct Register<'a> {
+    outcome: &'a Outcome,
+    store: &'a Store<'a>,
+    /// The first request whose response no order explains.
+    blamed: &'a Request,
+    /// The key's requests that were sent before that response, the latest first.
+    requests: Vec<&'a Request>,
+}
+
+pub fn tell(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
+    let blamed = super::involved(outcome, finding).next_back()?;
+    let all = outcome.results.requests.iter().rev();
+    let register = Register {
+        outcome,
+        store: &Store::new(outcome),
+        blamed,
+        requests: all
+            .filter(|one| Some(one.start) <= blamed.end && key(one) == key(blamed))
+            .collect(),
+    };
+    let clause = (register.blame(story, register.stored_suspects()))
+        .or_else(|| register.blame_service(story))
+        .or_else(|| register.blame(story, register.other_suspects()));
+    if !story.has_cause {
+        register.show_sources(story);
+    }
+    story.add_cause(&clause?);
+    Some(())
+}
+
+fn key(request: &Request) -> &str {
+    Body::new(&request.body).text("key")
+}
+
+/// The value that a write or a compare-and-set asks for.
+fn written(request: &Request) -> Option<&str> {
+    let body = Body::new(&request.body);
+    body.get("value").or(body.get("to"))
+}
+
+/// The value that a successful read or compare-and-set found.
+fn found(request: &Request) -> Option<&str> {
+    let response = request.response.as_deref();
+    let response = Body::new(response.filter(|_| request.status == Status::Ok)?);
+    let value = Body::new(&request.body).get("from");
+    value.or(response.get("value").filter(|value| *value != "null"))
+}
+
+/// Whether its error is one of a store's ordinary answers, which tell something about the key.
+fn is_answered(request: &Request) -> bool {
+    matches!(
+        (request.kind.as_str(), rejected::code(request)),
+        ("read" | "cas", Some(NO_SUCH_KEY)) | ("cas", Some(PRECONDITION_FAILED))
+    )
+}
+
+impl<'a> Register<'a> {
+    fn rejected_updates(&self) -> impl Iterator<Item = &'a Request> {
+        let all = self.requests.iter().copied();
+        all.filter(|one| rejected::code(one).is_some() && written(one).is_some())
+            .take(CANDIDATES_MAX)
+    }
+
+    /// The write in which a service stored what an update asked for.
+    fn stored(&self, update: &Request) -> Option<&Access<'a>> {
+        let is_alike =
+            |other: &Request| (key(other), written(other)) == (key(update), written(update));
+        let mut writes = self.store.writes_for(self.outcome, update, is_alike);
+        writes.find(|one| one.key.contains(key(update)) && Some(one.value) == written(update))
+    }
+
+    /// The latest update that may have written a value and was not rejected.
+    fn source(&self, value: &str) -> Option<&'a Request> {
+        let mut all = self.requests.iter().copied();
+        all.find(|one| {
+            one.status != Status::Fail && written(one) == Some(value) && !ptr::eq(*one, self.blamed)
+        })
+    }
+
+    /// Rejected updates that explain the anomaly, and that a service was seen to store.
+    fn stored_suspects(&self) -> Vec<&'a Request> {
+        let stored = self
+            .rejected_updates()
+            .filter(|one| self.stored(one).is_some());
+        self.fewest(stored.take(TRIED_MAX).collect())
+    }
+
+    /// Rejected updates that would explain it.
+    fn other_suspects(&self) -> Vec<&'a Request> {
+        let value = found(self.blamed);
+        let others = || {
+            self.rejected_updates()
+                .filter(|one| !ptr::eq(*one, self.blamed))
+        };
+        let fitting = || others().filter(|one| value.is_none() || written(one) == value);
+        let mut singles = fitting().take(TRIED_MAX);
+        if let Some(one) = singles.find(|one| self.is_explained(&[*one], Effect::BeforeItsError)) {
+            return vec![one];
+        }
+        // An update can take effect after its error only if the node had passed it on.
+        let may_linger = |one: &&Request| {
+            let is_only_source = value.is_some_and(|value| self.source(value).is_none());
+            !is_answered(one) && (is_only_source || !requests::calls(self.outcome, one).is_empty())
+        };
+        let rest = others().filter(|one| value.is_some() && written(one) != value);
+        let fitting = fitting().filter(may_linger).take(TRIED_MAX / 2);
+        let rest = rest.filter(may_linger).take(TRIED_MAX / 2);
+        self.fewest(fitting.chain(rest).collect())
+    }
+
+    /// Those of the suspects that are needed to explain the anomaly, preferring the first; none if
+    /// even all of them do not explain it.
+    fn fewest(&self, mut suspects: Vec<&'a Request>) -> Vec<&'a Request> {
+        if suspects.is_empty() || !self.is_explained(&suspects, Effect::AtAnyTime) {
+            return Vec::new();
+        }
+        for index in (0..suspects.len()).rev() {
+            let suspect = suspects.remove(index);
+            if !self.is_explained(&suspects, Effect::AtAnyTime) {
+                suspects.insert(index, suspect);
+            }
+        }
+        suspects
+    }
+
+    fn is_explained(&self, suspects: &[&Request], effect: Effect) -> bool {
+        let operations = self.requests.iter().rev().filter_map(|request| {
+            let is_suspect = suspects.iter().any(|one| ptr::eq(*one, *request));
+            self.operation(request, is_suspect.then_some(effect))
+        });
+        judge(Model::Register, &operations.collect::<Vec<_>>()) == Verdict::Linearizable
+    }
+
+    /// What was known of a request when the blamed one ended, or else what is assumed of it.
+    fn operation(&self, request: &Request, assumed: Option<Effect>) -> Option<Operation> {
+        let is_known = match assumed {
+            Some(effect) => effect == Effect::BeforeItsError,
+            None => request.status == Status::Ok || is_answered(request),
+        };
+        let end = request.end;
+        let end = end.filter(|_| is_known && request.end <= self.blamed.end);
+        let changed = assumed.is_some() || request.status != Status::Fail;
+        let new = written(request).map(String::from);
+        let action = match request.kind.as_str() {
+            _ if end.is_none() && (new.is_none() || !changed) => return None,
+            "read" => Action::Read {
+                result: found(request).map(String::from),
+            },
+            "write" => Action::Write { value: new },
+            _ => Action::Cas {
+                expected: Body::new(&request.body).get("from").map(String::from),
+                new,
+                changed,
+            },
+        };
+        Some(Operation {
+            client: request.client.0.into(),
+            key: String::new(),
+            action,
+            start: request.start.as_nanos(),
+            end: end.map(|end| end.as_nanos()),
+        })
+    }
+
+    fn blame(&self, story: &mut Story, suspects: Vec<&Request>) -> Option<String> {
+        let (first, others) = suspects.split_first()?;
+        for suspect in suspects.iter().take(SHOWN_MAX) {
+            if let Some(write) = self.stored(suspect) {
+                story.messages.extend([write.call, write.reply]);
+            }
+        }
+        for other in others.iter().take(SHOWN_MAX - 1) {
+            rejected::show(story, self.outcome, other, "Also rejected");
+        }
+        let is_only_source = found(self.blamed).is_some_and(|value| {
+            let writers = self.rejected_updates();
+            let mut writers = writers.filter(|one| written(one) == Some(value));
+            self.source(value).is_none() && writers.all(|one| ptr::eq(one, *first))
+        });
+        let is_certain = is_only_source || self.stored(first).is_some();
+        rejected::blame(story, self.outcome, first, is_certain)
+    }
+
+    fn blame_service(&self, story: &mut Story) -> Option<String> {
+        let calls = requests::calls(self.outcome, self.blamed);
+        let [read, _] = self.store.show_stale_read(story, &calls)?;
+        let [service, node] = [read.service, read.node].map(|one| self.outcome.name(one));
+        Some(format!("{service} gave {node} a stale value"))
+    }
+
+    /// Adds the update that wrote what the blamed request found. If the last acknowledged update
+    /// agrees with that request, it also adds the earlier read that does not.
+    fn show_sources(&self, story: &mut Story) {
+        let blamed = self.blamed;
+        let contradicts = |value: Option<&str>| match (blamed.kind.as_str(), blamed.status) {
+            ("cas", Status::Fail) => value == Body::new(&blamed.body).get("from"),
+            _ => value != found(blamed),
+        };
+        let latest = |is_wanted: fn(&Request) -> bool| {
+            let all = self.requests.iter().copied();
+            let earlier = all.filter(|one| one.end.is_some_and(|end| end < blamed.start));
+            earlier
+                .filter(|one| is_wanted(one))
+                .max_by_key(|one| one.end)
+        };
+        let update = latest(|one| one.status == Status::Ok && one.kind != "read");
+        let read =
+            latest(|one| one.kind == "read" && (one.status == Status::Ok || is_answered(one)))
+                .filter(|read| contradicts(found(read)))
+                .filter(|_| update.is_none_or(|update| !contradicts(written(update))));
+        let values = [Some(blamed), read].into_iter().flatten().filter_map(found);
+        for request in values.filter_map(|value| self.source(value)).chain(read) {
+            story.show_request(self.outcome, request);
+        }
+    }
+}

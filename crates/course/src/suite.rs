@@ -4,10 +4,12 @@
 //! it one run at a time and keeps a [`Report`]. The page's worker, `faultline grade` and the lint
 //! all use it, and only counted steps and runs decide a verdict, so they agree.
 
+mod aftershocks;
 mod case;
 mod feedback;
 mod from_checks;
 mod judge;
+mod nemesis;
 mod occasion;
 mod proof;
 mod report;

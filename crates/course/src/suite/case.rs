@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use faultline_sim::Time;
 use faultline_view::sorting::SmallSort;
 
+use super::nemesis::Nemesis;
 use super::timeline::Timeline;
 use super::{Scenario, Suite, Value};
-use crate::explore::Turbulence;
 use crate::recording::{RecordingPane, RecordingRequest};
 use crate::run::{Run, TimedCommand, over};
 
@@ -21,7 +21,7 @@ pub struct Case {
     params: Vec<(String, String)>,
     pub(super) events: Vec<CaseEvent>,
     /// Random faults, which join its events when it first runs.
-    pub(crate) nemesis: Option<Turbulence>,
+    pub(crate) nemesis: Option<Nemesis>,
 }
 
 /// Commands that stay or go together.

@@ -2,26 +2,24 @@
 
 use std::collections::BTreeMap;
 
-use faultline_sim::{FaultKind, Purpose, Span, Stream, Time};
+use faultline_sim::{Purpose, Span, Stream, Time};
 
 use super::case::CaseEvent;
+use super::nemesis::Nemesis;
 use super::{Commands, Event, Scenario, Value};
-use crate::explore::Turbulence;
 use crate::link::{MAX_COMMANDS, MAX_TIME_NS};
 use crate::run::TimedCommand;
 
 /// Times from a range are multiples of this, so that they read well on a timeline.
 const TIME_STEP_NS: u64 = 10_000_000;
 const REPEATS_MAX: u64 = 200;
-/// No system's command ends in a colon, so this cannot hide one.
-const NEMESIS: &str = "nemesis:";
 /// The room that a nemesis needs on a timeline. Without it, a fault could lose its repair.
 const NEMESIS_COMMANDS: usize = 200;
 
 /// The events of one run, as far as they have been drawn.
 pub(super) struct Timeline {
     pub events: Vec<CaseEvent>,
-    pub nemesis: Option<Turbulence>,
+    pub nemesis: Option<Nemesis>,
     random: Stream,
     picks: BTreeMap<String, Vec<Value>>,
     /// The index that `{name.any}` stands for in the current occurrence, by name.
@@ -130,7 +128,12 @@ impl Timeline {
 
     /// Adds one occurrence, and returns when it ends.
     fn occur(&mut self, event: &Event, start: u64) -> Result<u64, String> {
-        if event.command.0.iter().any(|text| text.starts_with(NEMESIS)) {
+        if event
+            .command
+            .0
+            .iter()
+            .any(|text| Nemesis::is_named_by(text))
+        {
             return self.unleash(event, start);
         }
         let end = match (event.lasts.as_str(), event.then.0.is_empty()) {
@@ -159,19 +162,8 @@ impl Timeline {
             return Err("a nemesis needs an event of its own, with for but no then".to_owned());
         }
         let end = start + self.draw(&event.lasts)?;
-        let text = self.fill(&event.command.0[0][NEMESIS.len()..])?;
-        let mut words = text.split([' ', ',']).filter(|word| !word.is_empty());
-        let kinds = words.by_ref().take_while(|word| *word != "on");
-        let kinds: Vec<FaultKind> = kinds.map(str::parse).collect::<Result<_, _>>()?;
-        if kinds.is_empty() {
-            return Err("a nemesis needs kinds of fault, as in \"nemesis: crash loss\"".to_owned());
-        }
         let window = Time::from_nanos(start)..Time::from_nanos(end);
-        self.nemesis = Some(Turbulence::new(
-            kinds,
-            words.map(String::from).collect(),
-            window,
-        ));
+        self.nemesis = Some(Nemesis::read(&self.fill(&event.command.0[0])?, window)?);
         // Deadlines count from here, whichever of its faults shrinking leaves.
         self.events.push(CaseEvent {
             commands: vec![TimedCommand::new(end, "heal")],

@@ -21,7 +21,7 @@ pub enum Level {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LogLine {
-    /// When it was last logged.
+    /// When it was last logged, or rather when the monitoring collected it.
     pub at: Time,
     /// The node's name.
     pub node: String,
@@ -62,16 +62,27 @@ impl Shift {
     /// Up to `most` lines from before a moment, newest first, of one node or of all.
     pub fn logs(&self, now: Time, node: Option<&str>, most: usize) -> Vec<LogLine> {
         let mut lines: Vec<LogLine> = Vec::new();
-        let is_wanted =
-            |line: &&LogLine| line.at <= now && node.is_none_or(|node| node == line.node);
+        let is_wanted = |line: &&LogLine| node.is_none_or(|node| node == line.node);
         for line in self.logs.iter().rev().filter(is_wanted) {
+            let Some(at) = self.collected(line.at).filter(|at| *at <= now) else {
+                continue;
+            };
             let is_full = lines.len() == most;
             match lines.iter_mut().rfind(|later| later.node == line.node) {
                 Some(later) if later.text == line.text => later.count += 1,
                 _ if is_full => break,
-                _ => lines.push(line.clone()),
+                _ => lines.push(LogLine { at, ..line.clone() }),
             }
         }
         lines
+    }
+
+    /// The first sample or action from a moment on. The timeline and the charts know no other
+    /// times, so a line with its exact time would seem to come before the event that it reports.
+    fn collected(&self, logged: Time) -> Option<Time> {
+        let next = self.samples.partition_point(|sample| sample.at < logged);
+        let sample = self.samples.get(next)?.at;
+        let actions = self.actions.iter().map(|(at, _)| *at);
+        Some(actions.filter(|at| *at >= logged).fold(sample, Time::min))
     }
 }

@@ -2,12 +2,15 @@
 //!
 //! The layouts are those of Canvas's `lib/gradebook_exporter.rb` and Moodle's
 //! `mod/assign/gradingtable.php`.
+//!
+//! An import can put back whatever the file holds, even a blank, over marks that were entered after
+//! the export. The result therefore leaves out what grading did not fill in.
 
 mod layout;
 mod roster;
 mod sheet;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use quick_xml::escape::partial_escape;
@@ -27,7 +30,7 @@ const BYTES_MAX: usize = 16 << 20;
 
 #[derive(clap::Args)]
 pub struct Options {
-    /// Output a filled-in copy of this Canvas gradebook or Moodle grading worksheet (CSV).
+    /// Output a file to import, made from this Canvas gradebook or Moodle grading worksheet (CSV).
     #[arg(long, value_name = "FILE", conflicts_with_all = ["format", "points"])]
     pub gradebook: Option<PathBuf>,
     /// The gradebook's column for points; defaults to Canvas's only assignment, or Moodle's "Grade".
@@ -36,6 +39,10 @@ pub struct Options {
     /// Moodle's column for feedback; defaults to "Feedback comments".
     #[arg(long, value_name = "HEADING", requires = "gradebook")]
     feedback_column: Option<String>,
+    /// Keep the gradebook's other rows and columns, although importing them can undo any marks
+    /// that were entered after the export.
+    #[arg(long, requires = "gradebook")]
+    whole_gradebook: bool,
 }
 
 impl Options {
@@ -51,6 +58,8 @@ impl Options {
 pub struct Gradebook {
     sheet: Sheet,
     layout: Layout,
+    /// Whether the result also has what was not filled in.
+    is_whole: bool,
 }
 
 impl Gradebook {
@@ -60,7 +69,11 @@ impl Gradebook {
         let text = text.ok_or("it is not CSV in UTF-8; use the file as it was exported")?;
         let sheet = Sheet::read(text)?;
         let layout = Layout::of(&sheet, options)?;
-        Ok(Self { sheet, layout })
+        Ok(Self {
+            sheet,
+            layout,
+            is_whole: options.whole_gradebook,
+        })
     }
 
     pub fn max_points(&self) -> f64 {
@@ -113,6 +126,7 @@ impl Gradebook {
         if !absent.is_empty() {
             note("no hand-in, so left unchanged", &some_of(absent));
         }
+        self.note_replaced_feedback(&edits);
         if self.layout.lacks_feedback() {
             note(
                 "no feedback was entered",
@@ -129,7 +143,27 @@ impl Gradebook {
             "Entered points for {count} of {students} under {heading:?}, out of {}.",
             self.max_points()
         ));
-        self.sheet.edited(&edits)
+        if self.is_whole {
+            return self.sheet.edited(&edits);
+        }
+        let students = edits.keys().map(|&(row, _)| row);
+        let rows: BTreeSet<_> = self.layout.headings().chain(students).collect();
+        let columns = self.layout.columns_to_import(&self.sheet);
+        self.sheet.excerpt(&rows, &columns, &edits)
+    }
+
+    /// The comment may be a marker's own, and not that of an earlier grading.
+    fn note_replaced_feedback(&self, edits: &Edits) {
+        let replaced = edits.iter().filter_map(|(&(row, column), new)| {
+            let cells = &self.sheet.rows[row];
+            let old = &cells[column].text;
+            let is_replaced = Some(column) == self.layout.feedback && !old.is_empty() && old != new;
+            is_replaced.then(|| self.layout.name(cells))
+        });
+        let students = some_of(replaced);
+        if !students.is_empty() {
+            note("earlier feedback is replaced", &students);
+        }
     }
 
     fn enter(&self, row: usize, who: &str, grade: &Grade, edits: &mut Edits) {

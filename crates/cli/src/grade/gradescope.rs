@@ -1,26 +1,31 @@
 //! One student's grade as Gradescope's `results.json`.
 
-use faultline_course::suite::{Row, Verdict};
+use faultline_course::suite::{Failure, Kind, Row, Verdict};
 use serde_json::{Value, json};
 
-use super::Grade;
 use super::junit::details;
+use super::{Grade, found};
+
+const LATER: &str = "The results appear when the grades are published.";
 
 pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
     // A failure's seed and link would give away the private runs while students can resubmit.
     let is_withheld = has_private_runs && !grade.scenarios.is_empty();
-    let (output, visibility) = match (is_withheld, grade.mark.points) {
-        (false, _) => (&*grade.mark.feedback, "visible"),
-        (true, Some(_)) => (
-            "Your program was tested. The results appear when the grades are published.",
-            "after_published",
-        ),
-        (true, None) => (
-            "Not marked automatically, because a test reached no verdict. Tell your instructor.",
-            "after_published",
-        ),
+    let error = error_in_first_run(grade);
+    let output = match (grade.mark.points, error) {
+        _ if !is_withheld => grade.mark.feedback.clone(),
+        (None, _) => "Not marked automatically, because a test reached no verdict. Tell your \
+                      instructor."
+            .to_owned(),
+        (_, Some(error)) => format!("Your program has an error: {}\n{LATER}", found(error)),
+        (_, None) => format!("Your program was tested. {LATER}"),
+    };
+    let visibility = match is_withheld {
+        true => "after_published",
+        false => "visible",
     };
     let tests = grade.scenarios.iter().map(|row| test(row, visibility));
+    let tests = tests.chain(load_check(grade).filter(|_| is_withheld));
     // The top-level output has no visibility of its own, so a test carries the feedback.
     let summary = is_withheld.then(
         || json!({"name": "Summary", "output": grade.mark.feedback, "visibility": visibility}),
@@ -35,6 +40,31 @@ pub fn results(grade: &Grade, has_private_runs: bool) -> Value {
         "extra_data": {"verdict": grade.verdict, "needs_review": grade.mark.points.is_none()},
         "tests": tests.chain(summary).collect::<Vec<_>>(),
     })
+}
+
+/// The error that ended the very first run, as a syntax error or a failed import does.
+///
+/// That run is one of the page's. It precedes every private run, so not even a program that raises
+/// what it has seen can show anything of those.
+fn error_in_first_run(grade: &Grade) -> Option<&Failure> {
+    let first = grade.scenarios.first()?;
+    let failure = first.failure.as_ref()?;
+    (failure.kind == Kind::Error && first.runs == [Verdict::Failed]).then_some(failure)
+}
+
+/// The one test that a student sees at once; none if the first run reached no verdict.
+fn load_check(grade: &Grade) -> Option<Value> {
+    let (status, output) = match error_in_first_run(grade) {
+        Some(error) => ("failed", found(error)),
+        None if grade.scenarios.first()?.runs == [Verdict::Undecided] => return None,
+        None => (
+            "passed",
+            "It raised no error in its first run. This does not show that it is correct."
+                .to_owned(),
+        ),
+    };
+    let name = "The program loads and runs";
+    Some(json!({"name": name, "status": status, "output": output, "visibility": "visible"}))
 }
 
 fn test(row: &Row, visibility: &str) -> Value {

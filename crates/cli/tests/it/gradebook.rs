@@ -146,6 +146,47 @@ fn gradescope_shows_withheld_feedback_with_the_grades() {
     assert_eq!(summary["visibility"], "after_published");
 }
 
+/// Gradescope's results, and all of them that a student sees before the grades are published.
+fn seen_early(scratch: &Scratch, program: &str) -> (Value, String) {
+    scratch.write("a.py", program);
+    let call = "grade 01-ids a.py --seed 7 --format gradescope";
+    let results = scratch.call(call).json();
+    let tests = results["tests"].as_array().unwrap().iter();
+    let visible: Vec<_> = tests.filter(|one| one["visibility"] == "visible").collect();
+    let seen = json!([results["output"], visible]).to_string();
+    (results, seen)
+}
+
+#[test]
+fn gradescope_shows_at_once_why_a_program_does_not_load() {
+    let scratch = course("book-load-error");
+    for (program, text) in [
+        (STARTER.replace("(Node):", "(Node)"), "(line 4)"),
+        (format!("import numpy\n{STARTER}"), "numpy"),
+    ] {
+        let (_, seen) = seen_early(&scratch, &program);
+        for part in ["Your program has an error", "\"failed\"", text] {
+            assert!(seen.contains(part), "{part}: {seen}");
+        }
+        assert!(!seen.contains("Seed") && !seen.contains("Replay"), "{seen}");
+    }
+}
+
+#[test]
+fn gradescope_shows_nothing_of_a_later_run_early() {
+    let scratch = course("book-no-leak");
+    let (_, of_right) = seen_early(&scratch, SOLUTION);
+    assert!(of_right.contains("\"passed\""), "{of_right}");
+    // Only after a restart does a node find something on its disk.
+    let spy = STARTER.replace(
+        "self.count = 0",
+        "self.count = 0\n        assert not self.disk, 'a secret'\n        self.disk['up'] = 1",
+    );
+    let (results, of_spy) = seen_early(&scratch, &spy);
+    assert!(results.to_string().contains("a secret"), "{results}");
+    assert_eq!(of_spy, of_right);
+}
+
 #[test]
 fn a_short_canvas_id_needs_the_whole_name() {
     let scratch = course("book-short-id");
@@ -167,7 +208,7 @@ fn points_that_outlast_an_unreadable_hand_in_get_a_note() {
     scratch.write("book.csv", book);
     scratch.write("in/ann_4711_9000_essay.pdf", b"\xff");
     let reply = scratch.call("grade 01-ids in --gradebook book.csv");
-    assert_eq!(reply.out, book);
+    assert_eq!(reply.out, book.replace("Ann,4711,A,7\n", ""));
     assert!(reply.err.contains("left as 7"), "{reply:?}");
 }
 
@@ -202,8 +243,16 @@ fn a_canvas_export_fills_in_one_column() {
         )
     };
     scratch.write("book.csv", book(["", "1,00", ""]));
-    let reply = scratch.call("grade 01-ids in.zip --gradebook book.csv --column IDs --out new.csv");
-    assert_eq!(scratch.read("new.csv"), book(["\"3,33\"", "10", "10"]));
+    let call = "grade 01-ids in.zip --gradebook book.csv --column IDs";
+    let whole = scratch.call(&format!("{call} --whole-gradebook")).out;
+    assert_eq!(whole, book(["\"3,33\"", "10", "10"]));
+    // Canvas would take any other cell, even a blank, to replace a mark entered since the export.
+    let reply = scratch.call(&format!("{call} --out new.csv"));
+    assert_eq!(
+        scratch.read("new.csv"),
+        "\u{feff}Student;ID;SIS Login ID;Section;IDs (8)\r\n    Points Possible;;;;10,00\r\n\
+         \"Wu, Zoë\";1;007;A;\"3,33\"\r\nBob;2;b;A;10\r\nCat;3;c;A;10\r\n"
+    );
     for note in [
         "from 1,00 to 10",
         "left as EX",
@@ -231,6 +280,64 @@ fn a_canvas_export_fills_in_one_column() {
         rows.starts_with("\u{feff}hand_in,") && rows.lines().count() == 2,
         "{rows}"
     );
+}
+
+#[test]
+fn a_canvas_file_has_no_notes_or_overrides_and_takes_no_student_for_a_group() {
+    let scratch = course("book-canvas-names");
+    let start = "LastName,FirstName,ID,SIS User ID,SIS Login ID,Integration ID,Section";
+    let mut book = format!("{start},Notes,IDs (8),Quiz (9),Override Score\n");
+    let mut expected = format!("{start},IDs (8)\nPoints Possible,,,,,,,10\n");
+    book += "Points Possible,,,,,,,,10,5,\n";
+    for (id, listed, file) in [
+        (101, "Tesh–Varo,Ila", "teshvaroila"),
+        (102, "Puig·Roca,«Jo»", "puigrocajo"),
+        (103, "ΠΑΠΑΣ,ΝΙΚΟΣ", "παπασνικοσ"),
+        (104, "Ann,Wu", "wuann"),
+        (105, "ロー・ハン,🙂", "ローハン"),
+    ] {
+        scratch.write(&format!("in/{file}_{id}_7_ids.zip/.keep"), "");
+        book += &format!("{listed},{id},s,l,i,A,ill,,4,80\n");
+        expected += &format!("{listed},{id},s,l,i,A,0\n");
+    }
+    scratch.write("book.csv", book);
+    let reply = scratch.call("grade 01-ids in --gradebook book.csv --column IDs");
+    assert_eq!(reply.out, expected, "{reply:?}");
+    assert!(!reply.err.contains("group"), "{reply:?}");
+}
+
+#[test]
+fn a_gradebook_that_a_spreadsheet_changed_is_refused_with_the_cause() {
+    let scratch = course("book-resaved");
+    let book = "Student;ID;Section;IDs (8)\nPoints Possible;;;10\nAnn;4101;A;\n";
+    let ids = ["4101.0", "4,101", "4.10E+03", "4 101"];
+    let ids = ids.map(|id| (book.replace("4101", id), format!("\"Ann\" is \"{id}\"")));
+    let starts = [
+        ("\u{feff}sep=;", "line 1 begins with \"sep=\""),
+        ("Marks", "line 1 has only \"Marks\""),
+        ("\nMarks;;;", "line 2 has only \"Marks\""),
+    ];
+    let starts = starts.map(|(start, why)| (format!("{start}\n{book}"), why.to_owned()));
+    for (text, why) in ids.into_iter().chain(starts) {
+        scratch.write("book.csv", text);
+        let reply = scratch.call("grade 01-ids right.py --gradebook book.csv");
+        assert!(reply.code == 2 && reply.err.contains(&why), "{reply:?}");
+    }
+}
+
+#[test]
+fn a_moodle_file_has_only_the_rows_that_were_filled_in() {
+    let scratch = course("book-moodle-excerpt");
+    scratch.write("in/Al_1_assignsubmission_file/.keep", "");
+    scratch.write("in/Bo_2_assignsubmission_file/essay.pdf", b"\xff");
+    let headings = "Identifier,Full name,Grade,Maximum grade,Feedback comments\n";
+    let rows = "P1,Al,,30,See me\nP2,Bo,12,30,Good\nP3,Cy,7,30,Oral exam\n";
+    scratch.write("book.csv", format!("{headings}{rows}"));
+    let reply = scratch.call("grade 01-ids in --gradebook book.csv");
+    let row = "P1,Al,0,30,The hand-in is empty: no file was handed in.\n";
+    assert_eq!(reply.out, format!("{headings}{row}"));
+    let note = "earlier feedback is replaced: P1 (Al)\n";
+    assert!(reply.err.contains(note), "{reply:?}");
 }
 
 #[test]
@@ -262,7 +369,8 @@ fn a_moodle_worksheet_tells_groups_from_participants_in_any_language() {
         .lines()
         .filter_map(|row| row.split(',').nth(4))
         .collect();
-    assert_eq!(points, ["Bewertung", "20", "20", "", "0"]);
+    assert_eq!(points, ["Bewertung", "20", "20", "0"]);
+    assert!(!out.contains("Teilnehmer/in3"), "{out}");
     assert!(out.contains("&lt;b&gt;") && !out.contains('<'), "{out}");
 }
 
@@ -273,10 +381,9 @@ fn rows_reached(scratch: &Scratch, book: &str, name: &str) -> Vec<String> {
     let filled = scratch.call("grade 01-ids in.zip --gradebook book.csv").out;
     let changed = filled
         .lines()
-        .zip(book.lines())
-        .filter(|(new, old)| new != old);
+        .filter(|new| book.lines().all(|old| old != *new));
     changed
-        .map(|(row, _)| row.split(';').next().unwrap().to_owned())
+        .map(|row| row.split(';').next().unwrap().to_owned())
         .collect()
 }
 
@@ -306,13 +413,20 @@ fn points_reach_the_right_rows_in_moodle_or_none() {
     let scratch = course("book-moodle-rows");
     let book = "Identifier;Full name;Status;Group;Marker;Grade;Maximum grade;Grade can be changed\n\
                 P1;Zoë O’Neil;;R&D;Tom Tutor;;20;Yes\nP2;. Singh;;R&D;;;20;Yes\n\
-                P3;Al Wu;;1/11;;;20;Yes\nP4;Al Wu;;11/1;;;20;Yes\nP5;Bo Li;;B;;;20;No\n";
+                P3;Al Wu;;1/11;;;20;Yes\nP4;Al Wu;;11/1;;;20;Yes\nP5;Bo Li;;B;;;20;No\n\
+                P6;Cy;;Who Leads?;;;20;Yes\nP7;Di;;A* Crew;;;20;Yes\nP8;Ed;;A Crew;;;20;Yes\n\
+                P9;Jo?;;I <3 \"Raft\": a|b;;;20;Yes\n";
     for (prefix, rows) in [
         ("Zoë ONeil_1", &["P1"][..]),
         (". Singh_2", &["P2"]),
         ("111-Al Wu_4", &["P4"]),
         ("aw12_Wu_Al_3", &["P3"]),
         ("Ramp;D_3", &["P1", "P2"]),
+        ("Who Leads__20", &["P6"]),
+        ("A_ Crew_21", &["P7"]),
+        ("A Crew_22", &["P8"]),
+        ("I lt;3 Raft ab_23", &["P9"]),
+        ("Jo__9", &["P9"]),
         ("111_9", &[]),
         ("Tom Tutor_9", &[]),
         ("Al Wu_1", &[]),

@@ -1,5 +1,6 @@
 //! Finding an assignment's columns and the students in a gradebook.
 
+use std::iter;
 use std::ops::Range;
 
 use super::Options;
@@ -8,6 +9,8 @@ use crate::grade::owner::Platform;
 
 pub struct Layout {
     pub platform: Platform,
+    /// Canvas's row of the assignments' full marks.
+    points_possible: Option<usize>,
     /// The rows that are students.
     pub students: Vec<usize>,
     /// The column of the platform's identifier.
@@ -44,8 +47,15 @@ impl Layout {
         }
         let rows = &sheet.rows;
         let heading = |at: usize| &*rows[0][at].text;
-        let possible = rows.iter().find(|row| row[0].text == "Points Possible");
-        let possible = possible.ok_or("it has no Points Possible row")?;
+        let points_possible = rows.iter().position(|row| row[0].text == "Points Possible");
+        let possible = &rows[points_possible.ok_or("it has no Points Possible row")?];
+        if let Some(row) = rows.iter().find(|row| is_reformatted(&row[id].text)) {
+            return Err(format!(
+                "the ID of {:?} is {:?}, but Canvas's IDs are only digits; a spreadsheet program \
+                 has probably reformatted them, so use the file as it was exported",
+                row[0].text, row[id].text
+            ));
+        }
         let assignments =
             (section + 1..possible.len()).filter_map(|at| Some((at, title_and_id(heading(at))?)));
         let chosen = assignments.clone().filter(|&(at, (title, id))| {
@@ -57,6 +67,7 @@ impl Layout {
         let (max_points, decimal_mark) = maximum("Points Possible", &possible[points].text)?;
         Ok(Self {
             platform: Platform::Canvas,
+            points_possible,
             students: (1..rows.len())
                 .filter(|at| !rows[*at][id].text.is_empty())
                 .collect(),
@@ -102,6 +113,7 @@ impl Layout {
         };
         Ok(Self {
             platform: Platform::Moodle,
+            points_possible: None,
             students: (1..rows.len()).collect(),
             id: 0,
             identity: column(sheet, "Status").unwrap_or(points),
@@ -111,6 +123,20 @@ impl Layout {
             max_points,
             decimal_mark,
         })
+    }
+
+    /// The rows that describe the columns.
+    pub fn headings(&self) -> impl Iterator<Item = usize> {
+        iter::once(0).chain(self.points_possible)
+    }
+
+    /// Canvas needs every column up to the section, and would import the other assignments, its
+    /// notes and its overrides too. Moodle's worksheet is about one assignment anyway.
+    pub fn columns_to_import(&self, sheet: &Sheet) -> Vec<usize> {
+        match self.platform {
+            Platform::Canvas => (0..=self.identity).chain([self.points]).collect(),
+            Platform::Moodle => (0..sheet.rows[0].len()).collect(),
+        }
     }
 
     pub fn lacks_feedback(&self) -> bool {
@@ -132,6 +158,15 @@ pub fn number(text: &str) -> Option<f64> {
     )
     .parse()
     .ok()
+}
+
+/// Whether an ID has become a number such as 4101.0, 4,101 or 4.10E+03, which Canvas may take for
+/// another student's.
+fn is_reformatted(id: &str) -> bool {
+    let is_formatting = |c: char| c.is_whitespace() || ".,'’E+".contains(c);
+    id.starts_with(|c: char| c.is_ascii_digit())
+        && id.contains(is_formatting)
+        && id.chars().all(|c| c.is_ascii_digit() || is_formatting(c))
 }
 
 /// The full marks, and the decimal mark with which they are written.

@@ -1,6 +1,7 @@
 //! Matching a hand-in's owner to the rows of a gradebook.
 
 use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
 
 use super::Gradebook;
 use super::layout::digits_at_end;
@@ -28,7 +29,9 @@ impl Gradebook {
 
     /// Whether Canvas has named a file after this student, and not after a group.
     pub(super) fn is_named_after(&self, row: &[Cell], owner: &Owner) -> bool {
-        words(&self.full_name(row)).concat() == words(&owner.name).concat()
+        // A file's name has the surname first, but a gradebook may have it last.
+        let (listed, given) = (words(&self.full_name(row)), words(&owner.name).concat());
+        (0..listed.len().max(1)).any(|at| listed[at..].concat() + &listed[..at].concat() == given)
     }
 
     fn rows_by_name(&self, name: &str) -> Rows {
@@ -41,7 +44,7 @@ impl Gradebook {
         let identity = ..self.layout.identity;
         self.only(&[
             &|row| row[identity].iter().any(|cell| folded(&cell.text) == exact),
-            &|row| sorted(&self.full_name(row)) == in_any_order,
+            &|row| !in_any_order.is_empty() && sorted(&self.full_name(row)) == in_any_order,
         ])
     }
 
@@ -81,16 +84,17 @@ impl Gradebook {
             !listed.is_empty() && listed.iter().all(|word| given.contains(word))
         };
         participant(&|listed| as_file_name(listed) == name).or_else(|_| {
-            self.members(&name)
+            self.members(&owner.name, with_gaps)
+                .or_else(|| self.members(&owner.name, as_file_name))
                 .unwrap_or_else(|| participant(&is_within))
         })
     }
 
-    /// None if no group has this name.
-    fn members(&self, name: &str) -> Option<Rows> {
+    /// None if no group has this name, once both are in the same `form`.
+    fn members(&self, name: &str, form: fn(&str) -> String) -> Option<Rows> {
+        let name = form(name);
         self.layout.groups.clone().find_map(|column| {
-            let rows =
-                self.matching(&|row| !name.is_empty() && as_file_name(&row[column].text) == name);
+            let rows = self.matching(&|row| !name.is_empty() && form(&row[column].text) == name);
             let group = |row: &usize| &self.sheet.rows[*row][column].text;
             let first = group(rows.first()?);
             let is_one_group = rows.iter().all(|row| group(row) == first);
@@ -121,23 +125,36 @@ impl Gradebook {
     }
 }
 
-/// Unpacking on macOS can separate accents from their letters.
+/// Unpacking on macOS can separate accents from their letters, and Canvas's lower case has no final
+/// sigma.
 fn folded(name: &str) -> String {
-    name.to_lowercase().nfc().collect()
+    name.to_lowercase().replace('ς', "σ").nfc().collect()
 }
 
-/// The parts of a name, without case or punctuation.
+/// The parts of a name, without case. Canvas keeps only these characters in a file's name.
 fn words(name: &str) -> Vec<String> {
     let name = folded(name).replace(['\'', '’'], "");
-    let words = name.split(|c: char| c.is_whitespace() || c.is_ascii_punctuation());
+    let words = name.split(|c: char| !c.is_alphanumeric() && !is_combining_mark(c));
     words
         .filter(|word| !word.is_empty())
         .map(str::to_owned)
         .collect()
 }
 
-/// A name without what Moodle drops or replaces in file names, where `&amp;` loses its first sign.
+/// A name as Moodle puts it into a zip file, with a space for each underscore.
+///
+/// Moodle's `PARAM_FILE` drops control characters and some signs, among them the first of an HTML
+/// entity, and its zip library then turns `*` and `?` into underscores.
+fn with_gaps(name: &str) -> String {
+    let is_kept = |c: &char| !c.is_control() && !"&<>\"`|':\\/".contains(*c);
+    let without = |name: String, entity: &str| name.replace(entity, "");
+    let entities = ["amp;", "lt;", "gt;", "quot;", "#039;"];
+    let name = entities.into_iter().fold(name.to_owned(), without);
+    let name = name.replace(['_', '*', '?'], " ");
+    name.nfc().filter(is_kept).collect()
+}
+
+/// The same without any space, which sites and unpacking programs treat differently.
 fn as_file_name(name: &str) -> String {
-    let is_kept = |c: &char| !c.is_whitespace() && !"_&<>\"`|':\\/".contains(*c);
-    name.replace("amp;", "").nfc().filter(is_kept).collect()
+    with_gaps(name).split_whitespace().collect()
 }

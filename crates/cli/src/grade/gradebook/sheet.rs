@@ -1,9 +1,14 @@
-//! A CSV file in which some cells can be replaced while every other byte stays as it is.
+//! A CSV file in which some cells can be replaced or left out while the others stay as they are.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
+use faultline_systems::text::excerpt;
+
+use crate::lint::counted;
+
+const BYTE_ORDER_MARK: char = '\u{feff}';
 
 pub struct Cell {
     /// Without quotes or surrounding space.
@@ -13,6 +18,7 @@ pub struct Cell {
 
 pub struct Sheet {
     source: String,
+    delimiter: char,
     /// The rows that are not blank, beginning with the headings. All have the same length.
     pub rows: Vec<Vec<Cell>>,
 }
@@ -24,30 +30,90 @@ impl Sheet {
     pub fn read(source: String) -> Result<Self, String> {
         // The first heading has no punctuation, so the first delimiter is the file's.
         let delimiter = source.bytes().find(|byte| b",;\t".contains(byte));
-        let rows = rows(&source, delimiter.unwrap_or(b','));
-        let width = rows.first().ok_or("it is empty")?.len();
-        if let Some(row) = rows.iter().find(|row| row.len() != width) {
-            return Err(format!(
-                "line {} has {} cells, but the first has {width}; use the file as it was exported",
-                source[..row[0].span.end].split('\n').count(),
-                row.len()
-            ));
-        }
-        Ok(Self { source, rows })
+        let delimiter = delimiter.unwrap_or(b',');
+        let sheet = Self {
+            rows: rows(&source, delimiter),
+            delimiter: delimiter.into(),
+            source,
+        };
+        sheet.check_shape()?;
+        Ok(sheet)
     }
 
+    fn check_shape(&self) -> Result<(), String> {
+        const ADVICE: &str = "use the file as it was exported";
+        let first = self.rows.first().ok_or("it is empty")?;
+        let line = |row: &[Cell]| self.source[..row[0].span.end].split('\n').count();
+        if first[0].text.to_lowercase().starts_with("sep=") {
+            return Err(format!(
+                "line {} begins with \"sep=\", a hint for Excel that Canvas and Moodle cannot \
+                 import; remove that line, or {ADVICE}",
+                line(first)
+            ));
+        }
+        // Saving in a spreadsheet program pads a title with empty cells.
+        let is_title = |row: &[Cell]| row[1..].iter().all(|cell| cell.text.is_empty());
+        if is_title(first) && self.rows.iter().any(|row| !is_title(row)) {
+            return Err(format!(
+                "line {} has only {:?}, but the headings must come first; remove the lines above \
+                 them, or {ADVICE}",
+                line(first),
+                excerpt(&first[0].text)
+            ));
+        }
+        match self.rows.iter().find(|row| row.len() != first.len()) {
+            Some(row) => Err(format!(
+                "line {} has {}, but the first has {}; {ADVICE}",
+                line(row),
+                counted(row.len(), "cell"),
+                first.len()
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// The whole file with some cells replaced.
     pub fn edited(&self, edits: &Edits) -> String {
         let (mut out, mut copied) = (String::new(), 0);
         for (&(row, column), text) in edits {
             let span = &self.rows[row][column].span;
             out += &self.source[copied..span.start];
-            match text.contains([',', ';', '\t', '"', '\r', '\n']) {
-                true => out += &format!("\"{}\"", text.replace('"', "\"\"")),
-                false => out += text,
-            }
+            out += &quoted(text);
             copied = span.end;
         }
         out + &self.source[copied..]
+    }
+
+    /// Only some of the rows and columns, with some cells replaced, in the file's own dialect.
+    pub fn excerpt(&self, rows: &BTreeSet<usize>, columns: &[usize], edits: &Edits) -> String {
+        let headings_end = self.rows[0].last().map_or(0, |cell| cell.span.end);
+        let newline = ["\r\n", "\r"]
+            .into_iter()
+            .find(|newline| self.source[headings_end..].starts_with(newline));
+        let mut out = String::new();
+        if self.source.starts_with(BYTE_ORDER_MARK) {
+            out.push(BYTE_ORDER_MARK);
+        }
+        for &row in rows {
+            let cell = |&column: &usize| match edits.get(&(row, column)) {
+                Some(text) => quoted(text),
+                // A row's first span also holds what the reader skipped before it.
+                None => self.source[self.rows[row][column].span.clone()]
+                    .trim_start_matches([BYTE_ORDER_MARK, '\r', '\n'])
+                    .to_owned(),
+            };
+            let cells: Vec<_> = columns.iter().map(cell).collect();
+            out += &cells.join(&self.delimiter.to_string());
+            out += newline.unwrap_or("\n");
+        }
+        out
+    }
+}
+
+fn quoted(text: &str) -> String {
+    match text.contains([',', ';', '\t', '"', '\r', '\n']) {
+        true => format!("\"{}\"", text.replace('"', "\"\"")),
+        false => text.to_owned(),
     }
 }
 
@@ -104,6 +170,10 @@ mod tests {
             assert_eq!(sheet.rows[0][0].text, "A");
             assert_eq!(edited(1, "7"), file("7", third));
             assert_eq!(edited(2, "7,5\""), file(second, "\"7,5\"\"\""));
+            assert_eq!(
+                sheet.excerpt(&[0, 1].into(), &[0, 2], &[((1, 1), "7".into())].into()),
+                format!("{mark}\"A\"{gap}C{newline}x{gap}{third}{newline}")
+            );
         }
     }
 }

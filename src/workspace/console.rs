@@ -76,7 +76,7 @@ impl Component for Content {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        if self.console.is_busy() {
+        if self.console.is_busy() || self.console.awaits_outcome() {
             ctx.link().send_message(Msg::Turn);
         }
         false
@@ -97,6 +97,11 @@ impl Component for Content {
                 self.offered.clear();
                 self.console.enter(&text);
                 self.turn(ctx);
+                // A queued line would wait for ever behind a command whose time is paused.
+                let player = &ctx.props().workspace.player;
+                if self.console.queued().next().is_some() && !player.playing() {
+                    player.play_until(player.read(Session::end));
+                }
             }
             Msg::Stop => {
                 let player = &ctx.props().workspace.player;
@@ -171,6 +176,7 @@ impl Component for Content {
         el("div")
             .class("console")
             .child(log)
+            .child_some(queued(&self.console))
             .child_some(offered)
             .child(
                 el("div")
@@ -256,6 +262,28 @@ impl Content {
             field.set_value(text);
         }
     }
+}
+
+/// The lines that wait, outside the log, so that a long answer cannot push them out of sight.
+fn queued(console: &Console) -> Option<El> {
+    let mut lines = console.queued();
+    let next = el("kbd")
+        .set("translate", "no")
+        .text(lines.next()?.to_owned());
+    let more = match lines.count() {
+        0 => String::new(),
+        count => format!(" and {count} more"),
+    };
+    let words = el("p")
+        .class("muted")
+        .id("console-queued")
+        .set("role", "status");
+    Some(
+        words
+            .child(el("span").text("Queued until this command ends: "))
+            .child(next)
+            .child(el("span").text(more)),
+    )
 }
 
 fn entry(entry: &Entry) -> El {

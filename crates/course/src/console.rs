@@ -5,6 +5,7 @@
 //! shared. The console reads the answers off the run while time goes on.
 
 mod network;
+mod outcomes;
 mod panes;
 mod reader;
 mod shell;
@@ -12,13 +13,14 @@ mod shell;
 use std::collections::VecDeque;
 
 use faultline_sim::{Span, Time};
-use faultline_systems::text::excerpt;
+use faultline_systems::text::{counted, excerpt};
 use faultline_systems::typed::{CommandLine, Prints, WAITING};
-use faultline_systems::{COMMON_COMMANDS, CommandError, CommandSpec, LogEntry};
+use faultline_systems::{COMMON_COMMANDS, CommandError, CommandSpec, Lab, LogEntry};
 
 use crate::lesson::{Course, Lesson};
 use crate::nearest::did_you_mean;
 use crate::session::{RunError, Session};
+use outcomes::{OpenOutcomes, is_undecided};
 use panes::{lab, shown};
 use reader::{Reader, Segment};
 
@@ -26,7 +28,7 @@ use reader::{Reader, Segment};
 const ENTRIES_MAX: usize = 200;
 /// A command that is not answered for so long will not be.
 const PATIENCE: Span = Span::from_secs(20);
-/// A program that goes on for ever is left after this time, if more lines wait.
+/// A program that goes on for ever, or an open outcome, is left after this time if more lines wait.
 const LIVE: Span = Span::from_secs(3);
 /// What the console knows by itself.
 const OWN: &[&str] = &[
@@ -58,6 +60,7 @@ pub struct Console {
     /// What is left of the line that runs: `a && b` are two.
     segments: VecDeque<Segment>,
     running: Option<Running>,
+    open_outcomes: OpenOutcomes,
 }
 
 /// A command line that runs.
@@ -99,6 +102,18 @@ impl Console {
         self.running.is_some() || !self.waiting.is_empty()
     }
 
+    /// The lines that wait behind the command that is running.
+    pub fn queued(&self) -> impl Iterator<Item = &str> {
+        let lines = self.waiting.iter().map(String::as_str);
+        lines.filter(|line| !line.trim().is_empty())
+    }
+
+    /// Whether an earlier command's outcome is still open, so that [`Console::read`] may have news
+    /// even when the console is not busy.
+    pub fn awaits_outcome(&self) -> bool {
+        !self.open_outcomes.is_empty()
+    }
+
     /// Whether the next line is the rest of the last one.
     pub fn is_within_line(&self) -> bool {
         self.reader.is_within_line()
@@ -106,21 +121,44 @@ impl Console {
 
     /// Reads what the program that runs has printed. Whether that is new.
     pub fn read(&mut self, session: &Session) -> bool {
+        if self.entries.is_empty() || session.needs_recording() || !session.is_settled() {
+            return false;
+        }
+        let is_new = self.read_running(session);
+        if self.running.is_some() {
+            return is_new;
+        }
+        let decided = self.open_outcomes.take_decided(session);
+        decided.iter().for_each(|text| self.say(text));
+        is_new || !decided.is_empty()
+    }
+
+    fn read_running(&mut self, session: &Session) -> bool {
         let (Some(running), Some(entry)) = (&self.running, self.entries.last_mut()) else {
             return false;
         };
-        if session.needs_recording() || !session.is_settled() {
-            return false;
-        }
         let leaves = self.leaves || !self.waiting.is_empty();
         let (text, is_over) = running.read(session, leaves);
         let text = format!("{}{text}", running.before);
         let is_new = is_over || entry.text != text;
         entry.text = text;
         if is_over {
-            self.running = None;
+            self.leave_running();
         }
         is_new
+    }
+
+    /// Stops waiting for the command that runs, but not for its outcome.
+    fn leave_running(&mut self) {
+        let is_open = self
+            .entries
+            .last()
+            .is_some_and(|entry| is_undecided(&entry.text));
+        if let Some(running) = self.running.take().filter(|_| is_open)
+            && let Does::Prints(Prints::Answer(read)) = running.prints
+        {
+            self.open_outcomes.watch(running.commands, read);
+        }
     }
 
     /// Whether something waits that [`Console::turn`] would begin.
@@ -158,15 +196,21 @@ impl Console {
     /// Ctrl+C: stops the program that runs, and forgets the lines that wait.
     pub fn interrupt(&mut self, session: &mut Session) {
         self.reader = Reader::default();
+        let discarded = self.queued().count() as u64;
         self.waiting.clear();
         self.segments.clear();
-        if let Some(running) = self.running.take() {
+        if let Some(running) = &self.running {
             if let Does::Prints(Prints::Live(_, Some(stop))) = &running.prints {
                 // It may have been stopped in another way.
                 let _ = session.insert(session.now(), stop);
             }
+            self.leave_running();
             if let Some(entry) = self.entries.last_mut() {
                 entry.text.push_str("\n^C");
+                if discarded > 0 {
+                    let lines = counted(discarded, "queued line", "queued lines");
+                    entry.text += &format!("\nDiscarded {lines}.");
+                }
                 entry.is_over = true;
             }
         }
@@ -401,14 +445,35 @@ impl Running {
                 (text, leaves && went > stays)
             }
             Prints::Experiment(..) => (panes::texts(session), true),
-            Prints::Answer(read) if has_applied => (read(lab), is_answered),
-            Prints::Answer(_) => (String::new(), false),
-            Prints::Notes => (self.notes(session, went), is_answered),
+            Prints::Answer(_) | Prints::Notes if !has_applied => (String::new(), false),
+            Prints::Answer(read) => match read(lab) {
+                text if is_undecided(&text) => (text, went > if leaves { LIVE } else { PATIENCE }),
+                text if !is_answered => (text, false),
+                text if text.is_empty() && self.is_request(session) => (silence(lab), true),
+                text => (text, true),
+            },
+            Prints::Notes => {
+                // A fault is complete at once, whatever an earlier command is waiting for.
+                let is_request = self.is_request(session);
+                match self.notes(session) {
+                    notes if !notes.is_empty() => (notes, is_answered || !is_request),
+                    _ if !is_request => ("Done.".into(), true),
+                    _ if is_answered => (silence(lab), true),
+                    nothing => (nothing, false),
+                }
+            }
         }
     }
 
-    /// What the run has noted because of the commands, or that they were done.
-    fn notes(&self, session: &Session, went: Span) -> String {
+    /// Whether a node was asked to do something, which it may fail to do.
+    fn is_request(&self, session: &Session) -> bool {
+        let ids = self.commands.iter();
+        ids.filter_map(|id| session.id_in_pane(*id, shown(session)))
+            .any(|id| lab(session).is_request(id))
+    }
+
+    /// What the run has noted because of the commands.
+    fn notes(&self, session: &Session) -> String {
         let answers = self
             .commands
             .iter()
@@ -417,13 +482,15 @@ impl Running {
             Some(node) if &*node != "client" => format!("{node}: {}", line.label),
             _ => line.label.to_string(),
         };
-        let lines: Vec<_> = answers.map(line).collect();
-        match (lines.is_empty(), went > Span::ZERO) {
-            (false, _) => lines.join("\n"),
-            (true, true) if !lab(session).is_awaited() => "Done.".into(),
-            (true, true) if went > PATIENCE => "No response.".into(),
-            _ => String::new(),
-        }
+        answers.map(line).collect::<Vec<_>>().join("\n")
+    }
+}
+
+/// What is printed for a request of which nothing was heard. It is never "Done.": it may be lost.
+fn silence(lab: &Lab) -> String {
+    match lab.is_awaited() {
+        true => "No response. The request may still take effect.".into(),
+        false => "Requested, but not confirmed.".into(),
     }
 }
 

@@ -5,6 +5,7 @@ pub(crate) mod client;
 mod commands;
 mod console;
 pub(crate) mod leadership;
+mod local_writes;
 pub(crate) mod log;
 mod logs;
 pub(crate) mod mechanism;
@@ -30,6 +31,7 @@ use faultline_sim::{Entry, FaultKind, Flight, Monitor, Network, NodeId, Time, Wo
 use faultline_view::{Label, View};
 
 use leadership::Leadership;
+use local_writes::LocalWrites;
 use process::{CLIENT, Message, Node, Settings};
 use safety::{Liveness, Safety};
 use server::{Role, Server};
@@ -58,6 +60,7 @@ pub struct Raft {
     /// The latest period without a leader.
     election: Elapsed,
     leadership: Leadership,
+    local_writes: LocalWrites,
 }
 
 /// All nodes that may hold the log, running or not.
@@ -200,6 +203,7 @@ impl System for Raft {
             self.election.begin(now);
         }
         self.leadership.observe(world);
+        self.local_writes.observe(world);
         self.liveness.observe(world, somebody_leads);
     }
 
@@ -252,7 +256,8 @@ impl System for Raft {
     fn is_awaited(run: &Scene<Self>) -> bool {
         run.running().any(|id| match run.node(id) {
             Node::Client(client) => client.is_awaited(),
-            Node::Server(server) => !server.asked.is_empty(),
+            // A write at a node has an answer of its own, which no other command waits for.
+            Node::Server(server) => server.asked.iter().any(|(_, asked)| asked.is_read()),
         })
     }
 
@@ -313,11 +318,13 @@ impl System for Raft {
             let role = picture::role(run, id);
             let _ = writeln!(out, "Node {id} | term {term} | {last} entries | {role}");
         }
+        out.extend(console::unsuccessful_writes(run).map(|line| line + "\n"));
         out
     }
 
     fn size_bytes(&self) -> usize {
-        size_of::<Self>() + self.safety.size_bytes() + self.leadership.size_bytes() + 10_000
+        let recorded = self.leadership.size_bytes() + self.local_writes.size_bytes();
+        size_of::<Self>() + self.safety.size_bytes() + recorded + 10_000
     }
 }
 

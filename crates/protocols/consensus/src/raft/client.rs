@@ -388,6 +388,10 @@ impl Operation {
         Self(Some((out.begin_operation(key, action.clone()), action)))
     }
 
+    pub fn is_read(&self) -> bool {
+        matches!(self.0, Some((_, Action::Read { .. })))
+    }
+
     pub fn end(self, answer: &Answer, out: &mut Out) {
         let Some((id, asked)) = self.0 else { return };
         let action = match answer {

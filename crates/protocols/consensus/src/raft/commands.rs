@@ -239,7 +239,10 @@ fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
             return Err(CommandError(Answer::NotLeader(leader).to_string()));
         }
         let ask = Ask::Write(Request::Say { text: text.clone() });
-        run.ask(node, Order::Ask { ask })
+        run.ask(node, Order::Ask { ask })?;
+        let now = run.now();
+        run.system.local_writes.begin(now, node, text.clone());
+        Ok(())
     }))
 }
 

@@ -1,12 +1,13 @@
 //! The chat guide's demo script and its interactive commands.
 
 use faultline_runtime::commands::Names;
-use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Prints, Script, Typed};
+use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Prints, Script, Typed, UNDECIDED};
 use faultline_runtime::{CommandError, Lab, Scene};
 use faultline_sim::{Fault, NodeId, Status, World};
 use faultline_view::Label;
 
 use super::commands::CHAT;
+use super::local_writes::{Fate, LocalWrite};
 use super::process::{CLIENT, Node, Order};
 use super::server::elections::FIRST_LEADER;
 use super::{Raft, nodes};
@@ -16,17 +17,18 @@ const PORTS_AFTER: u32 = 50_050;
 
 pub const GUIDE: Guide = Guide::new(&SCRIPTS, endpoints);
 
-const SCRIPTS: [Script; 2 + CHAT.len()] = {
-    let mut scripts = [const { Script::new("", &["..."], chat) }; 2 + CHAT.len()];
+const SCRIPTS: [Script; 3 + CHAT.len()] = {
+    let mut scripts = [const { Script::new("", &["..."], chat) }; 3 + CHAT.len()];
     scripts[0] = Script::new(
         "distributed_demo.py",
         &["--machine-id ID", "--fail-leader", "--skip-clear"],
         demo,
     );
     scripts[1] = Script::new("fail", &["..."], fail);
+    scripts[2] = Script::new("say", &["..."], say);
     let mut verb = 0;
     while verb < CHAT.len() {
-        scripts[2 + verb].program = CHAT[verb];
+        scripts[3 + verb].program = CHAT[verb];
         verb += 1;
     }
     scripts
@@ -81,6 +83,50 @@ fn chat(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
         let lines: Vec<&str> = by_client.map(|(.., line)| &**line).collect();
         lines.join("\n")
     }))
+}
+
+/// Prints what becomes of a write at a node.
+fn say(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
+    let (now, since) = (lab.now(), lab.scene::<Raft>().line_count());
+    Ok(Typed::answer([line.text.clone()], move |lab| {
+        let run = lab.scene::<Raft>();
+        let mut writes = run.system.local_writes.newest_first();
+        let Some(write) = writes.find(|write| write.at == now) else {
+            return String::new();
+        };
+        // A node that was paused may turn the write down when it resumes.
+        let mut lines = run.log_after(since).filter(|(_, by, _)| *by == write.node);
+        match lines.find(|(.., line)| is_response(line)) {
+            Some((.., line)) if write.index().is_none() => format!("{}: {line}", write.node),
+            _ if write.fate == Fate::Uncommitted => format!("{} {UNDECIDED}", outcome(write)),
+            _ => outcome(write),
+        }
+    }))
+}
+
+/// Whether a line of a node's log answers a write.
+fn is_response(line: &str) -> bool {
+    let beginnings = ["added", "Not the leader", "Leadership is being transferred"];
+    beginnings.iter().any(|words| line.starts_with(words))
+}
+
+fn outcome(write: &LocalWrite) -> String {
+    let fate = match (write.fate, write.index()) {
+        (_, None) => "is in no log".to_owned(),
+        (Fate::Uncommitted, Some(index)) => format!("is still uncommitted, at index {index}"),
+        (Fate::Committed, Some(index)) => format!("was committed at index {index}"),
+        (Fate::Overwritten { .. }, _) => "was overwritten, never committed".to_owned(),
+    };
+    format!("The write “{}” at node {} {fate}.", write.text, write.node)
+}
+
+/// A sentence for each write at a node that is lost or still uncommitted, the oldest first.
+pub fn unsuccessful_writes(run: &Scene<Raft>) -> impl Iterator<Item = String> {
+    let writes = run.system.local_writes.newest_first().rev();
+    let appended = writes.filter(|write| write.index().is_some());
+    appended
+        .filter(|write| write.fate != Fate::Committed)
+        .map(outcome)
 }
 
 fn check_may_fail(run: &Scene<Raft>, node: NodeId) -> Result<(), CommandError> {

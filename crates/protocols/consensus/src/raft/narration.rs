@@ -8,6 +8,7 @@ use faultline_sim::{Entry, Kind};
 use super::Raft;
 use super::chat::Request;
 use super::client::{TEST_FAILED, TEST_PASSED};
+use super::local_writes::Fate;
 use super::log::Update;
 use super::process::Node;
 use crate::past::{Events, first_field};
@@ -21,9 +22,23 @@ pub(super) fn latest_events(run: &Scene<Raft>, count: usize) -> Events {
         TEST_FAILED => Some("Alice cannot send her message, so the test fails.".into()),
         _ => None,
     });
+    events.extend(losses(run));
     events.extend(commits(run, count));
     events.extend(run.system.leadership.events(run.now(), count));
     newest(events, count)
+}
+
+fn losses(run: &Scene<Raft>) -> Events {
+    let writes = run.system.local_writes.newest_first();
+    let losses = writes.filter_map(|write| {
+        let Fate::Overwritten { at, .. } = write.fate else {
+            return None;
+        };
+        let (text, node) = (shortened(&write.text, QUOTED), write.node);
+        let words = format!("Node {node}'s uncommitted “{text}” is overwritten and lost.");
+        Some((at, words))
+    });
+    losses.collect()
 }
 
 fn commits(run: &Scene<Raft>, count: usize) -> Events {

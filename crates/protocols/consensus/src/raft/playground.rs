@@ -48,6 +48,14 @@ pub const PLAYGROUND: Playground = Playground {
             "An isolated follower returns",
             &[(2_500, "partition 3"), (9_500, "heal")],
         ),
+        scenario(
+            "An uncommitted write is overwritten",
+            &[
+                (3_000, "partition 2"),
+                (3_500, "say 2 hello"),
+                (10_000, "heal"),
+            ],
+        ),
     ],
     params: &[
         "nodes",

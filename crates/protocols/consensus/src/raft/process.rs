@@ -27,7 +27,8 @@ pub struct Settings {
     #[param("Nodes", default = 5, range = 1..=9)]
     pub nodes: u32,
     /// How long a follower waits for a leader before it starts an election. Each wait is random,
-    /// by default between this and twice this, which makes split votes rare.
+    /// by default between this and twice this, which makes split votes rare. The exception is
+    /// node 2's very first wait, which is half of this so that it becomes the first leader.
     #[param("Election timeout", default = "1500ms", range = "100ms"..="60s")]
     pub election_timeout: Span,
     /// The time between the leader's heartbeats.

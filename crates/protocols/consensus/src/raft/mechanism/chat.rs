@@ -1,14 +1,15 @@
-//! The chat window: the messages that are committed, and the one that the client is sending.
+//! The chat window: the messages that are committed, those on their way, and those that were lost.
 
-use faultline_sim::World;
+use faultline_runtime::Scene;
 use faultline_view::display::{Dash, Family, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen, TextStyle};
 use faultline_view::{Label, Tone, measure};
 
 use crate::raft::chat::Request;
 use crate::raft::client::{Client, automatic_number};
-use crate::raft::most_applied;
-use crate::raft::process::{Ask, CLIENT, Node};
+use crate::raft::local_writes::Fate;
+use crate::raft::process::{Ask, CLIENT};
+use crate::raft::{Raft, most_applied};
 
 /// No canvas has room for more messages.
 const SHOWN_MAX: usize = 12;
@@ -20,71 +21,102 @@ const WRITE: &str = "write";
 /// The latest messages, newest first.
 pub(super) struct ChatWindow(Vec<Bubble>);
 
+#[derive(Clone, Copy, PartialEq)]
+enum State {
+    Pending,
+    Committed,
+    Lost,
+}
+
 struct Bubble {
     /// Such as "alice to bob".
     heading: String,
     text: Label,
-    is_committed: bool,
+    state: State,
     /// Written by the automatic client, not by a user.
     is_automatic: bool,
 }
 
 impl Bubble {
-    fn new(between: Option<(&Label, &Label)>, text: &Label, is_committed: bool) -> Self {
+    fn new(between: Option<(&Label, &Label)>, text: &Label, state: State) -> Self {
         let is_automatic = between.is_none() && automatic_number(text).is_some();
         Self {
             heading: match between {
+                _ if state == State::Lost => "lost: overwritten".into(),
                 Some((from, to)) => format!("{from} to {to}"),
                 None if is_automatic => "automatic client".into(),
                 None => "to everybody".into(),
             },
             text: text.clone(),
-            is_committed,
+            state,
             is_automatic,
         }
     }
 
-    /// Draws the outline, and a check mark at its right end once the message is committed.
+    /// Draws the outline, and at its right end a check mark or a cross once the outcome is known.
     fn frame(&self, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
-        let edge = match self.is_committed {
-            true => Stroke::new(Tone::Hair, 1.3),
-            false => Stroke::new(Tone::Muted, 1.5).dashed(Dash::Dashed),
+        let edge = match self.state {
+            State::Committed => Stroke::new(Tone::Hair, 1.3),
+            State::Pending => Stroke::new(Tone::Muted, 1.5).dashed(Dash::Dashed),
+            State::Lost => Stroke::new(Tone::Bad, 1.5).dashed(Dash::Dashed),
         };
         pen.list
             .rect(rect, unit * 0.55, Some(Tone::Paper.into()), Some(edge));
-        if self.is_committed {
-            let at = rect.at(1.0, 1.0).moved(-unit * 0.85, -unit * 0.85);
-            pen.badge(at, unit * 0.45, Badge::Check, Tone::Ink);
+        let at = rect.at(1.0, 1.0).moved(-unit * 0.85, -unit * 0.85);
+        match self.state {
+            State::Committed => pen.badge(at, unit * 0.45, Badge::Check, Tone::Ink),
+            State::Lost => pen.badge(at, unit * 0.45, Badge::Cross, Tone::Bad),
+            State::Pending => {}
         }
     }
 }
 
 impl ChatWindow {
-    pub fn of(world: &World<Node>, client: &Client) -> Self {
-        let Some((_, server)) = most_applied(world) else {
+    pub fn of(run: &Scene<Raft>, client: &Client) -> Self {
+        let Some((_, server)) = most_applied(run) else {
             return Self(Vec::new());
         };
         let chat = &server.chat;
         let open = client.open.iter();
         let open = open.filter(|open| chat.response(CLIENT, open.number).is_none());
         let sending = open.filter_map(|open| match &open.ask {
-            Ask::Write(Request::Say { text }) => Some(Bubble::new(None, text, false)),
+            Ask::Write(Request::Say { text }) => Some(Bubble::new(None, text, State::Pending)),
             Ask::Write(Request::Send { from, to, text }) => {
-                Some(Bubble::new(Some((from, to)), text, false))
+                Some(Bubble::new(Some((from, to)), text, State::Pending))
             }
             _ => None,
         });
-        let committed = chat.newest_first();
-        let committed = committed.map(|(between, text)| Bubble::new(between, text, true));
-        Self(sending.chain(committed).take(SHOWN_MAX).collect())
+        let mut bubbles: Vec<_> = sending.collect();
+        let local = || run.system.local_writes.newest_first();
+        let pending = local().filter(|one| one.fate == Fate::Uncommitted && one.index().is_some());
+        bubbles.extend(pending.map(|one| Bubble::new(None, &one.text, State::Pending)));
+        // A lost message stands where the chat was when it was lost.
+        let lost_after = |count: usize| {
+            let lost = local().filter(move |one| {
+                matches!(one.fate, Fate::Overwritten { after_texts, .. } if after_texts == count)
+            });
+            lost.map(|one| Bubble::new(None, &one.text, State::Lost))
+        };
+        let mut count = chat.texts.len();
+        bubbles.extend(lost_after(count));
+        for (between, text) in chat.newest_first().take(SHOWN_MAX) {
+            bubbles.push(Bubble::new(between, text, State::Committed));
+            if between.is_none() {
+                count -= 1;
+                bubbles.extend(lost_after(count));
+            }
+        }
+        bubbles.truncate(SHOWN_MAX);
+        Self(bubbles)
     }
 
     pub fn describe(&self) -> Vec<String> {
         let sentence = |bubble: &Bubble| {
-            let state = match bubble.is_committed {
-                true => "is committed",
-                false => "is not committed yet",
+            let state = match bubble.state {
+                State::Committed => "is committed",
+                State::Pending => "is not committed yet",
+                State::Lost => "was never committed",
             };
             format!(
                 "The message “{}” ({}) {state}.",
@@ -126,9 +158,10 @@ impl ChatWindow {
             bubble.frame(Rect::new(room.x, y, room.width, height), pen);
             let mut at = Point::new(room.x + unit * 0.6, y + unit * 0.25 + line / 2.0);
             let width = room.width - unit * 1.2;
-            let (short, style) = match bubble.is_automatic {
-                true => ("automatic", pen.body(Tone::Muted)),
-                false => ("private", style),
+            let (short, small, style) = match bubble.is_automatic {
+                _ if bubble.state == State::Lost => ("lost", pen.small(Tone::Bad), style),
+                true => ("automatic", small, pen.body(Tone::Muted)),
+                false => ("private", small, style),
             };
             pen.text_within(&[&bubble.heading, short], at, small, width);
             for words in lines {
@@ -151,7 +184,11 @@ impl ChatWindow {
         let (mut fitting, mut used) = (Vec::new(), 0.0);
         for bubble in &self.0 {
             let limit = room - padding - gap - 1.0;
-            let prefix = if bubble.is_automatic { "auto: " } else { "" };
+            let prefix = match bubble.state {
+                State::Lost => "lost: ",
+                _ if bubble.is_automatic => "auto: ",
+                _ => "",
+            };
             let text = format!("{prefix}{}", bubble.text);
             let text = match measure::fit(&text, limit, style.size, style.weight, Family::Sans) {
                 (start, true) => format!("{start}…"),

@@ -9,6 +9,9 @@ fn run(commands: &str) -> Lab {
     let lab = play::<Raft>("write_every=60s", &commands, "12s", 1);
     expect_promises(&lab);
     assert!(!lab.is_awaited(), "{}", replay(&lab));
+    let mut servers = crate::raft::servers(lab.scene::<Raft>());
+    assert!(servers.all(|(_, server)| server.asked.is_empty()));
+    drop(servers);
     lab
 }
 

@@ -1,0 +1,150 @@
+//! What becomes of the writes that users make directly at a node.
+//!
+//! The client retries until its write is committed, but nobody retries these, so they can be lost.
+//! A deposed leader cannot tell their fate; this recorder sees every log.
+
+use faultline_sim::{NodeId, Time, World};
+use faultline_view::Label;
+
+use super::chat::Request;
+use super::log::{Entry, EntryId, Update};
+use super::process::Node;
+use super::{most_applied, servers};
+
+/// All such writes, the oldest first.
+#[derive(Clone, Default)]
+pub struct LocalWrites {
+    all: Vec<LocalWrite>,
+    /// How many of them have no outcome yet.
+    open: usize,
+}
+
+#[derive(Clone)]
+pub struct LocalWrite {
+    pub at: Time,
+    pub node: NodeId,
+    pub text: Label,
+    pub fate: Fate,
+    /// Its entry and its request number, once it is in a log.
+    place: Option<(EntryId, u32)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Fate {
+    Uncommitted,
+    Committed,
+    Overwritten {
+        at: Time,
+        /// How many public messages had been committed by then.
+        after_texts: usize,
+    },
+}
+
+impl LocalWrites {
+    pub fn begin(&mut self, at: Time, node: NodeId, text: Label) {
+        self.open += 1;
+        self.all.push(LocalWrite {
+            at,
+            node,
+            text,
+            fate: Fate::Uncommitted,
+            place: None,
+        });
+    }
+
+    pub fn newest_first(&self) -> impl DoubleEndedIterator<Item = &LocalWrite> {
+        self.all.iter().rev()
+    }
+
+    pub fn observe(&mut self, world: &World<Node>) {
+        if self.open == 0 {
+            return;
+        }
+        for index in 0..self.all.len() {
+            if self.all[index].fate != Fate::Uncommitted {
+                continue;
+            }
+            if self.all[index].place.is_none() {
+                self.all[index].place = self.find(&self.all[index], world);
+            }
+            let write = &mut self.all[index];
+            write.fate = write.fate_in(world);
+            self.open -= usize::from(write.fate != Fate::Uncommitted);
+        }
+    }
+
+    /// Looks for a write among the latest entries. A paused node appends it only when it resumes,
+    /// and may by then forward it to another leader.
+    fn find(&self, write: &LocalWrite, world: &World<Node>) -> Option<(EntryId, u32)> {
+        servers(world).find_map(|(id, _)| {
+            let log = &world.disk(id).log;
+            let indices = (1..=log.last().index).rev().take(self.open);
+            let unclaimed = indices.filter_map(|index| {
+                let number = write.number_in(log.entry(index)?)?;
+                let claims = |other: &LocalWrite| {
+                    other.node == write.node && other.place.is_some_and(|(_, own)| own == number)
+                };
+                (!self.all.iter().any(claims)).then_some((log.id_at(index)?, number))
+            });
+            unclaimed.min()
+        })
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        size_of_val(&*self.all)
+    }
+}
+
+impl LocalWrite {
+    /// Where it was appended, if it has been.
+    pub fn index(&self) -> Option<u32> {
+        Some(self.place?.0.index)
+    }
+
+    /// The request number of an entry that has this text from this node.
+    fn number_in(&self, entry: &Entry) -> Option<u32> {
+        match &entry.update {
+            Update::Request {
+                client,
+                number,
+                request: Request::Say { text },
+            } if *client == self.node && *text == self.text => Some(*number),
+            _ => None,
+        }
+    }
+
+    /// Being overwritten in one log settles nothing, since another node may still have the entry
+    /// and become the leader. It is lost once a conflicting entry is committed, too.
+    fn fate_in(&self, world: &World<Node>) -> Fate {
+        let Some((id, number)) = self.place else {
+            return Fate::Uncommitted;
+        };
+        let holds = |node: NodeId| {
+            let entry = world.disk(node).log.entry(id.index);
+            entry.and_then(|entry| self.number_in(entry)) == Some(number)
+        };
+        let mut is_ruled_out = false;
+        for (node, server) in servers(world) {
+            let log = &world.disk(node).log;
+            if server.commit_index < id.index {
+                // Terms never fall along a log.
+                let last = log.id_at(server.commit_index);
+                is_ruled_out |= last.is_some_and(|last| last.term > id.term);
+            } else if holds(node)
+                || log.entry(id.index).is_none()
+                    && server.chat.response(self.node, number).is_some()
+            {
+                return Fate::Committed;
+            } else {
+                is_ruled_out = true;
+            }
+        }
+        if !is_ruled_out || holds(self.node) {
+            return Fate::Uncommitted;
+        }
+        Fate::Overwritten {
+            at: world.now(),
+            after_texts: most_applied(world).map_or(0, |(_, server)| server.chat.texts.len()),
+        }
+    }
+}

@@ -2,6 +2,7 @@
 //!
 //! - [`progress`]: the steps done and the predictions made.
 //! - [`results`]: the goals solved and the closing questions answered, which a [`review`] sums up.
+//! - [`shown`]: which attempts at a goal may have come from its solution.
 //! - [`incidents`]: the best response to each incident.
 //! - [`history`]: the versions of each lesson's program, which a [`draft::Draft`] records.
 //! - [`measured`]: which stored results are known to be up to date.
@@ -20,6 +21,7 @@ pub mod progress;
 pub mod recovery;
 pub mod results;
 pub mod review;
+pub mod shown;
 
 /// What all our keys start with. Other sites on the same origin share the storage.
 pub const PREFIX: &str = "faultline.";

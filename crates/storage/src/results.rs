@@ -10,7 +10,7 @@ use faultline_course::puzzle::Puzzles;
 use faultline_course::{Address, Course, Run};
 
 use crate::recovery::set_aside;
-use crate::{Full, Store, history, incidents};
+use crate::{Full, Store, history, incidents, shown};
 
 /// What the keys start with. Another format gets another number, so that a tab with an older
 /// release leaves it alone.
@@ -213,7 +213,10 @@ pub fn may_exist(store: &dyn Store) -> bool {
 /// # Errors
 /// The store refused a write.
 pub fn reset(store: &dyn Store, course: &Course) -> Result<(), Full> {
-    let is_result = |key: &&String| key.starts_with(KEYS) || key.starts_with(incidents::KEYS);
+    let is_result = |key: &&String| {
+        let kinds = [KEYS, incidents::KEYS, shown::KEYS];
+        kinds.iter().any(|kind| key.starts_with(kind))
+    };
     for key in store.keys().iter().filter(is_result) {
         store.remove(key);
     }

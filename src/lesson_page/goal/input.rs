@@ -9,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::incident::Look;
 use super::turn::{Author, Desk, Turn, not_possible};
-use crate::app::dom;
+use crate::app::{dom, storage};
 use crate::lesson_page::{LessonPage, Msg};
 use crate::workspace::door::Door;
 use crate::workspace::intent::{Intent, Selected};
@@ -305,6 +305,7 @@ impl Turn {
         self.play.follow(&self.goal.solution);
         (self.author, self.shows_hint) = (Author::Solution, false);
         self.note(desk.page, GoalResult::Shown);
+        storage::report(self.shown(desk.page).note_solution());
         desk.page.focus_soon("go");
     }
 

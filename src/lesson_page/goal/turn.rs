@@ -6,11 +6,13 @@ use faultline_course::goal::{Board, Goal, Input, Kind, Mark, Play, Subject};
 use faultline_course::{Run, Session};
 use faultline_sim::Time;
 use faultline_storage::results::GoalResult;
+use faultline_storage::shown::Shown;
 use faultline_view::display::Rect;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::{Entry, GoalMsg, rings};
+use crate::app::storage::Local;
 use crate::app::{dom, results, storage};
 use crate::lesson_page::stage_view::Choice;
 use crate::lesson_page::{LessonPage, Msg};
@@ -54,7 +56,7 @@ pub enum Author {
     Learner,
     /// It came in a link, and has not been touched.
     Link,
-    /// *Show me* has had a hand in it.
+    /// *Show me* has had a hand in it, or may have had before the page was reloaded.
     Solution,
 }
 
@@ -119,17 +121,23 @@ impl Turn {
             page.focus_soon("main");
         }
         dom::window().scroll_to_with_x_and_y(0.0, 0.0);
+        let saved_solution = results::solution(&page.lesson.0.slug, &goal.id);
+        let may_be_shown = |session: &Session| {
+            Shown::read(&Local, &page.lesson.0.slug, &goal.id).covers(session)
+                && (saved_solution.is_none() || saved_solution != share::address(session).ok())
+        };
+        let author = match is_link {
+            true if player.read(may_be_shown) => Author::Solution,
+            true => Author::Link,
+            false => Author::Learner,
+        };
         Some(Self {
             play,
             board: Board::default(),
-            author: if is_link {
-                Author::Link
-            } else {
-                Author::Learner
-            },
+            author,
             before: matches!(entry, Entry::Puzzle(_)).then(|| run.clone()),
             unjudged: Some(run),
-            saved_solution: results::solution(&page.lesson.0.slug, &goal.id),
+            saved_solution,
             hints_seen: 0,
             shows_hint: false,
             is_fresh: true,
@@ -151,7 +159,12 @@ impl Turn {
     /// Brings the judge, the player and the board up to date with each other.
     pub fn sync(&mut self, desk: &mut Desk) {
         let player = desk.player;
-        if self.is_busy(player) && !self.judge(desk) {
+        let has_caught_up = !self.is_busy(player) || self.judge(desk);
+        if self.author == Author::Learner {
+            let mut shown = self.shown(desk.page);
+            storage::report(player.read(|session| shown.note_own(session)));
+        }
+        if !has_caught_up {
             return;
         }
         if let Some(input) = self.queued.take() {
@@ -250,6 +263,11 @@ impl Turn {
                 },
             );
         }
+    }
+
+    /// What the device knows of this goal's solution having been shown.
+    pub fn shown(&self, page: &LessonPage) -> Shown<'static> {
+        Shown::read(&Local, &page.lesson.0.slug, &self.goal.id)
     }
 
     /// Saves a result. What a room achieves is not the presenter's own progress.

@@ -6,6 +6,7 @@ mod measured;
 mod progress;
 mod released;
 mod results;
+mod shown;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -264,3 +264,24 @@ async fn play_stays_in_view_on_a_phone_and_the_heading_follows_a_replay() -> Res
     })
     .await
 }
+
+#[tokio::test]
+async fn a_shown_solution_stays_shown_after_undo_and_a_reload() -> Result<()> {
+    visit("goal-shown-reload", Visit::default(), async |page| {
+        open(page, STALE_READ).await?;
+        page.click("#goal-show").await?;
+        page.wait_for_text("#verdict", "That is one solution.")
+            .await?;
+        press(page, ['z']).await?;
+        page.wait_for("#main:not(:has(#verdict))").await?;
+        ready(page).await?;
+        lesson::address(page).await?;
+        page.client.refresh().await?;
+        let verdict = finish(page).await?;
+        ensure!(verdict.starts_with("That is one solution."), "{verdict}");
+        page.click("#jump").await?;
+        page.wait_for_text("#steps-dialog [aria-current]", "Solution shown")
+            .await
+    })
+    .await
+}

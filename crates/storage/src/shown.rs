@@ -1,0 +1,87 @@
+//! Telling the learner's own attempts at a goal from the solution that they were shown.
+//!
+//! After a reload, or in another tab, an attempt comes from the address, which does not say who made
+//! its moves. So once a goal's solution has been shown, a key lists the attempts that the learner
+//! has made since starting again. Any other attempt may have come from the solution.
+
+use std::hash::{DefaultHasher, Hash, Hasher as _};
+
+use faultline_course::Session;
+
+use crate::results::{self, GoalResult, Results};
+use crate::{Full, Store, history};
+
+pub(crate) const KEYS: &str = "faultline.shown.v1.";
+/// The address may lag a few changes behind the stage.
+const MAX_ATTEMPTS: usize = 16;
+
+/// Whether a goal's solution has been shown, and which attempts have been the learner's own since.
+pub struct Shown<'a> {
+    store: &'a dyn Store,
+    key: String,
+    /// The latest first; none if the solution was never shown.
+    own: Option<String>,
+}
+
+impl<'a> Shown<'a> {
+    /// Reads what is known about a goal of a lesson.
+    pub fn read(store: &'a dyn Store, slug: &str, id: &str) -> Self {
+        let key = format!("{KEYS}{slug}.{id}");
+        // Earlier releases kept only the result.
+        let by_result = || {
+            let results = Results::parse(&store.get(&results::key(slug))?)?;
+            (results.goal(id) == Some(&GoalResult::Shown)).then(String::new)
+        };
+        Self {
+            own: store.get(&key).or_else(by_result),
+            store,
+            key,
+        }
+    }
+
+    /// Notes that the solution is being shown.
+    ///
+    /// # Errors
+    /// The store is full.
+    pub fn note_solution(&mut self) -> Result<(), Full> {
+        self.save(String::new())
+    }
+
+    /// Notes that the learner has made all the moves of the attempt in a session.
+    ///
+    /// # Errors
+    /// The store is full.
+    pub fn note_own(&mut self, session: &Session) -> Result<(), Full> {
+        let Some(own) = &self.own else {
+            return Ok(());
+        };
+        let mark = mark(session);
+        if own.starts_with(&mark) {
+            return Ok(());
+        }
+        let earlier = own.split_whitespace().take(MAX_ATTEMPTS - 1);
+        let all: Vec<_> = [mark.as_str()].into_iter().chain(earlier).collect();
+        self.save(all.join(" "))
+    }
+
+    /// Whether the attempt in a session may have come from the solution, and so earns no credit.
+    pub fn covers(&self, session: &Session) -> bool {
+        let own = self.own.as_ref();
+        own.is_some_and(|own| !own.contains(&mark(session)))
+    }
+
+    fn save(&mut self, own: String) -> Result<(), Full> {
+        history::save(self.store, &self.key, self.own.insert(own))
+    }
+}
+
+/// The same for an attempt and for its link, wherever the cursor is. If another build hashes
+/// differently, the learner only has to start that attempt again.
+fn mark(session: &Session) -> String {
+    let (lab, mut hasher) = (session.lab(0), DefaultHasher::new());
+    lab.values().differences().hash(&mut hasher);
+    for command in lab.commands() {
+        (command.at.as_nanos(), command.text).hash(&mut hasher);
+    }
+    format!("{:016x}", hasher.finish())
+}

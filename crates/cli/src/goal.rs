@@ -9,6 +9,7 @@ use faultline_course::Address;
 use faultline_course::author::{goals_of, incident_of};
 use faultline_course::goal::{Board, Goal, Headless, Subject};
 use faultline_systems::Lab;
+use faultline_systems::text::readable;
 
 use crate::course::{LessonsFolder, lesson_named};
 use crate::failure::Failure;
@@ -51,7 +52,7 @@ Examples:
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (course, sources) = args
         .lessons
-        .course_and_sources()
+        .course_with_lesson(&args.lesson)
         .map_err(Failure::refused)?;
     let lesson = lesson_named(&course, &args.lesson)?;
     let goals = goals_of(sources.files(), lesson);
@@ -104,7 +105,7 @@ pub fn named<'a>(goals: &'a [Goal], id: &str) -> Result<&'a Goal, Failure> {
 
 fn write_moment(args: &Args, attempt: &Headless, out: &mut dyn Write) -> Result<(), Failure> {
     let (board, lab) = (attempt.board(), attempt.session().lab(0));
-    writeln!(out, "At {}", lab.now())?;
+    writeln!(out, "At {}", readable(lab.now()))?;
     for line in &board.checklist {
         writeln!(
             out,

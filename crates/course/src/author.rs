@@ -19,6 +19,7 @@ pub(crate) mod goals;
 mod manifest;
 mod markdown;
 pub mod migrate;
+mod mismatch;
 mod options;
 #[cfg(feature = "author")]
 mod outline;

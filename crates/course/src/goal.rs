@@ -17,6 +17,7 @@ mod play;
 mod puzzle;
 mod replay;
 pub(crate) mod scope;
+mod suggestion;
 pub(crate) mod tuning;
 
 pub use board::{Board, Chart, Dial, Line, Mark, Offer, Subject, Verdict};

@@ -65,6 +65,9 @@ impl<'a> Call<'a> {
         for (index, given) in by_place.chain(by_name) {
             match index.and_then(|index| bound.get_mut(index)) {
                 Some(slot @ None) => *slot = Some(given),
+                _ if names.is_empty() => {
+                    return Err(given.problem(format!("{}() takes no arguments", self.name)));
+                }
                 _ => {
                     let (name, names) = (self.name, names.join(", "));
                     return Err(given.problem(format!("{name}() takes only {names}, each once")));

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use faultline_systems::text::shortened;
 
-use super::characters;
+use super::{characters, mismatch};
 
 /// Something wrong in a file.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -63,7 +63,7 @@ impl Source<'_> {
         let span = error.span().unwrap_or_default();
         match characters::invalid(self.text, span.start) {
             Some((at, message)) => self.at(at..at, message),
-            None => self.diagnostic(span, error.message()),
+            None => self.diagnostic(span, mismatch::reworded(error.message())),
         }
     }
 

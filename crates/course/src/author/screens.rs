@@ -1,6 +1,7 @@
 //! Paints a step's stage at the sizes that the page gives it, to find text that does not fit.
 
 use faultline_sim::Time;
+use faultline_systems::text::readable;
 use faultline_view::arrangement::{Arrangement, NARROW, Shown, has_room_for_both};
 use faultline_view::display::{DisplayList, Geometry, Rect, Size};
 use faultline_view::paint::paint_untitled;
@@ -220,7 +221,7 @@ pub fn faults(session: &Session) -> Vec<String> {
                 }
                 for (at, view) in &earlier {
                     mechanism::paint(view, canvas.size, &session.focus(), &mut canvas.list);
-                    check(&format!("{place} at {at}"), &canvas);
+                    check(&format!("{place} at {}", readable(*at)), &canvas);
                 }
             }
         }
@@ -253,9 +254,8 @@ pub fn goal_faults(course: &Course, goal: &Goal, engine: Option<&dyn Engine>) ->
                 mechanism::paint(&view, size, &focus, &mut list);
             }
             let found = legibility::faults(&list, size).into_iter();
-            faults.extend(
-                found.map(|fault| format!("{} at {}: {fault}", screen.name, session.now())),
-            );
+            let now = readable(session.now());
+            faults.extend(found.map(|fault| format!("{} at {now}: {fault}", screen.name)));
         }
     };
     let attempt = Headless::open(course, goal, &goal.start, engine);

@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_sim::Time;
+use faultline_systems::text::readable;
 
 use super::board::{Board, Offer};
 use super::breaking::Breaking;
@@ -14,6 +15,7 @@ use super::deciding::Deciding;
 use super::diagnosing::Diagnosing;
 use super::moves::is_same;
 use super::replay::moves_in;
+use super::suggestion::suggestion;
 use super::tuning::Tuning;
 use super::{Goal, Kind, Terms};
 use crate::run::{Run, TimedCommand};
@@ -269,7 +271,8 @@ impl Play {
         let Some(mut script) = self.script.take() else {
             return Ok(());
         };
-        let leads_on = self.board(session).button.is_some();
+        let board = self.board(session);
+        let leads_on = board.button.is_some();
         let line = match self.goal.kind() {
             Kind::Decide if leads_on => None,
             _ => script.pop_front(),
@@ -284,11 +287,13 @@ impl Play {
                 Some(at) => {
                     return Err(format!(
                         "{at} is not between {} and {}",
-                        session.now(),
+                        readable(session.now()),
                         self.goal.until
                     ));
                 }
-                None => self.apply(session, &Input::Move(line.to_owned()))?,
+                None => self
+                    .apply(session, &Input::Move(line.to_owned()))
+                    .map_err(|why| why + &suggestion(line, &board))?,
             },
         }
         self.script = Some(script);

@@ -169,9 +169,9 @@ fn the_schema_is_strict() {
                 "unknown field `colour`, expected",
             ),
             ("minutes = 5\n", "", "", "missing field `minutes`"),
-            ("minutes = 5", "minutes = \"5\"", "\"5\"", "expected"),
+            ("minutes = 5", "minutes = \"5\"", "\"5\"", "the quotes"),
             ("minutes = 5", "minutes = ", "\nsystem", ""),
-            ("seed = 7", "seed = -7", "-7", "expected u64"),
+            ("seed = 7", "seed = -7", "-7", "number of at least 0"),
             (
                 "set = { strategy",
                 "sets = { strategy",

@@ -2,6 +2,7 @@
 //! reader asks for: a table of them all would cost each frame and could not be read.
 
 use faultline_course::Session;
+use faultline_course::early_end::warning;
 use faultline_systems::{MetricValue, Metrics};
 use faultline_view::Label;
 use web_sys::HtmlInputElement;
@@ -58,9 +59,20 @@ pub fn Measured(props: &Props) -> Html {
     });
     let find = (all > ROWS_MAX).then(|| find(&wanted, found, all));
     part("measured-title", "Metrics")
+        .children(props.workspace.player.read(warnings))
         .child_some(find)
         .child(table)
         .into()
+}
+
+/// A paragraph for each pane whose run ended early.
+fn warnings(session: &Session) -> Vec<El> {
+    let paragraph = |pane| {
+        let end = session.lab(pane).early_end()?;
+        let words = warning(&compare::subject(session, pane), &end);
+        Some(el("p").class("fault").text(words))
+    };
+    (0..session.pane_count()).filter_map(paragraph).collect()
 }
 
 /// What leaves only the rows with these words, and how many those are.

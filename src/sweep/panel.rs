@@ -30,7 +30,7 @@ impl Figure {
             .child(heading)
             .child(el("ul").class("sweep-values").children(lines))
             .child(self.progress(ctx))
-            .child(el("p").class("sweep-caption").text(curves.caption()))
+            .child(el("p").class("sweep-caption").text(curves.explanation()))
             .child(self.actions(ctx))
             .child(
                 el("p")
@@ -47,25 +47,26 @@ impl Figure {
         let figure = curves
             .point(line, stop)
             .map(|point| curves.figure(point.mean));
+        let warning = curves.warning_at(line, stop);
         let colour = ctx.props().theme.graphic(curves.tone(line));
         el("button")
             .set("type", "button")
             .set("title", "Open this run")
-            .flag("disabled", figure.is_none())
+            .flag("disabled", figure.is_none() && warning.is_none())
             .on_click(ctx.link().callback(move |_| Msg::Open(line, stop)))
             .child(el("i").set("style", format!("background:{colour}")))
             .child(el("span").text(title))
             .child(el("b").text(figure.unwrap_or_default()))
+            .child_some(warning.map(|words| el("small").class("fault").text(words)))
     }
 
     fn progress(&self, ctx: &Context<Self>) -> El {
         let (curves, pool) = (&self.curves, &self.pool);
         let all = curves.run_count();
         let done = all - curves.pending().count();
-        let failure = curves
-            .failure()
-            .map(|why| format!("Some runs failed, the first {why}"));
-        let trouble = pool.trouble.clone().or(failure).filter(|_| !pool.is_busy());
+        let troubles = pool.trouble.clone().into_iter().chain(curves.warning());
+        let trouble = troubles.reduce(|first, second| format!("{first} {second}"));
+        let trouble = trouble.filter(|_| !pool.is_busy());
         // It does not count along, which would be too much to listen to.
         let words = match trouble.clone() {
             Some(why) => why,

@@ -219,9 +219,16 @@ impl Component for Charts {
                 html! { <Many workspace={ctx.props().workspace.clone()} {metric} /> }
             }
         };
+        // The chart has them as labels, and *Many runs* has its own.
+        let data = self.data.iter().filter(|_| self.face == Face::Table);
+        let warnings = data.flat_map(|data| &data.warnings).map(|words| {
+            let words = format!("{words}, so later rows do not describe a working system.");
+            el("p").class("fault").text(words)
+        });
         el("div")
             .class("charts")
             .child(self.tools(ctx))
+            .children(warnings)
             .child(body)
             .into()
     }

@@ -1,6 +1,7 @@
 //! Virtual time as text, and the speeds to choose from.
 
 use faultline_systems::number;
+use faultline_systems::text::readable;
 
 /// Virtual seconds per real second, from slow to fast, with how they are written.
 pub const SPEEDS: [(f64, &str); 13] = [
@@ -67,6 +68,12 @@ pub fn short(nanos: u64) -> String {
         Some(whole) => whole.to_owned(),
         None => text,
     }
+}
+
+/// A field's value, rounded if it is a time in nanoseconds, which only an export needs in full.
+pub fn abridged(value: &str) -> String {
+    let time = value.parse().ok().filter(|_| value.ends_with("ns"));
+    time.map_or_else(|| value.to_owned(), readable)
 }
 
 /// A time as one types it: `12.4`, `0:12.4`, seconds with or without their unit.

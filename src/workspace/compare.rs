@@ -22,6 +22,14 @@ pub fn title(session: &Session, pane: usize) -> Label {
     }
 }
 
+/// What a sentence that starts with a pane's run calls it.
+pub fn subject(session: &Session, pane: usize) -> String {
+    match session.pane_count() {
+        1 => "The run".to_owned(),
+        _ => format!("The run \u{201c}{}\u{201d}", title(session, pane)),
+    }
+}
+
 /// The title of the pane that has a command alone; none if all have it.
 pub fn only(session: &Session, id: u64) -> Option<Label> {
     match session.panes_of(id)? {

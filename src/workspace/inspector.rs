@@ -363,7 +363,7 @@ fn timers(timers: &[TimerReport], now: Time) -> El {
         let carried = timer
             .fields
             .iter()
-            .map(|(name, value)| format!(" {name} {value}"));
+            .map(|(name, value)| format!(" {name} {}", clock::abridged(value)));
         let name = format!("{}{}", timer.name, carried.collect::<String>());
         let left = match timer.due.since(now).as_nanos() {
             0 => "due".to_owned(),

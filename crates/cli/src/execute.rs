@@ -2,6 +2,7 @@
 
 use faultline_course::{Course, Run, RunError, Session};
 use faultline_sim::Time;
+use faultline_systems::text::readable;
 use faultline_systems::{ParamError, ParamKind, SystemInfo, find};
 
 use crate::failure::{Failure, one_line, say};
@@ -43,7 +44,7 @@ pub fn settle(session: &mut Session) -> Result<(), Failure> {
             return Err(Failure::Failed(format!(
                 "stopped at {} after {EVENTS_MAX} events, the limit for one run; use a shorter \
                  --until",
-                session.now()
+                readable(session.now())
             )));
         }
     }
@@ -57,7 +58,8 @@ pub fn note_what_did_nothing(session: &Session) {
         if let Some(why) = &command.refused {
             let line = format!(
                 "note: at {}, {:?} had no effect: {why}",
-                command.at, command.text
+                readable(command.at),
+                command.text
             );
             say(&one_line(&line));
         }

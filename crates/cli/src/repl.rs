@@ -8,6 +8,7 @@ use std::time::Duration;
 use faultline_course::console::{Completion, Console};
 use faultline_course::{Course, Session};
 use faultline_sim::Span;
+use faultline_systems::text::readable;
 use rustyline::completion::Completer;
 use rustyline::error::ReadlineError;
 use rustyline::highlight::Highlighter;
@@ -91,9 +92,10 @@ impl Terminal {
         loop {
             out.flush()?;
             editor.set_helper(Some(Words(Completion::of(&self.session))));
+            let now = readable(self.session.now());
             let prompt = match self.console.is_within_line() {
                 true => "> ".to_owned(),
-                false => format!("{} {}> ", self.session.system().name, self.session.now()),
+                false => format!("{} {now}> ", self.session.system().name),
             };
             match editor.readline(&prompt) {
                 Ok(line) => {

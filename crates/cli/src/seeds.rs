@@ -4,15 +4,17 @@ use std::io::{self, IsTerminal, Write};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use faultline_course::early_end::EarlyEnds;
+use faultline_course::samples::Number;
 use faultline_course::sweep::{SeedResult, metrics};
 use faultline_course::{Course, Run};
 use faultline_sim::Time;
-use faultline_systems::Values;
+use faultline_systems::{Lab, Values};
 use serde::Serialize;
 
 use crate::execute::execute;
 use crate::failure::Failure;
-use crate::output::seeds::{Pane, Sweep};
+use crate::output::seeds::{Pane, Summaries, Sweep};
 use crate::output::{self, Plain};
 use crate::parallel::in_parallel;
 use crate::verdict::has_passed;
@@ -70,11 +72,12 @@ pub fn command(
     // The first seed alone, before any thread starts: it refuses what every seed would refuse.
     let first = execute(course, with_seed(run, seeds.from), program)?;
     let system = first.system().name;
-    let heads: Vec<(String, Values)> = (0..first.pane_count())
+    let heads: Vec<(String, Values, Vec<String>)> = (0..first.pane_count())
         .map(|pane| {
             (
                 first.pane_id(pane).to_owned(),
                 first.lab(pane).values().clone(),
+                numeric_names(first.lab(pane)),
             )
         })
         .collect();
@@ -96,10 +99,18 @@ pub fn command(
     let panes = heads
         .into_iter()
         .enumerate()
-        .map(|(index, (id, params))| Pane {
-            id,
-            params,
-            metrics: metrics(&samples, index),
+        .map(|(index, (id, params, mut names))| {
+            let metrics = metrics(&samples, index);
+            names.retain(|name| metrics.iter().all(|metric| metric.name != *name));
+            Pane {
+                id,
+                params,
+                metrics: Summaries {
+                    measured: metrics,
+                    cut_short: names,
+                },
+                ended_early: EarlyEnds::among(&samples, index),
+            }
         })
         .collect::<Vec<_>>();
     let sweep = Sweep {
@@ -110,6 +121,12 @@ pub fn command(
     };
     output::seeds::write(&sweep, format, out)?;
     Ok(!passed.contains(&false))
+}
+
+fn numeric_names(lab: &Lab) -> Vec<String> {
+    let metrics = lab.metrics().into_iter();
+    let numeric = metrics.filter(|(_, value)| Number::of(value).is_some());
+    numeric.map(|(name, _)| name.to_string()).collect()
 }
 
 fn with_seed(run: &Run, seed: u64) -> Run {

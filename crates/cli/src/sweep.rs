@@ -102,7 +102,7 @@ fn perform(args: &Args, asked: Asked, out: &mut dyn Write) -> Result<ExitCode, F
         .jobs
         .map_or_else(rayon::current_num_threads, usize::from);
     batch::perform_all(&mut curves, system, &program, threads)?;
-    if curves.is_empty() {
+    if curves.is_empty() && !curves.has_unfinished() {
         let metric = curves.metric_of(0);
         return Err(Failure::Refused(format!(
             "no run gives a number for the metric {metric:?}"
@@ -157,7 +157,7 @@ fn missing(flag: &str, names: &str) -> Failure {
 }
 
 fn of_step(args: &Args, step: &str) -> Result<Asked, Failure> {
-    let (course, sources) = args.lessons.course_and_sources()?;
+    let (course, sources) = args.lessons.course_with_lesson(&args.setup.of)?;
     let lesson = lesson_named(&course, &args.setup.of)?;
     let sweeps = sweeps_of(sources.files(), lesson);
     let sweep = sweeps
@@ -187,7 +187,11 @@ fn text(curves: &Curves, out: &mut dyn Write) -> std::io::Result<()> {
     writeln!(out, "{}, {seeds}: {metric} at {end}", first.system)?;
     writeln!(out, "\n{}", curves.table_title())?;
     let rows = curves.table();
-    table::write(&rows, "  ", &Vec::from_iter(1..rows[0].len()), out)
+    table::write(&rows, "  ", &Vec::from_iter(1..rows[0].len()), out)?;
+    match curves.warning() {
+        Some(warning) => writeln!(out, "\n{warning}"),
+        None => Ok(()),
+    }
 }
 
 fn varied(text: &str) -> Result<(String, String), String> {

@@ -9,7 +9,8 @@ use faultline_systems::{Lab, PropertyState};
 use crate::failure::{Failure, one_line};
 use crate::program;
 
-/// Whether no property is violated in any pane, and no checker has withheld its approval.
+/// Whether no property is violated in any pane, no run ended early, and no checker has withheld
+/// its approval.
 pub fn has_passed(session: &Session) -> bool {
     (0..session.pane_count()).all(|pane| is_clean(session.lab(pane)))
 }
@@ -19,7 +20,8 @@ fn is_clean(lab: &Lab) -> bool {
     let is = |metric, value| readings.find(metric) == Some(Found::Number(value));
     let has_workload = readings.find("param.workload") != Some(Found::Text("none".to_owned()));
     let mut states = lab.properties().into_iter().map(|property| property.state);
-    let is_rejected = has_workload && is("passed", 0.0) || is("undecided", 1.0);
+    let is_rejected =
+        has_workload && is("passed", 0.0) || is("undecided", 1.0) || lab.early_end().is_some();
     !is_rejected && !states.any(|state| matches!(state, PropertyState::Violated { .. }))
 }
 

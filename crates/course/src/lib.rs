@@ -33,6 +33,7 @@ pub mod address;
 pub mod author;
 pub mod check;
 pub mod console;
+pub mod early_end;
 pub mod export;
 pub mod figure;
 pub mod glossary;

@@ -9,6 +9,7 @@ use faultline_sim::{Span, Time};
 use faultline_systems::{Lab, Metrics};
 use faultline_view::Label;
 
+use crate::early_end::{self, metrics_and_end};
 use crate::run::Run;
 use crate::session::Session;
 
@@ -52,6 +53,15 @@ impl Table {
     /// The rows, by time and then by pane.
     pub fn rows(&self) -> &[Row] {
         &self.rows
+    }
+
+    /// When a pane's run ended early, if it had by its latest row.
+    pub fn early_end(&self, pane: usize) -> Option<Time> {
+        let (column, _) = self
+            .columns()
+            .find(|(_, name)| &***name == early_end::TIME)?;
+        let row = self.rows.iter().rfind(|row| row.pane == pane)?;
+        Some(Time::from_nanos((row.number(column)?.value() * 1e6) as u64))
     }
 
     /// How many places for numbers there are.
@@ -203,7 +213,7 @@ impl Samples {
                 return false;
             }
             for (index, pane) in self.panes.iter().enumerate() {
-                self.table.add(self.next, index, &pane.metrics());
+                self.table.add(self.next, index, &metrics_and_end(pane));
                 left = left.saturating_sub(SAMPLE_EVENTS);
             }
             self.next += self.every;

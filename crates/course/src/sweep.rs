@@ -24,6 +24,7 @@ mod picture;
 pub(crate) mod plan;
 mod suggest;
 mod tables;
+mod unfinished;
 pub(crate) mod values;
 mod words;
 
@@ -38,7 +39,7 @@ use litemap::LiteMap;
 use std::ops::RangeInclusive;
 
 use faultline_run::outcome::Measured;
-pub use faultline_run::outcome::{Numbers, SeedResult, numbers};
+pub use faultline_run::outcome::{Numbers, SeedResult, is_metric, numbers};
 use faultline_sim::Time;
 use faultline_systems::Lab;
 
@@ -67,12 +68,14 @@ pub struct Metric {
     pub summary: Summary,
 }
 
-/// The numeric metrics of a pane, in the order in which the runs first gave them.
+/// The numeric metrics of a pane, in the order in which the runs first gave them. A run that
+/// [ended early](crate::early_end::EarlyEnds) gives only those that reflect its failure.
 pub fn metrics(outcomes: &[SeedResult], pane: usize) -> Vec<Metric> {
     let mut names: Vec<&str> = Vec::new();
     let mut values: LiteMap<&str, Vec<(u64, Number)>> = LiteMap::new();
     for outcome in outcomes {
-        for (name, number) in outcome.panes.get(pane).into_iter().flatten() {
+        let numbers = outcome.panes.get(pane).into_iter().flatten();
+        for (name, number) in numbers.filter(|(name, _)| is_metric(name)) {
             let seen = values.entry(name).or_default();
             if seen.is_empty() {
                 names.push(name);

@@ -1,6 +1,7 @@
 //! The numeric results of a run.
 
-use faultline_runtime::{Lab, MetricValue};
+use faultline_runtime::{EarlyEnd, Lab, MetricValue};
+use faultline_sim::Time;
 use serde::{Deserialize, Serialize};
 
 /// A metric that is a number.
@@ -43,12 +44,37 @@ pub struct SeedResult {
 /// The metrics of a pane that are numbers, by name.
 pub type Numbers = Vec<(String, Number)>;
 
-/// What a run has come to at its cursor.
+/// An early end travels among a run's [`Numbers`], whose type is fixed: its name is this followed
+/// by the cause, and its value is the time in nanoseconds. No metric has such a name.
+const EARLY_END: &str = "ended early: ";
+
+/// What a run has come to at its cursor. If it ended early, the metrics that were cut short are left
+/// out, so that nothing can average them with those of complete runs, and [`early_end`] says why.
 pub fn numbers(lab: &Lab) -> Numbers {
+    let end = lab.early_end();
     let metrics = lab.metrics().into_iter();
-    metrics
+    let mut numbers: Numbers = metrics
+        .filter(|(name, _)| !end.as_ref().is_some_and(|end| end.cuts_short(name)))
         .filter_map(|(name, value)| Some((name.to_string(), Number::of(&value)?)))
-        .collect()
+        .collect();
+    numbers.extend(end.map(|end| {
+        let nanos = Number::Int(end.at.as_nanos() as i64);
+        (format!("{EARLY_END}{}", end.cause), nanos)
+    }));
+    numbers
+}
+
+/// Whether an entry of [`Numbers`] is a metric, rather than the record of an early end.
+pub fn is_metric(name: &str) -> bool {
+    !name.starts_with(EARLY_END)
+}
+
+/// When and why the run with these [`numbers`] ended early, if it did.
+pub fn early_end(numbers: &[(String, Number)]) -> Option<EarlyEnd> {
+    numbers.iter().find_map(|(name, nanos)| {
+        let cause = name.strip_prefix(EARLY_END)?;
+        Some(EarlyEnd::new(Time::from_nanos(nanos.value() as u64), cause))
+    })
 }
 
 impl SeedResult {
@@ -63,6 +89,11 @@ impl SeedResult {
             seed,
             panes: labs.map(numbers).collect(),
         }
+    }
+
+    /// When and why a pane's run ended early, if it did.
+    pub fn early_end(&self, pane: usize) -> Option<EarlyEnd> {
+        early_end(self.panes.get(pane)?)
     }
 
     /// A number of a pane.

@@ -19,6 +19,7 @@ use crate::{SystemInfo, Values};
 
 mod answer;
 mod cluster;
+mod early_end;
 mod fault_marks;
 mod inspect;
 pub mod judge;
@@ -33,6 +34,7 @@ mod system;
 mod topology;
 
 pub use cluster::{ClusterView, MessageStyle};
+pub use early_end::EarlyEnd;
 pub use inspect::{
     Field, MessageEnd, MessageReport, NetworkReport, NodeReport, NodeState, TimerReport,
 };

@@ -20,6 +20,10 @@ pub use http::{HttpRequest, is_local, json_string};
 /// move on to the next command while it shows.
 pub const WAITING: &str = "Waiting for the first response...";
 
+/// The last sentence of an [answer](Prints::Answer) whose outcome is still open. The terminal waits
+/// for the outcome, and reports it even if it comes after later commands.
+pub const UNDECIDED: &str = "The outcome is not known yet.";
+
 /// A program's screen has so many lines.
 const SCREEN_LINES: usize = 24;
 

@@ -7,7 +7,7 @@ use faultline_course::Session;
 use faultline_course::samples::{Column, Number, Table};
 use faultline_sim::Time;
 use faultline_systems::{MetricSpec, MetricValue};
-use faultline_view::chart::{self, Axis, Chart};
+use faultline_view::chart::{self, Axis, Chart, Stretch};
 use faultline_view::display::Dash;
 use faultline_view::paint::node_name;
 use faultline_view::{Label, Tone};
@@ -24,6 +24,8 @@ const DASHES: [Dash; 4] = [Dash::Solid, Dash::Dashed, Dash::Dotted, Dash::Long];
 pub struct Data {
     /// The picture.
     pub chart: Chart,
+    /// Which runs ended early, and when.
+    pub warnings: Vec<String>,
     /// Where its time axis ends, in seconds.
     pub end: f64,
     /// The metric with its unit.
@@ -143,7 +145,17 @@ impl Data {
         for command in session.commands() {
             chart = chart.mark(seconds(command.at.as_nanos()), &command.text);
         }
+        let mut warnings = Vec::new();
+        for pane in 0..panes {
+            if let Some(at) = table.early_end(pane).map(|at| seconds(at.as_nanos())) {
+                let subject = compare::subject(session, pane);
+                let words = format!("{subject} ended early at {at:.1} s");
+                chart = chart.shade(Stretch::new(at, end.max(at), &words, Tone::Bad));
+                warnings.push(words);
+            }
+        }
         Self {
+            warnings,
             chart,
             end,
             title: titled(spec),

@@ -6,6 +6,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_course::early_end::EarlyEnds;
 use faultline_course::statistics::{Histogram, Summary};
 use faultline_course::sweep::{SeedResult, Sweep, metrics};
 use faultline_course::{Address, RecordingRequest, Run, Session};
@@ -155,7 +156,7 @@ impl Component for Many {
             .child(self.tools(ctx, &work))
             .child_some(hint)
             .child_some(stale)
-            .child_some(results)
+            .children(results.into_iter().flatten())
             .into()
     }
 }
@@ -202,6 +203,10 @@ impl Many {
             State::Idle => String::new(),
             State::Running => format!("{done} of {}", work.runs),
             State::Stopped => format!("Stopped after {done} of {} runs.", work.runs),
+            State::Done if work.has_early_ends() => format!(
+                "{done} runs with seeds 1 to {done}, each due to last {}.",
+                work.until
+            ),
             State::Done => format!(
                 "{done} runs with seeds 1 to {done}, each lasting {}.",
                 work.until
@@ -257,6 +262,12 @@ impl Work {
             By::Page(sweep) => sweep.outcomes(),
             By::Engine(outcomes, _) => outcomes,
         }
+    }
+
+    fn has_early_ends(&self) -> bool {
+        let ended_early =
+            |one: &SeedResult| (0..one.panes.len()).any(|pane| one.early_end(pane).is_some());
+        self.outcomes().iter().any(ended_early)
     }
 
     /// Nothing more is run.
@@ -332,17 +343,25 @@ impl Work {
     }
 }
 
-/// A table of figures and a histogram for every pane.
+/// Which runs ended early, then a table of figures and a histogram for every pane.
 fn results_of(
     workspace: &Workspace,
     work: &Work,
     spec: &MetricSpec,
     outcomes: &[SeedResult],
-) -> El {
+) -> Vec<El> {
     let titles = workspace.player.read(data::titles);
     let mut rows: Vec<El> = Vec::new();
     let mut pictures: Vec<Html> = Vec::new();
+    let mut warnings: Vec<El> = Vec::new();
     for (pane, title) in titles.iter().enumerate() {
+        if let Some(ends) = EarlyEnds::among(outcomes, pane) {
+            let words = format!("{ends} Such runs count only where the metric reflects that.");
+            warnings.push(el("p").class("fault").text(match titles.len() {
+                1 => words,
+                _ => format!("{title}: {words}"),
+            }));
+        }
         for metric in metrics(outcomes, pane) {
             if !spec.describes(&metric.name) {
                 continue;
@@ -383,10 +402,11 @@ fn results_of(
         .set("role", "region")
         .set("aria-label", "Statistics across all runs")
         .child(table);
-    el("div")
+    let results = el("div")
         .class("many-results")
         .child(scroll)
-        .child(el("div").class("histograms").children(pictures))
+        .child(el("div").class("histograms").children(pictures));
+    warnings.into_iter().chain([results]).collect()
 }
 
 /// Histograms at most; the table has the figures of all.

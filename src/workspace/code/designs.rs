@@ -14,6 +14,9 @@ use crate::workspace::player::Player;
 /// The metric that is 1 if a run has passed.
 pub const VERDICT: &str = "passed";
 
+/// The metric that is 0 if a design has not survived any of its simulations.
+const CAPACITY: &str = "max_rate";
+
 const OLDER: &str = "* Measured by an earlier version of the course. Load the design and run it \
      again to see its current results.";
 
@@ -84,7 +87,10 @@ pub fn show(
             } else {
                 ""
             };
-            el("td").text(rounded(*figure) + star).child_some(mark)
+            match info.compares.get(index) {
+                Some(&CAPACITY) if *figure == 0.0 => el("td").class("fault").text("none survived"),
+                _ => el("td").text(rounded(*figure) + star).child_some(mark),
+            }
         });
         let code = design.code.clone();
         let back = button_of("plain", "Load").on_click(load.reform(move |_| code.clone()));

@@ -1,5 +1,6 @@
 //! Was that luck? What a program comes to with other seeds.
 
+use faultline_course::early_end::EarlyEnds;
 use faultline_course::sweep::{SeedResult, metrics};
 use faultline_systems::SystemInfo;
 use faultline_systems::text::listed;
@@ -20,6 +21,10 @@ pub fn show(tally: &Tally, info: &SystemInfo) -> (El, Option<El>) {
             tally.said("The last row shows the range"),
             spans(info, tally),
         ),
+    };
+    let words = match EarlyEnds::among(&tally.outcomes, 0).filter(|_| !tally.runs()) {
+        Some(ends) => format!("{words} {ends}"),
+        None => words,
     };
     let said = el("p").id("code-luck-said").set("role", "status");
     (said.text(words), row)

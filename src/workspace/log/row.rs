@@ -86,12 +86,15 @@ pub fn cells(entry: &LogEntry) -> [String; 7] {
         (Some(id), None) => id.to_string(),
         _ => String::new(),
     };
-    let mut details = entry.label.to_string();
+    let mut details = match entry.label.strip_prefix("until ") {
+        Some(arrival) => format!("until {}", clock::abridged(arrival)),
+        None => entry.label.to_string(),
+    };
     for (name, value) in &entry.fields {
         details.push_str(if details.is_empty() { "" } else { " · " });
         details.push_str(name);
         details.push(' ');
-        details.push_str(value);
+        details.push_str(&clock::abridged(value));
     }
     [
         entry.id.to_string(),

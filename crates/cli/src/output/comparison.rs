@@ -2,8 +2,10 @@
 
 use std::io::Write;
 
+use faultline_course::early_end::warning;
 use faultline_course::{Panes, Session};
 use faultline_systems::MetricValue;
+use faultline_systems::text::readable;
 
 use super::table;
 use crate::failure::Failure;
@@ -25,7 +27,13 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
         }
         writeln!(out, "{}\n", session.lab(pane).text().trim_end())?;
     }
-    writeln!(out, "── Difference at {}", session.now())?;
+    writeln!(out, "── Difference at {}", readable(session.now()))?;
+    for pane in 0..session.pane_count() {
+        if let Some(end) = session.lab(pane).early_end() {
+            let subject = format!("the run “{}”", session.pane(pane).title);
+            writeln!(out, "   {}", warning(&subject, &end))?;
+        }
+    }
     let rows: Vec<_> = session
         .differences()
         .into_iter()

@@ -12,6 +12,7 @@ use clap::ValueEnum;
 use faultline_course::Session;
 use faultline_course::export::{self, Export, ExportError};
 use faultline_sim::Span;
+use faultline_systems::text::readable;
 
 use crate::failure::Failure;
 
@@ -124,7 +125,7 @@ fn write_answers(session: &Session, pane: usize, out: &mut dyn Write) -> Result<
     for command in session.commands() {
         let answer = session.answer(command.id, pane);
         if !answer.is_empty() {
-            writeln!(out, "\n{} at {}:", command.text, command.at)?;
+            writeln!(out, "\n{} at {}:", command.text, readable(command.at))?;
         }
         for line in answer {
             let node = line

@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use faultline_course::early_end::EarlyEnds;
 use faultline_course::export::millis;
 use faultline_course::sweep::Metric;
 use faultline_sim::Time;
@@ -34,9 +35,24 @@ pub struct Pane {
     pub id: String,
     /// Its parameters.
     pub params: Values,
-    /// Its numeric metrics, in the order of the registry.
+    /// Its numeric metrics.
     #[serde(serialize_with = "as_map")]
-    pub metrics: Vec<Metric>,
+    pub metrics: Summaries,
+    /// The seeds under which it ended early.
+    #[serde(serialize_with = "as_runs", skip_serializing_if = "Option::is_none")]
+    pub ended_early: Option<EarlyEnds>,
+}
+
+/// The numeric metrics of a pane.
+pub struct Summaries {
+    /// Those that some run has given.
+    pub measured: Vec<Metric>,
+    /// The names of those that were cut short in every run.
+    pub cut_short: Vec<String>,
+}
+
+fn as_runs<S: Serializer>(ends: &Option<EarlyEnds>, serializer: S) -> Result<S::Ok, S::Error> {
+    ends.as_ref().map(EarlyEnds::runs).serialize(serializer)
 }
 
 /// A sweep as JSON: the first pane's summaries and, where there are several, every pane's.
@@ -88,9 +104,9 @@ fn report(sweep: &Sweep) -> Report<'_> {
 }
 
 /// For each metric its summary; a count's extremes and percentiles are counts.
-fn as_map<S: Serializer>(metrics: &[Metric], serializer: S) -> Result<S::Ok, S::Error> {
-    let mut map = serializer.serialize_map(Some(metrics.len()))?;
-    for metric in metrics {
+fn as_map<S: Serializer>(metrics: &Summaries, serializer: S) -> Result<S::Ok, S::Error> {
+    let mut map = serializer.serialize_map(None)?;
+    for metric in &metrics.measured {
         let summary = &metric.summary;
         let number = |value: f64| -> serde_json::Value {
             if metric.whole {
@@ -111,6 +127,13 @@ fn as_map<S: Serializer>(metrics: &[Metric], serializer: S) -> Result<S::Ok, S::
             "max_seed": summary.max_seed,
         });
         map.serialize_entry(&metric.name, &summary)?;
+    }
+    for name in &metrics.cut_short {
+        let summary = serde_json::json!({
+            "runs": 0, "mean": null, "standard_deviation": null, "min": null, "min_seed": null,
+            "p50": null, "p95": null, "max": null, "max_seed": null,
+        });
+        map.serialize_entry(name, &summary)?;
     }
     map.end()
 }
@@ -134,9 +157,12 @@ fn text(sweep: &Sweep, out: &mut dyn Write) -> io::Result<()> {
         }
         let heads = "metric|mean|sd|min|p50|p95|max|seed of min|of max";
         let mut rows = vec![heads.split('|').map(str::to_owned).collect::<Vec<_>>()];
-        for Metric { name, summary, .. } in &pane.metrics {
+        let mut has_star = false;
+        for Metric { name, summary, .. } in &pane.metrics.measured {
+            let is_partial = pane.ended_early.is_some() && summary.runs < count;
+            has_star |= is_partial;
             rows.push(vec![
-                name.clone(),
+                format!("{name}{}", if is_partial { "*" } else { "" }),
                 rounded(summary.mean),
                 rounded(summary.standard_deviation),
                 rounded(summary.min),
@@ -147,7 +173,17 @@ fn text(sweep: &Sweep, out: &mut dyn Write) -> io::Result<()> {
                 summary.max_seed.to_string(),
             ]);
         }
+        if let Some(ends) = &pane.ended_early {
+            writeln!(out, "{ends}\n")?;
+        }
         table::write(&rows, "", &[1, 2, 3, 4, 5, 6, 7, 8], out)?;
+        if has_star {
+            writeln!(out, "\n* From the complete runs only.")?;
+        }
+        if !pane.metrics.cut_short.is_empty() {
+            let names = pane.metrics.cut_short.join(", ");
+            writeln!(out, "\nNo complete run has measured: {names}.")?;
+        }
     }
     Ok(())
 }

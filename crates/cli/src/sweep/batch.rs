@@ -2,7 +2,7 @@
 //! at a time, in batches that each have a process.
 
 use faultline_course::samples::Number;
-use faultline_course::sweep::{Curves, SeedResult};
+use faultline_course::sweep::{Curves, is_metric, numbers};
 use faultline_course::{Course, Run};
 use faultline_systems::SystemInfo;
 use serde::{Deserialize, Serialize};
@@ -42,8 +42,9 @@ pub enum Stopped {
     Undecided(String),
 }
 
-/// The bits of each run's metric, because parsing JSON may change a float's last digit.
-type Report = Result<Vec<Option<u64>>, Stopped>;
+/// Each run's metric and early end, by name. They are bits, because parsing JSON may change a
+/// float's last digit.
+type Report = Result<Vec<Vec<(String, u64)>>, Stopped>;
 
 /// Fills in all results of a sweep.
 pub fn perform_all(
@@ -82,9 +83,8 @@ pub fn perform_all(
     });
     progress.clear();
     for (run, bits) in reports?.into_iter().flatten().enumerate() {
-        let metric = curves.metric_of(run).to_owned();
-        let number = bits.map(|bits| (metric, Number::Float(f64::from_bits(bits))));
-        curves.record(run, Ok(Vec::from_iter(number)));
+        let number = |(name, bits)| (name, Number::Float(f64::from_bits(bits)));
+        curves.record(run, Ok(bits.into_iter().map(number).collect()));
     }
     Ok(())
 }
@@ -94,8 +94,11 @@ impl Batch {
         let measure = |point: &Point| {
             let session = execute(&Course::default(), point.run.clone(), &self.program);
             let session = session.map_err(|failure| Stopped::at(point, &failure))?;
-            let number = SeedResult::of(&session).number(0, &point.metric);
-            Ok(number.map(|number| number.value().to_bits()))
+            let wanted = numbers(session.lab(0))
+                .into_iter()
+                .filter(|(name, _)| *name == point.metric || !is_metric(name));
+            let bits = wanted.map(|(name, number)| (name, number.value().to_bits()));
+            Ok(bits.collect())
         };
         self.points.iter().map(measure).collect()
     }

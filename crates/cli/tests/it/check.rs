@@ -114,6 +114,17 @@ fn what_there_is_not_is_refused_with_what_there_is() {
     );
 }
 
+#[test]
+fn a_protocol_without_properties_is_refused_with_that_cause() {
+    let scratch = crate::scratch::Scratch::new("check-no-properties");
+    crate::goals::add_lessons(&scratch);
+    for options in ["", "--property peace"] {
+        let reply = scratch.call(&format!("check relay {options}"));
+        let cause = "has no invariant or liveness property, so there is nothing to violate";
+        assert!(reply.code == 2 && reply.err.contains(cause), "{reply:?}");
+    }
+}
+
 /// The search once took this for a broken promise.
 #[test]
 fn a_leader_of_an_old_term_may_lack_what_came_after() {

@@ -50,7 +50,7 @@ fn a_verdict_is_for_programs_and_for_people() {
     check(
         &args,
         Expect::Failed(&[
-            "Not linearizable: client 3's read of \"x\" (start 5, end 8) returned 1, which no \
+            "Not linearizable: client 3's read of key \"x\" (start 5, end 8) returned 1, which no \
          valid order of the operations explains; 2 or 3 would have been valid.",
         ]),
     );
@@ -101,7 +101,7 @@ fn what_a_run_recorded_is_judged() {
     let calm = ["--set", "scenario=workload"];
     judge("calm.jsonl", &calm, Expect::Text(&["Linearizable: "]));
     let unlucky = ["--set", "scenario=stale", "--set", "r=1", "--set", "w=1"];
-    let expected = Expect::Failed(&["Not linearizable: client 0's read of \"my_key\""]);
+    let expected = Expect::Failed(&["Not linearizable: client 0's read of key \"my_key\""]);
     judge("unlucky.jsonl", &unlucky, expected);
     // The run's own verdict is the same.
     let args = [&["run", "quorum", "--format", "json"], &unlucky[..]].concat();
@@ -138,7 +138,11 @@ fn every_operation_of_both_models_is_read() {
     let kv = file("all-kv.jsonl", kv.concat());
     check(
         &["history", &kv, "--model", "kv"],
-        Expect::Failed(&["client 1's get of \"x\"", "returned \"b\"", "\"ab\" would"]),
+        Expect::Failed(&[
+            "client 1's get of key \"x\"",
+            "returned \"b\"",
+            "\"ab\" would",
+        ]),
     );
 }
 
@@ -175,7 +179,7 @@ fn a_history_from_jepsen_needs_no_options() {
     check(
         &["history", &register],
         Expect::Failed(&[
-            "client 0's read of 7 (line 2) returned 0",
+            "client 0's read of key 7 (line 2) returned 0",
             "Read as Jepsen EDN (register). Keys: 1. Operations: 1 ok, 0 failed, 0 indeterminate.",
         ]),
     );
@@ -185,7 +189,10 @@ fn a_history_from_jepsen_needs_no_options() {
         "lists.txt",
         "4 :invoke :txn [[:r 1 nil]]\n4 :ok :txn [[:r 1 [2 3]]]",
     );
-    let legend = Expect::Text(&["read committed no", "  T0: read 1 = [2 3] (lines 1 and 2)"]);
+    let legend = Expect::Text(&[
+        "read committed no",
+        "  T0: read key 1 = [2 3] (lines 1 and 2)",
+    ]);
     check(&["history", &lists], legend);
     let refused = Expect::Refused(&["lists.txt:1: this is a transaction"]);
     check(&["history", &lists, "--model", "kv"], refused);
@@ -397,7 +404,7 @@ fn transactions_are_judged_by_four_levels() {
             4,
             [false; 4],
             ["G1a", "dirty read"],
-            "T2 read 7 from an aborted transaction",
+            "T2 read key 7 from an aborted transaction",
         ),
         levels(5, [true; 4]),
     ];

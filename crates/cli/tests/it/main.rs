@@ -11,6 +11,7 @@ mod common;
 mod compat;
 mod datacenter;
 mod distribution;
+mod early_ends;
 mod engine_faults;
 #[cfg(unix)]
 mod external;

@@ -245,6 +245,7 @@ fn mistakes_in_stages_timelines_and_declarations_are_reported() {
         ("4..6 times", "201 times", "up to 200"),
         ("crash loss", "crash fire", "\"fire\" is not a fault type"),
         ("crash loss on", "on", "needs kinds of fault"),
+        ("nemesis:", "aftershocks:", "allowed: crash, pause"),
         ("on Store", "on Shop", "no node 'Shop'"),
         (", for = \"{length}\"", "", "with for but no then"),
         ("at = \"0s\"", "at = \"0s, 2 times\"", "only one nemesis"),

@@ -12,11 +12,12 @@ use faultline_systems::MetricValue;
 
 pub(super) use series::{Series, table};
 
+use crate::early_end::metrics_and_end;
 use crate::samples::Number;
 use crate::session::Session;
 
 /// Every metric of every pane at the cursor: `metric,value,unit`, after the pane where there are
-/// several.
+/// several. A run that ended early has two more rows, which say when and why.
 pub(super) fn at_cursor(session: &Session) -> String {
     let mut out = String::new();
     let several = session.pane_count() > 1;
@@ -29,7 +30,7 @@ pub(super) fn at_cursor(session: &Session) -> String {
         &mut out,
     );
     for pane in 0..session.pane_count() {
-        for (name, value) in session.lab(pane).metrics() {
+        for (name, value) in metrics_and_end(session.lab(pane)) {
             let spec = session
                 .system()
                 .metrics

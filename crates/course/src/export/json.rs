@@ -72,6 +72,8 @@ struct Figures<'a> {
     seed: u64,
     params: &'a Values,
     time_ms: Number,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ended_early: Option<End>,
     events: u64,
     /// 16 hexadecimal digits: as a number it would not survive a reader that has only doubles.
     fingerprint: String,
@@ -98,6 +100,13 @@ struct Figures<'a> {
     printed: &'a [String],
 }
 
+/// When and why a run ended early.
+#[derive(Serialize)]
+struct End {
+    time_ms: Number,
+    cause: String,
+}
+
 impl<'a> Figures<'a> {
     fn of(session: &'a Session, pane: usize, fingerprint: u64) -> Self {
         let lab = session.lab(pane);
@@ -108,6 +117,10 @@ impl<'a> Figures<'a> {
             seed: lab.seed(),
             params: lab.values(),
             time_ms: millis(lab.now()),
+            ended_early: lab.early_end().map(|end| End {
+                time_ms: millis(end.at),
+                cause: end.cause,
+            }),
             events: lab.events(),
             fingerprint: format!("{fingerprint:016x}"),
             metrics: lab.metrics(),

@@ -16,7 +16,8 @@ pub struct Difference {
     pub first: Option<MetricValue>,
     /// Its value in the second pane.
     pub second: Option<MetricValue>,
-    /// How much more the second pane has; none where one of them is no number.
+    /// How much more the second pane has; none where one of them is no number, or was cut short by
+    /// an [early end](faultline_systems::Lab::early_end).
     pub by: Option<MetricValue>,
 }
 
@@ -27,6 +28,8 @@ impl Session {
         let [first, second, ..] = &self.panes[..] else {
             return Vec::new();
         };
+        let ends = [first, second].map(|pane| pane.lab.early_end());
+        let is_whole = |name: &str| !ends.iter().flatten().any(|end| end.cuts_short(name));
         let (first, second) = (first.lab.metrics(), second.lab.metrics());
         let of = |metrics: &Metrics, place: usize, name: &Label| {
             let here = metrics.get(place).filter(|(other, _)| other == name);
@@ -58,7 +61,11 @@ impl Session {
                 Difference {
                     name: name.clone(),
                     unit: spec.map_or("", |spec| spec.unit),
-                    by: first.as_ref().zip(second.as_ref()).and_then(by),
+                    by: first
+                        .as_ref()
+                        .zip(second.as_ref())
+                        .and_then(by)
+                        .filter(|_| is_whole(name)),
                     first,
                     second,
                 }

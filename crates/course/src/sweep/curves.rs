@@ -1,5 +1,6 @@
 //! A sweep's list of runs, and the results that have arrived so far.
 
+use faultline_run::outcome::{early_end, is_metric};
 use faultline_sim::Time;
 use faultline_systems::theory::{Conditions, Prediction, predict};
 use faultline_systems::{ParamSpec, SystemInfo, Values};
@@ -8,6 +9,7 @@ use super::Numbers;
 use super::plan::{Plan, SweepError, param_named};
 use super::words::{self, Stop};
 use crate::address::Address;
+use crate::early_end::Unfinished;
 use crate::link::LinkError;
 use crate::recording::{RecordingPane, RecordingRequest};
 use crate::run::Run;
@@ -172,14 +174,34 @@ impl Curves {
 
     /// A metric at a point, by seed. Runs without it are left out.
     pub(super) fn samples_of(&self, metric: &str, line: usize, stop: usize) -> Vec<(u64, f64)> {
+        let runs = self.runs_at(line, stop);
+        runs.filter_map(|run| self.sample(run, metric)).collect()
+    }
+
+    /// The numbers of a point's runs.
+    pub(super) fn runs_at(&self, line: usize, stop: usize) -> impl Iterator<Item = usize> + use<> {
         let lines = self.plan.lines.len();
-        let runs = (stop * lines + line..self.run_count()).step_by(lines * self.stops.len());
-        let sample = |run: usize| {
-            let numbers = self.results[run].as_ref()?.as_ref().ok()?;
-            let value = numbers.iter().find(|(name, _)| name == metric)?.1.value();
-            value.is_finite().then(|| (self.place_of(run).2, value))
-        };
-        runs.filter_map(sample).collect()
+        (stop * lines + line..self.run_count()).step_by(lines * self.stops.len())
+    }
+
+    /// A run's seed and its value of a metric.
+    pub(super) fn sample(&self, run: usize, metric: &str) -> Option<(u64, f64)> {
+        let numbers = self.results[run].as_ref()?.as_ref().ok()?;
+        let value = numbers.iter().find(|(name, _)| name == metric)?.1.value();
+        value.is_finite().then(|| (self.place_of(run).2, value))
+    }
+
+    /// How a run ended, if it has a result and that is not complete.
+    pub(super) fn unfinished_run(&self, run: usize) -> Option<Unfinished> {
+        let seed = self.place_of(run).2;
+        match self.results[run].as_ref()? {
+            Ok(numbers) => Some(Unfinished::of(seed, early_end(numbers)?)),
+            Err(why) => Some(Unfinished {
+                seed,
+                at: None,
+                cause: why.clone(),
+            }),
+        }
     }
 
     pub(super) fn samples(&self, line: usize, stop: usize) -> Vec<(u64, f64)> {
@@ -215,20 +237,24 @@ impl Curves {
         samples.min_by(|a, b| (a.1 - mean).abs().total_cmp(&(b.1 - mean).abs()))
     }
 
-    /// The fragment that opens a point's most typical run in the playground, at its end.
+    /// The fragment that opens a point's run in the playground, at its end: the first that gave no
+    /// complete result, or else the most typical.
     ///
     /// # Errors
     /// A run that does not fit in a link.
     pub fn run_address(&self, line: usize, stop: usize) -> Result<String, LinkError> {
         let mut run = self.plan.run_at(line, stop).with_all_params(self.system);
-        run.seed = self.typical(line, stop).map_or(run.seed, |(seed, _)| seed);
+        run.seed = match self.unfinished(line, stop).first() {
+            Some(unfinished) => unfinished.seed,
+            None => self.typical(line, stop).map_or(run.seed, |(seed, _)| seed),
+        };
         Ok(Address::of_run(&run, false)?.to_string())
     }
 }
 
 /// A metric of each node is kept only if it is plotted, since there may be thousands.
 fn is_always_kept(metric: &str) -> bool {
-    !metric.contains('.')
+    !metric.contains('.') || !is_metric(metric)
 }
 
 fn commands(run: &Run) -> Vec<(u64, String)> {

@@ -29,6 +29,7 @@ impl Curves {
     pub fn chart(&self, cursor: Option<usize>) -> Chart {
         let placeholder = match self.pending().next() {
             Some(_) => "Waiting for the first run",
+            None if self.has_unfinished() => "No run was complete",
             None => "No run has a value for this metric",
         };
         let mut chart = Chart::new(self.x_axis(), self.y_axis()).placeholder(placeholder);
@@ -36,7 +37,7 @@ impl Curves {
         for (line, title) in self.titles().iter().enumerate() {
             chart = chart.line(self.measured(line, title));
         }
-        chart = self.with_theory(chart);
+        chart = self.with_unfinished(self.with_theory(chart));
         for (label, value) in &self.plan.style.levels {
             chart = chart.level(label, *value);
         }
@@ -62,7 +63,7 @@ impl Curves {
         Tone::Series(self.plan.lines[line].colour.unwrap_or(line as u8))
     }
 
-    fn has_categories(&self) -> bool {
+    pub(super) fn has_categories(&self) -> bool {
         matches!(
             self.param.kind,
             ParamKind::Choice { .. } | ParamKind::Bool { .. }

@@ -51,6 +51,7 @@ impl Curves {
     /// Whether the sweep is complete, and the parameter has made no difference to the metric.
     pub fn is_flat(&self) -> bool {
         self.pending().next().is_none()
+            && !self.has_unfinished()
             && self.stops().len() > 1
             && (0..self.plan.lines.len()).all(|line| self.is_constant(self.plan.metric_of(line)))
     }
@@ -78,7 +79,7 @@ impl Curves {
             || self.pending().next().is_none()
                 && first_sweep(self.system.name).is_none()
                 && !self.separates_lines(&self.plan.metric);
-        if !is_dull {
+        if !is_dull || self.has_unfinished() {
             return None;
         }
         let best = lively.clone().find(|name| self.separates_lines(name));

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::Curves;
 use super::words::with_unit;
+use crate::early_end::Unfinished;
 use crate::export::csv::{Cell, row};
 use crate::html::element;
 
@@ -48,6 +49,8 @@ struct PointReport {
     max: Option<f64>,
     theory: Option<f64>,
     samples: Vec<Sample>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    ended_early: Vec<Unfinished>,
     params: Option<Values>,
 }
 
@@ -84,13 +87,14 @@ impl Curves {
         let shown = |value| number(self.scaled(value));
         for (line, title) in self.titles().into_iter().enumerate() {
             add(title.clone(), &|stop| {
-                let point = self.point(line, stop)?;
-                let [mean, min, max] = [point.mean, point.min, point.max].map(shown);
-                Some(if min == max {
-                    mean
-                } else {
-                    format!("{mean} ({min} to {max})")
-                })
+                let figures = self.point(line, stop).map(|point| {
+                    match [point.mean, point.min, point.max].map(shown) {
+                        [mean, min, max] if min == max => mean,
+                        [mean, min, max] => format!("{mean} ({min} to {max})"),
+                    }
+                });
+                let parts = figures.into_iter().chain(self.warning_at(line, stop));
+                parts.reduce(|figures, warning| format!("{figures}; {warning}"))
             });
             if (0..self.stops().len()).any(|stop| self.theory(line, stop).is_some()) {
                 let heading = match self.plan.lines.len() {
@@ -126,14 +130,28 @@ impl Curves {
         element("table", &parts.concat())
     }
 
-    /// A row for each point, in the metric's own unit. A gap is an empty cell.
+    /// A row for each point, in the metric's own unit. A gap is an empty cell. If any run ended early
+    /// or failed, three more columns say how many of a point's did, how soon and why.
     pub fn csv(&self) -> String {
         let (titles, has_theory) = (self.titles(), !self.formulas().is_empty());
-        let mut out = String::new();
+        let (mut out, has_unfinished) = (String::new(), self.has_unfinished());
         for (line, stop) in self.places() {
+            let unfinished = self.unfinished(line, stop);
             let mut cells = self.csv_cells(line, stop, &titles[line]);
             if has_theory {
                 cells.push(("theory", cell(self.theory(line, stop).map(|one| one.value))));
+            }
+            if has_unfinished {
+                let first = unfinished
+                    .iter()
+                    .min_by_key(|run| (run.at.is_none(), run.at));
+                let at = first.and_then(|run| run.at).map(|at| at.as_millis_f64());
+                let cause = first.map_or(Cell::Empty, |run| Cell::Text(&run.cause));
+                cells.extend([
+                    ("ended_early", Cell::Int(unfinished.len() as i64)),
+                    ("ended_early_at_ms", cell(at)),
+                    ("ended_early_because", cause),
+                ]);
             }
             if out.is_empty() {
                 row(
@@ -226,6 +244,7 @@ impl Curves {
                 .into_iter()
                 .map(|(seed, value)| Sample { seed, value })
                 .collect(),
+            ended_early: self.unfinished(line, stop),
             params: Values::parse(self.system.params, &self.plan.run_at(line, stop).params).ok(),
         }
     }

@@ -194,8 +194,10 @@ impl Curves {
     pub fn reading(&self, stop: usize) -> String {
         let mut words = format!("{}: {}.", self.x_label(), self.stops()[stop].label);
         for (line, title) in self.titles().iter().enumerate() {
-            if let Some(point) = self.point(line, stop) {
-                words += &format!(" {title}: {}.", self.figure(point.mean));
+            let figure = self.point(line, stop).map(|point| self.figure(point.mean));
+            let parts = Vec::from_iter(figure.into_iter().chain(self.warning_at(line, stop)));
+            if !parts.is_empty() {
+                words += &format!(" {title}: {}.", parts.join("; "));
             }
         }
         words
@@ -207,7 +209,14 @@ impl Curves {
         if self.plan.lines.len() > 1 {
             words += &format!(" ({})", self.titles()[line]);
         }
-        if let Some((seed, value)) = self.typical(line, stop) {
+        if let Some(run) = self.unfinished(line, stop).first() {
+            let fate = match run.at {
+                Some(at) => format!("ended early at {:.1} s", at.as_secs_f64()),
+                None => "failed".to_owned(),
+            };
+            let cause = run.cause.trim_end_matches('.');
+            words += &format!(". This run (seed {}) {fate}: {cause}", run.seed);
+        } else if let Some((seed, value)) = self.typical(line, stop) {
             words += &format!(". {} in this run: {}", self.y_label(), self.figure(value));
             if self.plan.seeds > 1 {
                 words += &format!(" (seed {seed}, the closest to the mean)");
@@ -244,10 +253,22 @@ impl Curves {
         }
     }
 
-    /// The text beneath the chart: the author's, and what bands and dashes mean.
+    /// The text beneath the chart: its [warning](Curves::warning), and its explanation.
     pub fn caption(&self) -> String {
+        match self.warning() {
+            Some(warning) => format!("{warning} {}", self.explanation()),
+            None => self.explanation(),
+        }
+    }
+
+    /// The author's caption, and what points, bands and dashes mean.
+    pub fn explanation(&self) -> String {
         let length = time_label(Span::from_nanos(self.plan.run.at));
         let mut words = match (self.plan.caption(), self.plan.seeds) {
+            ("", 1) if self.has_unfinished() => format!("Each run was due to last {length}."),
+            ("", seeds) if self.has_unfinished() => {
+                format!("Each point is the mean of up to {seeds} runs, each due to last {length}.")
+            }
             ("", 1) => format!("Each point is one run of {length}."),
             ("", seeds) => format!("Each point is the mean of {seeds} runs of {length}."),
             (own, _) => own.to_owned(),
@@ -263,7 +284,11 @@ impl Curves {
             }
         }
         if self.plan.seeds > 1 {
-            words += " Shading spans the lowest and highest results.";
+            words += match self.has_unfinished() {
+                false => " Shading spans the lowest and highest results.",
+                true if self.is_empty() => "",
+                true => " A line's band spans its lowest and highest results.",
+            };
         }
         let formulas = self.formulas();
         if !formulas.is_empty() {

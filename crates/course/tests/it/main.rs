@@ -2,6 +2,7 @@
 
 mod algorithms;
 mod driving;
+mod early_ends;
 mod export;
 mod failover_incidents;
 mod feedback;
@@ -10,11 +11,13 @@ mod format3;
 mod fuzz;
 mod goals;
 mod incident;
+mod incident_console;
 mod lab;
 mod lessons;
 mod link;
 mod link_fuzz;
 mod lint;
+mod lost_writes;
 mod node_class;
 mod option_order;
 mod overload_incidents;

@@ -16,6 +16,7 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::text::readable;
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario,
     Scene, States, System, SystemInfo, Values, metrics,
@@ -415,15 +416,15 @@ impl System for Breaker {
                 if let Some(breaker) = client.breaker {
                     into.state("breaker", &breaker.state().name());
                     into.state("failures in a row", &breaker.failures());
-                    into.state("since", &breaker.since());
+                    into.state("since", &readable(breaker.since()));
                     if let Some(left) = breaker.remaining(run.clock_of(id)) {
-                        into.state("next probe in", &left);
+                        into.state("next probe in", &readable(Time::ZERO + left));
                     }
                 }
                 into.state("requests made", &client.begun);
                 into.state("requests in flight", &client.calls.open());
                 if let Some((_, since, _)) = client.calls.iter().next() {
-                    into.state("oldest sent at", &since);
+                    into.state("oldest sent at", &readable(since));
                 }
             }
         }

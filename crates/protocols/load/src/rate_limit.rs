@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::text::{counted, excerpt, grouped, listed};
+use faultline_runtime::text::{counted, excerpt, grouped, listed, readable};
 use faultline_runtime::traffic::{Latencies, Percentiles};
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
@@ -392,7 +392,7 @@ impl System for RateLimit {
                 into.state("open requests", &client.calls.open());
                 into.state("last response", &client.last_answer());
                 if let Some(until) = client.held_until.filter(|until| *until > run.clock_of(id)) {
-                    into.state("waiting until", &until);
+                    into.state("waiting until", &readable(until));
                 }
             }
         }

@@ -20,7 +20,7 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{grouped, readable};
 use faultline_runtime::traffic::Percentiles;
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand, Sampled,
@@ -377,13 +377,16 @@ impl System for Stampede {
             Node::Clients(clients) => {
                 into.state("clients", &settings.clients);
                 into.state("requests waiting", &clients.calls.open());
-                into.state("longest wait", &clients.longest_wait(now));
+                let longest = Time::ZERO + clients.longest_wait(now);
+                into.state("longest wait", &readable(longest));
             }
             Node::App(app) => {
                 for (key, entry) in (0..).map(Key).zip(&app.cache).take(KEYS_MAX) {
                     let held = match entry.map(|entry| entry.fresh_until) {
-                        Some(until) if run.clock_of(id) < until => format!("fresh until {until}"),
-                        Some(until) => format!("expired at {until}"),
+                        Some(until) if run.clock_of(id) < until => {
+                            format!("fresh until {}", readable(until))
+                        }
+                        Some(until) => format!("expired at {}", readable(until)),
                         None => "not cached".into(),
                     };
                     into.state("key", &format!("{key}: {held}"));

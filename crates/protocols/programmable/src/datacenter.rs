@@ -5,6 +5,7 @@ mod activity;
 mod attempt;
 mod charts;
 mod checkers;
+mod collapse;
 mod crashes;
 mod failover;
 mod mechanism;
@@ -21,8 +22,8 @@ use std::rc::Rc;
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    CommandError, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene, System,
-    SystemInfo, Values, metrics,
+    CommandError, EarlyEnd, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand, Scene,
+    System, SystemInfo, Values, metrics,
 };
 use faultline_sim::{
     Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World,
@@ -85,6 +86,8 @@ pub struct DataCenter {
     saved: LiteMap<User, u32>,
     /// Whose profile was looked up last, since the last simulation began.
     looked_up: Option<User>,
+    /// The users' count of answers, when it was last looked at.
+    answers_seen: u32,
     /// What the machines said first.
     first_lines: Vec<(NodeId, Line)>,
 }
@@ -420,6 +423,7 @@ impl System for DataCenter {
                     },
                     began: now,
                     ended: None,
+                    last_answer: (now, 0),
                     overflow: None,
                     outcome: None,
                     crashed: Vec::new(),
@@ -446,6 +450,14 @@ impl System for DataCenter {
             }
             _ => {}
         }
+    }
+
+    fn observe(&mut self, world: &World<Node>) {
+        collapse::observe(self, world);
+    }
+
+    fn early_end(run: &Scene<Self>) -> Option<EarlyEnd> {
+        collapse::early_end(run)
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
@@ -518,6 +530,9 @@ impl System for DataCenter {
         let ran_to_end = last.filter(|one| one.overflow.is_none());
         if let Some(why) = ran_to_end.and_then(|one| failure(run, one)) {
             out += &format!("*** The design did not survive: {why}.\n");
+        }
+        if let Some(end) = ran_to_end.and_then(|_| collapse::early_end(run)) {
+            out += &format!("*** The run {end}.\n");
         }
         let (lasted, [sent, ok]) = latest(run);
         out + &format!(

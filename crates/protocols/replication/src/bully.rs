@@ -10,6 +10,7 @@ mod process;
 
 use std::fmt::Write;
 
+use faultline_runtime::text::readable;
 use faultline_runtime::{
     Curve, Interest, NodeState, Playground, Scenario, Scene, States, Stopwatch, System, SystemInfo,
     Values, metrics,
@@ -254,7 +255,7 @@ impl System for Bully {
         };
         into.state("election", &election);
         into.state("pings sent", &state.polls);
-        into.state("running since", &state.started_at);
+        into.state("running since", &readable(state.started_at));
     }
 
     /// The nodes' logs, and the rows of the workshop's visualiser at the end.

@@ -15,7 +15,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{grouped, readable};
 use faultline_runtime::{
     CommandError, CommandSpec, Curve, Elapsed, Interest, NodeState, OwnCommand, Playground,
     ReadCommand, Scenario, Scene, System, SystemInfo, Values, metrics,
@@ -379,7 +379,7 @@ impl System for Gossip {
         into.state("exchanges started", &node.exchanges);
         into.state("replies awaited", &node.waiting.len());
         if let Some(at) = node.updated_at {
-            into.state("updated at", &at);
+            into.state("updated at", &readable(at));
         }
         if run.config().hot_rounds > 0 {
             into.state("rounds left to spread", &node.hot);

@@ -1,9 +1,9 @@
 //! What a command led to: its answer.
 
-use faultline_sim::{EntryId, Kind};
+use faultline_sim::{EntryId, Kind, NodeId, Status};
 
 use super::{Lab, LogEntry, log};
-use crate::commands::Names;
+use crate::commands::{Command, Names};
 
 /// The most lines of an answer.
 const LINES_MAX: usize = 20;
@@ -11,6 +11,23 @@ const LINES_MAX: usize = 20;
 const ENTRIES_MAX: usize = 20_000;
 
 impl Lab {
+    /// Whether a command only hands a request to a node, which may yet fail to carry it out.
+    /// A fault or a change of settings is complete as soon as it applies.
+    pub fn is_request(&self, id: u64) -> bool {
+        let mut commands = self.timeline.commands().iter();
+        let Some(placed) = commands.find(|placed| placed.id.0 == id) else {
+            return false;
+        };
+        let own = &placed.entries;
+        let entries = self.entries(own.start.0, ENTRIES_MAX);
+        let mut entries = entries.take_while(|entry| own.contains(&entry.id));
+        // A paused node holds a request back, which leaves no entry.
+        let is_paused = |id| self.kernel().status(NodeId(id)) == Some(Status::Paused);
+        let may_be_held = own.is_empty() && (0..self.kernel().node_count()).any(is_paused);
+        matches!(placed.command, Command::System(_))
+            && (may_be_held || entries.any(|entry| matches!(entry.kind, Kind::Commanded)))
+    }
+
     /// What the run has noted because of a command up to the cursor, the first 20 lines: what
     /// the command did itself, and what its messages and timers led to. Empty if it was refused
     /// or has not applied yet.

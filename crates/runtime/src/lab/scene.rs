@@ -17,7 +17,8 @@ use faultline_view::{Label, View};
 use super::fault_marks::FaultMarks;
 use super::outages::Outages;
 use super::{
-    ClusterView, CommandError, NodeState, OwnCommand, Pace, PropertyReport, PropertyState, System,
+    ClusterView, CommandError, EarlyEnd, NodeState, OwnCommand, Pace, PropertyReport,
+    PropertyState, System,
 };
 use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
@@ -187,6 +188,7 @@ pub(super) trait DynScene {
     fn write(&self, own: &SystemCommand) -> String;
     fn typed(&self, line: &CommandLine) -> ReadTyped;
     fn is_awaited(&self) -> bool;
+    fn early_end(&self) -> Option<EarlyEnd>;
     fn transactions(&self) -> Vec<Transaction>;
     fn buys_machines(&self) -> bool;
     fn is_test_client(&self, node: NodeId) -> bool;
@@ -302,6 +304,10 @@ impl<S: System> DynScene for Watched<S> {
 
     fn is_awaited(&self) -> bool {
         S::is_awaited(&self.scene)
+    }
+
+    fn early_end(&self) -> Option<EarlyEnd> {
+        S::early_end(&self.scene)
     }
 
     fn transactions(&self) -> Vec<Transaction> {

@@ -7,7 +7,7 @@ use faultline_sim::{Entry, Fault, FaultError, Flight, Monitor, NodeId, Process, 
 use faultline_view::paint::node_name;
 use faultline_view::{Label, View};
 
-use super::{CommandError, Interest, NodeState, Scene};
+use super::{CommandError, EarlyEnd, Interest, NodeState, Scene};
 use crate::code::Program;
 use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
@@ -125,6 +125,12 @@ pub trait System: Clone + 'static {
     fn is_awaited(run: &Scene<Self>) -> bool {
         let _ = run;
         false
+    }
+
+    /// When and why the run stopped doing its work, for a system that a failure can halt.
+    fn early_end(run: &Scene<Self>) -> Option<EarlyEnd> {
+        let _ = run;
+        None
     }
 
     /// The transactions of clients, for whoever judges them.

@@ -130,9 +130,14 @@ impl<'a> Plotter<'a> {
     }
 
     fn tints(&self, line: &Line) {
-        let highs = line.spread.iter().map(|&(x, _, high)| (x, high));
-        let lows = line.spread.iter().rev().map(|&(x, low, _)| (x, low));
-        self.fill(&highs.chain(lows).collect::<Vec<_>>(), line.tone);
+        // Where the line has a gap, so has its band.
+        let gaps = line.points.iter().filter(|point| !point.1.is_finite());
+        let is_unbroken = |from: f64, to: f64| !gaps.clone().any(|gap| from < gap.0 && gap.0 < to);
+        for band in line.spread.chunk_by(|a, b| is_unbroken(a.0, b.0)) {
+            let highs = band.iter().map(|&(x, _, high)| (x, high));
+            let lows = band.iter().rev().map(|&(x, low, _)| (x, low));
+            self.fill(&highs.chain(lows).collect::<Vec<_>>(), line.tone);
+        }
         if line.area {
             for mut piece in line.pieces(self.layout.plot.x.range) {
                 piece.extend([(piece[piece.len() - 1].0, 0.0), (piece[0].0, 0.0)]);

@@ -5,6 +5,7 @@ use faultline_systems::Metrics;
 
 use super::super::{ExportError, MAX_CELLS, MAX_ROWS, Progress};
 use super::{Cell, row};
+use crate::early_end::metrics_and_end;
 use crate::samples::{Row, SAMPLE_EVENTS, Samples, Table};
 use crate::session::Session;
 
@@ -48,7 +49,9 @@ impl Series {
                 .map(|pane| session.pane_id(pane).to_owned())
                 .collect(),
             until,
-            last: panes.map(|pane| session.lab(pane).metrics()).collect(),
+            last: panes
+                .map(|pane| metrics_and_end(session.lab(pane)))
+                .collect(),
             table: None,
             written: 0,
         })

@@ -27,6 +27,8 @@ pub struct Attempt {
     pub entry: Option<NodeId>,
     pub began: Time,
     pub ended: Option<Time>,
+    /// When a request was last answered, and how many had been sent by then.
+    pub last_answer: (Time, u64),
     pub overflow: Option<Overflow>,
     /// None while it runs, and after an overflow.
     pub outcome: Option<Outcome>,

@@ -265,6 +265,8 @@ pub struct Users {
     traffic: Option<Traffic>,
     /// Who waits for an answer since when, by the request's number.
     pub open: LiteMap<u32, (User, Time)>,
+    /// How many answers they have had.
+    pub answers: u32,
 }
 
 #[derive(Clone, Debug)]
@@ -356,6 +358,7 @@ impl Users {
             return;
         };
         if is_answered {
+            self.answers += 1;
             out.count("requests_ok", 1);
             out.sample("latency_ms", out.now().since(since).as_millis_f64());
         } else {

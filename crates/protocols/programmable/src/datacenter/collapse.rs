@@ -1,0 +1,56 @@
+//! Whether the site has died, and when.
+
+use faultline_runtime::{EarlyEnd, Scene};
+use faultline_sim::{Span, World};
+
+use super::DataCenter;
+use super::process::{Node, USERS};
+
+/// The metrics that judge the design, or say how it failed. The others measure only the requests
+/// before the failure.
+const VERDICTS: &[&str] = &[
+    "max_rate",
+    "cost_usd",
+    "requests_per_dollar",
+    "overflowed",
+    "runtime_s",
+    "score",
+];
+/// A site has stopped answering once it has been silent for this long, and has ignored this many
+/// requests. Either alone happens in a working site, at a very low or a very high rate.
+const SILENCE: Span = Span::from_secs(2);
+const IGNORED: u64 = 5;
+
+/// Notes the latest answer.
+pub fn observe(system: &mut DataCenter, world: &World<Node>) {
+    let Node::Users(users) = world.node(USERS) else {
+        return;
+    };
+    if std::mem::replace(&mut system.answers_seen, users.answers) < users.answers
+        && let Some(attempt) = system.attempts.last_mut()
+    {
+        attempt.last_answer = (world.now(), attempt.requests(world)[0]);
+    }
+}
+
+/// How the latest simulation came to a premature end. A dead load balancer or worker overflows no
+/// queue, yet leaves the latencies looking just as healthy.
+pub fn early_end(run: &Scene<DataCenter>) -> Option<EarlyEnd> {
+    let attempt = run.system.attempts.last()?;
+    let (at, cause) = match (&attempt.overflow, attempt.last_answer) {
+        (Some(_), _) => (attempt.ended?, super::failure(run, attempt)?),
+        (None, (at, _)) if attempt.ended.unwrap_or(run.now()).since(at) < SILENCE => return None,
+        (None, (at, _)) if attempt.ended.is_none() && !has_traffic(run) => {
+            (at, "the users' laptop stopped sending requests".to_owned())
+        }
+        (None, (at, sent)) if attempt.requests(run)[0] >= sent + IGNORED => {
+            (at, "the site stopped answering".to_owned())
+        }
+        (None, _) => return None,
+    };
+    Some(EarlyEnd::new(at, cause).sparing(VERDICTS))
+}
+
+fn has_traffic(world: &World<Node>) -> bool {
+    world.is_up(USERS) && matches!(world.node(USERS), Node::Users(users) if users.entry().is_some())
+}

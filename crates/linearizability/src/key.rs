@@ -113,7 +113,7 @@ impl<'a> Key<'a> {
     /// The answer of the one at `asked` does not count: what it could be is asked.
     pub fn new(
         model: Model,
-        history: &'a [Operation],
+        history: &[&'a Operation],
         places: &[usize],
         asked: Option<usize>,
     ) -> Self {
@@ -136,7 +136,7 @@ impl<'a> Key<'a> {
 
         let mut events = Vec::new();
         for (index, place) in places.iter().enumerate() {
-            let Operation { start, end, .. } = history[*place];
+            let Operation { start, end, .. } = *history[*place];
             let event = |time, is_answer| Event {
                 time,
                 is_answer,

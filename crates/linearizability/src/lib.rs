@@ -16,13 +16,17 @@
 //!
 //! The search goes through a history once, from answer to answer. So it knows the first answer
 //! that no order explains, and needs memory for the operations that are open at one time only.
+//!
+//! [`Incremental`] gives the verdict after every answer of a history that is still growing.
 
+mod incremental;
 mod key;
 mod search;
 mod state;
 
 use std::collections::BTreeMap;
 
+pub use incremental::Incremental;
 use key::{Event, Key};
 use search::{Budget, Search, WIDTHS};
 
@@ -130,6 +134,15 @@ impl Verdict {
 /// `go_on` is asked every few milliseconds, and the search gives up when it answers `false`.
 /// It also gives up where it would need more than about a hundred megabytes.
 pub fn check(model: Model, history: &[Operation], go_on: &mut dyn FnMut() -> bool) -> Verdict {
+    check_borrowed(model, &history.iter().collect::<Vec<_>>(), go_on)
+}
+
+/// Like [`check`], for operations that are kept elsewhere and would be costly to copy.
+pub fn check_borrowed(
+    model: Model,
+    history: &[&Operation],
+    go_on: &mut dyn FnMut() -> bool,
+) -> Verdict {
     let mut by_key: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (place, operation) in history.iter().enumerate() {
         by_key.entry(&operation.key).or_default().push(place);

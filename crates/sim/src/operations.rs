@@ -57,7 +57,7 @@ impl Operations {
         }
     }
 
-    fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         self.all.len() == OPERATIONS_MAX
     }
 

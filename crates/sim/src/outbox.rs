@@ -202,6 +202,12 @@ impl<'a, P: Process> Outbox<'a, P> {
         kernel.operations.end(kernel.now, id, action);
     }
 
+    /// Whether operations are still recorded: of a long run, only the first are. After that, a
+    /// client can save itself the work of writing out a large answer.
+    pub fn records_operations(&self) -> bool {
+        !self.core.kernel.operations.is_full()
+    }
+
     /// A random stream of this run for a purpose of the node's, which no other draw moves.
     pub fn stream(&self, purpose: Purpose, index: u64) -> Stream {
         Stream::derive(self.core.kernel.seed, purpose, index)

@@ -1,10 +1,13 @@
 //! `cargo xtask bench`: the kernel's speed beside a bare event loop, natively and in a browser,
 //! and what the finished page takes for a frame, a seek, a click and a program.
 
+mod long_runs;
 mod nodes;
 mod sweep;
+mod usage;
 
 use std::fmt::Write as _;
+use std::path::PathBuf;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
@@ -40,6 +43,12 @@ pub struct Options {
     /// Measure `faultline test` instead, with a Go node in real time and under WASI.
     #[arg(long, conflicts_with_all = ["wasm", "page"])]
     nodes: bool,
+    /// Measure these systems instead, or all, at one length and at ten times that length.
+    #[arg(long, value_name = "SYSTEM", num_args = 0.., conflicts_with_all = ["wasm", "page", "nodes"])]
+    long_runs: Option<Vec<String>>,
+    /// With --long-runs, measure this `faultline` rather than build one.
+    #[arg(long, value_name = "FILE", requires = "long_runs")]
+    program: Option<PathBuf>,
 }
 
 /// How long something takes on the page, as `tests/e2e/tests/figures.rs` prints it.
@@ -110,6 +119,9 @@ impl Measurement {
 
 /// Measures and prints.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
+    if let Some(systems) = &options.long_runs {
+        return long_runs::run(context, systems, options.program.as_deref());
+    }
     if options.nodes {
         return nodes::run(context);
     }

@@ -35,7 +35,7 @@ impl Answers {
         let same = operations.len() == self.operations.len()
             && pairs.all(|(one, other)| Arc::ptr_eq(one, other));
         if !same || self.verdict.is_none() {
-            self.verdict = lab.judge(&lab.operations());
+            self.verdict = lab.judge_all();
             self.names = lab.node_names();
             self.operations = operations.to_vec();
         }

@@ -110,8 +110,8 @@ struct End {
 impl<'a> Figures<'a> {
     fn of(session: &'a Session, pane: usize, fingerprint: u64) -> Self {
         let lab = session.lab(pane);
-        let operations = lab.operations();
-        let verdict = lab.judge(&operations);
+        let operations = lab.shared_operations();
+        let verdict = lab.judge_all();
         Self {
             system: lab.info().name,
             seed: lab.seed(),

@@ -265,6 +265,7 @@ mod tests {
         for seed in 0..3_000 {
             let history = history(&mut Pcg64Mcg::seed_from_u64(seed));
             let places: Vec<usize> = (0..history.len()).collect();
+            let history: Vec<&Operation> = history.iter().collect();
             let key = Key::new(Model::Register, &history, &places, None);
             let until = key.events.len() - seed as usize % 4;
             let mut go_on = || true;

@@ -132,7 +132,7 @@ fn history(model: Model, draws: &[Draw]) -> Vec<Operation> {
     operations.collect()
 }
 
-fn histories() -> impl Strategy<Value = (Model, Vec<Operation>)> {
+pub fn histories() -> impl Strategy<Value = (Model, Vec<Operation>)> {
     let model = prop_oneof![Just(Model::Register), Just(Model::Kv)];
     let times = (0..16u64, 0..5u64, 0..5u64);
     let draw = (0..3u8, (0..4usize, 0..4usize), times, 0..12u8);

@@ -7,19 +7,19 @@ use rand_pcg::Pcg64Mcg;
 
 /// What is recorded.
 #[derive(Clone, Copy, Debug)]
-struct Store {
-    model: Model,
-    operations: usize,
-    clients: usize,
+pub struct Store {
+    pub model: Model,
+    pub operations: usize,
+    pub clients: usize,
     /// How many operations are never answered, from the first one on.
-    lost: usize,
+    pub lost: usize,
     /// How many values are written; 0 if each is new.
-    values: usize,
+    pub values: usize,
 }
 
 /// Clients that ask again as soon as they have an answer. One whose operation is lost is followed
 /// by another client.
-fn record(store: Store, seed: u64) -> Vec<Operation> {
+pub fn record(store: Store, seed: u64) -> Vec<Operation> {
     let mut dice = Pcg64Mcg::seed_from_u64(seed);
     let mut free_at = vec![0; store.clients];
     let mut history = Vec::new();
@@ -84,7 +84,7 @@ fn record(store: Store, seed: u64) -> Vec<Operation> {
 }
 
 /// Makes a late read answer what nobody wrote, and gives its place.
-fn spoil(history: &mut [Operation]) -> usize {
+pub fn spoil(history: &mut [Operation]) -> usize {
     let late = history.len() * 9 / 10;
     let mut places = late..history.len();
     let place = places
@@ -167,7 +167,7 @@ fn large_recordings_are_decided() {
 }
 
 /// A recording that nobody decides in a moment.
-fn hard() -> Vec<Operation> {
+pub fn hard() -> Vec<Operation> {
     let store = Store {
         operations: 1_000,
         lost: 200,

@@ -297,6 +297,7 @@ impl System for Kv {
 
     fn size_bytes(&self) -> usize {
         size_of::<Self>()
+            + self.judge.checker.size_bytes()
             + self.held.size_bytes()
             + self.commits.size_bytes()
             + self.leadership.size_bytes()

@@ -5,6 +5,7 @@ mod commands;
 mod coordinator;
 mod crash;
 mod group;
+mod history;
 mod ledger;
 mod mechanism;
 mod narration;
@@ -12,9 +13,7 @@ mod picture;
 mod process;
 mod shard;
 
-use std::rc::Rc;
-
-use faultline_isolation::{Action, Level, Operation, Outcome, Transaction, check};
+use faultline_isolation::{Action, Operation, Outcome, Transaction};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
     Elapsed, Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario, Scene, System,
@@ -26,6 +25,7 @@ use faultline_view::{Label, View};
 
 use bank::{AT_START, Account};
 use group::Role;
+use history::History;
 use ledger::Ledger;
 use process::{Id, Line, Message, Node, Settings, Without, coordinator_name};
 use shard::Shard;
@@ -103,17 +103,10 @@ const PLAYGROUND: Playground = Playground {
     speed: 1.0,
 };
 
-/// The most transactions that are judged, the first.
-const JUDGED_MAX: usize = 1_000;
-/// How often a judge may ask whether to go on: a bound in work, not in time, so that everybody sees the
-/// same.
-const QUESTIONS_MAX: u32 = 8;
-
 /// What the run shows of its past.
 #[derive(Clone)]
 pub struct Transactions {
-    /// What clients asked and were answered.
-    history: Vec<(Id, Rc<Transaction>)>,
+    history: History,
     /// How long shards have waited for a coordinator that is down, the last time.
     blocked: Elapsed,
     ledger: Ledger,
@@ -173,17 +166,6 @@ fn blocked(world: &World<Node>) -> impl Iterator<Item = Id> {
     prepared.filter(|id| !world.is_up(id.by))
 }
 
-/// Whether some order of the transactions, one after another, explains what clients have read; none
-/// if that is undecided.
-fn is_serializable(run: &Scene<Transactions>) -> Option<bool> {
-    let mut questions = 0;
-    let verdict = check(&Transactions::transactions(run), &mut || {
-        questions += 1;
-        questions < QUESTIONS_MAX
-    });
-    verdict.allows(Level::Serializable)
-}
-
 /// All accounts hold something before the first client comes.
 fn opening(settings: &Settings) -> Transaction {
     let by = Id::START;
@@ -219,10 +201,10 @@ impl System for Transactions {
 
         /// 1 if some serial order of the transactions explains everything that clients have read,
         /// otherwise 0.
-        "serializable" = is_serializable(run) == Some(true);
+        "serializable" = run.system.history.is_serializable() == Some(true);
 
         /// 1 if the serializability checker ran out of budget, so that a 0 above proves nothing.
-        "undecided" = is_serializable(run).is_none();
+        "undecided" = run.system.history.is_serializable().is_none();
 
         /// The sum of all balances.
         "total" = totals(run)[0] as f64;
@@ -259,7 +241,7 @@ impl System for Transactions {
         let (machines, network) = (settings.machines(), Network::around(settings.latency));
         let world = World::new(settings.clone(), machines, network, seed);
         let system = Self {
-            history: vec![(Id::START, Rc::new(opening(&settings)))],
+            history: History::new(opening(&settings)),
             blocked: Elapsed::default(),
             ledger: Ledger::default(),
             crash: crash::moment(&world),
@@ -301,23 +283,14 @@ impl System for Transactions {
 
     fn on_line(&mut self, world: &World<Node>, _: NodeId, line: &Line) {
         match line {
-            Line::Decided { id, record } if self.history.len() < JUDGED_MAX => {
-                self.history.push((*id, Rc::clone(record)));
-            }
-            Line::Answered { id } => {
-                if let Some((_, record)) = self.history.iter_mut().find(|(other, _)| other == id) {
-                    let record = Rc::make_mut(record);
-                    record.outcome = Outcome::Committed;
-                    record.end = Some(world.now().as_nanos());
-                }
-            }
+            Line::Decided { id, record } => self.history.decide(*id, record),
+            Line::Answered { id } => self.history.answer(*id, world.now()),
             _ => {}
         }
     }
 
     fn transactions(run: &Scene<Self>) -> Vec<Transaction> {
-        let history = run.system.history.iter();
-        history.map(|(_, one)| (**one).clone()).collect()
+        run.system.history.transactions()
     }
 
     fn observe(&mut self, world: &World<Node>) {
@@ -388,9 +361,7 @@ impl System for Transactions {
     }
 
     fn size_bytes(&self) -> usize {
-        size_of::<Self>()
-            + self.ledger.size_bytes()
-            + self.history.len() * size_of::<(Id, Rc<Transaction>)>()
+        size_of::<Self>() + self.ledger.size_bytes() + self.history.size_bytes()
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod client;
 mod events;
+mod fates;
 mod mechanism;
 mod picture;
 mod process;
@@ -15,10 +16,10 @@ use faultline_runtime::{
 };
 use faultline_sim::{FaultKind, Flight, Link, MessageId, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
-use litemap::LiteMap;
 
 use crate::journal::Journal;
 use crate::recorders::Count;
+use fates::Fates;
 use process::{Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};
 
 /// The registry's entry.
@@ -79,7 +80,7 @@ const PLAYGROUND: Playground = Playground {
 /// What the run shows of its past.
 #[derive(Clone, Debug, Default)]
 pub struct Rpc {
-    orders: LiteMap<Order, Fate>,
+    orders: Fates,
     /// Messages that are on their way, and the latest of those that are not any more.
     under_way: Vec<Letter>,
     letters: Latest<Letter>,
@@ -92,17 +93,6 @@ pub struct Rpc {
     journal: Journal,
 }
 
-/// What became of an order.
-#[derive(Clone, Copy, Debug, Default)]
-struct Fate {
-    /// How often the server has done it.
-    times: u32,
-    /// Whether its client waits no more.
-    is_over: bool,
-    /// Whether the answer was its own; none if the client has none.
-    answered: Option<bool>,
-}
-
 /// A message as the picture shows it.
 #[derive(Clone, Copy, Debug)]
 struct Letter {
@@ -113,34 +103,28 @@ struct Letter {
     is_lost: bool,
 }
 
-impl Rpc {
-    fn count(&self, is_it: impl Fn(&Fate) -> bool) -> usize {
-        self.orders.values().filter(|fate| is_it(fate)).count()
-    }
-}
-
 impl System for Rpc {
     type Process = Node;
     type Command = Infallible;
 
     metrics! { |run|
         /// Requests that clients have made, not counting retries.
-        "orders" = run.system.orders.len();
+        "orders" = run.system.orders.totals.orders;
 
         /// Requests whose client received a reply.
-        "answered" = run.system.count(|fate| fate.answered.is_some());
+        "answered" = run.system.orders.totals.answered;
 
         /// Times that the server executed a request that it had already executed.
-        "duplicates_applied" = run.system.orders.values().map(|fate| fate.times.saturating_sub(1)).sum::<u32>();
+        "duplicates_applied" = run.system.orders.totals.duplicates;
 
         /// Requests that were never executed, and that their client no longer waits for.
-        "lost" = run.system.count(|fate| fate.is_over && fate.times == 0);
+        "lost" = run.system.orders.totals.lost;
 
         /// Requests that were executed, but whose client gave up without a reply.
-        "unknown" = run.system.count(|fate| fate.is_over && fate.times > 0 && fate.answered.is_none());
+        "unknown" = run.system.orders.totals.unknown;
 
         /// Replies that belonged to another client's request.
-        "wrong" = run.system.count(|fate| fate.answered == Some(false));
+        "wrong" = run.system.orders.totals.wrong;
 
         /// Cached replies in the server's deduplication table.
         "cache_size" = run.disk(SERVER).store.kept();
@@ -192,18 +176,19 @@ impl System for Rpc {
         self.journal.tell(world.now(), sentence);
         let (id, order, is_answer) = match *line {
             Line::Asked(order, _, message) => {
-                self.orders.entry(order).or_default();
+                self.orders.update(order, |_| {});
                 (message, order, false)
             }
             Line::Done(receipt, message) => {
-                self.orders.entry(receipt.order).or_default().times += 1;
+                self.orders.execute(receipt, &world.disk(SERVER).store.list);
                 (message, receipt.order, true)
             }
             Line::Repeated(order, _, message) => (message, order, true),
             Line::Over(order, receipt) => {
-                let fate = self.orders.entry(order).or_default();
-                fate.is_over = true;
-                fate.answered = receipt.map(|receipt| receipt.order == order);
+                let answered = receipt.map(|receipt| receipt.order == order);
+                self.orders.update(order, |fate| {
+                    (fate.is_over, fate.answered) = (true, answered);
+                });
                 return;
             }
         };
@@ -230,14 +215,11 @@ impl System for Rpc {
                 self.journal.tell(world.now(), events::loss(&letter));
             }
         }
-        let totals = [
-            self.count(|fate| fate.times == 1),
-            self.count(|fate| fate.times > 1),
-            // What nobody can judge yet counts for neither side.
-            self.count(|fate| fate.is_over && fate.times == 0),
-        ];
+        let totals = &self.orders.totals;
+        // What nobody can judge yet counts for neither side.
+        let totals = [totals.once, totals.repeated, totals.lost];
         for (outcome, total) in self.outcomes.iter_mut().zip(totals) {
-            outcome.record(world.now(), total as u32);
+            outcome.record(world.now(), total);
         }
         self.cached
             .record(world.now(), world.disk(SERVER).store.kept() as u32);
@@ -248,13 +230,13 @@ impl System for Rpc {
             "never_twice",
             "No request is executed twice",
             FaultKind::BUT_EMPTY,
-            |run| run.system.count(|fate| fate.times > 1) == 0,
+            |run| run.system.orders.totals.repeated == 0,
         );
         monitor.always(
             "answers_are_true",
             "Every confirmed request has been executed",
             FaultKind::BUT_EMPTY,
-            |run| run.system.count(|fate| fate.answered == Some(false)) == 0,
+            |run| run.system.orders.totals.wrong == 0,
         );
     }
 
@@ -295,10 +277,7 @@ impl System for Rpc {
 
     fn size_bytes(&self) -> usize {
         let counts = self.outcomes.iter().chain([&self.cached]);
-        size_of::<Self>()
-            + counts.map(Count::size_bytes).sum::<usize>()
-            + self.orders.len() * size_of::<(Order, Fate)>()
-            + 30_000
+        size_of::<Self>() + counts.map(Count::size_bytes).sum::<usize>() + 30_000
     }
 }
 

@@ -1,6 +1,6 @@
 //! Whether a store has answered its clients right, whatever its protocol.
 
-use faultline_linearizability::{Model, Operation, Verdict, check};
+use faultline_linearizability::{Model, Operation, Verdict, check_borrowed};
 
 use super::Lab;
 
@@ -10,8 +10,12 @@ const QUESTIONS_MAX: u32 = 8;
 
 /// Whether some order of all operations explains their answers.
 pub fn judge(model: Model, operations: &[Operation]) -> Verdict {
+    judge_borrowed(model, &operations.iter().collect::<Vec<_>>())
+}
+
+fn judge_borrowed(model: Model, operations: &[&Operation]) -> Verdict {
     let mut questions = 0;
-    check(model, operations, &mut || {
+    check_borrowed(model, operations, &mut || {
         questions += 1;
         questions < QUESTIONS_MAX
     })
@@ -22,5 +26,11 @@ impl Lab {
     /// its [`operations`](Self::operations). None for a system whose clients record none.
     pub fn judge(&self, operations: &[Operation]) -> Option<Verdict> {
         Some(judge(self.info().store?, operations))
+    }
+
+    /// The same for all of them, without the copy that [`operations`](Self::operations) makes.
+    pub fn judge_all(&self) -> Option<Verdict> {
+        let operations: Vec<_> = self.shared_operations().iter().map(|one| &**one).collect();
+        Some(judge_borrowed(self.info().store?, &operations))
     }
 }

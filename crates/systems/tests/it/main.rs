@@ -8,6 +8,7 @@ mod fault_composition;
 mod inspect;
 mod judge;
 mod load_curves;
+mod long_runs;
 mod mechanisms;
 mod model;
 mod properties;

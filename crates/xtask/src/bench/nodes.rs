@@ -1,11 +1,11 @@
 //! What `faultline test` costs on two Gossip Glomers challenges, with a node written in Go.
 
+use std::fs;
 use std::path::Path;
-use std::time::{Duration, Instant};
-use std::{fs, thread};
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, ensure};
 
+use super::usage::{self, Usage};
 use crate::context::Context;
 use crate::process;
 use crate::setup::go;
@@ -18,17 +18,6 @@ const CHALLENGE_3C: &str = "test --bin node.wasm -w broadcast --node-count 5 --t
     --rate 10 --nemesis partition --test-count 10";
 /// Ten runs, each with 20 seconds of requests and 10 of recovery.
 const CHALLENGE_3C_SECONDS: f64 = 300.0;
-
-/// Linux's `USER_HZ`.
-const TICKS_PER_SECOND: f64 = 100.0;
-
-/// What a process used, without its children.
-#[derive(Default)]
-struct Usage {
-    seconds: f64,
-    cpu_seconds: f64,
-    peak_megabytes: f64,
-}
 
 /// Builds the command line and the node, measures and prints.
 pub fn run(context: &Context) -> Result<()> {
@@ -80,49 +69,9 @@ fn build(context: &Context, folder: &Path) -> Result<()> {
     ))
 }
 
-/// Samples a test until it ends. The totals that `wait4` gives would include its nodes.
 fn measure(program: &Path, line: &str, folder: &Path) -> Result<Usage> {
-    let (start, mut usage) = (Instant::now(), Usage::default());
-    let mut child = process::command(program, folder)
-        .args(line.split_whitespace())
-        .spawn()?;
-    loop {
-        thread::sleep(Duration::from_millis(10));
-        let read = |file| fs::read_to_string(format!("/proc/{}/{file}", child.id()));
-        usage.seconds = start.elapsed().as_secs_f64();
-        usage.cpu_seconds = cpu_seconds(&read("stat")?).context("no CPU time in /proc")?;
-        // A process that has just ended has no memory to report.
-        usage.peak_megabytes = peak_megabytes(&read("status")?).unwrap_or(usage.peak_megabytes);
-        if let Some(status) = child.try_wait()? {
-            ensure!(status.success(), "`faultline {line}` ended with {status}");
-            return Ok(usage);
-        }
-    }
-}
-
-/// User and system time are the 12th and 13th fields after the program's name.
-fn cpu_seconds(stat: &str) -> Option<f64> {
-    let mut fields = stat.rsplit_once(')')?.1.split_whitespace().skip(11);
-    let mut ticks = || fields.next()?.parse::<f64>().ok();
-    Some((ticks()? + ticks()?) / TICKS_PER_SECOND)
-}
-
-fn peak_megabytes(status: &str) -> Option<f64> {
-    let kibibytes = status.split_once("VmHWM:")?.1.split_whitespace().next()?;
-    Some(kibibytes.parse::<f64>().ok()? * 1024.0 / 1e6)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn usage_leaves_out_children_and_takes_the_peak() {
-        let stat = "7 (a (b) c) S 1 7 7 0 -1 4194304 90 0 0 0 120 30 900 900 20 0";
-        assert_eq!(cpu_seconds(stat), Some(1.5));
-        assert_eq!(
-            peak_megabytes("VmHWM:\t 125000 kB\nVmRSS:\t 9 kB"),
-            Some(128.0)
-        );
-    }
+    let mut test = process::command(program, folder);
+    let (usage, status) = usage::measure(test.args(line.split_whitespace()))?;
+    ensure!(status.success(), "`faultline {line}` ended with {status}");
+    Ok(usage)
 }

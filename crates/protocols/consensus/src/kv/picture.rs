@@ -1,7 +1,7 @@
 //! What there is to see: what each client was told when, what each machine had at that time, and the
 //! answer that cannot be right.
 
-use faultline_linearizability::Action;
+use faultline_linearizability::{Action, Operation};
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
 use faultline_sim::{NodeId, Time};
@@ -153,10 +153,13 @@ fn ticks((from, to): (f64, f64)) -> Block {
 /// What a client asked and was answered.
 fn asked(run: &Scene<Kv>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
     let commits = &run.system.commits;
-    let own = run
-        .operations()
-        .iter()
-        .filter(|one| one.client == u64::from(client.0));
+    let is_own = |one: &Operation| one.client == u64::from(client.0);
+    let all = run.operations();
+    // Of its operations that began before the picture does, only the last can reach into it.
+    let earlier = all.partition_point(|one| Time::from_nanos(one.start).as_secs_f64() <= from);
+    let first = all[..earlier].iter().rposition(|one| is_own(one));
+    let own = all[first.unwrap_or(earlier)..].iter();
+    let own = own.filter(|one| is_own(one));
     // Who asks something else has given up.
     let next = own
         .clone()

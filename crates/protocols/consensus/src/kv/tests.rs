@@ -144,3 +144,38 @@ fn responses_and_timeouts_are_told_in_sentences() {
     let lab = play::<Kv>("clients=1", "3500ms partition Ann", "6s", 1);
     assert_eq!(story(&lab, 1), ["Ann times out waiting for a result."]);
 }
+
+#[test]
+fn the_judge_finds_the_answer_that_a_search_through_the_whole_history_finds() {
+    for seed in seeds(30, 2_000) {
+        let mut lab = play::<Kv>(
+            "reads=follower clients=5 every=300ms keys=3",
+            "",
+            "0s",
+            seed,
+        );
+        for (at, text) in troubles(seed, &["1", "2", "3", "Ann", "Bob"], 20) {
+            lab.insert(at, &text).unwrap();
+        }
+        seek(&mut lab, "25s");
+        let expected = match lab.judge_all().unwrap() {
+            Verdict::NotLinearizable { operation, .. } => Some(&lab.shared_operations()[operation]),
+            _ => None,
+        };
+        let wrong = lab.scene::<Kv>().system.judge.wrong.as_ref();
+        assert_eq!(wrong.map(|one| &one.answer), expected, "{}", replay(&lab));
+    }
+}
+
+#[test]
+fn a_run_ten_times_as_long_takes_the_judge_ten_times_the_work() {
+    // In the partition, every one of Ann's writes stays unanswered for good.
+    for commands in ["", "4s partition Ann"] {
+        let [short, long] = ["1m", "10m"].map(|until| {
+            let lab = play::<Kv>("", commands, until, 1);
+            assert_eq!(number(&lab, "explained"), number(&lab, "answered"));
+            lab.scene::<Kv>().system.judge.checker.work()
+        });
+        assert!(short > 100 && long < 13 * short, "{short} and {long}");
+    }
+}

@@ -3,6 +3,7 @@
 
 use std::fmt::{self, Display};
 
+use faultline_runtime::SharedVec;
 use faultline_sim::NodeId;
 use faultline_view::Label;
 use litemap::LiteMap;
@@ -110,7 +111,7 @@ struct Answered {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chat {
     /// What was said to everybody.
-    pub texts: Vec<Label>,
+    pub texts: SharedVec<Label>,
     accounts: Vec<Account>,
     messages: Vec<Message>,
     last_message: u32,
@@ -248,9 +249,9 @@ impl Chat {
         self.messages.iter().filter(move |one| &*one.to == name)
     }
 
-    /// About how many bytes it holds.
+    /// About how many bytes a clone takes, which shares the texts.
     pub fn size_bytes(&self) -> usize {
-        size_of_val(&*self.texts) + size_of_val(&*self.accounts) + size_of_val(&*self.messages)
+        size_of_val(&*self.accounts) + size_of_val(&*self.messages)
     }
 }
 

@@ -403,9 +403,13 @@ impl Operation {
                 Action::Read { result }
             }
             Answer::Done(_) | Answer::Value(_) => asked,
-            Answer::Texts(texts) => Action::Read {
-                result: Some(texts.iter().map(|text| format!("{text}\n")).collect()),
-            },
+            Answer::Texts(_) if !out.records_operations() => return,
+            Answer::Texts(texts) => {
+                let mut lines = String::with_capacity(texts.iter().map(|one| one.len() + 1).sum());
+                lines.extend(texts.iter().flat_map(|text| [&**text, "\n"]));
+                let result = Some(lines);
+                Action::Read { result }
+            }
         };
         out.end_operation(id, action);
     }

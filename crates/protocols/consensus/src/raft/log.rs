@@ -94,6 +94,8 @@ pub struct Log {
     pub entries: Vec<Entry>,
     /// Where the latest list of members stands; it is in the snapshot if there is none after it.
     members_index: u32,
+    /// How often entries have been removed, other than by a snapshot that includes them.
+    truncations: u32,
 }
 
 impl Log {
@@ -104,6 +106,16 @@ impl Log {
         if is_list {
             self.members_index = self.last().index;
         }
+    }
+
+    /// Removes the last entry, if it is of some kind.
+    pub fn pop_if(&mut self, is_it: impl FnOnce(&mut Entry) -> bool) {
+        self.truncations += u32::from(self.entries.pop_if(is_it).is_some());
+    }
+
+    /// While this number stays the same, so does every entry that no snapshot has replaced.
+    pub fn truncations(&self) -> u32 {
+        self.truncations
     }
 
     /// The last entry; of an empty log, index 0.
@@ -181,6 +193,7 @@ impl Log {
             let kept = (index - self.snapshot.last.index - 1) as usize;
             if kept < self.entries.len() {
                 self.entries.truncate(kept);
+                self.truncations += 1;
                 self.members_index = self.members_up_to(u32::MAX).0;
             }
             self.push(entry.clone());
@@ -195,6 +208,7 @@ impl Log {
             true => self.entries_from(snapshot.last.index + 1).to_vec(),
             false => Vec::new(),
         };
+        self.truncations += u32::from(!follows);
         self.snapshot = snapshot;
         self.members_index = self.members_up_to(u32::MAX).0;
     }

@@ -3,7 +3,7 @@
 use std::fmt::{self, Display};
 
 use faultline_derive::{Choice, Params, Payload};
-use faultline_runtime::{Preset, Value};
+use faultline_runtime::{Preset, SharedVec, Value};
 use faultline_sim::{NodeId, Outbox, Process, Span, Time};
 use faultline_view::Label;
 
@@ -263,7 +263,7 @@ pub enum Answer {
     /// What the chat has answered, which is there for good.
     Done(Response),
     /// All texts.
-    Texts(Vec<Label>),
+    Texts(SharedVec<Label>),
     /// What a key holds; empty if it was never written.
     Value(Label),
     /// "I do not lead"; and who does, as far as is known.

@@ -1,24 +1,29 @@
 //! What must never happen, whatever fails: the five properties of the paper's figure 3; and that
 //! somebody leads while most can talk.
 
+mod matching;
+
+use faultline_runtime::SharedVec;
 use faultline_sim::{NodeId, Time, World};
 
 use super::log::{Entry, EntryId, Update};
 use super::process::{Disk, Node};
 use super::server::{Role, Server};
+use matching::{Matching, Replica};
 
 /// What was seen of a run, to judge it by.
 #[derive(Clone, Debug, Default)]
 pub struct Safety {
-    /// Who led in which term.
+    /// Who led in which term, by term.
     leaders: Vec<(u32, NodeId)>,
     /// What was applied, the first entry first, with the term in which it was committed; none where
     /// a snapshot had its place at once.
-    applied: Vec<Option<(Entry, u32)>>,
+    applied: SharedVec<Option<(Entry, u32)>>,
     /// What each node looked like the last time.
     seen: Vec<Seen>,
     /// The last entry of each log then: overwritten in the same term, it would keep its id.
     tails: Vec<Option<Entry>>,
+    matching: Matching,
     /// Which properties are broken.
     pub broken: Broken,
 }
@@ -116,33 +121,46 @@ impl Safety {
                     now.last < before.last || !is_kept || is_rewritten;
             }
             if now.last != before.last || is_rewritten {
-                self.broken.log_matching |=
-                    servers(world).any(|(.., other)| !logs_match(disk, other));
+                self.look_at_log(id, world);
             }
             self.look_at_applied(before.applied, now.applied, disk);
         }
     }
 
+    fn look_at_log(&mut self, id: NodeId, world: &World<Node>) {
+        let replica = |node| Replica {
+            node,
+            life: world.life(node),
+            log: &world.disk(node).log,
+        };
+        let mut others = servers(world).map(|(other, ..)| replica(other));
+        self.broken.log_matching = self.broken.log_matching
+            || !others.all(|other| self.matching.holds(replica(id), other));
+    }
+
     fn look_at_leader(&mut self, id: NodeId, now: Seen, disk: &Disk) {
         let Some(term) = now.leads else { return };
-        let is_other = |(of, leader): &(u32, NodeId)| *of == term && *leader != id;
-        self.broken.election_safety |= self.leaders.iter().any(is_other);
-        self.leaders.push((term, id));
+        match self.leaders.binary_search_by_key(&term, |(of, _)| *of) {
+            Ok(found) => self.broken.election_safety |= self.leaders[found].1 != id,
+            Err(gap) => self.leaders.insert(gap, (term, id)),
+        }
         // It has all that was committed up to its term. Votes that come late make a leader of an old
         // term, who lacks what came after and can do no harm.
         let has = |(index, applied): (u32, &Option<(Entry, u32)>)| match applied {
             Some((entry, committed_in)) if *committed_in <= term => {
-                index <= disk.log.snapshot.last.index || disk.log.entry(index) == Some(entry)
+                disk.log.entry(index) == Some(entry)
             }
             _ => true,
         };
-        self.broken.leader_completeness |= !(1..).zip(&self.applied).all(has);
+        let compacted = disk.log.snapshot.last.index;
+        let applied = self.applied.iter_from(compacted as usize);
+        self.broken.leader_completeness |= !(compacted + 1..).zip(applied).all(has);
     }
 
     /// No two nodes apply different entries at one index.
     fn look_at_applied(&mut self, before: u32, now: u32, disk: &Disk) {
-        if self.applied.len() < now as usize {
-            self.applied.resize(now as usize, None);
+        while self.applied.len() < now as usize {
+            self.applied.push(None);
         }
         for index in before + 1..=now {
             let Some(entry) = disk.log.entry(index) else {
@@ -160,19 +178,8 @@ impl Safety {
         Some(&entry.update)
     }
 
-    /// About how many bytes it holds.
+    /// About how many bytes a clone takes, which shares what was applied.
     pub fn size_bytes(&self) -> usize {
-        size_of_val(&*self.applied) + size_of_val(&*self.leaders) + size_of_val(&*self.seen)
+        size_of_val(&*self.leaders) + size_of_val(&*self.seen)
     }
-}
-
-/// If two logs have an entry of one term at one index, all before it is the same.
-fn logs_match(one: &Disk, other: &Disk) -> bool {
-    let (one, other) = (&one.log, &other.log);
-    let last = one.last().index.min(other.last().index);
-    let first = one.snapshot.last.index.max(other.snapshot.last.index) + 1;
-    let common = (first..=last)
-        .rev()
-        .find(|index| one.id_at(*index) == other.id_at(*index));
-    common.is_none_or(|common| (first..=common).all(|index| one.entry(index) == other.entry(index)))
 }

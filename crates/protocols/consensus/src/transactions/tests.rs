@@ -2,7 +2,7 @@
 //! each of the rules.
 
 use faultline_isolation::{Level, check};
-use faultline_runtime::testing::{is_violated, number, numbers, play, replay, seek};
+use faultline_runtime::testing::{is_violated, number, numbers, play, replay, seek, troubles};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Purpose, Span, Stream, Time};
 use faultline_testing::seeds;
@@ -433,4 +433,30 @@ fn a_larger_bank_charts_its_outcomes() {
     {
         assert_eq!(line.points().last(), Some(&(5.0, number(&lab, metric))));
     }
+}
+
+#[test]
+fn the_running_verdict_is_that_of_a_search_through_the_whole_history() {
+    let mut verdicts = Vec::new();
+    for seed in seeds(12, 600) {
+        let without = ["nothing", "locks", "waiting"][seed as usize % 3];
+        let set = format!("without={without} accounts=3 every=200ms");
+        let mut lab = play::<Transactions>(&set, "", "0s", seed);
+        for (at, text) in troubles(seed, &["K", "L", "A1", "B1"], 10) {
+            lab.insert(at, &text).unwrap();
+        }
+        for millis in (0..12_000).step_by(300) {
+            seek(&mut lab, &format!("{millis}ms"));
+            let history = &lab.scene::<Transactions>().system.history;
+            assert_eq!(
+                history.is_serializable(),
+                history.search(),
+                "{}",
+                replay(&lab)
+            );
+            verdicts.push(history.is_serializable());
+        }
+    }
+    let is_varied = verdicts.contains(&Some(true)) && verdicts.contains(&Some(false));
+    assert!(is_varied || verdicts.len() == 40, "one kind of verdict");
 }

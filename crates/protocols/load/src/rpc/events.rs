@@ -11,7 +11,7 @@ pub fn line(system: &Rpc, line: &Line) -> String {
             "{} has had no reply, and retries {order}.",
             name(order.client)
         ),
-        Line::Done(receipt, _) => match system.orders.get(&receipt.order) {
+        Line::Done(receipt, _) => match system.orders.get(receipt.order) {
             Some(fate) if fate.times > 0 => format!(
                 "The server executes {} again, which is a duplicate.",
                 receipt.order

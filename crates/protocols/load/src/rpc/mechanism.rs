@@ -106,7 +106,7 @@ impl Caller {
             client,
             number: disk.last,
         };
-        let fate = system.orders.get(&order).copied().unwrap_or_default();
+        let fate = system.orders.get(order).unwrap_or_default();
         let mut past = system.letters.iter().rev().map(|(_, letter)| letter);
         let is_own = |letter: &&Letter| letter.order.client == client;
         let is_in_flight = system.under_way.iter().any(|letter| is_own(&letter));

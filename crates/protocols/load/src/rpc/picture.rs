@@ -52,7 +52,7 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
 /// How often the only order was done; or how many were done once, and what became of the others.
 fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
-    if let (1, Some((order, fate))) = (system.orders.len(), system.orders.iter().next()) {
+    if let (1, Some((order, fate))) = (system.orders.totals.orders, system.orders.iter().next()) {
         let plural = if fate.times == 1 { "" } else { "s" };
         return figure(fate.times.to_string())
             .tone(failure_tone(fate.times > 1))
@@ -84,11 +84,7 @@ pub(super) fn colour(client: NodeId) -> Tone {
 /// Whether the order at an index of the server's list stands there earlier too.
 pub(super) fn is_duplicate(run: &Scene<Rpc>, index: usize) -> bool {
     let list = &run.disk(SERVER).store.list;
-    let Some(order) = list.get(index) else {
-        return false;
-    };
-    let fate = run.system.orders.get(order);
-    fate.is_some_and(|fate| fate.times > 1) && list[..index].iter().rev().any(|one| one == order)
+    run.system.orders.is_duplicate(list, index)
 }
 
 /// Requests by outcome, above the size of the table if the server answers retries from one.

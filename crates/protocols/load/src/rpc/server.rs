@@ -2,6 +2,7 @@
 //! "Implementing remote procedure calls", 1984; how long to keep them: Lee and others, "Implementing
 //! linearizability at large scale and low latency", 2015).
 
+use faultline_runtime::SharedVec;
 use faultline_sim::{NodeId, Outbox, Time};
 use litemap::LiteMap;
 
@@ -13,7 +14,7 @@ use super::process::{
 /// make the server do an order again.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    pub list: Vec<Order>,
+    pub list: SharedVec<Order>,
     /// The answers kept for each client, by rising number.
     pub kept: LiteMap<NodeId, Vec<Receipt>>,
 }
@@ -58,8 +59,9 @@ impl Store {
         self.kept.values().map(Vec::len).sum()
     }
 
+    /// About how many bytes a clone takes, which shares the list.
     pub fn size_bytes(&self) -> usize {
-        size_of_val(&*self.list) + self.kept() * size_of::<Receipt>()
+        self.kept() * size_of::<Receipt>()
     }
 }
 

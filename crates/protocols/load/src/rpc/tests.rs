@@ -1,5 +1,7 @@
 //! What becomes of orders under each rule, whatever the network and the machines do.
 
+use std::cell::Cell;
+
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{
     expect_said, is_violated, number, numbers, play, replay, seek, troubles,
@@ -7,6 +9,8 @@ use faultline_runtime::testing::{
 use faultline_testing::seeds;
 
 use super::Rpc;
+use super::fates::{Fate, Totals};
+use super::process::SERVER;
 use crate::testing::{expect_told, peak_and_last};
 
 fn troubled(set: &str, seed: u64) -> Lab {
@@ -168,5 +172,56 @@ fn chart_and_events_show_what_a_retry_does() {
                 "Ann gets the reply to A1.",
             ],
         );
+    }
+}
+
+thread_local! {
+    /// How many orders have been looked at in search of one.
+    pub static ORDERS_VISITED: Cell<u64> = const { Cell::new(0) };
+}
+
+#[test]
+fn a_run_ten_times_as_long_looks_at_ten_times_as_many_orders() {
+    let [short, long] = ["1m", "10m"].map(|until| {
+        let lab = play::<Rpc>("semantics=at-least-once", "", until, 1);
+        lab.view();
+        ORDERS_VISITED.take()
+    });
+    assert!(short > 100 && long < 13 * short, "{short} and {long}");
+}
+
+#[test]
+fn the_running_totals_are_those_of_counting_all_orders() {
+    for seed in seeds(20, 1_000) {
+        let set = [
+            "semantics=at-least-once",
+            "semantics=at-most-once",
+            "dedup=sequence-only",
+        ][seed as usize % 3];
+        let commands = "15s restart server --empty; 20s restart Ann --empty";
+        let mut lab = play::<Rpc>(set, commands, "0s", seed);
+        for (at, text) in troubles(seed, &["server", "Ann", "Bob"], 40) {
+            lab.insert(at, &text).unwrap();
+        }
+        seek(&mut lab, "50s");
+        let run = lab.scene::<Rpc>();
+        let fates = || run.system.orders.iter().map(|(_, fate)| fate);
+        let count = |is_it: fn(&Fate) -> bool| fates().filter(is_it).count() as u32;
+        let expected = Totals {
+            orders: count(|_| true),
+            answered: count(|fate| fate.answered.is_some()),
+            once: count(|fate| fate.times == 1),
+            repeated: count(|fate| fate.times > 1),
+            duplicates: fates().map(|fate| fate.times.saturating_sub(1)).sum(),
+            lost: count(|fate| fate.is_over && fate.times == 0),
+            unknown: count(|fate| fate.is_over && fate.times > 0 && fate.answered.is_none()),
+            wrong: count(|fate| fate.answered == Some(false)),
+        };
+        assert_eq!(run.system.orders.totals, expected, "{}", replay(&lab));
+        let list = &run.disk(SERVER).store.list;
+        for (index, order) in list.iter().enumerate() {
+            let is_duplicate = list.iter().take(index).any(|other| other == order);
+            assert_eq!(run.system.orders.is_duplicate(list, index), is_duplicate);
+        }
     }
 }

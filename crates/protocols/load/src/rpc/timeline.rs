@@ -41,8 +41,8 @@ pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
     let count = caches.then(|| row(count).gap(0.4));
     let full = column([lanes.clone(), both.clone()]).gap(0.8);
     // In a low pane, the lanes tell the story of one order best, and the lists that of many.
-    let low =
-        (run.system.orders.len() <= 1).then(|| column([lanes].into_iter().chain(count)).gap(0.1));
+    let low = (run.system.orders.totals.orders <= 1)
+        .then(|| column([lanes].into_iter().chain(count)).gap(0.1));
     let picture = Picture::new(either([full].into_iter().chain(low).chain([both])));
     let letters = run
         .system
@@ -156,12 +156,14 @@ fn entry(run: &Scene<Rpc>, order: Order, place: u32) -> Block {
 /// number of those alone.
 fn lists(run: &Scene<Rpc>) -> [[Block; 2]; 3] {
     let store = &run.disk(SERVER).store;
-    let list = store.list.iter().zip(1..);
-    let list = list.skip(store.list.len().saturating_sub(LIST_SHOWN[0]));
+    let first = store.list.len().saturating_sub(LIST_SHOWN[0]);
+    let list = store.list.iter_from(first).zip(first as u32 + 1..);
     let list = list.map(|(order, place)| entry(run, *order, place));
-    let mut kept: Vec<_> = store.kept.values().flatten().collect();
+    let kept = store.kept.values();
+    let kept = kept.flat_map(|own| own.iter().rev().take(LIST_SHOWN[0]));
+    let mut kept: Vec<_> = kept.collect();
     kept.sort_by_key(|receipt| receipt.place);
-    let count = match kept.len() {
+    let count = match store.kept() {
         1 => "1 reply".to_owned(),
         count => format!("{count}\u{a0}replies"),
     };

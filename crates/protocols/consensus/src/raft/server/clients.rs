@@ -65,7 +65,7 @@ impl Server {
     fn discard_uncommitted_write(&self, out: &mut Out) {
         let is_write = |entry: &mut Entry| matches!(entry.update, Update::Request { .. });
         if out.disk().log.last().index > self.commit_index {
-            out.write_disk(|disk| _ = disk.log.entries.pop_if(is_write));
+            out.write_disk(|disk| disk.log.pop_if(is_write));
         }
     }
 

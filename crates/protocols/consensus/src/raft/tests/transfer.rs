@@ -19,7 +19,10 @@ fn run(commands: &str) -> Lab {
 fn expect_leader(lab: &Lab, node: u32, texts: &str) {
     let (id, server) = leader(lab.scene::<Raft>()).expect("a leader");
     assert_eq!(
-        (id.0, &*server.chat.texts.join(" ")),
+        (
+            id.0,
+            &*Vec::from_iter(server.chat.texts.iter().cloned()).join(" ")
+        ),
         (node, texts),
         "{}",
         replay(lab)

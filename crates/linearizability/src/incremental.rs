@@ -1,0 +1,278 @@
+//! Checks a history while it happens, with work in proportion to what is new.
+//!
+//! The search of a key ([`sweep`]) goes from event to event, as that of [`check`](crate::check)
+//! does. It depends on an operation's answer from the operation's start on, so each operation in
+//! flight keeps the search as it stood then. When the answer comes, only the events since that
+//! start are searched again, and events before the oldest operation in flight are forgotten.
+
+mod effect;
+mod sweep;
+
+use std::collections::VecDeque;
+
+use crate::{Action, Model, Verdict};
+use effect::{Effect, Unanswered};
+use sweep::Sweep;
+
+/// A linearizability checker that is told of each start and each answer, in the order in which
+/// they happen.
+///
+/// An answer costs work in proportion to the events of its key since its operation began. Memory
+/// levels off, provided that operations which time out are [abandoned](Self::abandon); only those
+/// that may still take effect are kept. A clone goes on exactly as the original does.
+///
+/// ```
+/// use faultline_linearizability::{Action, Incremental, Model};
+///
+/// let mut checker = Incremental::new(Model::Register);
+/// let write = Action::Write { value: Some("1".into()) };
+/// let operation = checker.begin("x", &write);
+/// checker.end(operation, &write);
+/// let operation = checker.begin("x", &Action::Read { result: None });
+/// checker.end(operation, &Action::Read { result: None });
+/// assert_eq!(checker.verdict().is_linearizable(), Some(false));
+/// ```
+#[derive(Clone, Debug)]
+pub struct Incremental {
+    model: Model,
+    /// In the order of their first use.
+    keys: Vec<Key>,
+    /// Indices of `keys`, in the order of their names.
+    by_name: Vec<usize>,
+    /// By place.
+    in_flight: Vec<InFlight>,
+    begun: usize,
+    /// How many keys are undecided.
+    undecided: usize,
+    /// The place of the first operation whose answer certainly fits no order.
+    unexplained: Option<usize>,
+    work: u64,
+}
+
+/// An operation that has begun, and has been neither answered nor abandoned.
+#[derive(Clone, Debug)]
+struct InFlight {
+    place: usize,
+    key: usize,
+    /// The number of its start among the key's events.
+    start: usize,
+    /// What it may do while its answer is unknown.
+    effect: Option<Effect>,
+}
+
+#[derive(Clone, Debug)]
+struct Key {
+    name: String,
+    /// The events from the start of the oldest operation in flight on.
+    events: VecDeque<Event>,
+    /// How many came before those.
+    forgotten: usize,
+    /// The search after the last event.
+    sweep: Sweep,
+    unanswered: Unanswered,
+}
+
+#[derive(Clone, Debug)]
+enum Event {
+    /// The start of an operation in flight, with the search as it stood then.
+    Waiting(Sweep),
+    /// The start of one that will never be answered.
+    Abandoned,
+    /// The start of one that has been answered, by the event with the number `answer`.
+    Start {
+        place: usize,
+        effect: Effect,
+        answer: usize,
+    },
+    Answer {
+        place: usize,
+        /// How many operations had begun by then.
+        begun: usize,
+        /// The unanswered operations that every order had used up by then.
+        used_up: Vec<(Effect, usize)>,
+    },
+}
+
+impl Incremental {
+    /// A checker that has seen nothing yet.
+    pub fn new(model: Model) -> Self {
+        Self {
+            model,
+            keys: Vec::new(),
+            by_name: Vec::new(),
+            in_flight: Vec::new(),
+            begun: 0,
+            undecided: 0,
+            unexplained: None,
+            work: 0,
+        }
+    }
+
+    /// An operation begins; the answer in `action` does not count. Returns its place in the
+    /// history, counting from 0.
+    pub fn begin(&mut self, key: &str, action: &Action) -> usize {
+        let place = self.begun;
+        self.begun += 1;
+        if self.unexplained.is_some() {
+            return place;
+        }
+        let (index, effect) = (self.index_of(key), Effect::new(action).unanswered());
+        let key = &mut self.keys[index];
+        if let Some(effect) = &effect {
+            key.unanswered.insert((effect.clone(), place));
+        }
+        self.in_flight.push(InFlight {
+            place,
+            key: index,
+            start: key.forgotten + key.events.len(),
+            effect,
+        });
+        key.events.push_back(Event::Waiting(key.sweep.clone()));
+        place
+    }
+
+    /// The operation at this place is answered, as `action` says. Nothing happens unless it is in
+    /// flight.
+    pub fn end(&mut self, place: usize, action: &Action) {
+        let Some(operation) = self.take(place) else {
+            return;
+        };
+        let key = &mut self.keys[operation.key];
+        self.undecided -= usize::from(key.sweep.is_undecided());
+        key.answer(operation, Effect::new(action), self.begun, &mut self.work);
+        self.undecided += usize::from(key.sweep.is_undecided());
+        if key.sweep.is_refuted() {
+            self.unexplained = Some(place);
+            // No later event can change the verdict.
+            (self.keys, self.by_name, self.in_flight) = Default::default();
+        }
+    }
+
+    /// The operation at this place will never be answered. It may still take effect at any time.
+    pub fn abandon(&mut self, place: usize) {
+        if let Some(operation) = self.take(place) {
+            let key = &mut self.keys[operation.key];
+            key.events[operation.start - key.forgotten] = Event::Abandoned;
+            key.forget();
+        }
+    }
+
+    /// The verdict on the history so far, without the `possible` answers.
+    ///
+    /// The work for one event is limited, so with very many concurrent operations on one key, not
+    /// every order is followed. If those that were followed fail, the verdict is undecided, and
+    /// [`check`](crate::check) may still settle it from the whole history.
+    pub fn verdict(&self) -> Verdict {
+        match self.unexplained {
+            Some(operation) => Verdict::NotLinearizable {
+                operation,
+                is_first: self.undecided == 0,
+                possible: Vec::new(),
+            },
+            None if self.undecided > 0 => Verdict::Undecided,
+            None => Verdict::Linearizable,
+        }
+    }
+
+    /// The steps of the search so far, which are the same on every machine.
+    pub fn work(&self) -> u64 {
+        self.work
+    }
+
+    /// About how many bytes a clone takes.
+    pub fn size_bytes(&self) -> usize {
+        let of_key = |key: &Key| {
+            size_of::<Key>()
+                + key.events.len() * size_of::<Event>()
+                + key.unanswered.len() * size_of::<(Effect, usize)>()
+                + key.sweep.size_bytes()
+        };
+        let waiting = |one: &InFlight| self.keys[one.key].sweep.size_bytes();
+        let keys = self.keys.iter().map(of_key);
+        keys.chain(self.in_flight.iter().map(waiting)).sum()
+    }
+
+    fn index_of(&mut self, name: &str) -> usize {
+        let by_name = |index: &usize| self.keys[*index].name.as_str().cmp(name);
+        match self.by_name.binary_search_by(by_name) {
+            Ok(found) => self.by_name[found],
+            Err(gap) => {
+                self.by_name.insert(gap, self.keys.len());
+                self.keys.push(Key {
+                    name: name.to_owned(),
+                    events: VecDeque::new(),
+                    forgotten: 0,
+                    sweep: Sweep::new((self.model == Model::Kv).then(|| "".into())),
+                    unanswered: Unanswered::new(),
+                });
+                self.keys.len() - 1
+            }
+        }
+    }
+
+    fn take(&mut self, place: usize) -> Option<InFlight> {
+        let found = self.in_flight.binary_search_by_key(&place, |one| one.place);
+        Some(self.in_flight.remove(found.ok()?))
+    }
+}
+
+impl Key {
+    /// Goes back to an operation's start, and searches again in the knowledge of its answer.
+    fn answer(&mut self, operation: InFlight, effect: Effect, begun: usize, work: &mut u64) {
+        let (place, first) = (operation.place, operation.start - self.forgotten);
+        let start = Event::Start {
+            place,
+            effect,
+            answer: self.forgotten + self.events.len(),
+        };
+        if let Event::Waiting(sweep) = std::mem::replace(&mut self.events[first], start) {
+            self.sweep = sweep;
+        }
+        for event in self.events.range_mut(first..) {
+            if let Event::Answer { used_up, .. } = event {
+                self.unanswered.extend(used_up.drain(..));
+            }
+        }
+        if let Some(effect) = operation.effect {
+            self.unanswered.remove(&(effect, place));
+        }
+        self.events.push_back(Event::Answer {
+            place,
+            begun,
+            used_up: Vec::new(),
+        });
+        for event in self.events.range_mut(first..) {
+            *work += 1;
+            match event {
+                Event::Waiting(sweep) => sweep.clone_from(&self.sweep),
+                Event::Abandoned => {}
+                Event::Start {
+                    place,
+                    effect,
+                    answer,
+                } => self.sweep.start(*place, effect, *answer),
+                Event::Answer {
+                    place,
+                    begun,
+                    used_up,
+                } => {
+                    *work += self.sweep.answer(*place, *begun, &self.unanswered) as u64;
+                    *used_up = self.sweep.take_used_up();
+                    for one in used_up {
+                        self.unanswered.remove(one);
+                    }
+                }
+            }
+        }
+        self.forget();
+    }
+
+    /// Drops the events that no answer can lead back to.
+    fn forget(&mut self) {
+        let is_past = |event: &Event| !matches!(event, Event::Waiting(_));
+        while self.events.front().is_some_and(is_past) {
+            self.events.pop_front();
+            self.forgotten += 1;
+        }
+    }
+}

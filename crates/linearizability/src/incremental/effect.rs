@@ -1,0 +1,110 @@
+//! What an operation does to a key. Values are kept as they are, because it is not known yet which
+//! of them later answers will tell apart.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::{Action, Value};
+
+/// A [`Value`] that is cheap to copy.
+pub type Held = Option<Arc<str>>;
+
+/// The operations without an answer that may still take effect, each with its place.
+pub type Unanswered = BTreeSet<(Effect, usize)>;
+
+/// In order, those that leave the same value stand together, and appends come last.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Effect {
+    /// A read with this answer.
+    Read(Held),
+    /// A cas that did not find `expected`.
+    Refused {
+        expected: Held,
+        new: Held,
+    },
+    /// A write or, if it expects something, a cas that succeeded.
+    Set {
+        new: Held,
+        expected: Option<Held>,
+    },
+    Append(Arc<str>),
+}
+
+impl Effect {
+    pub fn new(action: &Action) -> Self {
+        let held = |value: &Value| value.as_deref().map(Arc::from);
+        match action {
+            Action::Read { result } => Self::Read(held(result)),
+            Action::Write { value } => Self::write(held(value)),
+            Action::Append { text } => Self::Append(text.as_str().into()),
+            Action::Cas {
+                expected,
+                new,
+                changed,
+            } => {
+                let (expected, new) = (held(expected), held(new));
+                match changed {
+                    true => Self::swap(expected, new),
+                    false => Self::Refused { expected, new },
+                }
+            }
+        }
+    }
+
+    pub fn write(new: Held) -> Self {
+        let expected = None;
+        Self::Set { new, expected }
+    }
+
+    fn swap(expected: Held, new: Held) -> Self {
+        let expected = Some(expected);
+        Self::Set { new, expected }
+    }
+
+    /// What the operation may do if its answer is not known; `None` if that is nothing.
+    pub fn unanswered(self) -> Option<Self> {
+        match self {
+            Self::Read(_) => None,
+            Self::Refused { expected, new } => Some(Self::swap(expected, new)),
+            Self::Set { .. } | Self::Append(_) => Some(self),
+        }
+    }
+
+    /// What the operation makes of this value, if it can do anything here.
+    pub fn apply(&self, held: &Held) -> Option<Held> {
+        match self {
+            Self::Read(_) | Self::Refused { .. } => None,
+            Self::Set { new, expected } => {
+                let finds = expected.as_ref().is_none_or(|expected| expected == held);
+                finds.then(|| new.clone())
+            }
+            Self::Append(text) => {
+                let before = held.as_deref().unwrap_or_default();
+                Some(Some([before, text].concat().into()))
+            }
+        }
+    }
+
+    /// Whether the operation could take effect on this value with the right answer, and leave the
+    /// value as it is.
+    pub fn is_unnoticed(&self, held: &Held) -> bool {
+        match self {
+            Self::Read(result) => result == held,
+            Self::Refused { expected, .. } => expected != held,
+            Self::Set { new, .. } => new == held && self.apply(held).is_some(),
+            Self::Append(text) => text.is_empty() && held.is_some(),
+        }
+    }
+
+    pub fn changes_nothing(&self) -> bool {
+        matches!(self, Self::Read(_) | Self::Refused { .. })
+    }
+
+    pub fn is_write(&self) -> bool {
+        matches!(self, Self::Set { expected: None, .. })
+    }
+
+    pub fn is_append(&self) -> bool {
+        matches!(self, Self::Append(_))
+    }
+}

@@ -1,0 +1,302 @@
+//! The search of one key as it stands between two events.
+//!
+//! It keeps configurations with the marks *due* and *done*, by the three observations in
+//! `search.rs`, and adds two so that timeouts do not slow down the rest of a long history:
+//!
+//! 4. A write, or any unanswered operation, need not take effect before another one's answer
+//!    unless an open operation depends on the value that it leaves. It can still do so later.
+//! 5. An unanswered operation that is done in every configuration is used up, and needs no mark.
+
+use std::collections::VecDeque;
+
+use super::effect::{Effect, Held, Unanswered};
+
+/// The most configurations that are kept.
+const WIDTH: usize = 512;
+/// The most steps for one answer: about a millisecond.
+const STEPS_MAX: usize = 200_000;
+/// The answer of an operation that has none.
+const NEVER: usize = usize::MAX;
+
+const fn due(place: usize) -> usize {
+    2 * place
+}
+
+const fn done(place: usize) -> usize {
+    2 * place + 1
+}
+
+/// What the key holds, and the marks of the open operations.
+#[derive(Clone, Debug)]
+struct Configuration {
+    held: Held,
+    marks: Vec<usize>,
+}
+
+impl Configuration {
+    fn has(&self, mark: usize) -> bool {
+        self.marks.contains(&mark)
+    }
+
+    fn clear(&mut self, mark: usize) {
+        self.marks.retain(|other| *other != mark);
+    }
+
+    /// Whether it can go on in every way that the other can.
+    fn covers(&self, other: &Self) -> bool {
+        self.marks.len() <= other.marks.len()
+            && self.held == other.held
+            && self.marks.iter().all(|mark| other.has(*mark))
+    }
+}
+
+/// Configurations of which none covers another.
+#[derive(Default)]
+struct Configurations {
+    all: Vec<Configuration>,
+    /// Whether any had to be left out.
+    is_cut: bool,
+    steps: usize,
+}
+
+impl Configurations {
+    /// Says whether it was added.
+    fn add(&mut self, new: &Configuration) -> bool {
+        self.steps += 1 + self.all.len();
+        if self.all.iter().any(|kept| kept.covers(new)) {
+            return false;
+        }
+        self.all.retain(|kept| !new.covers(kept));
+        let has_room = self.all.len() < WIDTH;
+        self.is_cut |= !has_room;
+        self.all.extend(has_room.then(|| new.clone()));
+        has_room
+    }
+}
+
+/// An operation that has started, and whose answer the search has not reached.
+#[derive(Clone, Debug)]
+struct Open {
+    effect: Effect,
+    place: usize,
+    /// The number of its answer among the key's events, or [`NEVER`].
+    answer: usize,
+}
+
+impl Open {
+    /// Joins a list in which operations with the same effect stand together, in the order of their
+    /// answers.
+    fn join(self, list: &mut Vec<Self>) {
+        let is_before = |old: &Self| (&old.effect, old.answer) <= (&self.effect, self.answer);
+        list.insert(list.partition_point(is_before), self);
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Sweep {
+    configurations: Vec<Configuration>,
+    /// The open operations whose answers are known.
+    awaited: Vec<Open>,
+    /// The unanswered operations that are done in some configurations.
+    used: Vec<Open>,
+    /// Whether a configuration has ever been left out.
+    is_cut: bool,
+}
+
+impl Sweep {
+    pub fn new(held: Held) -> Self {
+        let marks = Vec::new();
+        Self {
+            configurations: vec![Configuration { held, marks }],
+            awaited: Vec::new(),
+            used: Vec::new(),
+            is_cut: false,
+        }
+    }
+
+    /// Whether no order explains the answers so far.
+    pub fn is_refuted(&self) -> bool {
+        self.configurations.is_empty() && !self.is_cut
+    }
+
+    /// Whether only an order that was left out might explain them.
+    pub fn is_undecided(&self) -> bool {
+        self.configurations.is_empty() && self.is_cut
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        let marks = self
+            .configurations
+            .iter()
+            .map(|one| size_of_val(&*one.marks));
+        size_of_val(&*self.configurations)
+            + marks.sum::<usize>()
+            + size_of_val(&*self.awaited)
+            + size_of_val(&*self.used)
+    }
+
+    /// An operation starts whose answer is known.
+    pub fn start(&mut self, place: usize, effect: &Effect, answer: usize) {
+        for configuration in &mut self.configurations {
+            if !effect.is_unnoticed(&configuration.held) {
+                configuration.marks.push(due(place));
+            }
+        }
+        let effect = effect.clone();
+        let open = Open {
+            effect,
+            place,
+            answer,
+        };
+        open.join(&mut self.awaited);
+    }
+
+    /// Passes the answer of the operation at `place`, before which `begun` operations had started.
+    /// Returns the steps that it took.
+    pub fn answer(&mut self, place: usize, begun: usize, unanswered: &Unanswered) -> usize {
+        let Some(index) = self.awaited.iter().position(|open| open.place == place) else {
+            return 0;
+        };
+        let changes_nothing = self.awaited[index].effect.changes_nothing();
+        let can_act = |one: &Configuration| match changes_nothing {
+            true => one.has(due(place)),
+            false => !one.has(done(place)),
+        };
+        let keep = |mut one: Configuration, after: &mut Configurations| {
+            one.clear(due(place));
+            one.clear(done(place));
+            after.add(&one);
+        };
+        let (actors, mut steps) = self.actors(place, begun, unanswered);
+        let [mut after, mut reached] = <[Configurations; 2]>::default();
+        let mut queue = VecDeque::new();
+        for one in std::mem::take(&mut self.configurations) {
+            if !one.has(due(place)) {
+                keep(one.clone(), &mut after);
+            }
+            if can_act(&one) && reached.add(&one) {
+                queue.push_back(one);
+            }
+        }
+        while let Some(one) = queue.pop_front() {
+            steps += actors.len();
+            if steps + reached.steps + after.steps > STEPS_MAX {
+                reached.is_cut = true;
+                break;
+            }
+            for alike in actors.chunk_by(|a, b| a.effect == b.effect) {
+                let actor = alike.iter().find(|open| !one.has(done(open.place)));
+                let Some((actor, next)) = actor.and_then(|it| Some((it, self.act(it, &one)?)))
+                else {
+                    continue;
+                };
+                if actor.answer == NEVER && self.used.iter().all(|old| old.place != actor.place) {
+                    self.used.push(actor.clone());
+                }
+                if actor.place == place || one.has(due(place)) && !next.has(due(place)) {
+                    keep(next.clone(), &mut after);
+                }
+                if can_act(&next) && reached.add(&next) {
+                    queue.push_back(next);
+                }
+            }
+        }
+        self.awaited.remove(index);
+        self.is_cut |= after.is_cut || reached.is_cut;
+        self.configurations = after.all;
+        steps + reached.steps + after.steps
+    }
+
+    /// Takes the marks off the unanswered operations that are done in every configuration, and
+    /// returns those operations.
+    pub fn take_used_up(&mut self) -> Vec<(Effect, usize)> {
+        let (all, mut used_up) = (&mut self.configurations, Vec::new());
+        self.used.retain(|open| {
+            let mark = done(open.place);
+            let count = all.iter().filter(|one| one.has(mark)).count();
+            if count > 0 && count == all.len() {
+                all.iter_mut().for_each(|one| one.clear(mark));
+                used_up.push((open.effect.clone(), open.place));
+            }
+            count > 0 && count < all.len()
+        });
+        used_up
+    }
+
+    /// The operations that may have to take effect before the answer of the one at `place`, and
+    /// the steps that it took to find them.
+    fn actors(&self, place: usize, begun: usize, unanswered: &Unanswered) -> (Vec<Open>, usize) {
+        let is_due = |open: &Open| {
+            let mut all = self.configurations.iter();
+            all.any(|one| one.has(due(open.place)))
+        };
+        // An append builds on any value, and nearly any explains a refusal.
+        let mut wants_any = unanswered.last().is_some_and(|last| last.0.is_append());
+        let mut wanted: Vec<&Held> = Vec::new();
+        for open in &self.awaited {
+            match &open.effect {
+                Effect::Read(result) => want(&mut wanted, is_due(open).then_some(result)),
+                Effect::Set { expected, .. } => want(&mut wanted, expected.as_ref()),
+                Effect::Refused { .. } => wants_any |= is_due(open),
+                Effect::Append(_) => wants_any = true,
+            }
+        }
+        let mut offered: Vec<&(Effect, usize)> = Vec::new();
+        if wants_any {
+            offered.extend(unanswered);
+        }
+        let mut next = 0;
+        while let Some(value) = wanted.get(next).copied().filter(|_| !wants_any) {
+            next += 1;
+            for one in unanswered.range((Effect::write(value.clone()), 0)..) {
+                match &one.0 {
+                    Effect::Set { new, expected } if new == value => {
+                        want(&mut wanted, expected.as_ref());
+                        offered.push(one);
+                    }
+                    _ => break,
+                }
+            }
+        }
+        let may_act = |open: &&Open| match &open.effect {
+            Effect::Set {
+                new,
+                expected: None,
+            } => open.place == place || wants_any || wanted.contains(&new),
+            effect => !effect.changes_nothing(),
+        };
+        let mut actors: Vec<Open> = self.awaited.iter().filter(may_act).cloned().collect();
+        for (effect, place) in offered.iter().filter(|(_, place)| *place < begun) {
+            let open = Open {
+                effect: effect.clone(),
+                place: *place,
+                answer: NEVER,
+            };
+            open.join(&mut actors);
+        }
+        (actors, self.awaited.len() + offered.len())
+    }
+
+    /// The configuration after an open operation has taken effect, if it can.
+    fn act(&self, actor: &Open, before: &Configuration) -> Option<Configuration> {
+        let mut next = Configuration {
+            held: actor.effect.apply(&before.held)?,
+            marks: before.marks.clone(),
+        };
+        next.clear(due(actor.place));
+        next.marks.push(done(actor.place));
+        for Open { effect, place, .. } in &self.awaited {
+            let is_hidden = actor.effect.is_write() && (effect.is_write() || effect.is_append());
+            if is_hidden || effect.is_unnoticed(&next.held) {
+                next.clear(due(*place));
+            }
+        }
+        Some(next)
+    }
+}
+
+fn want<'a>(wanted: &mut Vec<&'a Held>, value: Option<&'a Held>) {
+    if let Some(value) = value.filter(|value| !wanted.contains(value)) {
+        wanted.push(value);
+    }
+}

@@ -1,0 +1,174 @@
+//! The incremental checker against the one that sees the whole history, and what it costs.
+
+use faultline_linearizability::{Action, Incremental, Model, Operation, Verdict, check};
+use proptest::prelude::*;
+use proptest::test_runner::{Config, RngSeed};
+use rand::{RngExt, SeedableRng};
+use rand_pcg::Pcg64Mcg;
+
+use crate::all_orders::histories;
+use crate::stores::{Store, hard, record, spoil};
+
+/// How long a client waits before it abandons an operation.
+const TIMEOUT: u64 = 30;
+
+/// The place of the first answer that no order explains; an error if that is undecided.
+fn outcome(verdict: Verdict) -> Result<Option<usize>, Verdict> {
+    match verdict {
+        Verdict::Linearizable => Ok(None),
+        Verdict::NotLinearizable {
+            operation,
+            is_first: true,
+            ..
+        } => Ok(Some(operation)),
+        other => Err(other),
+    }
+}
+
+/// Tells a checker of a history, which it first sorts by the starts, event by event.
+fn follow(model: Model, history: &mut [Operation]) -> Incremental {
+    history.sort_by_key(|one| one.start);
+    let mut events = Vec::new();
+    for (place, one) in history.iter().enumerate() {
+        events.push((one.start, false, place));
+        events.push((one.end.unwrap_or(one.start + TIMEOUT), true, place));
+    }
+    events.sort_unstable();
+    let mut checker = Incremental::new(model);
+    for (_, is_over, place) in events {
+        let one = &history[place];
+        match (is_over, one.end) {
+            (false, _) => assert_eq!(checker.begin(&one.key, &one.action), place),
+            (true, Some(_)) => checker.end(place, &one.action),
+            (true, None) => checker.abandon(place),
+        }
+    }
+    checker
+}
+
+proptest! {
+    #![proptest_config(Config {
+        cases: 20_000,
+        rng_seed: RngSeed::Fixed(76),
+        failure_persistence: None,
+        ..Config::default()
+    })]
+
+    #[test]
+    fn short_histories_get_the_verdict_of_the_whole((model, mut history) in histories()) {
+        let found = outcome(follow(model, &mut history).verdict());
+        prop_assert_eq!(found, outcome(check(model, &history, &mut || true)));
+    }
+}
+
+#[test]
+fn recordings_with_timeouts_and_a_changed_answer_get_the_verdict_of_the_whole() {
+    let (mut right, mut wrong, mut undecided) = (0, 0, 0);
+    for seed in 0..1_500 {
+        let dice = &mut Pcg64Mcg::seed_from_u64(seed);
+        let store = Store {
+            model: [Model::Register, Model::Kv][usize::from(seed % 4 == 0)],
+            operations: 30,
+            clients: dice.random_range(1..5),
+            lost: dice.random_range(0..5),
+            values: dice.random_range(0..4),
+        };
+        let mut history = record(store, seed);
+        for one in &mut history {
+            one.end = one.end.filter(|_| !dice.random_ratio(1, 15));
+        }
+        let [changed, other] = [0; 2].map(|_| dice.random_range(0..history.len()));
+        history[changed].action = history[other].action.clone();
+        let mut second_key = record(Store { lost: 0, ..store }, seed + 1);
+        second_key.iter_mut().for_each(|one| one.key = "y".into());
+        history.extend(second_key.into_iter().filter(|_| seed % 3 == 0));
+        let Ok(found) = outcome(follow(store.model, &mut history).verdict()) else {
+            undecided += 1;
+            continue;
+        };
+        let expected = outcome(check(store.model, &history, &mut || true));
+        assert_eq!(Ok(found), expected, "seed {seed}");
+        *if found.is_none() {
+            &mut right
+        } else {
+            &mut wrong
+        } += 1;
+    }
+    let counts = [right, wrong, undecided];
+    assert!(right > 300 && wrong > 300 && undecided < 150, "{counts:?}");
+}
+
+const BUSY: Store = Store {
+    model: Model::Register,
+    operations: 1_000,
+    clients: 8,
+    lost: 0,
+    values: 0,
+};
+
+#[test]
+fn ten_times_the_history_takes_ten_times_the_work_and_no_more_memory() {
+    for store in [BUSY, Store { values: 5, ..BUSY }] {
+        let [short, long] = [500, 5_000].map(|operations| {
+            let store = Store {
+                operations,
+                ..store
+            };
+            follow(store.model, &mut record(store, 1))
+        });
+        assert_eq!(long.verdict(), Verdict::Linearizable);
+        let work = [short.work(), long.work()];
+        assert!(work[1] < 14 * work[0], "{store:?}: {work:?}");
+        assert!(long.size_bytes() < 1_000, "{}", long.size_bytes());
+    }
+}
+
+#[test]
+fn timeouts_do_not_slow_down_later_operations() {
+    let [short, long] = [500, 5_000].map(|operations| {
+        let mut history = record(Store { operations, ..BUSY }, 1);
+        // Every fifth times out, although it has taken effect.
+        history.iter_mut().step_by(5).for_each(|one| one.end = None);
+        let work = follow(BUSY.model, &mut history).work();
+        let spoilt = loop {
+            let spoilt = spoil(&mut history);
+            if history[spoilt].end.is_some() {
+                break spoilt;
+            }
+            history.remove(spoilt);
+        };
+        let verdict = follow(BUSY.model, &mut history).verdict();
+        assert_eq!(outcome(verdict), Ok(Some(spoilt)));
+        work
+    });
+    assert!(long < 14 * short, "{short} and {long}");
+}
+
+#[test]
+fn an_unanswered_write_takes_effect_at_any_time_but_only_once() {
+    let write = |text: &str| Action::Write {
+        value: Some(text.into()),
+    };
+    let read = |text: &str| Action::Read {
+        result: Some(text.into()),
+    };
+    let mut checker = Incremental::new(Model::Register);
+    let lost = checker.begin("x", &write("lost"));
+    checker.abandon(lost);
+    // It is no longer in flight, so this answer does not count.
+    checker.end(lost, &read("never written"));
+    for action in [write("a"), read("lost"), write("b"), read("lost")] {
+        assert_eq!(checker.verdict(), Verdict::Linearizable);
+        let place = checker.begin("x", &action);
+        checker.end(place, &action);
+    }
+    assert_eq!(outcome(checker.verdict()), Ok(Some(4)));
+}
+
+#[test]
+fn too_many_orders_leave_a_history_undecided() {
+    let mut history = hard();
+    history.retain(|one| one.end.is_none() || !(500..100_000).contains(&one.start));
+    let checker = follow(Model::Register, &mut history);
+    assert_eq!(checker.verdict(), Verdict::Undecided);
+}

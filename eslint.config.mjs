@@ -15,6 +15,6 @@ export default [
   { ignores: ["dist/", "target/", ...exempt] },
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
-  { files: ["crates/assembler-wasm/run.mjs"], languageOptions: { globals: globals.node } },
+  { files: ["crates/website/assembler-wasm/run.mjs"], languageOptions: { globals: globals.node } },
   { files: ["examples/nodes/*.js"], languageOptions: { sourceType: "commonjs" } },
 ];

@@ -2,7 +2,7 @@
 // checker and the node tester.
 //
 // Until they are there, engine.json has a `build` field. `cargo xtask serve` says "waiting" or
-// "failed" (crates/site/src/live.rs), and `trunk serve`, which never builds them, says "absent".
+// "failed" (crates/website/site/src/live.rs), and `trunk serve`, which never builds them, says "absent".
 
 const POLL_MS = 1000;
 

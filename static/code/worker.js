@@ -1,5 +1,5 @@
 // The Web Worker that answers the page's requests to run learner code: from a tape that was recorded
-// at build time if there is one, and otherwise with the engine (crates/worker).
+// at build time if there is one, and otherwise with the engine (crates/python/worker).
 //
 // The page (src/workspace/code/wire.rs) sends `{ id, bytes }`, or `{}` to have the engine loaded in
 // the background. Only the latest request is answered. A bare number is the time of the page's
@@ -33,7 +33,7 @@
 const PRELOAD_DELAY_MS = 1500;
 const FOLLOW_DELAY_MS = 20;
 const PROGRESS_EVERY_MS = 100;
-/** A tape is named by this many bytes of its request's SHA-256; see crates/tapes. */
+/** A tape is named by this many bytes of its request's SHA-256; see crates/website/tapes. */
 const NAME_BYTES = 12;
 
 const STACK_OVERFLOW =

@@ -1,4 +1,4 @@
-// What the page and the worker exchange. crates/history/src/timeline.rs documents the fields.
+// What the page and the worker exchange. crates/checkers/history/src/timeline.rs documents the fields.
 
 export interface Request {
   file: File;

@@ -1,4 +1,4 @@
-// The Web Worker that reads and checks one history (crates/history-worker). The page stops a check
+// The Web Worker that reads and checks one history (crates/checkers/history-worker). The page stops a check
 // by terminating it.
 //
 // It is sent a `Request`, and answers with some of:

@@ -1,4 +1,4 @@
-// What the page and its workers exchange; see crates/nodes-worker. Times are nanoseconds.
+// What the page and its workers exchange; see crates/tester/nodes-worker. Times are nanoseconds.
 
 export type Verdict = "valid" | "invalid" | "unknown";
 

@@ -1,4 +1,4 @@
-// The Web Worker that runs modules and reads recordings (crates/nodes-worker).
+// The Web Worker that runs modules and reads recordings (crates/tester/nodes-worker).
 //
 // It is sent the name of one of its `Jobs` and the arguments, and answers with any number of
 // { progress }, then { result } or { refusal }.

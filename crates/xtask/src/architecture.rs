@@ -109,7 +109,7 @@ fn the_code_map_matches_the_manifests() {
 #[test]
 fn the_assemblers_cache_ignores_only_crates_that_it_does_not_build_on() {
     let graph = workspace();
-    for name in include_str!("../../assembler/unrelated.txt").lines() {
+    for name in include_str!("../../website/assembler/unrelated.txt").lines() {
         assert!(graph.contains_key(name), "{name} is not a crate");
         for recorder in ["assembler-wasm", "tapes", "worker"] {
             assert!(!reaches(&graph, recorder, name), "{recorder} uses {name}");

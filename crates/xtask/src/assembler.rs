@@ -1,4 +1,4 @@
-//! The commands that put the checkout's lessons into a site; see `crates/assembler/src/checkout.rs`.
+//! The commands that put the checkout's lessons into a site; see `crates/website/assembler/src/checkout.rs`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -69,7 +69,7 @@ impl Assembler {
             return process::command(context.program(NATIVE), &context.root);
         }
         let mut node = process::command("node", &context.root);
-        node.arg("crates/assembler-wasm/run.mjs")
+        node.arg("crates/website/assembler-wasm/run.mjs")
             .arg(Self::script(context))
             .arg(site.join("code/engine.js"));
         node

@@ -1,4 +1,4 @@
-//! Runs `crates/bind`, which makes a compiled module fit for a browser.
+//! Runs `crates/website/bind`, which makes a compiled module fit for a browser.
 
 use std::env;
 use std::path::Path;

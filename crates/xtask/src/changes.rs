@@ -312,7 +312,7 @@ mod tests {
             "Cargo.lock",
             "lessons/course.toml",
             "tests/compat/v3/new.json",
-            "crates/rustpython-derive/src/lib.rs",
+            "crates/python/rustpython-derive/src/lib.rs",
         ] {
             assert_eq!(scope(file), None, "{file}");
         }

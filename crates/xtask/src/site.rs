@@ -105,7 +105,7 @@ impl<'a> Site<'a> {
     /// The site's security policy forbids a report's inline script and styles, so it has copies.
     fn copy_tester_files(&self) -> Result<()> {
         let (root, folder) = (&self.context.root, self.folder.join("test"));
-        let report = root.join("crates/report/src");
+        let report = root.join("crates/tester/report/src");
         copy_folder(&report.join("script"), &folder.join("report"))?;
         fs::copy(
             report.join("page/style.css"),
@@ -319,7 +319,7 @@ mod tests {
         }
     }
 
-    /// If this fails, a list in `crates/release/src/source.rs` lacks a file.
+    /// If this fails, a list in `crates/website/release/src/source.rs` lacks a file.
     #[test]
     fn the_pages_source_is_a_workspace_with_the_same_lock_file() {
         let checkout = Context::new().unwrap();

@@ -1,4 +1,4 @@
-//! A run and its tape, as crates/nodes-worker/src/replay.rs writes them. A tape can have a million
+//! A run and its tape, as crates/tester/nodes-worker/src/replay.rs writes them. A tape can have a million
 //! turns, so it is read and played a slice at a time.
 
 use faultline_course::recording::{Recorded, RecordedPane};

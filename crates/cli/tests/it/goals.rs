@@ -8,7 +8,8 @@ use serde_json::json;
 use crate::scratch::{Scratch, call};
 
 pub fn add_lessons(scratch: &Scratch) {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../course/tests/it/goals/lessons");
+    let folder =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../teaching/course/tests/it/goals/lessons");
     for (name, text) in faultline_lessons::read_folder(&folder).unwrap() {
         scratch.write(&format!("lessons/{name}"), text);
     }

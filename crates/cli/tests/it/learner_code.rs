@@ -250,7 +250,7 @@ fn an_endless_program_ends_at_a_counted_limit() {
 
 #[test]
 fn everyday_python_programs_give_their_expected_metrics() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../script/tests/cases");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../python/script/tests/cases");
     let cases = fs::read_to_string(folder.join("cases.json")).unwrap();
     let cases: Vec<Value> = serde_json::from_str(&cases).unwrap();
     assert_eq!(cases.len(), 32);

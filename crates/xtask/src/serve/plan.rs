@@ -204,7 +204,7 @@ mod tests {
         assert_eq!(changed("lessons/05-sharding/lesson.md"), [Part::Lessons]);
         assert_eq!(changed("static/page/base.css"), [Part::Files]);
         let all = [Part::Program, Part::Lessons, Part::LearnerCode];
-        assert_eq!(changed("crates/sim/src/lib.rs"), all);
+        assert_eq!(changed("crates/simulator/sim/src/lib.rs"), all);
         assert_eq!(changed("src/lib.rs"), [Part::Program]);
         assert_eq!(changed("src/workspace/code/editor.js"), [Part::Editor]);
         assert_eq!(changed("target/x"), []);

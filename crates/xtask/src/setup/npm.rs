@@ -92,7 +92,7 @@ impl Packages {
         };
         let types = |project| run("typescript/bin/tsc", &["--project", project]);
         // The assembler's script runs under Node.js, whose types the page's scripts must not see.
-        let projects = [".", "crates/assembler-wasm"];
+        let projects = [".", "crates/website/assembler-wasm"];
         process::both(
             || run("eslint/bin/eslint.js", &[]),
             || projects.into_iter().try_for_each(types),

@@ -31,7 +31,7 @@ async fn webassembly_gives_the_native_results() -> Result<()> {
 /// Runs the site assembler as `cargo xtask serve` does, and returns its output.
 fn under_node(site: &Path, mode: &str, folder: &Path, input: &str) -> Result<Vec<u8>> {
     let mut node = Command::new("node")
-        .arg("crates/assembler-wasm/run.mjs")
+        .arg("crates/website/assembler-wasm/run.mjs")
         .arg(env::var("FAULTLINE_ASSEMBLER")?)
         .arg(site.join("code/engine.js"))
         .args([mode, "lessons"])

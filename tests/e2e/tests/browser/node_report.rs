@@ -21,7 +21,7 @@ fn report() -> Result<Url> {
     let store = Path::new(env!("CARGO_TARGET_TMPDIR")).join("node-report");
     let _ = fs::remove_dir_all(&store);
     fs::create_dir_all(&store)?;
-    let source = checkout().join("crates/wasi/tests/nodes/broadcast-no-retry.wat");
+    let source = checkout().join("crates/tester/wasi/tests/nodes/broadcast-no-retry.wat");
     let [bin, folder] = [&store.join("node.wasm"), &store].map(|path| path.display().to_string());
     fs::write(&bin, wat::parse_file(source)?)?;
     let arguments = "test -w broadcast --time-limit 10 --rate 10 --nemesis partition --seed 1"

@@ -17,9 +17,9 @@ const REPORT: &str = "document.querySelector('#test-report')?.contentDocument";
 
 /// It passes without faults, and loses values in a partition.
 fn module() -> Result<Vec<u8>> {
-    Ok(wat::parse_file(
-        checkout().join("crates/wasi/tests/nodes/broadcast-no-retry.wat"),
-    )?)
+    Ok(wat::parse_file(checkout().join(
+        "crates/tester/wasi/tests/nodes/broadcast-no-retry.wat",
+    ))?)
 }
 
 async fn drop_bytes(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {

@@ -14,7 +14,7 @@ use super::support::{course, lesson};
 const SAMPLE: [&str; 4] = ["12-", "28-", "36-", "46-"];
 
 fn engine_tests() -> PathBuf {
-    course::checkout().join("crates/script/tests")
+    course::checkout().join("crates/python/script/tests")
 }
 
 /// Opens the link of a `faultline run`, and waits for the fingerprint that the command gave.

@@ -5,7 +5,7 @@ use std::fs;
 use super::{assert_contains, assert_reply};
 use crate::scratch::Scratch;
 
-const NO_RETRY: &str = include_str!("../../../../wasi/tests/nodes/broadcast-no-retry.wat");
+const NO_RETRY: &str = include_str!("../../../../tester/wasi/tests/nodes/broadcast-no-retry.wat");
 const TEST: &str = "test -w broadcast --bin node.wasm --node-count 3 --time-limit 12";
 const FAULTS: &str = "--nemesis partition --nemesis-interval 2";
 

@@ -1,6 +1,6 @@
 //! Tells the program's observer what has happened, and keeps what it concludes.
 //!
-//! `crates/script/python/library/_observer.py` is the other side.
+//! `crates/python/script/python/library/_observer.py` is the other side.
 
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! What a program's calls of `network()`, `zone()` and `sample_every()` come to.
 //!
-//! `crates/script/python/library/_settings.py` is the other side.
+//! `crates/python/script/python/library/_settings.py` is the other side.
 
 use faultline_runtime::code::Datum;
 use faultline_sim::{Latency, Link, Network, NodeId, Span};

@@ -1,4 +1,4 @@
-//! The widgets that a program returns, as `crates/script/python/library/_widgets.py` encodes them.
+//! The widgets that a program returns, as `crates/python/script/python/library/_widgets.py` encodes them.
 //!
 //! A program can return anything, so reading never fails: what is missing is empty.
 

@@ -1,0 +1,35 @@
+//! The catalogue of the systems that Faultline teaches.
+//!
+//! ```
+//! use faultline_sim::Time;
+//! use faultline_systems::{Values, find};
+//!
+//! let bully = find("bully").expect("it is in the catalogue");
+//! let mut lab = (bully.start)(&Values::defaults(bully.params), 1);
+//! lab.insert(Time::from_secs(3), "crash 3")?;
+//! assert!(lab.seek(Time::from_secs(20), u64::MAX).reached);
+//! # Ok::<(), faultline_systems::CommandError>(())
+//! ```
+//!
+//! The runtime and all protocols are re-exported, so this one crate is enough to use any of them.
+
+/// The guide is compiled and run as it stands.
+#[cfg(doctest)]
+#[doc = include_str!("../../../../docs/systems.md")]
+struct Guide;
+
+pub mod catalogue;
+mod checkers;
+mod first_sweeps;
+pub mod theory;
+
+pub use catalogue::{find, module_name, registry};
+pub use checkers::checkers;
+pub use faultline_consensus::{canary, kv, raft, transactions};
+pub use faultline_load::{breaker, rate_limit, registry, rpc, service, stampede};
+#[doc(hidden)]
+pub use faultline_programmable::scenario_program;
+pub use faultline_programmable::{capstone, datacenter, hosted, maelstrom, own_nodes, stdio};
+pub use faultline_replication::{bully, gossip, quorum, sharding};
+pub use faultline_runtime::*;
+pub use first_sweeps::{FirstSweep, first_sweep};

@@ -1,0 +1,115 @@
+//! Late in a run, an event or a frame allocates about as much as it did earlier.
+
+// Counting allocations takes an allocator, and an allocator is unsafe to write.
+#![allow(unsafe_code)]
+
+mod playground;
+
+use std::alloc::{GlobalAlloc, Layout, System};
+use std::cell::Cell;
+
+use faultline_linearizability::Action;
+use faultline_sim::{Span, Time};
+use faultline_systems::{Lab, Values, find, registry};
+
+thread_local! {
+    /// The bytes that this thread has asked for.
+    static TAKEN: Cell<u64> = const { Cell::new(0) };
+}
+
+struct Counting;
+
+// SAFETY: every call is passed on to the system's allocator as it came, and the counter neither
+// allocates nor needs dropping.
+unsafe impl GlobalAlloc for Counting {
+    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
+        TAKEN.set(TAKEN.get() + layout.size() as u64);
+        unsafe { System.alloc(layout) }
+    }
+
+    unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
+        unsafe { System.dealloc(pointer, layout) }
+    }
+}
+
+#[global_allocator]
+static COUNTING: Counting = Counting;
+
+fn allocated(work: impl FnOnce()) -> u64 {
+    let before = TAKEN.get();
+    work();
+    TAKEN.get() - before
+}
+
+/// What a frame allocates from a time on. The median leaves out a checkpoint that happens to fall
+/// there.
+fn frame_bytes(lab: &mut Lab, from: Time) -> u64 {
+    lab.seek(from, u64::MAX);
+    let frame = |_| allocated(|| drop(playground::frame(lab, Span::from_millis(700))));
+    let mut bytes: Vec<u64> = (0..15).map(frame).collect();
+    bytes.sort_unstable();
+    bytes[bytes.len() / 2]
+}
+
+fn start(system: &str, set: &[(&str, &str)]) -> Lab {
+    let system = find(system).unwrap();
+    (system.start)(&Values::parse(system.params, set).unwrap(), 1)
+}
+
+#[test]
+fn a_late_frame_of_a_playground_allocates_no_more_than_an_early_one() {
+    for system in registry() {
+        let (title, mut lab) = playground::scenarios(system).swap_remove(0);
+        let [early, late] = [60, 600].map(|at| frame_bytes(&mut lab, Time::from_secs(at)));
+        assert!(
+            late < 3 * early,
+            "{}, {title}: {early}, {late}",
+            system.name
+        );
+    }
+}
+
+#[test]
+fn a_run_ten_times_as_long_allocates_ten_times_as_much() {
+    for system in ["kv", "raft", "rpc", "transactions"] {
+        let [short, long] = [60, 600].map(|until| {
+            let mut lab = start(system, &[]);
+            allocated(|| {
+                for second in 1..=until {
+                    lab.seek(Time::from_secs(second), u64::MAX);
+                    lab.metrics();
+                }
+            })
+        });
+        assert!(long < 13 * short, "{system}: {short}, {long}");
+    }
+}
+
+/// Each read's reply has the whole chat, and the leader keeps sending its snapshot to the node that
+/// is down.
+#[test]
+fn raft_does_not_copy_its_chat_into_messages_and_checkpoints() {
+    let set = [
+        ("nodes", "3"),
+        ("write_every", "100ms"),
+        ("latency", "1ms"),
+        ("snapshot_after", "50"),
+    ];
+    let mut lab = start("raft", &set);
+    lab.insert(Time::from_secs(5), "crash 3").unwrap();
+    // The history of operations does spell out each reply.
+    let mut bytes_beyond_history = |from: u64| {
+        lab.seek(Time::from_secs(from), u64::MAX);
+        let known = lab.shared_operations().len();
+        let bytes = allocated(|| _ = lab.seek(Time::from_secs(from + 20), u64::MAX));
+        let spelt_out = lab.shared_operations()[known..]
+            .iter()
+            .map(|one| match &one.action {
+                Action::Read { result: Some(text) } => text.len() as u64,
+                _ => 0,
+            });
+        bytes - spelt_out.sum::<u64>()
+    };
+    let [early, late] = [20, 380].map(&mut bytes_beyond_history);
+    assert!(late < 2 * early, "{early}, {late}");
+}

@@ -1,0 +1,69 @@
+//! Names the code that tapes and articles are made with, by a hash of its source.
+//!
+//! Unlike a hash of the executable, it is the same natively and in WebAssembly, and it survives a
+//! relink and any edit that cannot change the result.
+
+use std::hash::Hasher as _;
+use std::path::Path;
+use std::{fs, io};
+
+use twox_hash::XxHash64;
+
+/// The folders of `crates` that this one and the Python engine build on.
+const LAYERS: [&str; 6] = [
+    "checkers",
+    "protocols",
+    "python",
+    "simulator",
+    "teaching",
+    "website",
+];
+/// The crates there that neither this one nor the engine builds on. A test in xtask checks that.
+const UNRELATED: &str = include_str!("unrelated.txt");
+/// The parts of a crate that are compiled into it.
+const PARTS: [&str; 4] = ["Cargo.toml", "build.rs", "python", "src"];
+
+fn main() -> io::Result<()> {
+    let mut hash = XxHash64::with_seed(0);
+    add(Path::new("../../../Cargo.lock"), &mut hash)?;
+    for layer in LAYERS.map(|layer| Path::new("../..").join(layer)) {
+        for name in names_in(&layer)? {
+            if UNRELATED.lines().any(|unrelated| unrelated == name) {
+                continue;
+            }
+            let parts = PARTS.map(|part| layer.join(&name).join(part));
+            for part in parts.iter().filter(|part| part.exists()) {
+                add(part, &mut hash)?;
+            }
+        }
+    }
+    println!("cargo::rustc-env=FAULTLINE_CODE={:016x}", hash.finish());
+    Ok(())
+}
+
+fn add(path: &Path, hash: &mut XxHash64) -> io::Result<()> {
+    println!("cargo::rerun-if-changed={}", path.display());
+    if path.is_dir() {
+        for name in names_in(path)? {
+            hash.write(name.as_bytes());
+            add(&path.join(name), hash)?;
+        }
+    } else {
+        // A page that was built on Linux goes into the archive for Windows.
+        let mut content = fs::read(path)?;
+        content.retain(|byte| *byte != b'\r');
+        hash.write(&content);
+    }
+    Ok(())
+}
+
+/// What a folder contains, in order, without what editors and Python leave there.
+fn names_in(folder: &Path) -> io::Result<Vec<String>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        names.push(entry?.file_name().to_string_lossy().into_owned());
+    }
+    names.retain(|name| !name.starts_with('.') && !name.ends_with('~') && name != "__pycache__");
+    names.sort();
+    Ok(names)
+}

@@ -1,0 +1,77 @@
+//! The site without a network: tells the service worker which files a version of the site has.
+
+use std::collections::BTreeMap;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use sha2::{Digest as _, Sha256};
+
+use crate::{Files, INDEX, address_of, between, short_hash};
+
+/// The service worker, `static/sw.js`.
+pub const SERVICE_WORKER: &str = "sw.js";
+
+/// The script with a list of files, each with its hash in the form of an integrity attribute. Its
+/// version is the hash of everything that makes it up.
+pub fn filled(script: &str, files: &Files) -> Result<String, String> {
+    let entry = |(name, content): (&String, &Vec<u8>)| {
+        // The browser asks for the folder.
+        let address = if name == INDEX {
+            "./"
+        } else {
+            address_of(name)
+        };
+        let hash = BASE64.encode(Sha256::digest(content));
+        (address.to_owned(), format!("sha256-{hash}"))
+    };
+    let list: BTreeMap<_, _> = files.iter().map(entry).collect();
+    let list = serde_json::json!(list).to_string();
+    let script = with(script, "FILES", ["{", "}"], &list[1..list.len() - 1])?;
+    let version = short_hash(Sha256::new().chain_update(&script));
+    with(&script, "VERSION", ["\"", "\""], &version)
+}
+
+/// The script without a version or files, in which form it removes itself from a browser.
+pub fn emptied(script: &str) -> Result<String, String> {
+    let script = with(script, "FILES", ["{", "}"], "")?;
+    with(&script, "VERSION", ["\"", "\""], "")
+}
+
+/// Sets a constant of the script, which may be minified.
+fn with(script: &str, name: &str, [open, close]: [&str; 2], value: &str) -> Result<String, String> {
+    let mut starts = [" = ", "="].into_iter();
+    let place = starts
+        .find_map(|equals| between(script, &format!("{name}{equals}{open}"), close))
+        .ok_or_else(|| format!("{SERVICE_WORKER} has no {name} to fill in"))?;
+    Ok([&script[..place.start], value, &script[place.end..]].concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TEMPLATE: &str = include_str!("../../../../static/sw.js");
+
+    fn files(index: &str) -> Files {
+        Files::from([(INDEX.to_owned(), index.into())])
+    }
+
+    #[test]
+    fn another_file_is_another_version() {
+        let [one, two] = ["1", "2"].map(|index| filled(TEMPLATE, &files(index)).unwrap());
+        assert!(one.contains("FILES = {\"./\":\"sha256-a4ayc/80"), "{one}");
+        let version =
+            |script: &str| script[between(script, "VERSION = \"", "\"").unwrap()].to_owned();
+        assert_eq!(version(&one).len(), 12);
+        assert_ne!(version(&one), version(&two));
+        assert_eq!(emptied(&one).unwrap(), TEMPLATE);
+    }
+
+    #[test]
+    fn a_minified_script_is_emptied_and_another_is_refused() {
+        let minified = r#"const VERSION="15f6",FILES={"./":"sha256-1"},X={};"#;
+        let empty = r#"const VERSION="",FILES={},X={};"#;
+        assert_eq!(emptied(minified).unwrap(), empty);
+        assert!(filled("const X = {};", &files("")).is_err());
+    }
+}

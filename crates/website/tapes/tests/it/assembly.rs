@@ -1,0 +1,251 @@
+//! The site assembler on two lessons of the course: what it makes, and when it makes it again.
+
+use std::fs;
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use faultline_assembler::{Assembly, Cache, Files, INVENTORY, Maker, walk};
+use faultline_course::author::{self, Selection};
+use faultline_course::{Course, Engine, ProgramError, Recorded, RecordingRequest, Session};
+use faultline_lessons::disk::FileSystem;
+use faultline_lessons::read_folder;
+use faultline_tapes::engine;
+
+const LESSON: &str = "31-echo";
+const NEIGHBOUR: &str = "01-nodes";
+const ARTICLE: &str = "read/31-echo/index.html";
+const TAPES: &str = "code/tapes/index.json";
+
+fn built_in() -> author::Files {
+    read_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons")).unwrap()
+}
+
+fn scratch(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
+    folder
+}
+
+/// The two lessons, after replacing a text in one of the files.
+fn edited(file: &str, old: &str, new: &str) -> Assembly {
+    let mut files = built_in();
+    assert!(files[file].contains(old), "{file} has no {old:?}");
+    files.insert(file.to_owned(), files[file].replacen(old, new, 1));
+    let mut selection = Selection::new(author::Files::new(), files);
+    selection
+        .keep_only(&[LESSON, NEIGHBOUR].map(String::from))
+        .unwrap();
+    Assembly::new(&selection, selection.compile().unwrap(), None)
+}
+
+fn unedited() -> Assembly {
+    edited("course.toml", "", "")
+}
+
+/// The real engine, which counts its recordings.
+#[derive(Default)]
+struct Counter(AtomicUsize);
+
+impl Engine for Counter {
+    fn record(&self, request: &RecordingRequest) -> Result<Recorded, ProgramError> {
+        self.0.fetch_add(1, Ordering::Relaxed);
+        engine().record(request)
+    }
+}
+
+/// Does something as a new process would, and counts the recordings that it takes.
+fn with_cache<T>(folder: &Path, work: impl FnOnce(Maker) -> T) -> (T, usize) {
+    let (engine, cache) = (
+        &Counter::default(),
+        &Cache::new(&FileSystem, Some(folder.to_owned())),
+    );
+    (
+        work(Maker { engine, cache }),
+        engine.0.load(Ordering::Relaxed),
+    )
+}
+
+/// All the files, and how many recordings they took.
+fn complete(assembly: &Assembly, cache: &Path) -> (Files, usize) {
+    let ((files, warnings), recordings) = with_cache(cache, |maker| assembly.complete(maker));
+    assert_eq!(warnings, [""; 0]);
+    (files, recordings)
+}
+
+fn tapes(index: &[u8]) -> Vec<String> {
+    let names: Vec<String> = serde_json::from_slice(index).unwrap();
+    names
+        .iter()
+        .map(|name| format!("code/tapes/{name}.bin"))
+        .collect()
+}
+
+/// The file in which the cache has one of a site's files.
+fn cached(cache: &Path, files: &Files, address: &str) -> PathBuf {
+    let inventory: serde_json::Value = serde_json::from_slice(&files[INVENTORY]).unwrap();
+    let mut versions = fs::read_dir(cache)
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
+    let version = versions.find(|path| path.is_dir()).unwrap();
+    version.join(inventory[address].as_str().unwrap())
+}
+
+#[test]
+fn a_file_is_made_when_it_is_first_asked_for_and_is_that_of_a_whole_site() {
+    let (assembly, cache) = (unedited(), scratch("on-demand"));
+    let make = |address: &str| with_cache(&cache, |maker| assembly.make(address, maker).unwrap());
+    let (index, recordings) = make(TAPES);
+    let listed = tapes(&index.unwrap());
+    assert!(recordings == 0 && listed.len() > 2 && !cache.exists());
+    let (tape, recordings) = make(&listed[0]);
+    assert!(recordings == 1 && tape.is_some());
+    assert_eq!(make(&listed[0]), (tape, 0));
+    for missing in [
+        "code/tapes/0.bin",
+        "read/05-sharding/index.html",
+        "read/31-echo/x",
+        "app.js",
+    ] {
+        assert_eq!(make(missing), (None, 0), "{missing}");
+    }
+
+    let (whole, _) = complete(&assembly, &scratch("at-once"));
+    let later = whole
+        .iter()
+        .filter(|(address, _)| !assembly.files().contains_key(*address));
+    for (address, content) in
+        later.filter(|(address, _)| ![TAPES, INVENTORY].contains(&address.as_str()))
+    {
+        assert!(make(address).0.as_ref() == Some(content), "{address}");
+    }
+    assert!(
+        tapes(&whole[TAPES])
+            .iter()
+            .all(|tape| listed.contains(tape))
+    );
+}
+
+#[test]
+fn only_what_has_changed_is_made_again() {
+    let cache = scratch("edits");
+    let (first, recordings) = complete(&unedited(), &cache);
+    assert!(recordings > 2);
+    assert!(complete(&unedited(), &cache) == (first.clone(), 0));
+
+    // An article that still has this mark was taken from the cache.
+    fs::write(cached(&cache, &first, ARTICLE), "marked").unwrap();
+    let article_after = |file: &str, old: &str, new: &str| {
+        let (files, recordings) = complete(&edited(file, old, new), &cache);
+        (
+            String::from_utf8(files[ARTICLE].clone()).unwrap(),
+            recordings,
+        )
+    };
+    let unrelated = article_after("01-nodes/lesson.md", " the ", " our ");
+    assert_eq!(unrelated, ("marked".to_owned(), 0));
+    let (linked, made) = article_after("01-nodes/lesson.toml", "title = \"", "title = \"Edited ");
+    assert!(linked.contains("<b>Edited ") && made == 0);
+    let (solved, made) = article_after("31-echo/solution.py", "class ", "# Edited.\nclass ");
+    assert!(solved.contains("# Edited.") && 0 < made && made < recordings);
+
+    let tape = &tapes(&first[TAPES])[0];
+    fs::write(cached(&cache, &first, tape), "damaged").unwrap();
+    let (repaired, made) = complete(&unedited(), &cache);
+    assert!(repaired[tape] == first[tape] && made == 1);
+}
+
+#[test]
+fn the_cache_forgets_the_oldest_versions_of_the_code() {
+    let cache = scratch("versions");
+    for version in ["a", "b", "c", "d"] {
+        fs::create_dir_all(cache.join(version)).unwrap();
+    }
+    fs::write(cache.join("recent.txt"), "d\nc\nb\na").unwrap();
+    with_cache(&cache, |maker| {
+        unedited().make("read/01-nodes/index.html", maker).unwrap()
+    });
+    let kept = ["a", "b", "c", "d"].map(|version| cache.join(version).exists());
+    assert_eq!(kept, [false, true, true, true]);
+}
+
+/// The walk has no recordings to play, unlike a reader. A seed is a lesson's number.
+#[test]
+fn a_reader_who_takes_every_step_asks_for_no_other_runs_than_the_walk() {
+    let course = faultline_course::compile(&built_in()).unwrap();
+    let numbers: Vec<_> = faultline_testing::seeds(1, 99).chain([31, 45]).collect();
+    for lesson in course
+        .lessons
+        .iter()
+        .filter(|one| numbers.contains(&one.number.into()))
+    {
+        let runs = walk::runs_of(lesson).unwrap();
+        let mut session =
+            Session::open(&Course::of(lesson.clone()), lesson.opening.clone()).unwrap();
+        for index in 0..lesson.steps.len() {
+            for is_taken in [false, true] {
+                match is_taken {
+                    false => session.go_to_step(index).unwrap(),
+                    true => drop(session.take_step().unwrap()),
+                }
+                let Some(request) = session.wanted_recording() else {
+                    continue;
+                };
+                let is_known = runs.iter().any(|run| run.request == request);
+                assert!(is_known, "{}, step {index}", lesson.slug);
+                if let Ok(recorded) = engine().record(&request) {
+                    session.play(recorded).unwrap();
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn the_program_writes_the_lessons_and_answers_for_the_rest() {
+    let (site, cache) = (scratch("program-site"), scratch("program-cache"));
+    let run = |mode: &str, folder: &Path, input: &str| {
+        let mut program = Command::new(env!("CARGO_BIN_EXE_assemble-site"));
+        program.args([mode, "../../../lessons"]).arg(folder);
+        let mut child = program
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        child
+            .stdin
+            .take()
+            .unwrap()
+            .write_all(input.as_bytes())
+            .unwrap();
+        let output = child.wait_with_output().unwrap();
+        assert!(output.status.success());
+        String::from_utf8(output.stdout).unwrap()
+    };
+    let before = [
+        ARTICLE,
+        "code/tapes/old.bin",
+        "course/old.bin",
+        "code/worker.js",
+    ]
+    .map(|name| site.join(name));
+    for file in &before {
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        fs::write(file, "old").unwrap();
+    }
+    run("lessons", &site, "");
+    assert_eq!(
+        before.map(|file| file.exists()),
+        [false, false, false, true]
+    );
+    assert!(site.join("course/31-echo.bin").is_file() && site.join("read/index.html").is_file());
+
+    let answers = run("answer", &cache, "read/nothing\nread/01-nodes/index.html\n");
+    let (length, article) = answers
+        .strip_prefix('\n')
+        .unwrap()
+        .split_once('\n')
+        .unwrap();
+    assert!(length == article.len().to_string() && article.contains("<svg class=narrow"));
+}

@@ -2,7 +2,7 @@
 
 use std::fmt;
 use std::ops::{Index, IndexMut};
-use std::rc::Rc;
+use std::sync::Arc;
 
 /// A node of the tree has up to 2 to the power of this many children or items.
 const BITS: u32 = 5;
@@ -12,7 +12,7 @@ const WIDTH: usize = 1 << BITS;
 /// change copies only the few nodes of a tree that lead to its item.
 #[derive(Clone)]
 pub struct SharedVec<T> {
-    root: Rc<Node<T>>,
+    root: Arc<Node<T>>,
     /// How many bits of an index lie below the root's.
     shift: u32,
     len: usize,
@@ -21,14 +21,14 @@ pub struct SharedVec<T> {
 /// A leaf has only items, and any other node only children.
 #[derive(Clone)]
 struct Node<T> {
-    children: Vec<Rc<Node<T>>>,
+    children: Vec<Arc<Node<T>>>,
     items: Vec<T>,
 }
 
 impl<T> Node<T> {
-    fn above(children: Vec<Rc<Self>>) -> Rc<Self> {
+    fn above(children: Vec<Arc<Self>>) -> Arc<Self> {
         let items = Vec::new();
-        Rc::new(Self { children, items })
+        Arc::new(Self { children, items })
     }
 }
 
@@ -76,7 +76,7 @@ impl<T: Clone> SharedVec<T> {
     /// Adds an item at the end.
     pub fn push(&mut self, item: T) {
         if self.len == WIDTH << self.shift {
-            self.root = Node::above(vec![Rc::clone(&self.root)]);
+            self.root = Node::above(vec![Arc::clone(&self.root)]);
             self.shift += BITS;
         }
         self.leaf_mut(self.len).push(item);
@@ -85,13 +85,13 @@ impl<T: Clone> SharedVec<T> {
 
     /// The leaf for an index, which is made if the index is the next.
     fn leaf_mut(&mut self, index: usize) -> &mut Vec<T> {
-        let (mut node, mut shift) = (Rc::make_mut(&mut self.root), self.shift);
+        let (mut node, mut shift) = (Arc::make_mut(&mut self.root), self.shift);
         while shift > 0 {
             let child = (index >> shift) % WIDTH;
             if child == node.children.len() {
                 node.children.push(Node::above(Vec::new()));
             }
-            (node, shift) = (Rc::make_mut(&mut node.children[child]), shift - BITS);
+            (node, shift) = (Arc::make_mut(&mut node.children[child]), shift - BITS);
         }
         &mut node.items
     }
@@ -159,10 +159,10 @@ mod tests {
 
     #[test]
     fn a_change_after_a_clone_copies_one_leaf() {
-        let (item, mut list) = (Rc::new(()), SharedVec::default());
-        (0..5_000).for_each(|_| list.push(Rc::clone(&item)));
-        let before = (list.clone(), Rc::strong_count(&item));
-        list.push(Rc::clone(&item));
-        assert!(Rc::strong_count(&item) - before.1 <= WIDTH);
+        let (item, mut list) = (Arc::new(()), SharedVec::default());
+        (0..5_000).for_each(|_| list.push(Arc::clone(&item)));
+        let before = (list.clone(), Arc::strong_count(&item));
+        list.push(Arc::clone(&item));
+        assert!(Arc::strong_count(&item) - before.1 <= WIDTH);
     }
 }

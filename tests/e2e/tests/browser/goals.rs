@@ -281,7 +281,8 @@ async fn a_shown_solution_stays_shown_after_undo_and_a_reload() -> Result<()> {
         ensure!(verdict.starts_with("That is one solution."), "{verdict}");
         page.click("#jump").await?;
         page.wait_for_text("#steps-dialog [aria-current]", "Solution shown")
-            .await
+            .await?;
+        Ok(())
     })
     .await
 }

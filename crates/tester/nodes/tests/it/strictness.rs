@@ -348,8 +348,8 @@ fn lagging(workload: &str, model: &str, lag: fn(i64) -> usize) -> Outcome {
 #[test]
 fn read_atomic_forbids_fractured_reads_and_repeatable_read_lost_updates() {
     let registers = |model, lag| lagging("txn-rw-register", model, lag);
-    let (stale, uneven): (fn(i64) -> usize, fn(i64) -> usize) =
-        (|_| 5, |key| 5 * (key as usize % 2));
+    let stale: fn(i64) -> usize = |_| 5;
+    let uneven: fn(i64) -> usize = |key| 5 * (key as usize % 2);
     passes(&registers("read-committed", uneven));
     fails(&registers("read-atomic", uneven), "Fractured read");
     let atomic = registers("read-atomic", stale);

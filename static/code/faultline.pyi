@@ -336,6 +336,11 @@ def narration[F](function: F) -> F:
     """Decorates a function of the `Cluster` and a new `Event` that returns a
     sentence for the playground's latest events, or `None`."""
 
+def fold(start: Callable[[], object]) -> Callable[..., Callable[..., Any]]:
+    """Decorates a function that updates a running value from `NewEvents`, and
+    changes it in place or returns the next one. `start()` makes the first
+    value. Call the function with the `Cluster` to get the current one."""
+
 class Cluster:
     """The whole cluster, as invariants, metrics and results see it.
     `cluster["A1"]` is one node."""
@@ -358,15 +363,35 @@ class Cluster:
     def running(self, cls: type[Node]) -> list[NodeView]:
         """The nodes of a class that have not crashed."""
 
-    def events(self, *kinds: str, by: type | str | None = None) -> list[Event]:
+    def events(
+        self,
+        *kinds: str,
+        by: type | str | None = None,
+        last: int | None = None,
+        recent: float | None = None,
+    ) -> list[Event]:
         """The events of these kinds, or of any kind, in order. `by` selects
-        those at one node, or at the nodes of one class."""
+        those at one node, or at the nodes of one class. `last` keeps only so
+        many, and `recent` those within so many seconds of the newest."""
 
-    def sent(self, *types: str, by: type | str | None = None) -> list[Event]:
+    def count(self, *kinds: str, by: type | str | None = None) -> int:
+        """How many such events there have been."""
+
+    def sent(
+        self,
+        *types: str,
+        by: type | str | None = None,
+        last: int | None = None,
+        recent: float | None = None,
+    ) -> list[Event]:
         """The sending of every message of these types, or of any type."""
 
     def received(
-        self, *types: str, by: type | str | None = None
+        self,
+        *types: str,
+        by: type | str | None = None,
+        last: int | None = None,
+        recent: float | None = None,
     ) -> list[Event]:
         """The receipt of every message of these types, or of any type."""
 
@@ -385,6 +410,13 @@ class Cluster:
         messages."""
 
     def __getitem__(self, name: str) -> NodeView: ...
+
+class NewEvents:
+    """What a `@fold` function has not seen yet. It has the `events`, `sent`,
+    `received`, `commands`, `lost` and `faults` of a `Cluster`, and the whole
+    `cluster` as an attribute."""
+
+    def __getattr__(self, name: str) -> Any: ...
 
 class NodeView:
     """A node's `id`, `status`, `clock` and `disk`, and its attributes as plain

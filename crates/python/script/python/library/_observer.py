@@ -10,6 +10,8 @@ if TYPE_CHECKING:
     from typing import Any
 
     type Origin = type | str | None
+    type Keys = tuple[object, ...]
+    type Values = tuple[str, ...] | None
 
 _ALWAYS = ("always",)
 # Keys of events that no program can record, since its kinds are strings.
@@ -53,18 +55,118 @@ class NodeView:
         raise AttributeError(f"{self.id} {why} no attribute {name!r}")
 
 
-class Cluster:
+class _Queries:
+    """The lists of events. Each is a copy, which the caller may change."""
+
+    _cluster: Cluster
+
+    def events(
+        self,
+        *kinds: str,
+        by: Origin = None,
+        last: int | None = None,
+        recent: float | None = None,
+    ) -> list[Event]:
+        return self._list(kinds or (_ALWAYS,), by, last, recent)
+
+    def sent(
+        self,
+        *types: str,
+        by: Origin = None,
+        last: int | None = None,
+        recent: float | None = None,
+    ) -> list[Event]:
+        keys = tuple([("send", one) for one in types])
+        return self._list(keys or ("send",), by, last, recent)
+
+    def received(
+        self,
+        *types: str,
+        by: Origin = None,
+        last: int | None = None,
+        recent: float | None = None,
+    ) -> list[Event]:
+        keys = tuple([("receive", one) for one in types])
+        return self._list(keys or ("receive",), by, last, recent)
+
+    def lost(self, *types: str) -> list[Event]:
+        self._cluster._file_losses()
+        return self._find((_LOST,), "type", types or None)[:]
+
+    def commands(self, *methods: str) -> list[Event]:
+        return self._find((_COMMAND,), "kind", methods or None)[:]
+
+    def faults(self) -> list[Event]:
+        return self._find((_FAULT,), "node", None)[:]
+
+    def _list(
+        self, keys: Keys, by: Origin, last: int | None, recent: float | None
+    ) -> list[Event]:
+        found = self._find(keys, "node", self._cluster._names(by))
+        first = 0
+        if last is not None:
+            if not isinstance(last, int) or last < 0:
+                raise ValueError(f"last= takes a count, not {last!r}")
+            first = max(len(found) - last, 0)
+        if recent is not None and found:
+            earliest, start = found[-1].time - recent, len(found)
+            while start > first and found[start - 1].time >= earliest:
+                start -= 1
+            first = start
+        return found[first:]
+
+    def _find(self, keys: Keys, field: str, values: Values) -> list[Event]:
+        raise NotImplementedError
+
+
+class NewEvents(_Queries):
+    """The events that a `@fold` function has not been given yet."""
+
+    def __init__(self, cluster: Cluster, given: dict[object, int]) -> None:
+        self.cluster = self._cluster = cluster
+        # How many events each query has given, before and after this call.
+        self._before, self._after = given, dict(given)
+
+    def _find(self, keys: Keys, field: str, values: Values) -> list[Event]:
+        found = self.cluster._select(keys, field, values)
+        query = keys, field, values
+        self._after[query] = len(found)
+        return found[self._before.get(query, 0) :]
+
+
+class _Fold:
+    """A `@fold` function's value, and how far it has read."""
+
+    def __init__(self, value: Any) -> None:
+        self.value = value
+        self.given: dict[object, int] = {}
+        self.reads: set[object] = set()
+        self.is_stale = True
+
+    def update(self, function: Any, cluster: Cluster, arguments: Any) -> None:
+        new = NewEvents(cluster, self.given)
+        value = function(self.value, new, *arguments)
+        if value is not None:
+            self.value = value
+        self.given, self.is_stale = new._after, False
+
+
+class Cluster(_Queries):
     # Only checkers have it.
     last_fault: float
 
     def __init__(self, classes: dict[str, list[str]]) -> None:
+        self._cluster = self
         self._classes = classes
         self._now = 0.0
         self._history: list[Event] = []
         self._nodes: dict[str, NodeView] = {}
         self._wall_clocks: dict[str, float] = {}
         self._lives: dict[str, int] = {}
-        self._kinds: dict[object, list[Event]] = {}
+        self._kinds: dict[object, list[Event]] = {_ALWAYS: self._history}
+        # Each query's answer, and how many events of each key it has examined.
+        self._indexes: dict[object, tuple[list[Event], list[int]]] = {}
+        self._folds: dict[object, _Fold] = {}
         self._sends: dict[tuple[str, int], Event] = {}
         # Losses become events only if somebody asks.
         self._losses: list[tuple[float, int, list[Any]]] = []
@@ -98,36 +200,8 @@ class Cluster:
     def running(self, cls: type) -> list[NodeView]:
         return [node for node in self.all(cls) if node._status != "down"]
 
-    def events(self, *kinds: str, by: Origin = None) -> list[Event]:
-        found = self._select(kinds) if kinds else list(self.history)
-        return self._at(by, found)
-
-    def sent(self, *types: str, by: Origin = None) -> list[Event]:
-        keys = [("send", one) for one in types]
-        return self._at(by, self._select(keys or ["send"]))
-
-    def received(self, *types: str, by: Origin = None) -> list[Event]:
-        keys = [("receive", one) for one in types]
-        return self._at(by, self._select(keys or ["receive"]))
-
-    def lost(self, *types: str) -> list[Event]:
-        for time, index, messages in self._losses:
-            for src, number in messages:
-                send = self._at(src, self._kinds["send"])[number - 1]
-                event = Event()
-                event.__dict__ = {**vars(send), "cause": send}
-                event.time, event.index, event.kind = time, index, "lost"
-                self._kinds.setdefault(_LOST, []).append(event)
-        self._losses = []
-        found = self._select([_LOST])
-        return [one for one in found if not types or vars(one)["type"] in types]
-
-    def commands(self, *methods: str) -> list[Event]:
-        found = self._select([_COMMAND])
-        return [one for one in found if not methods or one.kind in methods]
-
-    def faults(self) -> list[Event]:
-        return self._select([_FAULT])
+    def count(self, *kinds: str, by: Origin = None) -> int:
+        return len(self._select(kinds or (_ALWAYS,), "node", self._names(by)))
 
     def happened_before(self, first: Event, second: Event) -> bool:
         for event in self._history[len(self._clocks) : second.index + 1]:
@@ -142,23 +216,74 @@ class Cluster:
         known = self._clocks[second.index].get(first.node, -1)
         return first is not second and first.index <= known
 
-    def _select(self, keys: Any) -> list[Event]:
+    def _find(self, keys: Keys, field: str, values: Values) -> list[Event]:
+        return self._select(keys, field, values)
+
+    def _select(self, keys: Keys, field: str, values: Values) -> list[Event]:
         self._read.update(keys)
-        found = [one for key in keys for one in self._kinds.get(key, ())]
-        if len(keys) > 1:
-            found.sort(key=lambda event: event.index)
+        return self._index(keys, field, values)
+
+    def _index(self, keys: Keys, field: str, values: Values) -> list[Event]:
+        """The events under these keys whose field has one of these values.
+
+        It keeps the list, and looks only at new events the next time.
+        """
+        if values is None and len(keys) == 1:
+            return self._kinds.get(keys[0], [])
+        query = keys, field, values
+        if query not in self._indexes:
+            self._indexes[query] = [], [0] * len(keys)
+        found, counts = self._indexes[query]
+        new: list[Event] = []
+        for place, key in enumerate(keys):
+            events = self._kinds.get(key, ())
+            if len(events) > counts[place]:
+                new += events[counts[place] :]
+                counts[place] = len(events)
+        if new:
+            if values is not None:
+                new = [one for one in new if getattr(one, field) in values]
+            if len(keys) > 1:
+                new.sort(key=lambda event: event.index)
+            found += new
         return found
 
-    def _at(self, origin: Origin, events: list[Event]) -> list[Event]:
+    def _names(self, origin: Origin) -> Values:
         if origin is None:
-            return events
+            return None
         if isinstance(origin, type):
-            names = self._classes[origin.__name__]
-        elif origin in self._nodes:
-            names = [origin]
+            return tuple(self._classes[origin.__name__])
+        if origin in self._nodes:
+            return (origin,)
+        raise ValueError(f"by= takes a class or a node, not {origin!r}")
+
+    def _file_losses(self) -> None:
+        for time, index, messages in self._losses:
+            for src, number in messages:
+                send = self._index(("send",), "node", (src,))[number - 1]
+                event = Event()
+                event.__dict__ = {**vars(send), "cause": send}
+                event.time, event.index, event.kind = time, index, "lost"
+                self._kinds.setdefault(_LOST, []).append(event)
+        self._losses = []
+
+    def _fold(self, function: Any, start: Any, arguments: Any) -> Any:
+        """A `@fold` function's value, brought up to date."""
+        key = function, arguments
+        fold = self._folds.get(key)
+        if fold is None or fold.is_stale:
+            # If the function raises, its half-updated value is forgotten.
+            fold = self._folds.pop(key, None) or _Fold(start())
+            callers_reads, self._read = self._read, fold.reads
+            try:
+                fold.update(function, self, arguments)
+            finally:
+                self._read = callers_reads
+                callers_reads.update(fold.reads)
+            self._folds[key] = fold
         else:
-            raise ValueError(f"by= takes a class or a node, not {origin!r}")
-        return [event for event in events if event.node in names]
+            self._read.update(fold.reads)
+        return fold.value
 
     def _new(self, node: str, kind: str, fields: dict[str, Any]) -> Event:
         event = Event()
@@ -293,6 +418,9 @@ class Observer:
         if losses:
             cluster._losses.append((now, len(cluster._history), losses))
             cluster._changed.add(_LOST)
+        for fold in cluster._folds.values():
+            if not fold.reads.isdisjoint(cluster._changed):
+                fold.is_stale = True
         if nodes:
             self.unsampled = set()
         else:

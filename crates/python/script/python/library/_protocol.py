@@ -143,6 +143,25 @@ def narration(function: Function) -> Any:
     return _marker("narration", function, "")
 
 
+def fold(start: Callable[[], object]) -> Callable[[Function], Function]:
+    # Without brackets, `start` is the decorated function, which has parameters.
+    code = getattr(start, "__code__", None)
+    if not callable(start) or (code and code.co_argcount):
+        raise TypeError(
+            "@fold needs something that makes the first value, "
+            "as in @fold(dict) or @fold(int)"
+        )
+
+    def decorate(function: Any) -> Function:
+        def value(cluster: Any, *arguments: object) -> object:
+            return cluster._cluster._fold(function, start, arguments)
+
+        value.__name__, value.__doc__ = function.__name__, function.__doc__
+        return value
+
+    return decorate
+
+
 def _definitions(program: dict[str, Any], is_whole: bool) -> dict[str, Any]:
     """The program's definitions, over the protocol's unless it is a copy."""
     found = program if is_whole else {**vars(load_protocol()), **program}

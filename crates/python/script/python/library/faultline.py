@@ -350,7 +350,7 @@ def _install_handlers(program: dict[str, Any]) -> None:
 # A protocol's API, by module. A node loads only the modules that it calls,
 # because loading is most of what a short run costs.
 _DECLARATIONS = (
-    "message_style network sample_every stage zone "
+    "fold message_style network sample_every stage zone "
     "Violation checker command eventually invariant metric narration param "
     "results runs_on scenario system"
 )
@@ -364,7 +364,7 @@ _ON_DEMAND = {
     "_load": "Pending WorkQueue binomial poisson",
 }
 # Only annotations use these.
-_TYPES = ("Anomaly", "Cluster", "Event", "NodeView")
+_TYPES = ("Anomaly", "Cluster", "Event", "NewEvents", "NodeView")
 _IS_PROTOCOL = "_run" in vars(builtins)
 
 if _IS_PROTOCOL:

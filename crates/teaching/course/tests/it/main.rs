@@ -24,6 +24,7 @@ mod overload_incidents;
 mod pacing;
 mod playground;
 mod program_results;
+mod protocol_long_runs;
 mod protocol_pictures;
 mod questions;
 mod recording;

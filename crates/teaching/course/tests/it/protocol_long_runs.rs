@@ -1,0 +1,140 @@
+//! A protocol's run that is ten times as long takes about ten times the steps, pictures included.
+
+use std::path::Path;
+use std::{env, fs};
+
+use faultline_course::recording::{RecordingPane, RecordingRequest};
+use faultline_script::{Live, exclusively};
+use faultline_systems::hosted;
+use faultline_systems::protocol::{FILE, Protocol, Scenario};
+
+use crate::lessons::engine;
+
+/// Seconds that do not count, because the program is loading and the pictures are filling up.
+const WARM_UP: u64 = 30;
+/// The seconds of the shorter run.
+const SHORT: u64 = 20;
+/// How much faster than the run its observers' work may grow.
+const TOLERANCE: f64 = 1.3;
+/// Appended to a protocol, this leaves only its nodes.
+const WITHOUT_OBSERVERS: &str = "
+for _one in list(globals().values()):
+    if hasattr(_one, 'faultline_role'):
+        del _one.faultline_role
+";
+
+/// The protocols of all lessons, or of those in `FAULTLINE_LESSONS`.
+fn protocols() -> Vec<Protocol> {
+    let root = Path::new(&env::var("CARGO_MANIFEST_DIR").unwrap()).join("../../../lessons");
+    let share = env::var("FAULTLINE_LESSONS").ok();
+    let read = |folder: fs::DirEntry| {
+        let slug = folder.file_name().into_string().unwrap();
+        let source = fs::read_to_string(folder.path().join(FILE)).ok()?;
+        let is_wanted = |share: &String| share.split(',').any(|one| one == slug);
+        let protocol = || faultline_declarations::read(&format!("long-{slug}"), &source).unwrap();
+        share.as_ref().is_none_or(is_wanted).then(protocol)
+    };
+    let folders = fs::read_dir(root).unwrap().map(Result::unwrap);
+    folders.filter_map(read).collect()
+}
+
+/// The steps that a program takes in the shorter and in the longer run.
+fn steps(protocol: &Protocol, scenario: &Scenario, code: &str) -> [f64; 2] {
+    let commands = scenario.commands.iter();
+    let commands = commands.map(|(ms, text)| (ms * 1_000_000, text.clone()));
+    let mut pane = RecordingPane {
+        params: scenario.params.clone(),
+        commands: commands.collect(),
+    };
+    pane.commands.sort_by_key(|(at, _)| *at);
+    let mut request = RecordingRequest {
+        system: protocol.name.clone(),
+        code: code.to_owned(),
+        seed: scenario.seed,
+        until: 0,
+        panes: vec![pane],
+        protocol: protocol.source.clone(),
+    };
+    let python = engine();
+    let [before, short, long] = exclusively(|| {
+        let mut live = Live::start(&python, &request).unwrap();
+        [0, SHORT, 10 * SHORT].map(|seconds| {
+            request.until = (WARM_UP + seconds) * 1_000_000_000;
+            while !live.advance(&python, &request, 256).unwrap() {}
+            live.recorded().panes[0].steps as f64
+        })
+    });
+    [short - before, long - before]
+}
+
+/// What is wrong, if the work of a scenario's observers outgrows the run.
+fn excess(protocol: &Protocol, scenario: &Scenario) -> Option<String> {
+    hosted::install(protocol.clone());
+    let [short, long] = steps(protocol, scenario, &protocol.source);
+    let mut growth = long / short.max(1.0);
+    let mut allowed = 10.0 * TOLERANCE;
+    if growth > allowed {
+        // The nodes themselves may send or store more and more.
+        let nodes = format!("{}{WITHOUT_OBSERVERS}", protocol.source);
+        let [nodes_short, nodes_long] = steps(protocol, scenario, &nodes);
+        growth = (long - nodes_long) / (short - nodes_short).max(1.0);
+        allowed = allowed.max(TOLERANCE * nodes_long / nodes_short.max(1.0));
+    }
+    let (name, title) = (&protocol.name, &scenario.title);
+    let report = format!(
+        "{name}, {title}: {short} steps, then {long}; {growth:.1} times, of {allowed:.1} allowed"
+    );
+    println!("{report}");
+    (growth > allowed).then_some(report)
+}
+
+/// A full sweep tries every scenario, and not only the first.
+#[test]
+fn the_work_of_every_protocol_is_in_proportion_to_its_run() {
+    let protocols = protocols();
+    assert!(!protocols.is_empty());
+    let mut faults = Vec::new();
+    for protocol in &protocols {
+        assert!(!protocol.scenarios.is_empty(), "{}", protocol.name);
+        for number in faultline_testing::seeds(1, protocol.scenarios.len() as u64) {
+            let scenario = protocol.scenarios.get(number as usize - 1);
+            faults.extend(scenario.and_then(|scenario| excess(protocol, scenario)));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+const TICKER: &str = r#""""A node ticks."""
+from faultline import *
+
+system("Ticker")
+scenario("Ticking")
+
+@runs_on("A")
+class Ticker(Node):
+    def on_start(self):
+        self.every(0.5, self.tick)
+
+    def tick(self):
+        self.record("tick")
+
+@fold(int)
+def running_total(total, new):
+    return total + sum(e.time for e in new.events("tick"))
+
+@metric
+def total(cluster):
+    """The sum of the times of all ticks."""
+    return running_total(cluster)
+"#;
+
+#[test]
+fn a_metric_that_rereads_the_history_is_found_out() {
+    let excess_of = |source: &str| {
+        let protocol = faultline_declarations::read("ticker", source).unwrap();
+        excess(&protocol, &protocol.scenarios[0])
+    };
+    assert_eq!(excess_of(TICKER), None);
+    let rereading = "sum(e.time for e in cluster.events())";
+    assert!(excess_of(&TICKER.replace("running_total(cluster)", rereading)).is_some());
+}

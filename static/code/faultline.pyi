@@ -418,6 +418,28 @@ class NewEvents:
 
     def __getattr__(self, name: str) -> Any: ...
 
+class Register:
+    """A register's history, which a `@fold` function can check for
+    linearizability as it grows. It has the lists `operations` and `answered`,
+    and the first `unexplained` operation, or `None`."""
+
+    def begin(
+        self,
+        name: object,
+        op: str,
+        time: float,
+        value: object = None,
+        **details: object,
+    ) -> None:
+        """Notes that a read or a write has begun. Further keywords become part
+        of its dictionary."""
+
+    def end(self, name: object, time: float, value: object) -> dict[str, Any]:
+        """Notes the value that an operation read or wrote, and returns its
+        dictionary."""
+
+    def __getattr__(self, name: str) -> Any: ...
+
 class NodeView:
     """A node's `id`, `status`, `clock` and `disk`, and its attributes as plain
     data unless it is down."""

@@ -68,6 +68,67 @@ def check_linearizable(operations: Iterable[dict[str, Any]]) -> Any:
     return None if index is None else given[index]
 
 
+class Register:
+    """One register's operations, each checked as it ends.
+
+    Usually the writes take effect in the order in which they began, which is
+    quick to confirm. Only an operation that does not fit that order needs a
+    search of the whole history.
+    """
+
+    def __init__(self) -> None:
+        self.operations: list[dict[str, Any]] = []
+        self.answered: list[dict[str, Any]] = []
+        self.unexplained: dict[str, Any] | None = None
+        self._open: dict[object, tuple[dict[str, Any], int]] = {}
+        # A write's rank is its place in that order, and a read has its write's.
+        self._writes = 0
+        self._ranks: dict[str | None, int] = {None: 0}
+        # The highest rank so far, after each answered operation.
+        self._highest: list[int] = []
+        # A search may have put the writes below this rank in another order.
+        self._ordered_from = 0
+
+    def begin(
+        self,
+        name: object,
+        op: str,
+        time: float,
+        value: object = None,
+        **details: object,
+    ) -> None:
+        if _one_of("op", op, ("read", "write")):
+            self._writes += 1
+            self._ranks[_value(value)] = self._writes
+        one = {**details, "op": op, "value": value, "start": time, "end": None}
+        self.operations.append(one)
+        self._open[name] = one, self._writes
+
+    def end(self, name: object, time: float, value: object) -> dict[str, Any]:
+        if name not in self._open:
+            raise ValueError(f"no operation named {name!r} is under way")
+        one, rank = self._open.pop(name)
+        if one["op"] == "write":
+            fits = _value(value) == _value(one["value"])
+        else:
+            rank = self._ranks.get(_value(value), -1)
+            fits = rank >= max(self._ordered_from, self._rank_at(one["start"]))
+        one.update(value=value, end=time)
+        self.answered.append(one)
+        self._highest.append(max([rank, *self._highest[-1:]]))
+        if not fits and self.unexplained is None:
+            self.unexplained = check_linearizable(self.operations)
+            self._ordered_from = self._writes + 1
+        return one
+
+    def _rank_at(self, time: float) -> int:
+        """The highest rank among the operations that had ended by then."""
+        count = len(self.answered)
+        while count and self.answered[count - 1]["end"] > time:
+            count -= 1
+        return self._highest[count - 1] if count else 0
+
+
 def check_isolation(
     transactions: Iterable[dict[str, Any]], level: str = "serializable"
 ) -> Anomaly | None:

@@ -1,8 +1,8 @@
 //! Text that the mechanism views of this crate share.
 
 use faultline_sim::Span;
-use faultline_view::display::{Anchor, Point, Rect};
-use faultline_view::mechanism::{Pen, TextStyle};
+use faultline_view::display::Point;
+use faultline_view::mechanism::Pen;
 use faultline_view::{Tone, Topology};
 
 /// A sentence about the whole run, above the cluster.
@@ -28,19 +28,6 @@ impl Caption {
         let style = pen.body(self.tone);
         pen.text_within(&[&self.full, &self.short], at, style, row.width);
     }
-}
-
-/// Sets text on a patch of paper, where a link, a message or a partition may pass beneath it.
-pub fn opaque_text(pen: &mut Pen, words: &str, at: Point, style: TextStyle) -> Rect {
-    let half = style.width(words) / 2.0;
-    let middle = match style.anchor {
-        Anchor::Start => at.moved(half, 0.0),
-        Anchor::Middle => at,
-        Anchor::End => at.moved(-half, 0.0),
-    };
-    let patch = Rect::around(middle, half + 1.0, style.size * 0.56);
-    pen.list.rect(patch, 3.0, Some(Tone::Paper.into()), None);
-    pen.text(words, at, style)
 }
 
 /// Leaves one label for messages that a node sends to several others at once.

@@ -13,7 +13,6 @@ pub mod maelstrom;
 pub mod own_nodes;
 mod program;
 mod sentences;
-mod space_time;
 pub mod stdio;
 
 #[doc(hidden)]

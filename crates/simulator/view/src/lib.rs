@@ -11,6 +11,8 @@
 pub mod arrangement;
 pub mod chart;
 pub mod display;
+#[doc(hidden)]
+pub mod lanes;
 pub mod legibility;
 pub mod measure;
 pub mod mechanism;

@@ -3,6 +3,7 @@
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Time};
 use faultline_view::Tone;
+use faultline_view::lanes::{Arrow, Event, Lane, LaneDiagram};
 use faultline_view::picture::*;
 
 use super::picture::{colour, is_duplicate};
@@ -14,9 +15,11 @@ const CLIENT: NodeId = NodeId(1);
 const SHOWN_TIMEOUTS: f64 = 3.0;
 /// How many of the latest orders on the list are shown, depending on the room.
 const LIST_SHOWN: [usize; 7] = [16, 10, 7, 4, 3, 2, 1];
+/// The lanes, from top to bottom.
+const LANES: [NodeId; 2] = [CLIENT, SERVER];
 
-fn lane(node: NodeId) -> String {
-    format!("lane {node}")
+fn lane(node: NodeId) -> usize {
+    usize::from(node == SERVER)
 }
 
 /// The client's lane above the server's, with the messages between them; beneath, the list.
@@ -31,9 +34,15 @@ pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
     let least = (settings.timeout + settings.latency.scaled(2.0)).as_secs_f64();
     let to = (now.as_secs_f64() + settings.latency.as_secs_f64()).max(least);
     let from = (to - settings.timeout.scaled(SHOWN_TIMEOUTS).as_secs_f64()).max(0.0);
-    let client = row_of(run, CLIENT, track(from, to, waits(run, CLIENT, from)));
-    let server = row_of(run, SERVER, track(from, to, done(run, from)));
-    let lanes = grid([client, server]).gap(0.6).high(1.0);
+    let letters = run.system.letters.iter();
+    let ended = letters.map(|(end, letter)| arrow(run, letter, Some(*end)));
+    let under_way = run.system.under_way.iter().map(|one| arrow(run, one, None));
+    let diagram = LaneDiagram {
+        lanes: LANES.map(|id| Lane::new(&*run.name(id))).into(),
+        events: [waits(run, CLIENT, from), done(run, from)].concat(),
+        arrows: ended.chain(under_way).collect(),
+    };
+    let (lanes, links) = diagram.blocks((from, to), run.now().as_secs_f64());
     let [list, kept, count] = lists(run);
     // Only a server that answers retries from its cache has a use for these rows.
     let caches = settings.semantics == Semantics::ExactlyOnce;
@@ -44,27 +53,11 @@ pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
     let low = (run.system.orders.totals.orders <= 1)
         .then(|| column([lanes].into_iter().chain(count)).gap(0.1));
     let picture = Picture::new(either([full].into_iter().chain(low).chain([both])));
-    let letters = run
-        .system
-        .letters
-        .iter()
-        .map(|(end, letter)| (letter, Some(*end)));
-    let under_way = run.system.under_way.iter().map(|letter| (letter, None));
-    letters
-        .chain(under_way)
-        .filter(|(letter, _)| letter.sent.as_secs_f64() >= from)
-        .map(|(letter, end)| drawn(run, letter, end))
-        .fold(picture, Picture::link)
+    links.into_iter().fold(picture, Picture::link)
 }
 
-fn row_of(run: &Scene<Rpc>, id: NodeId, track: Block) -> [Block; 2] {
-    let name = text(run.name(id)).strong();
-    let name = either([name.clone().size(TextSize::Large), name]);
-    [name.node(run.name(id)), track.named(lane(id)).high(1.0)]
-}
-
-/// A message as a line from lane to lane; one that is lost ends half-way.
-fn drawn(run: &Scene<Rpc>, letter: &Letter, end: Option<Time>) -> Link {
+/// A message that has ended at some time, or is still in flight.
+fn arrow(run: &Scene<Rpc>, letter: &Letter, end: Option<Time>) -> Arrow {
     let (from, to) = match letter.is_answer {
         true => (SERVER, CLIENT),
         false => (CLIENT, SERVER),
@@ -76,26 +69,23 @@ fn drawn(run: &Scene<Rpc>, letter: &Letter, end: Option<Time>) -> Link {
         _ => letter.sent + run.config().latency,
     };
     let (sent, arrives) = (letter.sent.as_secs_f64(), arrives.as_secs_f64());
-    let line = link((lane(from), sent), (lane(to), arrives));
-    let line = line.tone(colour(CLIENT)).line(Line::Thick);
-    let gone = ((run.now().as_secs_f64() - sent) / (arrives - sent).max(1e-9)) as f32;
-    match (letter.is_lost, gone) {
-        (true, 0.5..) => line.lost(0.5),
-        (_, ..1.0) => line.message(letter.id.to_string(), gone),
-        _ => line,
+    Arrow {
+        is_lost: letter.is_lost,
+        id: letter.id.to_string(),
+        ..Arrow::new((lane(from), sent), (lane(to), arrives), colour(CLIENT))
     }
 }
 
 /// For how long a client waited for each answer, and whether that was its own.
-fn waits(run: &Scene<Rpc>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> {
+fn waits(run: &Scene<Rpc>, client: NodeId, from: f64) -> Vec<Event<Block>> {
     let mut shown = Vec::new();
     let mut wait = |since: Time, until: Time, order: Order, end: Option<Block>| {
         let (since, until) = (since.as_secs_f64(), until.as_secs_f64());
         if until > from {
             let words = text(order.to_string()).strong().tone(colour(client));
             let bar = either([words, text("")]).underlined(colour(client), Line::Thick);
-            shown.push((since.max(from), until, bar));
-            shown.extend(end.map(|end| (until, until, end)));
+            shown.push(Event::span((lane(client), since.max(from)), until, bar));
+            shown.extend(end.map(|end| Event::instant((lane(client), until), end)));
         }
     };
     let mut asked = None;
@@ -123,7 +113,7 @@ fn waits(run: &Scene<Rpc>, client: NodeId, from: f64) -> Vec<(f64, f64, Block)> 
 }
 
 /// What the server did when.
-fn done(run: &Scene<Rpc>, from: f64) -> Vec<(f64, f64, Block)> {
+fn done(run: &Scene<Rpc>, from: f64) -> Vec<Event<Block>> {
     let lines = run.log().filter(|(at, ..)| at.as_secs_f64() >= from);
     let shown = lines.filter_map(|(at, _, line)| {
         let block = match line {
@@ -133,13 +123,13 @@ fn done(run: &Scene<Rpc>, from: f64) -> Vec<(f64, f64, Block)> {
                 .line(Line::Dashed),
             _ => return None,
         };
-        Some((at.as_secs_f64(), at.as_secs_f64(), block))
+        Some(Event::instant((lane(SERVER), at.as_secs_f64()), block))
     });
     let shown: Vec<_> = shown.collect();
     // A name that would overlap its neighbour is left out, and the dot beneath it remains.
     let dots = shown
         .iter()
-        .map(|(at, ..)| (*at, *at, sign(Sign::Dot, Tone::Muted)));
+        .map(|one| Event::instant((one.lane, one.at), sign(Sign::Dot, Tone::Muted)));
     dots.chain(shown.iter().cloned()).collect()
 }
 

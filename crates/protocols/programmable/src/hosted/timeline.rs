@@ -1,35 +1,18 @@
-//! A protocol's timeline: lanes over true time, with the cuts across them.
+//! Reads the timeline that a protocol in Python describes: lanes over true time, and cuts.
 
 use faultline_runtime::Scene;
 use faultline_view::Tone;
-use faultline_view::chart::{Chart, Layer, Plot, number};
-use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
-use faultline_view::mechanism::Pen;
+use faultline_view::chart::Chart;
+use faultline_view::display::Dash;
+use faultline_view::lanes::{Annotations, Arrow, Caption, Event, Lane, LaneDiagram, Path};
 
 use super::Hosted;
 use super::widgets::Fields;
-use crate::caption::opaque_text;
-use crate::space_time::{Arrow, Event, SpaceTime};
 
 /// How far a timeline scrolls past its last item, as a share of its length.
 const RESTING_MARGIN: f64 = 0.1;
 /// How long the arrow of a lost message is, as a share of the timeline's length.
 const LOST_LENGTH: f64 = 0.08;
-
-/// A cut or an arrow: a line through moments, each of which is a lane and a time.
-#[derive(Debug)]
-struct Path {
-    moments: Vec<(usize, f64)>,
-    words: String,
-    tone: Tone,
-}
-
-#[derive(Debug)]
-struct Timeline {
-    diagram: SpaceTime,
-    cuts: Vec<Path>,
-    labelled_arrows: Vec<Path>,
-}
 
 /// The lanes scroll with the run, and come to rest on the last activity.
 pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
@@ -53,13 +36,15 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
             lane: lane(item.text(1))?,
             at,
             until,
-            words: item.text(4).into(),
-            tone: item.tone(5).unwrap_or(usual),
-            is_solid: item.flag(6),
+            mark: Caption {
+                words: item.text(4).into(),
+                tone: item.tone(5).unwrap_or(usual),
+                is_solid: item.flag(6),
+            },
         };
         until.is_none_or(|until| until > at).then_some(event)
     };
-    let (mut arrows, mut labelled_arrows, mut flying) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut arrows, mut arrow_labels, mut flying) = (Vec::new(), Vec::new(), Vec::new());
     for item in items.clone().filter(|item| item.text(0) == "arrow") {
         let (Some(from), Some(to), Some(sent)) =
             (lane(item.text(1)), lane(item.text(4)), item.number(2))
@@ -67,22 +52,22 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
             continue;
         };
         let arrival = item.number(3).or_else(|| expected_arrival(run, item, sent));
+        let arrives = arrival.unwrap_or(sent + length * LOST_LENGTH);
+        let tone = item.tone(5).unwrap_or(Tone::Muted);
         let arrow = Arrow {
-            from: (from, sent),
-            to: (to, arrival.unwrap_or(sent + length * LOST_LENGTH)),
-            tone: item.tone(5).unwrap_or(Tone::Muted),
             dash: if item.flag(6) {
                 Dash::default()
             } else {
                 Dash::Dashed
             },
             is_lost: item.flag(8) || arrival.is_none(),
+            ..Arrow::new((from, sent), (to, arrives), tone)
         };
-        if !item.text(7).is_empty() && (start..start + length).contains(&sent) {
-            labelled_arrows.push(Path {
+        if !item.text(7).is_empty() {
+            arrow_labels.push(Path {
                 moments: vec![arrow.from, arrow.to],
                 words: item.text(7).into(),
-                tone: arrow.tone,
+                tone,
             });
         }
         match item.number(3).is_none() && !arrow.is_lost {
@@ -98,31 +83,24 @@ pub fn chart(run: &Scene<Hosted>, fields: Fields) -> Chart {
             tone: cut.tone(2).unwrap_or(Tone::Ink),
         }
     };
-    let is_in_view = |cut: &Path| {
-        cut.moments
-            .iter()
-            .any(|(_, at)| (start..=start + length).contains(at))
+    // A program may draw what is yet to come, unless it follows messages as they travel.
+    let drawn_until = if flying.is_empty() {
+        f64::INFINITY
+    } else {
+        now
     };
-    let cuts = fields.list(7).each().map(cut).filter(is_in_view).collect();
-    let mut diagram = SpaceTime {
-        window: (start, start + length),
-        // A program may draw what is yet to come, unless it follows messages as they travel.
-        now: if flying.is_empty() {
-            f64::INFINITY
-        } else {
-            now
-        },
+    arrows.append(&mut flying);
+    let annotations = Annotations {
+        cuts: fields.list(7).each().map(cut).collect(),
+        arrow_labels,
+    };
+    let diagram = LaneDiagram {
         events: items.filter_map(event).collect(),
         arrows,
-        lanes,
+        lanes: lanes.into_iter().map(Lane::new).collect(),
     };
-    diagram.arrows.append(&mut flying);
-    let axes = diagram.axes(fields.text(5));
-    axes.layer(Timeline {
-        diagram,
-        cuts,
-        labelled_arrows,
-    })
+    let window = (start, start + length);
+    diagram.chart(fields.text(5), window, drawn_until, annotations)
 }
 
 /// When the message of an arrow without an end will arrive; none if it is no longer in flight.
@@ -147,98 +125,4 @@ fn expected_arrival(run: &Scene<Hosted>, arrow: Fields, sent: f64) -> Option<f64
             false => flight.arrives.as_secs_f64(),
         },
     )
-}
-
-/// Writes a path's words at the first of some places that is free.
-fn label(path: &Path, places: &[Point], within: Rect, pen: &mut Pen) {
-    let style = pen.small(path.tone).bold().centered();
-    let half = style.width(&path.words) / 2.0 + 1.0;
-    let mut rects = places
-        .iter()
-        .map(|at| Rect::around(*at, half, style.size * 0.56).kept_within(within));
-    let is_wanted = !path.words.is_empty() && 2.0 * half < within.width;
-    if let Some(rect) = rects.find(|rect| is_wanted && pen.is_free(*rect)) {
-        opaque_text(pen, &path.words, rect.center(), style);
-    }
-}
-
-impl Layer for Timeline {
-    fn paint(&self, plot: &Plot, lanes: Rect, pen: &mut Pen) {
-        let pitch = lanes.height / self.diagram.lanes.len() as f32;
-        let place = |&(lane, time): &(usize, f64)| {
-            Point::new(plot.x_of(time), lanes.y + (lane as f32 + 0.5) * pitch)
-        };
-        for cut in &self.cuts {
-            // The line breaks at a lane that it has not reached yet.
-            for piece in cut.moments.chunk_by(|above, below| above.0 + 1 == below.0) {
-                let top = place(&piece[0]).moved(0.0, -pitch * 0.45);
-                let bottom = place(&piece[piece.len() - 1]).moved(0.0, pitch * 0.45);
-                let mut corners = vec![top];
-                corners.extend(piece.iter().map(place));
-                corners.push(bottom);
-                let stroke = Stroke::new(cut.tone, pen.unit * 0.2);
-                pen.list
-                    .polyline(corners.clone(), false, None, Some(stroke));
-                corners.extend([Point::new(lanes.x, bottom.y), Point::new(lanes.x, top.y)]);
-                pen.list
-                    .polyline(corners, true, Some(Paint::new(cut.tone, 0.11)), None);
-            }
-        }
-        self.diagram.paint(plot, lanes, pen);
-        for cut in &self.cuts {
-            let beside = pen.small(cut.tone).bold().width(&cut.words) / 2.0 + pen.unit * 0.4;
-            let mut places = Vec::new();
-            for at in cut.moments.iter().map(place) {
-                places.extend([beside, -beside].map(|dx| at.moved(dx, -pitch * 0.4)));
-            }
-            label(cut, &places, lanes, pen);
-        }
-        for arrow in self.labelled_arrows.iter().rev() {
-            let (from, to) = (place(&arrow.moments[0]), place(&arrow.moments[1]));
-            let (sent, arrives) = (arrow.moments[0].1, arrow.moments[1].1);
-            // In the first gap between lanes, beside the arrow so as not to hide it.
-            let share = (0.45 * pitch / (to.y - from.y).abs()).min(0.45);
-            let time = sent + (arrives - sent) * f64::from(share);
-            if time <= self.diagram.now {
-                let at = Point::new(plot.x_of(time), from.toward(to, share).y);
-                let beside =
-                    pen.small(arrow.tone).bold().width(&arrow.words) / 2.0 + pen.unit * 0.45;
-                label(
-                    arrow,
-                    &[beside, -beside, beside + pen.unit].map(|dx| at.moved(dx, 0.0)),
-                    lanes,
-                    pen,
-                );
-            }
-        }
-    }
-
-    fn says(&self, words: &str) -> bool {
-        let mut paths = self.cuts.iter().chain(&self.labelled_arrows);
-        self.diagram.says(words) || paths.any(|path| path.words.eq_ignore_ascii_case(words))
-    }
-
-    fn describe(&self) -> Vec<String> {
-        let moment = |&(lane, at): &(usize, f64)| {
-            format!("{} at {} s", self.diagram.lanes[lane], number(at))
-        };
-        let mut sentences = self.diagram.describe();
-        for arrow in &self.labelled_arrows {
-            sentences.push(format!(
-                "From {}: {}.",
-                moment(&arrow.moments[0]),
-                arrow.words
-            ));
-        }
-        for cut in &self.cuts {
-            let moments: Vec<_> = cut.moments.iter().map(moment).collect();
-            let name = if cut.words.is_empty() {
-                String::new()
-            } else {
-                format!(" “{}”", cut.words)
-            };
-            sentences.push(format!("The cut{name} crosses {}.", moments.join(", ")));
-        }
-        sentences
-    }
 }

@@ -7,7 +7,7 @@ use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::Tone;
 use faultline_view::chart::Chart;
-use faultline_view::display::Dash;
+use faultline_view::lanes::{Annotations, Arrow, Caption, Event, Lane, LaneDiagram};
 
 use super::OwnNodes;
 use super::story::Message;
@@ -15,7 +15,6 @@ use crate::host::finding::Category;
 use crate::host::history::Request;
 use crate::host::message::plain;
 use crate::host::workload::register::letter;
-use crate::space_time::{Arrow, Event, SpaceTime};
 
 /// The lanes are this many times as long as a message takes.
 const SHOWN_LATENCIES: f64 = 30.0;
@@ -41,12 +40,11 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
         let end = arrives.unwrap_or(*sent + settings.latency);
         let has_client = settings.is_client(message.from.max(message.to));
         let tone = Tone::Series(has_client.into());
+        let from = (lane(message.from), sent.as_secs_f64());
+        let to = (lane(message.to), end.as_secs_f64());
         arrows.push(Arrow {
-            from: (lane(message.from), sent.as_secs_f64()),
-            to: (lane(message.to), end.as_secs_f64()),
-            tone,
-            dash: Dash::default(),
             is_lost: arrives.is_none(),
+            ..Arrow::new(from, to, tone)
         });
         if let (Some(at), "echo", Some(text)) = (
             message.arrived,
@@ -123,28 +121,25 @@ fn draw(
     title: &str,
     shown: &[NodeId],
     window: (f64, f64),
-    events: Vec<Event>,
+    events: Vec<Event<Caption>>,
     arrows: Vec<Arrow>,
 ) -> Chart {
-    let diagram = SpaceTime {
-        lanes: shown.iter().map(|id| run.name(*id).to_string()).collect(),
-        window,
-        now: run.now().as_secs_f64(),
+    let diagram = LaneDiagram {
+        lanes: shown.iter().map(|id| Lane::new(&*run.name(*id))).collect(),
         events,
         arrows,
     };
-    run.mark_faults(diagram.chart(title))
+    let now = run.now().as_secs_f64();
+    run.mark_faults(diagram.chart(title, window, now, Annotations::default()))
 }
 
-fn moment(lane: usize, at: Time, words: &str, tone: Tone) -> Event {
-    Event {
-        lane,
-        at: at.as_secs_f64(),
-        until: None,
+fn moment(lane: usize, at: Time, words: &str, tone: Tone) -> Event<Caption> {
+    let caption = Caption {
         words: shortened(words, WORDS_MAX),
         tone,
         is_solid: true,
-    }
+    };
+    Event::instant((lane, at.as_secs_f64()), caption)
 }
 
 /// When a message that is still in flight will arrive.

@@ -222,6 +222,20 @@ impl<'a> Pen<'a> {
         }
     }
 
+    /// Sets text on a patch of paper, where a link, a message or a partition may pass beneath it.
+    #[doc(hidden)]
+    pub fn opaque_text(&mut self, words: &str, at: Point, style: TextStyle) -> Rect {
+        let half = style.width(words) / 2.0;
+        let middle = match style.anchor {
+            Anchor::Start => at.moved(half, 0.0),
+            Anchor::Middle => at,
+            Anchor::End => at.moved(-half, 0.0),
+        };
+        let patch = Rect::around(middle, half + 1.0, style.size * 0.56);
+        self.list.rect(patch, 3.0, Some(Tone::Paper.into()), None);
+        self.text(words, at, style)
+    }
+
     /// Draws a chart in a rectangle.
     pub fn chart(&mut self, mut chart: Chart, within: Rect) {
         for words in &self.focus.marks {

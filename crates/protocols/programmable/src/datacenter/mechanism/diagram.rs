@@ -9,7 +9,7 @@ use super::super::activity::Does;
 use super::super::process::QUEUE_MAX;
 use super::layout::{Floor, Tier};
 use super::{Database, Site, Worker};
-use crate::caption::{Caption, counted, label_once, opaque_text};
+use crate::caption::{Caption, counted, label_once};
 
 impl Diagram for Site {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
@@ -242,7 +242,9 @@ impl Site {
             );
         }
         let count = counted(self.workers.len(), "worker");
-        let start = opaque_text(pen, &count, Point::new(workers.right(), y), strong.right()).x;
+        let start = pen
+            .opaque_text(&count, Point::new(workers.right(), y), strong.right())
+            .x;
         if pen.shows("queues") {
             let wordings = [&*format!("Queue of up to {QUEUE_MAX}"), "Queue"];
             pen.text_within(
@@ -259,7 +261,7 @@ impl Site {
             _ => databases.center().x,
         };
         let at = Point::new(middle.min(databases.right() - half), y);
-        let end = opaque_text(pen, &count, at, strong.centered()).right();
+        let end = pen.opaque_text(&count, at, strong.centered()).right();
         if pen.shows("connections") && end + gap <= databases.right() {
             let (at, room) = (
                 Point::new(databases.right(), y),

@@ -1,93 +1,119 @@
-//! A space-time diagram: events and messages on the lanes of a chart.
+//! The diagram on a chart, which brings the time axis, the lanes' names and the faults' marks.
 
-use faultline_view::Tone;
-use faultline_view::chart::{Axis, Chart, Layer, Plot, number};
-use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
-use faultline_view::mechanism::Pen;
+use super::{Annotations, Arrow, Event, Lane, LaneDiagram, Moment};
+use crate::chart::{Axis, Chart, Layer, Plot, number};
+use crate::display::{Paint, Point, Rect, Stroke};
+use crate::mechanism::Pen;
+use crate::panel::Tone;
 
 /// The text alternative lists this many of a lane's latest events.
 const DESCRIBED: usize = 12;
 
-/// Something that happened in a lane. Times are in seconds.
+/// What a chart says of an event: in a chip if it is an instant, and otherwise in a bar.
 #[derive(Debug)]
-pub struct Event {
-    pub lane: usize,
-    pub at: f64,
-    /// None for a moment.
-    pub until: Option<f64>,
-    /// A moment without words is a dot, or a cross if it is a failure.
+pub struct Caption {
+    /// An instant without words is a dot, or a cross if it is a failure.
     pub words: String,
+    /// Its colour.
     pub tone: Tone,
+    /// Whether its box is tinted, or only outlined.
     pub is_solid: bool,
 }
 
-/// A message, from a lane and a time to another.
-#[derive(Debug)]
-pub struct Arrow {
-    pub from: (usize, f64),
-    pub to: (usize, f64),
-    pub tone: Tone,
-    pub dash: Dash,
-    pub is_lost: bool,
-}
-
-#[derive(Debug)]
-pub struct SpaceTime {
-    pub lanes: Vec<String>,
-    /// The first and the last second in view.
-    pub window: (f64, f64),
-    /// Arrows are drawn up to this time.
-    pub now: f64,
-    pub events: Vec<Event>,
-    pub arrows: Vec<Arrow>,
-}
-
-impl SpaceTime {
-    pub fn chart(mut self, title: &str) -> Chart {
-        self.axes(title).layer(self)
-    }
-
-    /// Drops what is out of view, and returns the empty lanes.
-    pub fn axes(&mut self, title: &str) -> Chart {
-        let (from, to) = self.window;
-        self.now = self.now.min(to);
+impl LaneDiagram<Caption> {
+    /// A chart from one second to another, whose arrows are drawn as far as they have come by
+    /// `now`.
+    #[must_use]
+    pub fn chart(
+        mut self,
+        title: &str,
+        (from, to): (f64, f64),
+        now: f64,
+        mut annotations: Annotations,
+    ) -> Chart {
+        let now = now.min(to);
         self.events
             .retain(|one| one.until.unwrap_or(one.at) >= from && one.at <= to);
         self.arrows
-            .retain(|one| one.to.1 >= from && one.from.1 <= self.now);
+            .retain(|one| one.to.1 >= from && one.from.1 <= now);
+        annotations.clip((from, to));
         let mut chart = Chart::new(Axis::time(from, to), Axis::new(title, ""));
         for lane in &self.lanes {
-            chart = chart.lane(lane, Vec::new());
+            chart = chart.lane(&lane.name, Vec::new());
         }
-        chart
+        chart.layer(LaneLayer {
+            diagram: self,
+            annotations,
+            from,
+            now,
+        })
     }
 }
 
-impl Layer for SpaceTime {
-    fn paint(&self, plot: &Plot, lanes: Rect, pen: &mut Pen) {
-        let pitch = lanes.height / self.lanes.len() as f32;
+/// Where the lanes and times of a chart are.
+#[derive(Clone, Copy)]
+pub(super) struct Grid<'a> {
+    pub plot: &'a Plot,
+    /// The room that the lanes share.
+    pub area: Rect,
+    /// The height of a lane.
+    pub pitch: f32,
+}
+
+impl Grid<'_> {
+    pub fn place(&self, (lane, time): Moment) -> Point {
+        Point::new(
+            self.plot.x_of(time),
+            self.area.y + (lane as f32 + 0.5) * self.pitch,
+        )
+    }
+}
+
+/// The part of a diagram that is in view.
+#[derive(Debug)]
+struct LaneLayer {
+    diagram: LaneDiagram<Caption>,
+    annotations: Annotations,
+    /// Arrows are drawn between these times.
+    from: f64,
+    now: f64,
+}
+
+impl Layer for LaneLayer {
+    fn paint(&self, plot: &Plot, area: Rect, pen: &mut Pen) {
+        let pitch = area.height / self.diagram.lanes.len() as f32;
+        let grid = Grid { plot, area, pitch };
+        self.annotations.paint_cuts(grid, pen);
         let mut painter = Painter {
-            diagram: self,
-            plot,
-            lanes,
-            pitch,
+            diagram: &self.diagram,
+            from: self.from,
+            now: self.now,
+            grid,
             height: (pen.unit * 1.5).min(pitch - 1.0),
             chips: Vec::new(),
             pen,
         };
         painter.place_chips();
         painter.paint();
+        self.annotations.paint_words(grid, self.now, pen);
     }
 
     fn says(&self, words: &str) -> bool {
-        self.events
-            .iter()
-            .any(|one| one.words.eq_ignore_ascii_case(words))
+        let mut events = self.diagram.events.iter();
+        events.any(|one| one.mark.words.eq_ignore_ascii_case(words)) || self.annotations.says(words)
     }
 
     fn describe(&self) -> Vec<String> {
+        let mut sentences = self.diagram.describe();
+        sentences.extend(self.annotations.describe(&self.diagram.lanes));
+        sentences
+    }
+}
+
+impl LaneDiagram<Caption> {
+    fn describe(&self) -> Vec<String> {
         let mut sentences = Vec::new();
-        for (lane, name) in self.lanes.iter().enumerate() {
+        for (lane, Lane { name, .. }) in self.lanes.iter().enumerate() {
             let own = self.events.iter().filter(|one| one.lane == lane);
             let own: Vec<String> = own.map(Event::describe).collect();
             if !own.is_empty() {
@@ -96,7 +122,7 @@ impl Layer for SpaceTime {
             }
         }
         for arrow in &self.arrows[self.arrows.len().saturating_sub(DESCRIBED)..] {
-            let (from, to) = (&self.lanes[arrow.from.0], &self.lanes[arrow.to.0]);
+            let (from, to) = (&self.lanes[arrow.from.0].name, &self.lanes[arrow.to.0].name);
             let what = if arrow.is_lost {
                 "lost message"
             } else {
@@ -111,7 +137,7 @@ impl Layer for SpaceTime {
     }
 }
 
-impl Event {
+impl Caption {
     /// A solid box is only tinted, since small words are hard to read on a full colour.
     fn paint_box(&self, pen: &mut Pen, rect: Rect, words: &str) {
         if !self.is_solid {
@@ -128,9 +154,11 @@ impl Event {
         pen.text_within(&[words, ""], rect.center(), style, rect.width - 3.0);
         pen.reserve(rect);
     }
+}
 
+impl Event<Caption> {
     fn describe(&self) -> String {
-        let words = match (&*self.words, self.tone) {
+        let words = match (&*self.mark.words, self.mark.tone) {
             ("", Tone::Bad) => "a failure",
             ("", _) => "an event",
             (words, _) => words,
@@ -143,32 +171,25 @@ impl Event {
 }
 
 struct Painter<'a, 'p> {
-    diagram: &'a SpaceTime,
-    plot: &'a Plot,
-    lanes: Rect,
-    /// The height of a lane, and that of a chip or a bar in it.
-    pitch: f32,
+    diagram: &'a LaneDiagram<Caption>,
+    from: f64,
+    now: f64,
+    grid: Grid<'a>,
+    /// The height of a chip or a bar.
     height: f32,
-    /// The moments that have room for their words.
-    chips: Vec<(&'a Event, Rect)>,
+    /// The instants that have room for their words.
+    chips: Vec<(&'a Event<Caption>, Rect)>,
     pen: &'a mut Pen<'p>,
 }
 
 impl Painter<'_, '_> {
-    fn place(&self, (lane, time): (usize, f64)) -> Point {
-        Point::new(
-            self.plot.x_of(time),
-            self.lanes.y + (lane as f32 + 0.5) * self.pitch,
-        )
-    }
-
     /// The room that words would take around a point, unless a chip is in the way.
     fn room_for(&self, words: &str, middle: Point) -> Option<Rect> {
         let style = self.pen.small(Tone::Ink).bold();
-        let width = self.pen.area.right() - self.lanes.x;
+        let width = self.pen.area.right() - self.grid.area.x;
         let bounds = Rect {
             width,
-            ..self.lanes
+            ..self.grid.area
         };
         let rect = Rect::around(middle, style.width(words) / 2.0 + 4.0, self.height / 2.0);
         let rect = rect.kept_within(bounds);
@@ -181,13 +202,16 @@ impl Painter<'_, '_> {
     /// stand above or below another.
     fn place_chips(&mut self) {
         let step = self.height + 1.0;
-        let rows = (self.pitch / step).clamp(1.0, 3.0) as usize;
+        let rows = (self.grid.pitch / step).clamp(1.0, 3.0) as usize;
         for is_urgent in [true, false] {
             for event in self.diagram.events.iter().filter(|one| one.until.is_none()) {
-                if is_urgent == (event.tone == Tone::Bad || self.pen.is_marked(&event.words)) {
-                    let at = self.place((event.lane, event.at));
+                if is_urgent
+                    == (event.mark.tone == Tone::Bad || self.pen.is_marked(&event.mark.words))
+                {
+                    let at = self.grid.place((event.lane, event.at));
                     let mut shifts = [0.0, -step, step].into_iter().take(rows);
-                    let room = shifts.find_map(|by| self.room_for(&event.words, at.moved(0.0, by)));
+                    let room =
+                        shifts.find_map(|by| self.room_for(&event.mark.words, at.moved(0.0, by)));
                     self.chips.extend(room.map(|rect| (event, rect)));
                 }
             }
@@ -197,33 +221,33 @@ impl Painter<'_, '_> {
     fn paint(&mut self) {
         let diagram = self.diagram;
         for lane in 0..diagram.lanes.len() {
-            let start = self.place((lane, diagram.window.0));
+            let start = self.grid.place((lane, self.from));
             let stroke = Stroke::new(Tone::Muted, 1.0).faded(0.4);
             self.pen
-                .line(start, start.moved(self.lanes.width, 0.0), stroke);
+                .line(start, start.moved(self.grid.area.width, 0.0), stroke);
         }
         for arrow in &diagram.arrows {
             self.arrow(arrow);
         }
         for event in &diagram.events {
-            let at = self.place((event.lane, event.at));
+            let at = self.grid.place((event.lane, event.at));
             match event.until {
-                Some(until) => self.bar(event, at, self.plot.x_of(until) - at.x),
-                None => self.dot(at, event.tone),
+                Some(until) => self.bar(event, at, self.grid.plot.x_of(until) - at.x),
+                None => self.dot(at, event.mark.tone),
             }
         }
         for (event, rect) in &self.chips {
-            event.paint_box(self.pen, *rect, &event.words);
+            event.mark.paint_box(self.pen, *rect, &event.mark.words);
         }
     }
 
     /// A bar gets its words once it has grown wide enough for them.
-    fn bar(&mut self, event: &Event, start: Point, width: f32) {
+    fn bar(&mut self, event: &Event<Caption>, start: Point, width: f32) {
         let top = start.y - self.height / 2.0;
         let rect = Rect::new(start.x, top, (width - 1.0).max(3.5), self.height);
-        let room = self.room_for(&event.words, rect.center());
-        let words = room.map_or("", |_| &event.words);
-        event.paint_box(self.pen, rect, words);
+        let room = self.room_for(&event.mark.words, rect.center());
+        let words = room.map_or("", |_| &event.mark.words);
+        event.mark.paint_box(self.pen, rect, words);
     }
 
     fn dot(&mut self, at: Point, tone: Tone) {
@@ -242,10 +266,10 @@ impl Painter<'_, '_> {
 
     fn arrow(&mut self, arrow: &Arrow) {
         let (sent, length) = (arrow.from.1, (arrow.to.1 - arrow.from.1).max(1e-9));
-        let (top, bottom) = (self.place(arrow.from).y, self.place(arrow.to).y);
+        let (top, bottom) = (self.grid.place(arrow.from).y, self.grid.place(arrow.to).y);
         let point = |share: f64| {
             Point::new(
-                self.plot.x_of(sent + length * share),
+                self.grid.plot.x_of(sent + length * share),
                 top + (bottom - top) * share as f32,
             )
         };
@@ -253,19 +277,19 @@ impl Painter<'_, '_> {
             .chips
             .iter()
             .any(|(one, _)| (one.lane, one.at) == arrow.to);
-        let is_beneath = |one: &Event| {
+        let is_beneath = |one: &Event<Caption>| {
             one.lane == arrow.to.0 && one.at <= arrow.to.1 && one.until >= Some(arrow.to.1)
         };
         let has_bar = self.diagram.events.iter().any(is_beneath);
         // A cross stands just before the receiver's lane, and a head just before its box.
         let short = match (arrow.is_lost, has_chip || has_bar) {
-            (true, _) => self.pitch / 2.0,
+            (true, _) => self.grid.pitch / 2.0,
             (_, true) => self.height / 2.0,
             _ => 0.0,
         };
-        let whole = f64::from(1.0 - short / (bottom - top).abs().max(self.pitch));
-        let first = ((self.diagram.window.0 - sent) / length).max(0.0);
-        let last = ((self.diagram.now - sent) / length).min(whole);
+        let whole = f64::from(1.0 - short / (bottom - top).abs().max(self.grid.pitch));
+        let first = ((self.from - sent) / length).max(0.0);
+        let last = ((self.now - sent) / length).min(whole);
         let (start, end) = (point(first), point(last));
         if last <= first || start.distance(end) < self.pen.unit * 0.4 {
             return;

@@ -1,0 +1,44 @@
+//! The diagram as blocks and links, for a result picture that arranges it among others.
+
+use super::{Arrow, Lane, LaneDiagram, Moment};
+use crate::picture::{Block, Line, Link, TextSize, either, grid, link, text, track};
+
+/// How far a lost message gets, as a share of its way.
+const LOST_AT: f32 = 0.5;
+
+impl LaneDiagram<Block> {
+    /// The lanes from one second to another, and the links that their picture must add. Messages
+    /// are as far as they have come by `now`.
+    #[must_use]
+    pub fn blocks(&self, (from, to): (f64, f64), now: f64) -> (Block, Vec<Link>) {
+        let row = |(index, lane): (usize, &Lane)| {
+            let own = self.events.iter().filter(|one| one.lane == index);
+            let spans = own.map(|one| (one.at, one.until.unwrap_or(one.at), one.mark.clone()));
+            let name = text(&*lane.name).strong();
+            let name = either([name.clone().size(TextSize::Large), name]);
+            let track = track(from, to, spans).named(track_name(index));
+            [name.node(&*lane.name), track.high(1.0)]
+        };
+        let lanes = grid(self.lanes.iter().enumerate().map(row));
+        let shown = self.arrows.iter().filter(|arrow| arrow.from.1 >= from);
+        let links = shown.map(|arrow| link_of(arrow, now));
+        (lanes.gap(0.6).high(1.0), links.collect())
+    }
+}
+
+fn track_name(lane: usize) -> String {
+    format!("lane {lane}")
+}
+
+fn link_of(arrow: &Arrow, now: f64) -> Link {
+    let end = |(lane, at): Moment| (track_name(lane), at);
+    let line = link(end(arrow.from), end(arrow.to));
+    let line = line.tone(arrow.tone).line(Line::Thick);
+    let (sent, arrives) = (arrow.from.1, arrow.to.1);
+    let progress = ((now - sent) / (arrives - sent).max(1e-9)) as f32;
+    match (arrow.is_lost, progress) {
+        (true, LOST_AT..) => line.lost(LOST_AT),
+        (_, ..1.0) => line.message(&*arrow.id, progress),
+        _ => line,
+    }
+}

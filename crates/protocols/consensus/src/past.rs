@@ -30,10 +30,3 @@ pub fn first_field(entry: &Entry) -> String {
     }
     first.unwrap_or_default()
 }
-
-/// A run's latest events in the order in which they happened.
-#[cfg(test)]
-pub fn story(lab: &faultline_runtime::Lab, count: usize) -> Vec<String> {
-    let events = lab.latest_events(count).into_iter().rev();
-    events.map(|(_, sentence)| sentence).collect()
-}

@@ -16,6 +16,7 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::readable;
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario,
@@ -26,7 +27,6 @@ use faultline_sim::{
 };
 use faultline_view::{Label, View};
 
-use crate::journal::Journal;
 use crate::recorders::{Count, Rates};
 use circuit_breaker::{CircuitBreaker, State};
 use process::{Ask, End, Line, Message, Node, Outage, SERVER, SHOWN, Settings};

@@ -4,7 +4,6 @@
 extern crate faultline_runtime as faultline_systems;
 
 mod charts;
-mod journal;
 mod recorders;
 #[cfg(test)]
 mod testing;

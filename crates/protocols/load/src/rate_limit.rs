@@ -19,6 +19,7 @@ use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{counted, excerpt, grouped, listed, readable};
 use faultline_runtime::traffic::{Latencies, Percentiles};
 use faultline_runtime::{
@@ -28,7 +29,6 @@ use faultline_runtime::{
 use faultline_sim::{Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
-use crate::journal::Journal;
 use history::History;
 use limiter::{Algorithm, Gate};
 use process::{Burst, CLIENTS, Key, Line, Message, Node, Response, SERVER, Settings};

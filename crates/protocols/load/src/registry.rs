@@ -15,6 +15,7 @@ mod theory;
 use std::convert::Infallible;
 use std::fmt::Write;
 
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::grouped;
 use faultline_runtime::{
     Curve, Integral, Interest, Latest, NodeState, OwnCommand, Playground, Scenario, Scene, States,
@@ -27,7 +28,6 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use crate::journal::Journal;
 use client::Call;
 use console::port;
 use process::{HttpStatus, Line, Message, Node, REGISTRY, Settings, name};

@@ -11,13 +11,13 @@ mod timeline;
 
 use std::convert::Infallible;
 
+use faultline_runtime::journal::Journal;
 use faultline_runtime::{
     Interest, Latest, NodeState, Playground, Scenario, Scene, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::{FaultKind, Flight, Link, MessageId, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
-use crate::journal::Journal;
 use crate::recorders::Count;
 use fates::Fates;
 use process::{Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};

@@ -29,6 +29,7 @@ use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::{Latencies, Percentiles, Shares};
 use faultline_runtime::{
@@ -43,7 +44,6 @@ use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use crate::journal::Journal;
 use crate::recorders::Rates;
 use balancer::Balancer;
 use client::Client;

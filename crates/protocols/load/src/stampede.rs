@@ -20,6 +20,7 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{grouped, readable};
 use faultline_runtime::traffic::Percentiles;
 use faultline_runtime::{
@@ -30,7 +31,6 @@ use faultline_sim::property::Goal;
 use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
-use crate::journal::Journal;
 use crate::recorders::Count;
 use app::App;
 use clients::Clients;

@@ -15,6 +15,7 @@ use std::convert::Infallible;
 use faultline_linearizability::{Action, Model};
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::{
     CommandError, CommandSpec, Curve, Interest, Lab, Latest, NodeState, OwnCommand, ReadCommand,
     Scene, States, System, SystemInfo, Values, metrics,
@@ -91,11 +92,11 @@ pub struct Capstone {
     /// How many disks hold the key that has the fewest copies.
     copies: Curve,
     /// What the client and the monkey did, in sentences.
-    events: Latest<Label>,
+    journal: Journal,
 }
 
 fn tell(run: &mut Scene<Capstone>, event: &str) {
-    run.system.events.record(run.world.now(), event.into());
+    run.system.journal.tell(run.world.now(), event);
 }
 
 /// What crashes the machines.
@@ -214,7 +215,7 @@ impl System for Capstone {
             monkey: Monkey::default(),
             client_restarts: 0,
             copies: Curve::default(),
-            events: Latest::default(),
+            journal: Journal::default(),
         };
         let network = Network::uniform(LATENCY.0, LATENCY.1);
         let machines = MACHINES.len() as u32 + 1;
@@ -298,8 +299,7 @@ impl System for Capstone {
     }
 
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
-        let events = run.system.events.iter().rev().take(count);
-        events.map(|(at, event)| (*at, event.to_string())).collect()
+        run.system.journal.latest(count)
     }
 
     fn view(run: &Scene<Self>) -> View {

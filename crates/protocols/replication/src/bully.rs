@@ -233,7 +233,7 @@ impl System for Bully {
     }
 
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
-        run.system.narrator.story.latest(count)
+        run.system.narrator.journal.latest(count)
     }
 
     fn interest(_: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {

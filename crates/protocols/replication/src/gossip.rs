@@ -15,6 +15,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{grouped, readable};
 use faultline_runtime::{
     CommandError, CommandSpec, Curve, Elapsed, Interest, NodeState, OwnCommand, Playground,
@@ -26,7 +27,6 @@ use faultline_sim::{
 };
 use faultline_view::{Label, View};
 
-use crate::story::Story;
 use process::{Command, Message, Mode, Node, Settings};
 use progress::Progress;
 use theory::Epidemic;
@@ -113,7 +113,7 @@ pub struct Gossip {
     tree: Rc<Tree>,
     last_census: Census,
     last_progress: Progress,
-    story: Story,
+    journal: Journal,
     /// The counters of changes, updates and restarts, and of events, at the last look.
     seen: [u64; 4],
 }
@@ -173,7 +173,7 @@ impl Gossip {
             let version = world.node(node).versions.of(node.0);
             self.news = Some(News { node, version, at });
             self.spread.begin(at);
-            self.story.tell(at, events::update(node, version));
+            self.journal.tell(at, events::update(node, version));
             let mut tree = Tree::new(world.node_count());
             tree.add(node, None, at);
             self.tree = Rc::new(tree);
@@ -186,7 +186,7 @@ impl Gossip {
             if !self.tree.contains(id) && self.is_known_to(node) {
                 Rc::make_mut(&mut self.tree).add(id, node.learned_from, world.now());
                 if let Some(sentence) = events::infection(&self.tree, world.node_count()) {
-                    self.story.tell(world.now(), sentence);
+                    self.journal.tell(world.now(), sentence);
                 }
             }
         }
@@ -247,7 +247,7 @@ impl System for Gossip {
             tree: Rc::default(),
             last_census: Census::default(),
             last_progress: Progress::NoUpdate,
-            story: Story::default(),
+            journal: Journal::default(),
             seen: [0; 4],
         };
         let (nodes, network) = (settings.nodes, Network::around(settings.latency));
@@ -311,14 +311,14 @@ impl System for Gossip {
         let before = std::mem::replace(&mut self.last_census, census);
         let is_undisturbed = counters[1..] == [updates, restarts] && census.live == before.live;
         if is_undisturbed && census.informed < before.informed {
-            self.story
+            self.journal
                 .update(now, "overwritten", events::overwritten(census));
         }
         let progress = self.progress(world, census);
         if progress != std::mem::replace(&mut self.last_progress, progress)
             && let Some(sentence) = events::ending(progress, census)
         {
-            self.story.tell(now, sentence);
+            self.journal.tell(now, sentence);
         }
         if self.news.is_some() {
             self.informed.record(now, census.informed.into());
@@ -361,7 +361,7 @@ impl System for Gossip {
     }
 
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
-        run.system.story.latest(count)
+        run.system.journal.latest(count)
     }
 
     fn narrate(run: &Scene<Self>, entry: &Entry) -> Option<String> {

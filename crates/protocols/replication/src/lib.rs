@@ -7,5 +7,3 @@ pub mod bully;
 pub mod gossip;
 pub mod quorum;
 pub mod sharding;
-
-mod story;

@@ -19,6 +19,7 @@ use std::rc::Rc;
 use faultline_linearizability::Model;
 use faultline_runtime::code::{CodeSpec, FunctionSpec};
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{excerpt, grouped};
 use faultline_runtime::{
     CommandError, CommandSpec, Curve, Interest, Lab, Latest, NodeState, OwnCommand, ReadCommand,
@@ -31,7 +32,6 @@ use faultline_sim::{
 };
 use faultline_view::{Label, View};
 
-use crate::story::Story;
 use availability::Availability;
 use client::{Kind, Request};
 use process::{Ask, CLIENT, KEY, Message, Node, Scenario, Settings, Versioned};
@@ -101,7 +101,7 @@ pub struct Quorum {
     /// How many reads have had each [`Outcome`].
     reads: [Curve; 3],
     availability: Availability,
-    story: Story,
+    journal: Journal,
     /// The versions that were read; they only go up. And how many reads went back behind them,
     /// and not behind a write that was acknowledged.
     read: Latest<u32>,
@@ -227,8 +227,8 @@ impl Quorum {
         let is_as_before =
             before.is_some_and(|one| one.answer.is_some() == request.answer.is_some());
         match request.own && is_as_before && outcome != Outcome::Stale {
-            true => self.story.update(now, topic, sentence),
-            false => self.story.tell(now, sentence),
+            true => self.journal.update(now, topic, sentence),
+            false => self.journal.tell(now, sentence),
         }
     }
 
@@ -340,7 +340,7 @@ impl System for Quorum {
             stale_reads: 0,
             reads: Default::default(),
             availability: Availability::default(),
-            story: Story::default(),
+            journal: Journal::default(),
             read: Latest::default(),
             reads_back: 0,
             crashes: Latest::default(),
@@ -476,7 +476,7 @@ impl System for Quorum {
     }
 
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
-        run.system.story.latest(count)
+        run.system.journal.latest(count)
     }
 
     fn narrate(run: &Scene<Self>, entry: &Entry) -> Option<String> {

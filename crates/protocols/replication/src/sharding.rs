@@ -403,7 +403,7 @@ impl System for Sharding {
     }
 
     fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
-        run.system.narrator.story.latest(count)
+        run.system.narrator.journal.latest(count)
     }
 
     fn interest(run: &Scene<Self>, flight: &Flight<'_, Message>) -> Interest {

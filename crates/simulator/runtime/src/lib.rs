@@ -11,6 +11,8 @@ pub mod checker;
 pub mod code;
 pub mod commands;
 mod info;
+#[doc(hidden)]
+pub mod journal;
 pub mod lab;
 pub mod number;
 pub mod panels;

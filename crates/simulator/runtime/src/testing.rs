@@ -11,6 +11,13 @@ use crate::{Lab, MetricValue, PropertyState, System, Values};
 /// Parameters with their values, or times with commands.
 pub type Pairs<'a> = &'a [(&'a str, &'a str)];
 
+/// Up to `count` of a run's latest events, in the order in which they happened.
+#[doc(hidden)]
+pub fn told(lab: &Lab, count: usize) -> Vec<String> {
+    let events = lab.latest_events(count).into_iter().rev();
+    events.map(|(_, sentence)| sentence).collect()
+}
+
 /// A run of a system with these parameters and commands, at a time such as "10s".
 pub fn run<S: System>(set: Pairs, commands: Pairs, until: &str, seed: u64) -> Lab {
     let values = Values::parse(S::info().params, set).unwrap_or_else(|error| panic!("{error}"));

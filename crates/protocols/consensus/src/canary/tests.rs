@@ -515,7 +515,7 @@ fn the_charts_show_the_share_the_time_in_doubt_and_the_errors() {
 #[test]
 fn a_veto_and_a_blocked_round_are_told_in_sentences() {
     assert_eq!(
-        crate::past::story(&proposal("2100ms degrade C"), 6),
+        faultline_runtime::testing::told(&proposal("2100ms degrade C"), 6),
         [
             "Node A proposes sending 20% of traffic to v2.",
             "Node C becomes unhealthy.",
@@ -526,7 +526,7 @@ fn a_veto_and_a_blocked_round_are_told_in_sentences() {
         ]
     );
     assert_eq!(
-        crate::past::story(&proposal("2450ms crash A; 8s go-alone B"), 4),
+        faultline_runtime::testing::told(&proposal("2450ms crash A; 8s go-alone B"), 4),
         [
             "Node A crashes.",
             "Node B is blocked, as it cannot learn the decision.",

@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use faultline_linearizability::{Action, Operation, Verdict};
 use faultline_runtime::Lab;
+use faultline_runtime::testing::told;
 use faultline_runtime::testing::{
     is_violated, number, play, replay, seek, troubles, undecided_history,
 };
 use faultline_testing::seeds;
 
 use super::{Judge, Kv};
-use crate::past::story;
 
 /// The judge of the run has seen what the one of the lab sees, who looks at all operations at once.
 fn expect_verdict(lab: &Lab, is_right: bool) {
@@ -137,12 +137,12 @@ fn the_mechanism_never_calls_a_linearizable_read_stale() {
 fn responses_and_timeouts_are_told_in_sentences() {
     let lab = play::<Kv>("latency=150ms every=1500ms reads=follower", "", "4450ms", 1);
     assert_eq!(
-        story(&lab, 2),
+        told(&lab, 2),
         ["Bob reads x = 2, which is stale.", "Cem reads x = 3."]
     );
-    assert!(story(&lab, 9).contains(&"Ann's write of x = 1 is acknowledged.".into()));
+    assert!(told(&lab, 9).contains(&"Ann's write of x = 1 is acknowledged.".into()));
     let lab = play::<Kv>("clients=1", "3500ms partition Ann", "6s", 1);
-    assert_eq!(story(&lab, 1), ["Ann times out waiting for a result."]);
+    assert_eq!(told(&lab, 1), ["Ann times out waiting for a result."]);
 }
 
 #[test]

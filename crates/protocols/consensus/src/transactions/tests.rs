@@ -409,7 +409,7 @@ fn the_chart_and_the_story_show_how_an_impatient_shard_loses_money() {
     let lane = "Ben: Locked by K from 1.4 s to 3 s, Blocked: still locked from 3 s to 4.4 s.";
     assert!(chart.describe().contains(&lane.into()));
     assert_eq!(
-        crate::past::story(&lab, 7),
+        faultline_runtime::testing::told(&lab, 7),
         [
             "K starts a transfer of 30 from Ann to Ben.",
             "K gets the lock on Ben's account.",

@@ -1,12 +1,12 @@
 //! The rate limiter's events in sentences.
 
+use faultline_runtime::journal::{Journal, with_total};
 use faultline_runtime::panels::seconds;
 use faultline_sim::{NodeId, Span, World};
 
 use super::client_title;
 use super::limiter::{Algorithm, Decision};
 use super::process::{Line, Node, Response, SERVER};
-use crate::journal::{Journal, with_total};
 
 pub fn title(node: NodeId) -> String {
     match node {

@@ -1,5 +1,6 @@
 //! The service's events in sentences.
 
+use faultline_runtime::journal::{Journal, with_total};
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::counted;
 use faultline_sim::{NodeId, World};
@@ -8,7 +9,6 @@ use super::balancer;
 use super::process::{BALANCER, Body, CLIENT, Command, Ended, Node, Reply, Rpc};
 use super::questions::request;
 use super::settings::Settings;
-use crate::journal::{Journal, with_total};
 
 /// A server has a backlog when it has this many more requests than workers.
 const BACKLOG: u32 = 4;

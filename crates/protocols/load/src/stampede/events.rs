@@ -1,11 +1,11 @@
 //! The stampede's events in sentences.
 
+use faultline_runtime::journal::{Journal, with_total};
 use faultline_runtime::panels::seconds;
 use faultline_sim::World;
 
 use super::process::{Command, DATABASE, Line, Node};
 use super::{Stampede, at_database};
-use crate::journal::{Journal, with_total};
 
 pub fn command(command: Command) -> &'static str {
     match command {

@@ -26,10 +26,7 @@ pub fn title(run: &Scene<Hosted>, node: NodeId) -> String {
 
 pub fn latest(run: &Scene<Hosted>, count: usize) -> Vec<(Time, String)> {
     let observer = &run.system.observer;
-    let told = observer.story.iter().rev().take(count);
-    let mut events: Vec<_> = told
-        .map(|(at, sentence)| (*at, sentence.to_string()))
-        .collect();
+    let mut events = observer.journal.latest(count);
     events.extend(logged(run, &run.system.lines, count));
     if !observer.has_narration {
         let messages = run.log().rev().filter_map(|(at, from, line)| match line {

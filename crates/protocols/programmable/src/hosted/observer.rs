@@ -5,8 +5,9 @@
 use std::rc::Rc;
 
 use faultline_runtime::code::{Datum, Entries, ProtocolRun, Turn};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::protocol::Invariant;
-use faultline_runtime::{Latest, MetricValue, Metrics};
+use faultline_runtime::{MetricValue, Metrics};
 use faultline_sim::property::Goal;
 use faultline_sim::{NodeId, Span, Status, Time, World};
 
@@ -42,7 +43,7 @@ pub struct Observer {
     /// Whether the program has a `@narration` function.
     pub has_narration: bool,
     /// That function's sentences, and one for each violation.
-    pub story: Latest<Rc<str>>,
+    pub journal: Journal,
     /// Each violated invariant's name, and what happened.
     violations: Vec<(String, String)>,
     turn: Turn,
@@ -66,7 +67,7 @@ impl Observer {
             charts: Charts::default(),
             scenery: Scenery::default(),
             has_narration: false,
-            story: Latest::default(),
+            journal: Journal::default(),
             violations: Vec::new(),
             turn: Turn {
                 node: ProtocolRun::OBSERVER,
@@ -207,14 +208,14 @@ impl Observer {
         self.scenery.take(&scenery, world);
         if let Datum::List(sentences) = sentences {
             for sentence in &sentences {
-                self.story.record(now, plain(sentence).into());
+                self.journal.tell(now, plain(sentence));
             }
         }
         if let Datum::Dict(violations) = violations {
             for (name, why) in &violations {
                 let words = plain(name).replace('_', " ");
-                self.story
-                    .record(now, format!("The invariant “{words}” is violated.").into());
+                self.journal
+                    .tell(now, format!("The invariant “{words}” is violated."));
                 self.violations.push((plain(name), plain(why)));
             }
         }

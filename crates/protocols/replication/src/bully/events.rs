@@ -1,15 +1,15 @@
 //! Why elections begin and how they end, in sentences.
 
+use faultline_runtime::journal::Journal;
 use faultline_runtime::panels::seconds;
 use faultline_sim::{NodeId, Time, World};
 
 use super::process::{Node, id, log};
 use super::{Role, leaders, role};
-use crate::story::Story;
 
 #[derive(Clone, Default)]
 pub(super) struct Narrator {
-    pub story: Story,
+    pub journal: Journal,
     leaderless_since: Option<Time>,
     /// The leader that all were last said to follow, until anyone doubts or challenges it.
     agreed: Option<NodeId>,
@@ -34,7 +34,7 @@ impl Narrator {
             return;
         };
         self.agreed = None;
-        self.story.tell(
+        self.journal.tell(
             world.now(),
             format!("Node {} {reason} and calls an election.", id(node)),
         );
@@ -60,13 +60,13 @@ impl Narrator {
                 _ => "becomes the leader".to_owned(),
             };
             self.agreed = None;
-            self.story.tell(now, format!("Node {} {deed}.", id(node)));
+            self.journal.tell(now, format!("Node {} {deed}.", id(node)));
         }
         self.leaderless_since = (count == 0).then(|| self.leaderless_since.unwrap_or(now));
         if self.agreed.is_none() {
             self.agreed = undisputed_leader(world);
             if let Some(leader) = self.agreed.map(id) {
-                self.story.tell(
+                self.journal.tell(
                     now,
                     format!("Every running node now follows node {leader}."),
                 );

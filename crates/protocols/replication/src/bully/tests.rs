@@ -1,5 +1,6 @@
 //! Who leads after which faults, over many seeds, and settings under which two lead at once.
 
+use faultline_runtime::testing::told;
 use faultline_runtime::testing::{
     Pairs, expect_said, is_violated, number, play, replay, run, seek,
 };
@@ -7,7 +8,6 @@ use faultline_runtime::{Lab, PropertyState};
 use faultline_testing::seeds;
 
 use super::Bully;
-use crate::story::told;
 
 /// All running nodes follow one leader, and that one alone leads.
 fn assert_leads(lab: &Lab, leader: u32) {
@@ -202,7 +202,7 @@ fn the_chart_is_at_zero_for_as_long_as_nobody_leads() {
 fn events_tell_why_the_leader_changes() {
     let lab = play::<Bully>("latency=200ms", "3s crash 3; 9s restart 3", "15s", 18);
     assert_eq!(
-        told(&lab),
+        told(&lab, 64),
         [
             "Node 3 becomes the leader.",
             "Every running node now follows node 3.",

@@ -1,6 +1,7 @@
 //! The spread as measured and as expected, what restarts do, and settings that lose news.
 
 use faultline_runtime::Interest;
+use faultline_runtime::testing::told;
 use faultline_runtime::testing::{
     Pairs, expect_said, is_violated, number, play, replay, run, seek,
 };
@@ -8,7 +9,6 @@ use faultline_testing::seeds;
 
 use super::Gossip;
 use super::mechanism::UPDATE;
-use crate::story::told;
 
 /// The spread over the seeds, in order, in milliseconds; every run must inform every node.
 fn spreads(set: Pairs, until: &str, seeds: u64) -> Vec<f64> {
@@ -269,7 +269,7 @@ fn in_lockstep_an_update_travels_one_hop_per_round() {
     assert!((3_005.0..=3_015.0).contains(&number(&lab, "spread_ms")));
     assert_eq!(number(&lab, "spread_rounds"), 2.0);
     assert_eq!(
-        told(&lab)[2..],
+        told(&lab, 64)[2..],
         [
             "Node 3 gets a new list of peers.",
             "Node 1 makes an update, its version 1.",
@@ -283,7 +283,7 @@ fn in_lockstep_an_update_travels_one_hop_per_round() {
 #[test]
 fn events_tell_how_an_update_fails() {
     let lab = play::<Gossip>("nodes=1000 hot_rounds=2", "", "46s", 18);
-    let events = told(&lab);
+    let events = told(&lab, 64);
     assert_eq!(
         events[events.len() - 2..],
         [
@@ -291,7 +291,7 @@ fn events_tell_how_an_update_fails() {
             "The rumour dies out, leaving 209 nodes without the update.",
         ]
     );
-    let events = told(&play::<Gossip>("nodes=100 merge=latest", "", "30s", 18));
+    let events = told(&play::<Gossip>("nodes=100 merge=latest", "", "30s", 18), 64);
     assert_eq!(
         events[events.len() - 2..],
         [

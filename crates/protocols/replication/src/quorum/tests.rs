@@ -2,6 +2,7 @@
 
 use faultline_linearizability::{Action, Model, Verdict, check as check_history};
 use faultline_runtime::Lab;
+use faultline_runtime::testing::told;
 use faultline_runtime::testing::{
     Pairs, expect_said, is_violated, number, play, replay, run, seek,
 };
@@ -9,7 +10,6 @@ use faultline_sim::Time;
 use faultline_testing::seeds;
 
 use super::Quorum;
-use crate::story::told;
 
 /// What some metrics are at the end of a run.
 fn check(set: Pairs, commands: Pairs, seed: u64, expected: &[(&str, f64)]) -> Lab {
@@ -338,7 +338,7 @@ fn events_tell_of_a_stale_read_and_its_repair() {
     let commands = "1s crash 3; 2s write new; 3s restart 3; 4s read; 5s read";
     let lab = play::<Quorum>("scenario=two-clients r=1 read_repair=on", commands, "6s", 1);
     assert_eq!(
-        told(&lab),
+        told(&lab, 64),
         [
             "Node 3 crashes.",
             "Alice writes v2, acknowledged by nodes 1 and 2.",
@@ -353,7 +353,10 @@ fn events_tell_of_a_stale_read_and_its_repair() {
 #[test]
 fn routine_requests_do_not_bury_an_outage() {
     let commands = "2s crash 3; 6s restart 3";
-    let events = told(&play::<Quorum>("scenario=workload w=3", commands, "60s", 1));
+    let events = told(
+        &play::<Quorum>("scenario=workload w=3", commands, "60s", 1),
+        64,
+    );
     assert_eq!(events.len(), 8, "{events:?}");
     assert_eq!(events[3], "The write of v4 fails with 2 of 3 acks.");
 }

@@ -1,19 +1,19 @@
 //! Rebalancing, repairs and lookups in sentences.
 
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{counted, excerpt};
 use faultline_sim::{Time, World};
 
 use super::Sharding;
 use super::placement::StoreId;
 use super::process::{CLIENT, Message, Node};
-use crate::story::Story;
 
 const LOSS: &str = "loss";
 
-/// The story so far, and the state that it has caught up with.
+/// The journal so far, and the state that it has caught up with.
 #[derive(Clone, Default)]
 pub(super) struct Narrator {
-    pub story: Story,
+    pub journal: Journal,
     phase: Phase,
     changes: usize,
     lost: usize,
@@ -35,7 +35,7 @@ enum Phase {
 
 impl Narrator {
     pub fn locate(&mut self, now: Time, key: &str) {
-        self.story.tell(
+        self.journal.tell(
             now,
             format!("The client hashes {} to find its node.", excerpt(key)),
         );
@@ -48,15 +48,15 @@ impl Sharding {
         if let Some((phase, sentence)) = self.next_phase() {
             self.narrator.phase = phase;
             self.narrator.changes = self.changes.len();
-            self.narrator.story.tell(now, sentence);
+            self.narrator.journal.tell(now, sentence);
         }
-        let Narrator { story, lost, .. } = &mut self.narrator;
+        let Narrator { journal, lost, .. } = &mut self.narrator;
         match self.lost {
             same if same == *lost => {}
-            0 => story.forget(LOSS),
+            0 => journal.forget(LOSS),
             count => {
                 let keys = counted(count as u64, "key is", "keys are");
-                story.update(now, LOSS, format!("{keys} on no node's disk."));
+                journal.update(now, LOSS, format!("{keys} on no node's disk."));
             }
         }
         *lost = self.lost;
@@ -101,15 +101,13 @@ impl Sharding {
         Some((Phase::Settled, sentence))
     }
 
-    /// Of the client's own lookups, only the latest of each outcome stays in the story.
+    /// Of the client's own lookups, only the latest of each outcome stays in the journal.
     pub(super) fn narrate_lookups(&mut self, world: &World<Node>) {
         let (now, unanswered) = (world.now(), world.counter("lookups_unanswered"));
         if unanswered != std::mem::replace(&mut self.narrator.unanswered, unanswered) {
-            self.narrator.story.update(
-                now,
-                "timeout",
-                "A lookup times out without a response.".into(),
-            );
+            self.narrator
+                .journal
+                .update(now, "timeout", "A lookup times out without a response.");
         }
         let Node::Client(client) = world.node(CLIENT) else {
             return;
@@ -153,8 +151,8 @@ impl Sharding {
             .as_ref()
             .is_some_and(|asked| asked.request == lookup.request)
         {
-            true => self.narrator.story.tell(now, sentence),
-            false => self.narrator.story.update(now, topic, sentence),
+            true => self.narrator.journal.tell(now, sentence),
+            false => self.narrator.journal.update(now, topic, sentence),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The guide's figures from real runs, and what faults do to a move.
 
+use faultline_runtime::testing::told;
 use faultline_runtime::testing::{
     Pairs, expect_said, is_violated, number, play, property, replay, run, seek,
 };
@@ -7,7 +8,6 @@ use faultline_runtime::{Lab, MetricValue, PropertyState};
 use faultline_view::Panel;
 
 use super::Sharding;
-use crate::story::told;
 
 /// Runs to the end of the default run.
 fn finish(set: Pairs, commands: Pairs, seed: u64) -> Lab {
@@ -379,7 +379,7 @@ fn events_tell_of_a_rebalancing_and_of_lost_keys() {
     let commands = "3s lookup key_2; 4s restart D --empty; 5s lookup key_2";
     let lab = play::<Sharding>("lookups_per_s=0", commands, "6s", 1);
     assert_eq!(
-        told(&lab),
+        told(&lab, 64),
         [
             "The cluster stores 1,000 keys on 3 nodes.",
             "Node D joins, so 246 keys must move.",
@@ -400,7 +400,7 @@ fn events_tell_of_a_repair_and_of_only_the_latest_routine_lookup() {
         "9s",
         1,
     );
-    let events = told(&lab);
+    let events = told(&lab, 64);
     assert_eq!(
         events[2..4],
         [

@@ -1,11 +1,11 @@
 //! The chart of leaders, and the story of a run.
 
 use faultline_runtime::Lab;
+use faultline_runtime::testing::told;
 use faultline_runtime::testing::{numbers, play};
 use faultline_view::picture::says;
 
 use super::Raft;
-use crate::past::story;
 
 /// Node 2 leads from 1.2 s, and no timeout expires by itself.
 fn scripted(commands: &str) -> Lab {
@@ -35,7 +35,7 @@ fn the_chart_shows_each_period_without_a_leader() {
 #[test]
 fn writes_and_elections_are_told_in_sentences() {
     assert_eq!(
-        story(&scripted("2s say 2 tea?; 5s timeout 4"), 6),
+        told(&scripted("2s say 2 tea?; 5s timeout 4"), 6),
         [
             "Node 2 takes a user's request: “tea?”.",
             "The leader commits “tea?” at index 2.",
@@ -50,7 +50,7 @@ fn writes_and_elections_are_told_in_sentences() {
 #[test]
 fn a_leader_that_resumes_has_not_won_again() {
     assert_eq!(
-        story(&scripted("3s pause 2; 4s resume 2"), 2),
+        told(&scripted("3s pause 2; 4s resume 2"), 2),
         ["Node 2 pauses.", "Node 2 resumes."]
     );
 }
@@ -71,7 +71,7 @@ fn each_command_is_told() {
         ("test", "The client tests whether Alice can write to Bob."),
         ("test", "Alice's message reaches Bob, so the test passes."),
     ] {
-        let told = story(&scripted(&format!("2s {command}")), 20);
+        let told = told(&scripted(&format!("2s {command}")), 20);
         assert!(told.contains(&sentence.to_owned()), "{told:?}");
     }
 }

@@ -17,12 +17,12 @@ use faultline_runtime::{
     Curve, Interest, NodeState, Playground, ReadCommand, Scenario, Scene, States, Stopwatch,
     System, SystemInfo, Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
 use log::{Disk, Routing, Status};
-use narration::Story;
+use narration::Narrator;
 use process::{COORDINATOR, Message, NODES, Node, Settings, host_name};
 
 /// The registry's entry.
@@ -103,7 +103,7 @@ pub struct Canary {
     share: Curve,
     /// The highest error rate of any running node, in percent.
     errors: Curve,
-    story: Story,
+    narrator: Narrator,
 }
 
 /// Where a node stands in the protocol.
@@ -285,7 +285,7 @@ impl System for Canary {
             .record(now, latest.unwrap_or_default().percent.into());
         let errors = world.running().map(|id| world.node(id).health.error_rate);
         self.errors.record(now, errors.fold(0.0, f64::max));
-        self.story.observe(world);
+        self.narrator.observe(world);
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
@@ -310,9 +310,9 @@ impl System for Canary {
             |run| {
                 let states = || run.running().map(|id| run.node(id).routing);
                 match states().min_by_key(|state| state.version) {
-                    None => Goal::Idle,
-                    Some(oldest) if states().all(|state| state == oldest) => Goal::Met,
-                    Some(oldest) => Goal::Pending(oldest.version.into()),
+                    None => LivenessState::Idle,
+                    Some(oldest) if states().all(|state| state == oldest) => LivenessState::Met,
+                    Some(oldest) => LivenessState::Pending(oldest.version.into()),
                 }
             },
         );

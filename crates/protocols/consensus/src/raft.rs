@@ -26,7 +26,7 @@ use faultline_runtime::{
     Curve, Elapsed, Interest, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo, Values,
     metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{Entry, FaultKind, Flight, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
@@ -249,7 +249,7 @@ impl System for Raft {
             "A leader is elected",
             &[FaultKind::Duplicate],
             |run| run.config().election_timeout.scaled(safety::LEADERLESS_MAX),
-            |run| Goal::met_if(leader(run).is_some()),
+            |run| LivenessState::met_if(leader(run).is_some()),
         );
     }
 

@@ -19,7 +19,7 @@ use faultline_runtime::{
     Elapsed, Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario, Scene, System,
     SystemInfo, Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
@@ -322,8 +322,8 @@ impl System for Transactions {
                     * 10
             },
             |run| match run.counter("commits") {
-                0 => Goal::Pending(0),
-                commits => Goal::Ongoing(commits),
+                0 => LivenessState::Pending(0),
+                commits => LivenessState::Ongoing(commits),
             },
         );
     }

@@ -21,7 +21,7 @@ use faultline_runtime::{
     Curve, Integral, Interest, Latest, NodeState, OwnCommand, Playground, Scenario, Scene, States,
     System, SystemInfo, Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{
     Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World,
 };
@@ -373,9 +373,9 @@ impl System for Registry {
                 let states = run.system.states.current().iter();
                 let missing = states.filter(|(state, _)| state.is_missing());
                 match missing.map(|(_, since)| since.as_nanos()).min() {
-                    Some(earliest) => Goal::Pending(earliest),
-                    None if run.system.count(|one| one.runs) == 0 => Goal::Idle,
-                    None => Goal::Met,
+                    Some(earliest) => LivenessState::Pending(earliest),
+                    None if run.system.count(|one| one.runs) == 0 => LivenessState::Idle,
+                    None => LivenessState::Met,
                 }
             },
         );

@@ -36,7 +36,7 @@ use faultline_runtime::{
     Interest, Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo,
     Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{
     FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World,
 };
@@ -536,7 +536,7 @@ impl System for Service {
             "A request succeeds",
             &[],
             |run| run.config().timeout * 2,
-            |run| Goal::Attempts {
+            |run| LivenessState::Attempts {
                 succeeded: run.counter("requests_ok"),
                 failed: run.counter("timeouts") + run.counter("refused"),
             },

@@ -27,7 +27,7 @@ use faultline_runtime::{
     CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand, Sampled,
     Scenario, Scene, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
@@ -340,11 +340,11 @@ impl System for Stampede {
                 // Under steady traffic some request is nearly always in flight.
                 let is_steady = has_answers && run.config().asks == Asks::Again;
                 match nodes(run).0.calls.iter().next() {
-                    _ if run.is_down(CLIENTS) => Goal::Idle,
-                    Some((oldest, ..)) if is_steady => Goal::Ongoing(oldest.into()),
-                    Some((oldest, ..)) => Goal::Pending(oldest.into()),
-                    None if has_answers => Goal::Met,
-                    None => Goal::Idle,
+                    _ if run.is_down(CLIENTS) => LivenessState::Idle,
+                    Some((oldest, ..)) if is_steady => LivenessState::Ongoing(oldest.into()),
+                    Some((oldest, ..)) => LivenessState::Pending(oldest.into()),
+                    None if has_answers => LivenessState::Met,
+                    None => LivenessState::Idle,
                 }
             },
         );

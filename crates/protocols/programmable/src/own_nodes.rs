@@ -3,6 +3,7 @@
 //! Messages are those of [Maelstrom](https://github.com/jepsen-io/maelstrom), so the well-known
 //! challenges that were written for it are workloads here, and the same program runs there.
 
+mod activity;
 pub mod checkers;
 mod commands;
 mod knowledge;
@@ -14,7 +15,6 @@ mod playground;
 mod profile;
 pub mod raft_checkers;
 mod replicas;
-mod story;
 mod verdict;
 mod wording;
 
@@ -40,12 +40,12 @@ use crate::host::settings::{Cables, Role, Settings};
 use crate::host::workload::Workload;
 use crate::host::{self, faults};
 pub use crate::host::{message, program};
+use activity::Activity;
 use knowledge::Knowledge;
 use message::{Body, plain};
 use profile::{Offered, Params};
 use program::{BUILTINS, FUNCTIONS};
 use replicas::Replicas;
-use story::Story;
 use wording::Wording;
 
 /// The registry's entry.
@@ -75,7 +75,7 @@ pub static INFO: SystemInfo = SystemInfo {
 pub struct OwnNodes {
     judge: Judge,
     replicas: Replicas,
-    story: Story,
+    activity: Activity,
     /// The program's first mistake.
     mistake: Option<Wording>,
     /// A node that did not answer its final read.
@@ -111,7 +111,7 @@ impl OwnNodes {
         let system = Self {
             replicas: Replicas::new(judge.settings.nodes),
             judge,
-            story: Story::default(),
+            activity: Activity::default(),
             mistake: None,
             silent: None,
             extra_field: None,
@@ -238,7 +238,7 @@ impl System for OwnNodes {
     fn on_line(&mut self, world: &World<Node<Self>>, node: NodeId, line: &Line) {
         let (now, settings) = (world.now(), world.config());
         self.judge.record::<Self>(world, node, line);
-        self.story.record(now, node, line, settings);
+        self.activity.record(now, node, line, settings);
         match (line, self.judge.latest_of(node)) {
             (Line::Received(from, body), _) => match settings.role(node) {
                 Role::Server if settings.is_client(*from) => {
@@ -264,7 +264,7 @@ impl System for OwnNodes {
         self.judge.observe(world);
         self.replicas.forget_stopped(world);
         self.keep_mistake();
-        self.story.observe(world, &self.judge, &self.replicas);
+        self.activity.observe(world, &self.judge, &self.replicas);
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {

@@ -15,7 +15,7 @@ use faultline_runtime::{
     Curve, Interest, NodeState, Playground, Scenario, Scene, States, Stopwatch, System, SystemInfo,
     Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{
     FaultKind, Flight, Latency, Link, Monitor, Network, NodeId, Status, Time, World,
 };
@@ -217,8 +217,10 @@ impl System for Bully {
                 (settings.poll_every + exchange * 2 + settings.coordinator_wait) * 2
             },
             |run| match run.running().count() {
-                0 => Goal::Idle,
-                all => Goal::met_if(leaders(run).any(|leader| followers(run, leader) == all)),
+                0 => LivenessState::Idle,
+                all => {
+                    LivenessState::met_if(leaders(run).any(|leader| followers(run, leader) == all))
+                }
             },
         );
         monitor.sometimes(

@@ -21,7 +21,7 @@ use faultline_runtime::{
     CommandError, CommandSpec, Curve, Elapsed, Interest, NodeState, OwnCommand, Playground,
     ReadCommand, Scenario, Scene, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{
     Entry, FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World,
 };
@@ -349,9 +349,9 @@ impl System for Gossip {
                 expected * 2 + (settings.period + settings.latency) * 15 + settings.anti_entropy * 3
             },
             |run| match (run.system.news, run.system.last_census) {
-                (None, _) | (_, Census { live: 0, .. }) => Goal::Idle,
-                (_, census) if census.informed == census.live => Goal::Met,
-                (Some(news), _) => Goal::Pending(news.at.as_nanos()),
+                (None, _) | (_, Census { live: 0, .. }) => LivenessState::Idle,
+                (_, census) if census.informed == census.live => LivenessState::Met,
+                (Some(news), _) => LivenessState::Pending(news.at.as_nanos()),
             },
         );
     }

@@ -25,7 +25,7 @@ use faultline_runtime::{
     CommandError, CommandSpec, Curve, Interest, Lab, Latest, NodeState, OwnCommand, ReadCommand,
     Scene, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{
     Entry, Fault, FaultKind, Flight, Latency, Link, Monitor, Network, NodeId, Span, Status, Time,
     World,
@@ -464,7 +464,7 @@ impl System for Quorum {
             "A read succeeds",
             &[FaultKind::Duplicate],
             |run| run.config().timeout * 5,
-            |run| Goal::Attempts {
+            |run| LivenessState::Attempts {
                 succeeded: run.counter("reads_ok"),
                 failed: run.counter("reads_failed"),
             },

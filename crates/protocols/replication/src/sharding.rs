@@ -29,7 +29,7 @@ use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
     Scene, System, SystemInfo, Values, metrics,
 };
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
@@ -391,9 +391,9 @@ impl System for Sharding {
             // Many retries without a single key arriving.
             |_| Span::from_secs(5),
             |run| match run.system.misplaced {
-                0 if run.system.awaits_change => Goal::Idle,
-                0 => Goal::Met,
-                keys => Goal::Pending(keys as u64),
+                0 if run.system.awaits_change => LivenessState::Idle,
+                0 => LivenessState::Met,
+                keys => LivenessState::Pending(keys as u64),
             },
         );
     }

@@ -6,7 +6,7 @@
 //!
 //! 1. `compile` parses the text, adapts programs written for Starlark, and inserts step counting.
 //! 2. `vm` holds the thread's interpreter, with its guards, built-ins and library.
-//! 3. `engine` loads the program into a `realm`: one node's own modules and built-ins.
+//! 3. `loaded` loads the program into a `realm`: one node's own modules and built-ins.
 //! 4. `meter` counts steps and memory, and [`backstop`] catches what it cannot interrupt.
 //! 5. `messages` turns an error of any stage into a [`CodeError`] with a place and a hint.
 //!
@@ -17,10 +17,10 @@ mod compile;
 mod corrections;
 mod data;
 mod drive;
-mod engine;
 mod error;
 mod limits;
 mod live;
+mod loaded;
 pub mod memory;
 mod messages;
 mod meter;

@@ -13,7 +13,7 @@ use litemap::LiteMap;
 use rustpython_vm::builtins::PyDictRef;
 use rustpython_vm::{PyObjectRef, PyResult, VirtualMachine};
 
-use crate::engine::Shared;
+use crate::loaded::Shared;
 use crate::vm::identity::Ids;
 use crate::{meter, vm};
 

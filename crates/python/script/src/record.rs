@@ -12,9 +12,9 @@ use litemap::LiteMap;
 
 use crate::compile::{self, Code};
 use crate::drive::DrivenRun;
-use crate::engine::{Loaded, Names, Shared};
 use crate::error::{CodeError, Kind};
 use crate::limits::Limits;
+use crate::loaded::{Loaded, Names, Shared};
 use crate::protocol::{Audience, Hosting};
 use crate::text::Source;
 use crate::vm::import;

@@ -20,7 +20,7 @@ use crate::data::{self, Reader};
 use crate::drive::{DrivenRun, Halt};
 use crate::error::Kind;
 use crate::realm::{self, Realm};
-use crate::{engine, messages, meter, stack};
+use crate::{loaded, messages, meter, stack};
 
 /// Why a built-in refuses a program that is about to be loaded afresh.
 const RESTARTING: &str = "the program is restarting";
@@ -287,7 +287,7 @@ impl Caller for Calling<'_> {
     fn call(&mut self, function: &Function, arguments: &[Datum]) -> Given {
         let (realm, vm) = (self.realm, self.vm);
         let function = held(function, realm).ok_or("this function belongs to another program")?;
-        if !engine::accepts(&function, arguments.len(), vm) {
+        if !loaded::accepts(&function, arguments.len(), vm) {
             let takes = match arguments.len() {
                 1 => "one argument, as in def rule(user):".to_owned(),
                 count => format!("{count} arguments"),

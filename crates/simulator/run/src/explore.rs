@@ -86,7 +86,7 @@ pub struct Exploration {
     healthy: Link,
     workloads: Vec<Workload>,
     events_max: u64,
-    goals: Vec<Goal>,
+    claims: Vec<Claim>,
     runs: u64,
     batches: u64,
     /// How many trials each strategy has had, and how many seeds were tried without any fault.
@@ -112,7 +112,7 @@ pub struct Promise {
 
 /// Properties that claim to survive the same faults.
 #[derive(Clone, Debug, PartialEq)]
-struct Goal {
+struct Claim {
     faults: Vec<FaultKind>,
     properties: Vec<&'static str>,
     /// If they claim only to recover from the faults, how soon after the repair.
@@ -169,7 +169,7 @@ impl Exploration {
             "" => report.kind == "always" || is_protocol,
             name => report.name == name,
         };
-        let mut goals: Vec<Goal> = Vec::new();
+        let mut claims: Vec<Claim> = Vec::new();
         for report in checkable.iter().filter(is_meant) {
             let recovery = report.within.filter(|_| is_protocol);
             if recovery.is_none() {
@@ -177,17 +177,18 @@ impl Exploration {
                 run.until += report.within.unwrap_or_default().as_nanos();
             }
             let faults = faults.as_deref().unwrap_or(report.survives);
-            let is_alike = |goal: &&mut Goal| goal.faults == faults && goal.recovery == recovery;
-            match goals.iter_mut().find(is_alike) {
-                Some(goal) => goal.properties.push(report.name),
-                None => goals.push(Goal {
+            let is_alike =
+                |claim: &&mut Claim| claim.faults == faults && claim.recovery == recovery;
+            match claims.iter_mut().find(is_alike) {
+                Some(claim) => claim.properties.push(report.name),
+                None => claims.push(Claim {
                     faults: faults.to_vec(),
                     properties: vec![report.name],
                     recovery,
                 }),
             }
         }
-        if goals.is_empty() {
+        if claims.is_empty() {
             return Err(NoProperty {
                 system: lab.info().name,
                 given: property,
@@ -206,7 +207,7 @@ impl Exploration {
             healthy: *lab.kernel().network().default_link(),
             workloads,
             events_max: lab.events() * 4 + if has_workload { 5_000 } else { 1_000 },
-            goals,
+            claims,
             runs: 0,
             batches: 0,
             random: [0; 3],
@@ -306,21 +307,21 @@ impl Exploration {
 
     /// What must hold, with what may happen.
     pub fn promises(&self) -> Vec<Promise> {
-        let promises = self.goals.iter().flat_map(|goal| {
+        let promises = self.claims.iter().flat_map(|claim| {
             let promise = |name: &&'static str| Promise {
                 name,
-                faults: goal.faults.clone(),
+                faults: claim.faults.clone(),
             };
-            goal.properties.iter().map(promise)
+            claim.properties.iter().map(promise)
         });
         promises.collect()
     }
 
-    /// Each workload for each goal, without faults.
+    /// Each workload for each claim, without faults.
     fn workloads_alone(&self) -> Vec<Plan> {
         let plans = (0..self.workloads.len()).flat_map(|workload| {
-            (0..self.goals.len()).map(move |goal| Plan {
-                goal,
+            (0..self.claims.len()).map(move |claim| Plan {
+                claim,
                 workload,
                 seed: self.run.seed,
                 ..Plan::default()
@@ -329,19 +330,19 @@ impl Exploration {
         plans.take(BATCH).collect()
     }
 
-    /// A run without any fault for each goal, with the next seed.
+    /// A run without any fault for each claim, with the next seed.
     fn add_calm_runs(&mut self) {
         let seed = self.run.seed.wrapping_add(self.calm);
         let workload = self.calm as usize % self.workloads.len();
         self.calm += 1;
-        let plan = |goal| Plan {
-            goal,
+        let plan = |claim| Plan {
+            claim,
             seed,
             workload,
             branches: true,
             ..Plan::default()
         };
-        self.next.extend((0..self.goals.len()).map(plan));
+        self.next.extend((0..self.claims.len()).map(plan));
     }
 
     fn trial(&self, plan: &Plan) -> Trial {
@@ -354,7 +355,7 @@ impl Exploration {
         let last = plan.faults.last().map_or(Time::ZERO, |(at, _)| *at);
         // What takes much longer to break is no smaller.
         let found = self.found.as_ref().map(|found| found.broken.1.as_nanos());
-        let until = match self.goals[plan.goal].recovery {
+        let until = match self.claims[plan.claim].recovery {
             // The system may make a little progress after the repair, and only then get stuck.
             Some(within) => run.until + within.scaled(1.5).as_nanos(),
             None => found.map_or(run.until, |at| run.until.min(at + run.until / 4)),
@@ -365,7 +366,7 @@ impl Exploration {
             nemesis: plan.nemesis,
             strategy: plan.strategy,
             run,
-            goal: self.goals[plan.goal].clone(),
+            claim: self.claims[plan.claim].clone(),
             branches_from: plan.branches.then_some(last),
             events_max,
         }
@@ -384,7 +385,7 @@ impl Exploration {
     /// plan, or shrinking would remove them and blame the system for a fault that never ends.
     fn repairs(&self, plan: &Plan) -> Vec<(Time, Fault)> {
         let is_calm = plan.faults.is_empty() && plan.nemesis.is_none();
-        if self.goals[plan.goal].recovery.is_none() || is_calm {
+        if self.claims[plan.claim].recovery.is_none() || is_calm {
             return Vec::new();
         }
         let mut owed = Vec::new();

@@ -333,13 +333,16 @@ pub fn question(
     hash.value()
 }
 
+/// The former name of [`TapePlayer`].
+pub use TapePlayer as Player;
+
 /// Plays a tape.
-pub struct Player {
+pub struct TapePlayer {
     tape: RefCell<Rc<Tape>>,
     ended: Cell<bool>,
 }
 
-impl Player {
+impl TapePlayer {
     /// A player of a tape.
     pub fn new(tape: Rc<Tape>) -> Self {
         Self {
@@ -356,7 +359,7 @@ impl Player {
     }
 }
 
-impl Program for Player {
+impl Program for TapePlayer {
     fn defines(&self, function: &str) -> bool {
         self.tape
             .borrow()

@@ -10,8 +10,10 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::{EntryId, FaultKind, Kernel, Outcome, Process, Span, Stop, Time, World};
-pub use liveness::Goal;
 use liveness::Liveness;
+pub use liveness::LivenessState;
+/// The former name of [`LivenessState`].
+pub use liveness::LivenessState as Goal;
 
 /// When a predicate must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +49,7 @@ pub enum Verdict {
 }
 
 /// A predicate over states.
-type Predicate<W> = Arc<dyn Fn(&W) -> Goal + Send + Sync>;
+type Predicate<W> = Arc<dyn Fn(&W) -> LivenessState + Send + Sync>;
 
 /// A named predicate over the states of a run.
 pub struct Property<W> {
@@ -101,7 +103,9 @@ impl<W> Property<W> {
     pub fn holds(&self, state: &W) -> bool {
         matches!(
             (self.holds)(state),
-            Goal::Met | Goal::Ongoing(_) | Goal::Attempts { succeeded: 1.., .. }
+            LivenessState::Met
+                | LivenessState::Ongoing(_)
+                | LivenessState::Attempts { succeeded: 1.., .. }
         )
     }
 
@@ -165,7 +169,7 @@ impl<W> Monitor<W> {
         text: &'static str,
         survives: &'static [FaultKind],
         within: fn(&W) -> Span,
-        goal: impl Fn(&W) -> Goal + Send + Sync + 'static,
+        goal: impl Fn(&W) -> LivenessState + Send + Sync + 'static,
     ) {
         self.watch(
             name,
@@ -184,7 +188,7 @@ impl<W> Monitor<W> {
         text: &'static str,
         survives: &'static [FaultKind],
         deadline: Span,
-        goal: impl Fn(&W) -> Goal + Send + Sync + 'static,
+        goal: impl Fn(&W) -> LivenessState + Send + Sync + 'static,
     ) {
         self.eventually_within(name, text, survives, |_| Span::MAX, goal);
         if let Some((property, ..)) = self.watched.last_mut() {
@@ -351,7 +355,7 @@ impl<P: Process> Monitor<World<P>> {
 }
 
 fn predicate<W>(holds: impl Fn(&W) -> bool + Send + Sync + 'static) -> Predicate<W> {
-    Arc::new(move |state| Goal::met_if(holds(state)))
+    Arc::new(move |state| LivenessState::met_if(holds(state)))
 }
 
 fn moment(kernel: &Kernel) -> Moment {

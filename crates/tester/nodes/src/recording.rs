@@ -8,7 +8,7 @@ use std::sync::Arc;
 use faultline_programmable::stdio::json;
 use faultline_programmable::stdio::transcript::{self, Output};
 use faultline_runtime::Lab;
-use faultline_runtime::code::{Player, Tape};
+use faultline_runtime::code::{Tape, TapePlayer};
 use faultline_sim::{NodeId, Time};
 
 use crate::{Error, LogLine, Outcome, Test};
@@ -112,6 +112,7 @@ impl Recording {
     /// # Errors
     /// As [`Recording::tape`].
     pub fn lab(&self) -> Result<Lab, Error> {
-        self.test.start(Rc::new(Player::new(Rc::new(self.tape()?))))
+        self.test
+            .start(Rc::new(TapePlayer::new(Rc::new(self.tape()?))))
     }
 }

@@ -12,7 +12,7 @@ use crate::past::Events;
 
 /// What each node has done. The run's log would not serve, as heartbeats soon displace all else.
 #[derive(Clone, Default)]
-pub(super) struct Story {
+pub(super) struct Narrator {
     seen: [Seen; NODES as usize],
     deeds: Latest<(NodeId, Arc<str>)>,
 }
@@ -25,7 +25,7 @@ struct Seen {
     is_blocked: bool,
 }
 
-impl Story {
+impl Narrator {
     pub fn observe(&mut self, world: &World<Node>) {
         for id in world.running() {
             let log = &world.disk(id).log;
@@ -83,7 +83,7 @@ fn participates(world: &World<Node>, id: NodeId, state: Routing, status: Status)
 }
 
 pub(super) fn latest_events(run: &Scene<Canary>, count: usize) -> Events {
-    let deeds = run.system.story.deeds.iter().rev().take(count);
+    let deeds = run.system.narrator.deeds.iter().rev().take(count);
     deeds
         .map(|(at, (node, deed))| (*at, format!("{} {deed}.", run.title(*node))))
         .collect()

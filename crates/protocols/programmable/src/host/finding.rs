@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_runtime::Scene;
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Monitor, NodeId, Span, Time};
 use faultline_view::Label;
 use faultline_view::sorting::SmallSort;
@@ -98,11 +98,11 @@ impl Verdict {
         !matches!(self, Self::Incorrect(_))
     }
 
-    pub const fn goal(&self) -> Goal {
+    pub const fn goal(&self) -> LivenessState {
         match self {
-            Self::Running | Self::Undecided(_) => Goal::Idle,
-            Self::Passed(_) => Goal::Met,
-            Self::Incorrect(_) | Self::Unavailable(_) => Goal::Missed,
+            Self::Running | Self::Undecided(_) => LivenessState::Idle,
+            Self::Passed(_) => LivenessState::Met,
+            Self::Incorrect(_) | Self::Unavailable(_) => LivenessState::Missed,
         }
     }
 
@@ -143,7 +143,7 @@ impl Verdict {
 pub fn watch<P: Profile>(
     monitor: &mut Monitor<Scene<P>>,
     is_right: fn(&Scene<P>) -> bool,
-    goal: fn(&Scene<P>) -> Goal,
+    goal: fn(&Scene<P>) -> LivenessState,
 ) {
     let faults = &[FaultKind::Crash, FaultKind::Partition];
     monitor.always(

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_runtime::protocol::Invariant;
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{Span, Time};
 
 #[derive(Clone)]
@@ -17,7 +17,7 @@ pub struct Liveness {
 #[derive(Clone)]
 struct State {
     at: Time,
-    goal: Goal,
+    goal: LivenessState,
     /// When the goal last changed. A new reason alone is not progress.
     since: Time,
     reason: Rc<str>,
@@ -41,11 +41,13 @@ impl Liveness {
         }
     }
 
-    pub fn goal(&self) -> Goal {
-        self.states.last().map_or(Goal::Idle, |state| state.goal)
+    pub fn goal(&self) -> LivenessState {
+        self.states
+            .last()
+            .map_or(LivenessState::Idle, |state| state.goal)
     }
 
-    pub fn note(&mut self, at: Time, goal: Goal, reason: &str) {
+    pub fn note(&mut self, at: Time, goal: LivenessState, reason: &str) {
         let unchanged = self.states.last().filter(|state| state.goal == goal);
         let state = State {
             at,
@@ -63,7 +65,7 @@ impl Liveness {
             let deadline = since + within;
             let next = self.states.get(index + 1);
             let has_passed = next.map_or(deadline <= end, |next| deadline < next.at);
-            (state.goal != Goal::Met && has_passed).then_some(Overdue {
+            (state.goal != LivenessState::Met && has_passed).then_some(Overdue {
                 since,
                 deadline,
                 reason: &state.reason,
@@ -79,8 +81,8 @@ impl Liveness {
         };
         let since = state.since.as_secs_f64();
         match state.goal {
-            Goal::Met => format!("{name} holds."),
-            Goal::Ongoing(_) => format!("{name} last made progress at {since:.2} s."),
+            LivenessState::Met => format!("{name} holds."),
+            LivenessState::Ongoing(_) => format!("{name} last made progress at {since:.2} s."),
             _ => format!("{name} has been false since {since:.2} s. {}", state.reason)
                 .trim_end()
                 .to_owned(),
@@ -90,7 +92,7 @@ impl Liveness {
 
 #[cfg(test)]
 mod tests {
-    use faultline_sim::property::Goal::{Met, Ongoing, Pending};
+    use faultline_sim::property::LivenessState::{Met, Ongoing, Pending};
 
     use super::*;
 

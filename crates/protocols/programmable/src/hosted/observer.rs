@@ -8,7 +8,7 @@ use faultline_runtime::code::{Datum, Entries, ProtocolRun, Turn};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::protocol::Invariant;
 use faultline_runtime::{MetricValue, Metrics};
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 use faultline_sim::{NodeId, Span, Status, Time, World};
 
 use super::charts::Charts;
@@ -222,8 +222,10 @@ impl Observer {
         for change in Fields::of(&progress).each() {
             let mut all = self.liveness.iter_mut();
             if let Some(property) = all.find(|one| one.declared.name == change.text(0)) {
-                let count = change.number(1).map(|count| Goal::Ongoing(count.to_bits()));
-                let goal = count.unwrap_or(Goal::met_if(change.flag(1)));
+                let count = change
+                    .number(1)
+                    .map(|count| LivenessState::Ongoing(count.to_bits()));
+                let goal = count.unwrap_or(LivenessState::met_if(change.flag(1)));
                 property.note(now, goal, change.text(2));
             }
         }

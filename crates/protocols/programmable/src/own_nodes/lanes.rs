@@ -10,7 +10,7 @@ use faultline_view::chart::Chart;
 use faultline_view::lanes::{Annotations, Arrow, Caption, Event, Lane, LaneDiagram};
 
 use super::OwnNodes;
-use super::story::Message;
+use super::activity::Message;
 use crate::host::finding::Category;
 use crate::host::history::Request;
 use crate::host::message::plain;
@@ -25,7 +25,7 @@ const WORDS_MAX: usize = 24;
 
 /// Every message, with what the nodes logged and the requests that failed.
 pub fn messages(run: &Scene<OwnNodes>) -> Chart {
-    let (settings, story) = (run.config(), &run.system.story);
+    let (settings, activity) = (run.config(), &run.system.activity);
     // Each client stands above its node.
     let with_client = |id: NodeId| [NodeId(settings.nodes + id.0), id];
     let mut shown: Vec<NodeId> = run.config().servers().flat_map(with_client).collect();
@@ -35,7 +35,7 @@ pub fn messages(run: &Scene<OwnNodes>) -> Chart {
     let lane = |id: NodeId| shown.iter().position(|one| *one == id).unwrap_or(0);
 
     let (mut events, mut arrows) = (Vec::new(), Vec::new());
-    for (sent, message) in story.messages.iter() {
+    for (sent, message) in activity.messages.iter() {
         let arrives = message.arrived.or_else(|| due(run, message));
         let end = arrives.unwrap_or(*sent + settings.latency);
         let has_client = settings.is_client(message.from.max(message.to));

@@ -15,8 +15,8 @@ use faultline_view::mechanism::{Diagram, Mechanism, Pen};
 use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
 use super::OwnNodes;
+use super::activity::LANES_MAX;
 use super::knowledge::mentions;
-use super::story::LANES_MAX;
 use crate::caption::{Caption, counted};
 use crate::host::message::{Body, plain};
 use crate::host::process::{Node, Timer};

@@ -11,9 +11,9 @@ use crate::host::workload::Workload;
 use crate::sentences::{quoted, sent};
 
 pub fn latest(run: &Scene<OwnNodes>, count: usize) -> Vec<(Time, String)> {
-    let story = &run.system.story;
+    let activity = &run.system.activity;
     let mut events = Vec::new();
-    let changes = story.everywhere.points().windows(2).rev();
+    let changes = activity.everywhere.points().windows(2).rev();
     for change in changes.filter(|pair| pair[1].1 > pair[0].1).take(count) {
         let (at, values) = change[1];
         events.push((
@@ -23,7 +23,7 @@ pub fn latest(run: &Scene<OwnNodes>, count: usize) -> Vec<(Time, String)> {
     }
     events.extend(narration::latest(run, count));
     if run.config().clients == 0 {
-        let messages = story.messages.iter().rev();
+        let messages = activity.messages.iter().rev();
         let messages = messages.map(|(at, one)| ((*at, one.from, one.body.kind()), one.to));
         events.extend(sent(run, messages, count));
     }

@@ -7,8 +7,8 @@ use faultline_view::chart::{Axis, Chart};
 use faultline_view::picture::{Block, Picture, chart, column, figure, text};
 use faultline_view::{Tone, View};
 
+use super::activity::LANES_MAX;
 use super::knowledge::{Knowledge, mentions};
-use super::story::LANES_MAX;
 use super::{OwnNodes, lanes, mechanism};
 use crate::host::finding::Category;
 use crate::host::message::int;
@@ -58,20 +58,20 @@ fn window(run: &Scene<OwnNodes>, rate: u32) -> Window {
 /// How far the nodes lag behind the clients, and what keeping up costs.
 fn broadcast(run: &Scene<OwnNodes>) -> Block {
     // These curves reach back equally far at any rate.
-    let (story, window) = (&run.system.story, window(run, 1));
+    let (activity, window) = (&run.system.activity, window(run, 1));
     let line = |label, tone, curve: &Curve| window.steps(label, tone, curve.line(run.now()));
     let counts = |title| window.chart(run, Axis::new(title, "so far").whole().including(2.0));
     let values = counts("Values from clients")
         .line(line(
             "Accepted by a node",
             Tone::Series(1),
-            &story.acknowledged,
+            &activity.acknowledged,
         ))
-        .line(line("On every node", Tone::Series(0), &story.everywhere).area());
+        .line(line("On every node", Tone::Series(0), &activity.everywhere).area());
     let traffic = counts("Messages between nodes")
         .unlabelled_shades()
-        .line(line("Sent", Tone::Muted, &story.traffic));
-    let note = story
+        .line(line("Sent", Tone::Muted, &activity.traffic));
+    let note = activity
         .was_partitioned
         .then(|| partition_note(run).optional());
     let blocks = [Some(chart(values)), note, Some(chart(traffic).optional())];
@@ -97,12 +97,16 @@ fn partition_note(run: &Scene<OwnNodes>) -> Block {
 
 /// What each replica last told a client, against the true total.
 fn counter(run: &Scene<OwnNodes>) -> Chart {
-    let story = &run.system.story;
+    let activity = &run.system.activity;
     let axis = Axis::new("Total last read at each node", "")
         .whole()
         .including(5.0);
     let window = window(run, run.config().rate);
-    let added = window.steps("True total", Tone::Ink, story.acknowledged.line(run.now()));
+    let added = window.steps(
+        "True total",
+        Tone::Ink,
+        activity.acknowledged.line(run.now()),
+    );
     let mut chart = window.chart(run, axis).line(added.theory());
     for node in run.config().servers() {
         let own = run

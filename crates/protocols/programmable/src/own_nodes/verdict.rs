@@ -1,7 +1,7 @@
 //! What the judge's findings add up to in the lab, which lets a few requests fail.
 
 use faultline_sim::Span;
-use faultline_sim::property::Goal;
+use faultline_sim::property::LivenessState;
 
 use super::OwnNodes;
 use super::wording::Wording;
@@ -37,11 +37,12 @@ impl OwnNodes {
     }
 
     /// The verdict as a liveness goal. An inconclusive run is not held against the program.
-    pub(super) fn goal(&self) -> Goal {
+    pub(super) fn goal(&self) -> LivenessState {
         if !self.has_verdict() || self.is_undecided() || self.is_right() && self.was_cut_short() {
-            return Goal::Idle;
+            return LivenessState::Idle;
         }
-        self.failure().map_or(Goal::Met, |_| Goal::Missed)
+        self.failure()
+            .map_or(LivenessState::Met, |_| LivenessState::Missed)
     }
 
     /// Keeps the first mistake, so that no later fault or read can make up for it.

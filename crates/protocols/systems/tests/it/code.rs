@@ -300,7 +300,7 @@ fn a_run_that_plays_the_tape_is_the_recorded_one() {
     ];
     let program = in_turn();
     let recorded = run(&service::INFO, &set, &commands, 12, program.clone());
-    let player = Rc::new(Player::new(program.tape()));
+    let player = Rc::new(TapePlayer::new(program.tape()));
     let mut played = run(&service::INFO, &set, &commands, 12, player.clone());
     assert_eq!(played.fingerprint(), recorded.fingerprint());
     let at_the_end = played.metrics();
@@ -342,7 +342,7 @@ fn a_tape_says_when_it_has_ended() {
         ..Tape::default()
     };
     tape.turns.insert(turn(0), Datum::Int(2));
-    let player = Player::new(Rc::new(tape));
+    let player = TapePlayer::new(Rc::new(tape));
     assert!(player.defines("pick") && !player.defines("hash"));
     assert_eq!(player.ask("pick", turn(0), &Vec::new), Some(Datum::Int(2)));
     assert!(!player.ended());

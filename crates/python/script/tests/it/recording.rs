@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_script::{CodeError, Kind, Limits, Source, Stats, check, record};
 use faultline_sim::Time;
-use faultline_systems::code::{Datum, FunctionSpec, Player, Program, Tape, Turn};
+use faultline_systems::code::{Datum, FunctionSpec, Program, Tape, TapePlayer, Turn};
 use faultline_systems::sharding::hashing::{Hash, Placer, Strategy};
 use faultline_systems::sharding::strategies::BUILTINS;
 
@@ -73,7 +73,7 @@ fn a_hash_in_python_gives_what_the_same_hash_gives_in_rust() {
     assert_eq!(answers.unwrap().values, expected);
     assert_eq!(tape.functions, ["hash"]);
     assert_eq!(stats.questions, 1_000);
-    let player = Player::new(Rc::new(tape));
+    let player = TapePlayer::new(Rc::new(tape));
     let played = player.each("hash", &[], &keys).unwrap();
     assert_eq!(played.values, expected);
     assert!(!player.ended());

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Fault, Purpose, Stream, Time};
 
-use super::{Exploration, Goal, messages, random};
+use super::{Claim, Exploration, messages, random};
 
 /// One in so many runs tests recovery, which takes several times as long as the others.
 const RECOVERY_EVERY: u64 = 12;
@@ -13,8 +13,8 @@ const MESSAGES_AFTER: u64 = 32;
 /// What is done to a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
-    /// The goal's index.
-    pub goal: usize,
+    /// The claim's index.
+    pub claim: usize,
     /// The workload's index.
     pub workload: usize,
     pub seed: u64,
@@ -39,25 +39,25 @@ pub enum Strategy {
 }
 
 impl Exploration {
-    /// Random faults; in every second run of a goal with another seed.
+    /// Random faults; in every second run of a claim with another seed.
     pub(super) fn random_plan(&mut self) -> Plan {
         let strategy = self.next_strategy();
         let turns = self.turns(strategy);
         let (number, count) = (self.random[strategy as usize], turns.len() as u64);
         self.random[strategy as usize] += 1;
-        let (goal, round) = (turns[(number % count) as usize], number / count);
+        let (claim, round) = (turns[(number % count) as usize], number / count);
         let random = &mut Stream::derive(self.run.seed, Purpose::Chaos, number);
         let end = Time::from_nanos(self.run.until);
         let watches = strategy != Strategy::Nemesis || round % 5 > 0 && !self.is_driven;
         let nemesis = watches.then(|| random.range(0, u64::MAX));
         Plan {
-            goal,
+            claim,
             nemesis,
             strategy,
             seed: self.run.seed.wrapping_add(round / 2 * (round % 2)),
             faults: match nemesis {
                 Some(_) => Vec::new(),
-                None => random::faults(&self.goals[goal].faults, &self.nodes, end, random),
+                None => random::faults(&self.claims[claim].faults, &self.nodes, end, random),
             },
             workload: random.index(self.workloads.len()),
             branches: false,
@@ -81,19 +81,19 @@ impl Exploration {
         possible.map_or(Strategy::Turbulence, |(strategy, _)| strategy)
     }
 
-    /// The indexes of the goals that a strategy suits, once for each of their properties.
+    /// The indexes of the claims that a strategy suits, once for each of their properties.
     fn turns(&self, strategy: Strategy) -> Vec<usize> {
-        let suits = |goal: &Goal| match strategy {
-            Strategy::Nemesis => goal.recovery.is_none(),
+        let suits = |claim: &Claim| match strategy {
+            Strategy::Nemesis => claim.recovery.is_none(),
             Strategy::Messages => {
-                goal.recovery.is_none() && goal.faults.iter().any(messages::applies)
+                claim.recovery.is_none() && claim.faults.iter().any(messages::applies)
             }
-            Strategy::Turbulence => goal.recovery.is_some(),
+            Strategy::Turbulence => claim.recovery.is_some(),
         };
-        let goals = self.goals.iter().enumerate();
-        goals
-            .filter(|(_, goal)| suits(goal))
-            .flat_map(|(index, goal)| goal.properties.iter().map(move |_| index))
+        let claims = self.claims.iter().enumerate();
+        claims
+            .filter(|(_, claim)| suits(claim))
+            .flat_map(|(index, claim)| claim.properties.iter().map(move |_| index))
             .collect()
     }
 }

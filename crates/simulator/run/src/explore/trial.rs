@@ -9,14 +9,14 @@ use super::messages::Adversary;
 use super::nemesis::Nemesis;
 use super::random::{self, FAULTS_MAX, Nodes};
 use super::states::{self, Branch};
-use super::{Goal, Strategy, Turbulence};
+use super::{Claim, Strategy, Turbulence};
 use crate::recording::RecordingRequest;
 
 /// A run to be tried.
 pub struct Trial {
     /// The run.
     pub run: RecordingRequest,
-    pub(super) goal: Goal,
+    pub(super) claim: Claim,
     pub(super) until: Time,
     pub(super) nemesis: Option<u64>,
     pub(super) strategy: Strategy,
@@ -42,16 +42,16 @@ impl Trial {
         let events = self.events_max.saturating_sub(lab.events());
         lab.seek(self.until.max(lab.now()), events);
         // Until it has had time to recover, a system may be stuck through no fault of its own.
-        let due = self.goal.recovery.map(|within| self.end() + within);
+        let due = self.claim.recovery.map(|within| self.end() + within);
         let due = due.unwrap_or(Time::ZERO);
         let reports = lab.properties().into_iter().filter(|_| due <= lab.now());
         let broken = reports.filter_map(|report| match report.state {
-            PropertyState::Violated { at } if self.goal.properties.contains(&report.name) => {
+            PropertyState::Violated { at } if self.claim.properties.contains(&report.name) => {
                 Some((report.name, at.max(due)))
             }
             _ => None,
         });
-        let branches = |from| states::branches(lab, from, &self.goal.faults);
+        let branches = |from| states::branches(lab, from, &self.claim.faults);
         Outcome {
             broken: broken.min_by_key(|(_, at)| *at),
             struck: struck.unwrap_or_default(),
@@ -66,7 +66,7 @@ impl Trial {
 
     /// Adds faults while it runs, and returns them in the order they apply.
     fn disturb(&self, lab: &mut Lab, seed: u64) -> Vec<(Time, Fault)> {
-        let (kinds, nodes, end) = (&self.goal.faults, Nodes::of(lab), self.end());
+        let (kinds, nodes, end) = (&self.claim.faults, Nodes::of(lab), self.end());
         let mut faults = match self.strategy {
             Strategy::Nemesis => {
                 let nemesis = Nemesis::new(seed, self.run.seed, kinds, nodes, end);

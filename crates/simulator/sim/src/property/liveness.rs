@@ -5,7 +5,7 @@ use crate::{Span, Time};
 
 /// Where a liveness goal stands in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goal {
+pub enum LivenessState {
     /// Nothing is expected at present, so no deadline runs.
     Idle,
     /// The goal is met.
@@ -26,7 +26,7 @@ pub enum Goal {
     Missed,
 }
 
-impl Goal {
+impl LivenessState {
     /// Met or pending, for a goal without a measure of progress.
     pub fn met_if(is_met: bool) -> Self {
         if is_met { Self::Met } else { Self::Pending(0) }
@@ -45,7 +45,7 @@ impl Goal {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Liveness {
     within: Span,
-    goal: Goal,
+    goal: LivenessState,
     verdict: Verdict,
     /// When the running deadline started.
     waiting: Option<Moment>,
@@ -55,13 +55,13 @@ impl Liveness {
     pub fn new(within: Span) -> Self {
         Self {
             within,
-            goal: Goal::Idle,
+            goal: LivenessState::Idle,
             verdict: Verdict::Open,
             waiting: None,
         }
     }
 
-    pub fn observe(&mut self, goal: Goal, now: Moment) {
+    pub fn observe(&mut self, goal: LivenessState, now: Moment) {
         if goal == self.goal {
             return;
         }
@@ -75,15 +75,19 @@ impl Liveness {
             _ => Verdict::Violated(now),
         };
         (self.verdict, self.waiting) = match goal {
-            Goal::Idle => (Verdict::Open, None),
-            Goal::Met => (holds, None),
-            Goal::Pending(_) => (Verdict::Open, Some(now)),
-            Goal::Ongoing(_) => (holds, Some(now)),
-            Goal::Missed => (violated, None),
-            Goal::Attempts { succeeded, .. } if succeeded > self.goal.successes() => (holds, None),
-            Goal::Attempts { failed: 0, .. } => (before, None),
-            Goal::Attempts { .. } if self.overdue(now.time).is_some() => (violated, self.waiting),
-            Goal::Attempts { .. } => (before, self.waiting.or(Some(now))),
+            LivenessState::Idle => (Verdict::Open, None),
+            LivenessState::Met => (holds, None),
+            LivenessState::Pending(_) => (Verdict::Open, Some(now)),
+            LivenessState::Ongoing(_) => (holds, Some(now)),
+            LivenessState::Missed => (violated, None),
+            LivenessState::Attempts { succeeded, .. } if succeeded > self.goal.successes() => {
+                (holds, None)
+            }
+            LivenessState::Attempts { failed: 0, .. } => (before, None),
+            LivenessState::Attempts { .. } if self.overdue(now.time).is_some() => {
+                (violated, self.waiting)
+            }
+            LivenessState::Attempts { .. } => (before, self.waiting.or(Some(now))),
         };
         self.goal = goal;
     }
@@ -92,7 +96,7 @@ impl Liveness {
     pub fn restart(&mut self, now: Moment) {
         if !matches!(self.verdict(now.time), Verdict::Violated(_)) {
             self.waiting = match self.goal {
-                Goal::Attempts { .. } => None,
+                LivenessState::Attempts { .. } => None,
                 _ => self.waiting.map(|_| now),
             };
         }
@@ -101,7 +105,7 @@ impl Liveness {
     /// Takes the time, because a stuck system may have no further event to be observed at.
     pub fn verdict(&self, now: Time) -> Verdict {
         match self.goal {
-            Goal::Attempts { .. } => self.verdict,
+            LivenessState::Attempts { .. } => self.verdict,
             _ => self.overdue(now).map_or(self.verdict, Verdict::Violated),
         }
     }
@@ -116,7 +120,7 @@ impl Liveness {
 
 #[cfg(test)]
 mod tests {
-    use super::Goal::{Idle, Met, Missed, Ongoing, Pending};
+    use super::LivenessState::{Idle, Met, Missed, Ongoing, Pending};
     use super::Verdict::{Holds, Open, Violated};
     use super::*;
 
@@ -129,7 +133,7 @@ mod tests {
     }
 
     /// A goal with a deadline of 10 s, after these observations.
-    fn after(goals: &[(u64, Goal)]) -> Liveness {
+    fn after(goals: &[(u64, LivenessState)]) -> Liveness {
         let mut liveness = Liveness::new(Span::from_secs(10));
         for &(second, goal) in goals {
             liveness.observe(goal, at(second));
@@ -139,7 +143,7 @@ mod tests {
 
     #[test]
     fn the_verdict_follows_the_goal_and_its_deadline() {
-        let tried = |succeeded, failed| Goal::Attempts { succeeded, failed };
+        let tried = |succeeded, failed| LivenessState::Attempts { succeeded, failed };
         for (goals, second, expected) in [
             (&[(0, Met), (5, Met)][..], 99, Holds(at(0))),
             (&[(0, Met), (5, Pending(0))], 14, Open),

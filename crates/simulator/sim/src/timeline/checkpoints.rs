@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::goal::{Goal, steps};
+use super::destination::{Destination, steps};
 use super::{Limits, Model};
 use crate::Time;
 
@@ -60,12 +60,12 @@ impl<M: Model> Checkpoints<M> {
         });
     }
 
-    /// The latest checkpoint from which a goal can be reached by going forwards.
-    pub(super) fn latest(&self, goal: Goal) -> &Checkpoint<M> {
-        let reachable = self
-            .list
-            .partition_point(|point| goal.is_at_or_after(point.model.as_ref(), point.applied));
-        // The start of the run is before every goal.
+    /// The latest checkpoint from which a destination can be reached by going forwards.
+    pub(super) fn latest(&self, destination: Destination) -> &Checkpoint<M> {
+        let reachable = self.list.partition_point(|point| {
+            destination.is_at_or_after(point.model.as_ref(), point.applied)
+        });
+        // The start of the run is before every destination.
         &self.list[reachable.saturating_sub(1)]
     }
 

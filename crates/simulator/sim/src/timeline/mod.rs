@@ -8,15 +8,15 @@
 //! The state *at* t has all events and all commands up to and including t.
 
 mod checkpoints;
+mod destination;
 mod entries;
-mod goal;
 mod model;
 
 pub use model::{Action, Model, Refusal};
 
 use checkpoints::Checkpoints;
+use destination::{Destination, steps};
 use entries::Entries;
-use goal::{Goal, steps};
 
 use std::ops::Range;
 
@@ -74,7 +74,7 @@ impl Default for Limits {
 pub struct Progress {
     /// Events that ran in this call.
     pub events: u64,
-    /// Whether the goal is reached; if not, call again to go on.
+    /// Whether the destination is reached; if not, call again to go on.
     pub done: bool,
 }
 
@@ -188,19 +188,19 @@ impl<M: Model> Timeline<M> {
     /// Goes to a time in bites: at most `max_events` events per call, so that a page never
     /// freezes. Call again with the same time until it is done.
     pub fn seek_within(&mut self, time: Time, max_events: u64) -> Progress {
-        self.go(Goal::Time(time), max_events)
+        self.go(Destination::Time(time), max_events)
     }
 
     /// Goes to the moment just after the `n`-th event (0 is the start), or to the end of a run
     /// that has fewer.
     pub fn seek_event(&mut self, n: u64) -> Progress {
-        self.go(Goal::Event(n), self.limits.seek_events)
+        self.go(Destination::Event(n), self.limits.seek_events)
     }
 
     /// Lets the next thing happen, event or command; false if there is none.
     pub fn step(&mut self) -> bool {
         let next = self.step_count() + 1;
-        self.go(Goal::Step(next), 1);
+        self.go(Destination::Step(next), 1);
         self.step_count() == next
     }
 
@@ -209,7 +209,8 @@ impl<M: Model> Timeline<M> {
         let Some(previous) = self.step_count().checked_sub(1) else {
             return false;
         };
-        self.go(Goal::Step(previous), self.limits.seek_events).done
+        self.go(Destination::Step(previous), self.limits.seek_events)
+            .done
     }
 
     /// A second timeline with the same past, cursor and commands.
@@ -283,46 +284,46 @@ impl<M: Model> Timeline<M> {
                 .keep_entries_from(self.entries.resume_from(self.model.next_entry()));
             // At the cursor's own time, the command applies now if nothing else comes first.
             if self.model.now() == at && self.model.next_time().is_none_or(|next| next > at) {
-                self.go(Goal::Time(at), 0);
+                self.go(Destination::Time(at), 0);
             }
         } else {
-            self.restore(Goal::Time(at));
+            self.restore(Destination::Time(at));
             self.entries.forget_from(self.model.next_entry());
             self.model.keep_entries_from(EntryId(0));
-            self.go(Goal::Time(at), self.limits.seek_events);
+            self.go(Destination::Time(at), self.limits.seek_events);
         }
     }
 
-    /// Goes back to the latest checkpoint at or before a goal.
-    fn restore(&mut self, goal: Goal) {
-        let checkpoint = self.checkpoints.latest(goal);
+    /// Goes back to the latest checkpoint at or before a destination.
+    fn restore(&mut self, destination: Destination) {
+        let checkpoint = self.checkpoints.latest(destination);
         self.model = checkpoint.model.as_ref().clone();
         self.applied = checkpoint.applied;
         self.model
             .keep_entries_from(self.entries.resume_from(self.model.next_entry()));
     }
 
-    fn go(&mut self, goal: Goal, max_events: u64) -> Progress {
-        let cursor_is_before = goal.is_at_or_after(&self.model, self.applied);
-        let checkpoint = self.checkpoints.latest(goal);
+    fn go(&mut self, destination: Destination, max_events: u64) -> Progress {
+        let cursor_is_before = destination.is_at_or_after(&self.model, self.applied);
+        let checkpoint = self.checkpoints.latest(destination);
         if !cursor_is_before || checkpoint.steps > self.step_count() {
-            self.restore(goal);
+            self.restore(destination);
         }
-        let progress = self.advance(goal, max_events);
+        let progress = self.advance(destination, max_events);
         self.entries.take_from(&mut self.model);
         self.furthest = self.furthest.max(self.model.now());
         progress
     }
 
-    fn advance(&mut self, goal: Goal, max_events: u64) -> Progress {
+    fn advance(&mut self, destination: Destination, max_events: u64) -> Progress {
         let start = self.model.event_count();
-        let horizon = match goal {
-            Goal::Time(time) => time,
-            Goal::Event(_) | Goal::Step(_) => Time::MAX,
+        let horizon = match destination {
+            Destination::Time(time) => time,
+            Destination::Event(_) | Destination::Step(_) => Time::MAX,
         };
         loop {
             let events = self.model.event_count() - start;
-            let left = goal.steps_left(&self.model, self.applied);
+            let left = destination.steps_left(&self.model, self.applied);
             if left == 0 {
                 return Progress { events, done: true };
             }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use faultline_runtime::Lab;
 use faultline_runtime::checker::Violation;
-use faultline_runtime::code::{Player, ProgramCommand};
+use faultline_runtime::code::{ProgramCommand, TapePlayer};
 use faultline_sim::{NodeId, Span, Time};
 
 use super::{Run, idle_workers};
@@ -78,7 +78,7 @@ fn survives_repeat(lab: &Lab, attempt: &Attempt, seed: u64) -> bool {
     let at_once = design.map(|one| one.text).chain([simulate]);
     let commands = at_once.map(|text| (Span::ZERO, text));
 
-    let program = Rc::new(Player::new(Rc::default()));
+    let program = Rc::new(TapePlayer::new(Rc::default()));
     let mut repeat = Lab::start_with::<DataCenter>(lab.values(), seed, program);
     for (after, text) in commands.chain(crashes::schedule(run.config())) {
         let (at, line) = (Time::ZERO + after, 0);

@@ -51,7 +51,7 @@ pub struct Field {
 
 /// The fields of all nodes, the most telling first.
 pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
-    let (settings, story) = (run.config(), &run.system.story);
+    let (settings, activity) = (run.config(), &run.system.activity);
     let field = |name: &str, source, cell: &dyn Fn(NodeId) -> Option<[String; 2]>| Field {
         name: name.into(),
         source,
@@ -74,12 +74,12 @@ pub fn fields(run: &Scene<OwnNodes>, has_values: bool) -> Vec<Field> {
     }
     // The boxes of the values already show the list that holds them.
     fields.retain(|field| !has_values || field.name != "seen");
-    if story.has_timers {
+    if activity.has_timers {
         fields.push(field("next timer", Source::Timer, &|id| timer(run, id)));
     }
     let is_simple = settings.workload == Workload::Echo;
     if settings.nodes <= 2 || settings.cables == Cables::All && (is_simple || settings.nodes == 3) {
-        let latest = || story.messages.iter().rev().map(|(_, one)| one);
+        let latest = || activity.messages.iter().rev().map(|(_, one)| one);
         fields.push(field("last received", Source::Network, &|id| {
             let one = latest().find(|one| one.to == id && one.arrived.is_some())?;
             Some(message(&one.body, "from", &run.name(one.from)))

@@ -107,12 +107,12 @@ impl Run {
 
     /// Ends the workload, and compares the outcome and its explanation.
     #[track_caller]
-    fn expect(self, (goal, is_wrong): (Goal, bool), words: &str) {
+    fn expect(self, (goal, is_wrong): (LivenessState, bool), words: &str) {
         let Self(lab, _) = self.end();
         let (passed, wording) = lab.verdict();
         let reason = format!("{}\n{}", wording.reason, wording.sentence);
         assert!(reason.contains(words), "{reason}");
-        assert_eq!(passed, goal == Goal::Met, "{reason}");
+        assert_eq!(passed, goal == LivenessState::Met, "{reason}");
         assert_eq!(lab.goal(), goal, "{reason}");
         assert_eq!(!lab.is_right(), is_wrong, "{reason}");
         assert_eq!(lab.is_undecided(), words == UNDECIDED);
@@ -120,16 +120,16 @@ impl Run {
 
     #[track_caller]
     fn passes(self) {
-        self.expect((Goal::Met, false), "all is right");
+        self.expect((LivenessState::Met, false), "all is right");
     }
 }
 
 const UNDECIDED: &str = "checker ran out of budget";
 
 /// Outcomes: the liveness goal, and whether safety is violated.
-const WRONG: (Goal, bool) = (Goal::Missed, true);
-const UNAVAILABLE: (Goal, bool) = (Goal::Missed, false);
-const INCONCLUSIVE: (Goal, bool) = (Goal::Idle, false);
+const WRONG: (LivenessState, bool) = (LivenessState::Missed, true);
+const UNAVAILABLE: (LivenessState, bool) = (LivenessState::Missed, false);
+const INCONCLUSIVE: (LivenessState, bool) = (LivenessState::Idle, false);
 
 #[test]
 fn an_echo_must_match() {

@@ -29,7 +29,7 @@ pub struct Message {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Story {
+pub struct Activity {
     /// Not kept for a large cluster with clients, whose views do not show them.
     pub messages: Latest<Message>,
     /// The acknowledged values of a broadcast, or the acknowledged total of a counter.
@@ -43,7 +43,7 @@ pub struct Story {
     pub was_partitioned: bool,
 }
 
-impl Story {
+impl Activity {
     pub fn observe(&mut self, world: &World<Node<OwnNodes>>, judge: &Judge, replicas: &Replicas) {
         let now = world.now();
         let sample = |time: Time| time.as_nanos() / SAMPLE_EVERY;

@@ -3,6 +3,7 @@
 //! [`check`] reads a program while it is typed. [`record`] runs something, such as a lab, with a
 //! [`Program`](faultline_runtime::code::Program) that can be asked, and gives the
 //! [`Tape`](faultline_runtime::code::Tape) of what it answered.
+//! [`Python`], in `engine`, does that for whole runs.
 //!
 //! 1. `compile` parses the text, adapts programs written for Starlark, and inserts step counting.
 //! 2. `vm` holds the thread's interpreter, with its guards, built-ins and library.
@@ -17,6 +18,7 @@ mod compile;
 mod corrections;
 mod data;
 mod drive;
+mod engine;
 mod error;
 mod limits;
 mod live;
@@ -25,7 +27,6 @@ pub mod memory;
 mod messages;
 mod meter;
 mod mutants;
-mod panes;
 mod panic;
 mod protocol;
 mod realm;
@@ -35,15 +36,15 @@ mod system;
 mod text;
 mod vm;
 
+/// The engine's former name.
+pub use engine::Python as Starlark;
+pub use engine::Python;
 pub use error::{Call, CodeError, Kind};
 pub use limits::{Clock, Limits};
 pub use live::{Live, leads_to};
 pub use messages::Exceeded;
 pub use meter::take_printed;
 pub use mutants::{Mutant, mutants};
-/// The engine's former name.
-pub use panes::Python as Starlark;
-pub use panes::Python;
 pub use record::{Stats, check, record, run_live};
 pub use text::Source;
 pub use vm::exclusively;

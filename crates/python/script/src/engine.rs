@@ -1,4 +1,4 @@
-//! Whole runs: every pane of a [`RecordingRequest`], with the program that it asks.
+//! The Python [`Engine`], which runs every pane of a [`RecordingRequest`] with its program.
 
 use std::rc::Rc;
 

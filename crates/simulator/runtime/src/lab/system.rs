@@ -25,7 +25,8 @@ use crate::{MetricSpec, Metrics, SystemInfo, Values};
 pub trait System: Clone + 'static {
     /// The machines.
     type Process: Process + 'static;
-    /// What [`read`](System::read) gives; [`command`](System::command) does without.
+    /// Write `Infallible`. Only the deprecated [`read`](System::read), [`write`](System::write) and
+    /// [`apply`](System::apply) use it, but stable Rust cannot give an associated type a default.
     type Command: Clone + 'static;
 
     /// The metrics with their meanings; [`metrics!`](crate::metrics) declares them together with
@@ -82,24 +83,39 @@ pub trait System: Clone + 'static {
     }
 
     /// Reads one of the system's own commands; none if its first word is not one of theirs.
+    #[allow(deprecated)]
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        // Systems written for earlier releases implement the deprecated methods instead.
         let read = self.read(words, names)?;
         Some(read.map(|command| self.own(command)))
     }
 
     /// A command with its text and what it does.
+    #[deprecated(
+        since = "0.4.0",
+        note = "implement `command`, which returns an `OwnCommand`"
+    )]
+    #[allow(deprecated)]
     fn own(&self, command: Self::Command) -> OwnCommand<Self> {
         let text = self.write(&command);
         OwnCommand::new(text, move |run| Self::apply(run, &command))
     }
 
     /// Reads one of the system's own commands; none if its first word is not one of theirs.
+    #[deprecated(
+        since = "0.4.0",
+        note = "implement `command`, which returns an `OwnCommand`"
+    )]
     fn read(&self, words: &Words, names: Names) -> Option<Result<Self::Command, CommandError>> {
         let _ = (words, names);
         None
     }
 
     /// The normal form of a command, which reads back as the same.
+    #[deprecated(
+        since = "0.4.0",
+        note = "implement `command`, which returns an `OwnCommand`"
+    )]
     fn write(&self, command: &Self::Command) -> String {
         let _ = command;
         String::new()
@@ -109,6 +125,10 @@ pub trait System: Clone + 'static {
     ///
     /// # Errors
     /// Why nothing was done, and nothing has changed.
+    #[deprecated(
+        since = "0.4.0",
+        note = "implement `command`, which returns an `OwnCommand`"
+    )]
     fn apply(scene: &mut Scene<Self>, command: &Self::Command) -> Result<(), CommandError> {
         let _ = (scene, command);
         Ok(())

@@ -40,7 +40,6 @@ use faultline_sim::property::LivenessState;
 use faultline_sim::{
     FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World,
 };
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
@@ -663,7 +662,7 @@ impl System for Service {
 fn rows(settings: &Settings, mut members: Vec<Member<'_>>, out: &mut String) {
     let more = members.len().saturating_sub(ROWS_MAX);
     if more > 0 {
-        members.small_sort_by_key(|one| (Reverse(one.count), one.id));
+        members.sort_by_key(|one| (Reverse(one.count), one.id));
         members.truncate(ROWS_MAX);
     }
     for one in members {

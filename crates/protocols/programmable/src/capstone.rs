@@ -23,7 +23,6 @@ use faultline_runtime::{
 use faultline_sim::{
     Fault, FaultKind, Flight, Monitor, Network, NodeId, Purpose, Span, Time, World,
 };
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, View};
 
 use judge::{Call, Judge, Over};
@@ -242,7 +241,7 @@ impl System for Capstone {
                 script.push((at + settings.after, back));
             }
         }
-        script.small_sort_by_key(|(at, _)| *at);
+        script.sort_by_key(|(at, _)| *at);
         script
     }
 

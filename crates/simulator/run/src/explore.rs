@@ -26,7 +26,6 @@ use faultline_runtime::text::listed;
 use faultline_runtime::{Lab, PropertyReport};
 use faultline_sim::{Fault, FaultKind, Link, Span, Time};
 use faultline_view::Label;
-use faultline_view::sorting::SmallSort;
 use serde::{Deserialize, Serialize};
 
 use crate::SETTLE_EVENTS;
@@ -350,7 +349,7 @@ impl Exploration {
         run.seed = plan.seed;
         for pane in &mut run.panes {
             pane.commands.extend(self.commands(plan));
-            pane.commands.small_sort_by_key(|(at, _)| *at);
+            pane.commands.sort_by_key(|(at, _)| *at);
         }
         let last = plan.faults.last().map_or(Time::ZERO, |(at, _)| *at);
         // What takes much longer to break is no smaller.
@@ -377,7 +376,7 @@ impl Exploration {
             |(at, fault): &(Time, Fault)| (at.as_nanos(), fault_text(fault, Names(&self.names)));
         let mut commands = self.workloads[plan.workload].clone();
         commands.extend(plan.faults.iter().chain(&self.repairs(plan)).map(text));
-        commands.small_sort_by_key(|(at, _)| *at);
+        commands.sort_by_key(|(at, _)| *at);
         commands
     }
 

@@ -6,7 +6,6 @@
 use faultline_sim::{Fault, LinkChange, MessageAction, MessageId, NodeId, Span};
 use faultline_view::Label;
 use faultline_view::push_message_id;
-use faultline_view::sorting::SmallSort;
 
 use crate::text::{excerpt, listed};
 use crate::{CommandError, CommandSpec};
@@ -394,7 +393,7 @@ pub fn partition_command(
             .filter(|two| two[0].0 + 1 != two[1].0)
             .count()
     };
-    groups.small_sort_by_key(|nodes| (nodes.len(), ranges(nodes), nodes.first().copied()));
+    groups.sort_by_key(|nodes| (nodes.len(), ranges(nodes), nodes.first().copied()));
     if names.len() > NAMED_NODES_MAX {
         // Who is not named is on the other side.
         groups.truncate(1);

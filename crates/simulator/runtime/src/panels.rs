@@ -1,9 +1,10 @@
 //! Panels in few words: what most systems show beside their stage.
 
+use std::cmp::Reverse;
+
 use faultline_sim::{Span, Time};
 use faultline_view::chart::Stretch;
 use faultline_view::picture::{Picture, column, figure};
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Bar, Bars, Column, Label, Panel, Series, SeriesLine, Table, Tone};
 
 use crate::text::grouped;
@@ -38,7 +39,7 @@ pub(crate) fn figures(info: &SystemInfo, metrics: &Metrics) -> Picture {
 
 /// The latest events, newest first. Simultaneous ones keep their order.
 pub fn newest(mut events: Vec<(Time, String)>, count: usize) -> Vec<(Time, String)> {
-    events.small_sort_by(|a, b| b.0.cmp(&a.0));
+    events.sort_by_key(|(at, _)| Reverse(*at));
     events.truncate(count);
     events
 }

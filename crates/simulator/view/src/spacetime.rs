@@ -7,7 +7,6 @@
 use serde::Serialize;
 
 use crate::panel::{Label, NodeStatus, Tone};
-use crate::sorting::SmallSort;
 
 /// The lane number of nodes that have no lane of their own; see [`SpaceTime::others`].
 pub const OTHERS: u32 = u32::MAX;
@@ -306,7 +305,7 @@ impl SpaceTime {
 pub fn choose_lanes(lanes: &[(bool, u32)], most: usize) -> Vec<bool> {
     let mut order: Vec<usize> = (0..lanes.len()).collect();
     // Stable: among equals the first stay first.
-    order.small_sort_by_key(|&index| core::cmp::Reverse(lanes[index]));
+    order.sort_by_key(|&index| core::cmp::Reverse(lanes[index]));
     let mut chosen = vec![false; lanes.len()];
     for index in order.into_iter().take(most) {
         chosen[index] = true;

@@ -9,7 +9,6 @@ use faultline_sim::{NodeId, Span, Time};
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::{Block, Picture, chart, either, figure, text};
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, Panel, Tone, View};
 
 use super::load::FOLLOWED;
@@ -210,7 +209,7 @@ fn ms(span: Span) -> String {
 /// Each server in a row; of many those with the most requests.
 fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
     let title = if members.len() > ROWS_MAX {
-        members.small_sort_by_key(|one| (Reverse(one.server.station.active()), one.id));
+        members.sort_by_key(|one| (Reverse(one.server.station.active()), one.id));
         members.truncate(ROWS_MAX);
         "The busiest servers"
     } else {

@@ -6,7 +6,6 @@ mod diagram;
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId, Span, Time};
 use faultline_view::mechanism::Mechanism;
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::process::{CLIENT, MACHINES, Message, Node, Return, name};
@@ -130,7 +129,7 @@ fn keys(run: &Scene<Capstone>) -> Vec<Label> {
     let stored = MACHINES.iter().flat_map(|id| run.disk(*id).keys());
     let used = stored.chain(run.system.call.as_ref().map(|call| &call.key));
     let mut own: Vec<Label> = used.filter(|key| !keys.contains(key)).cloned().collect();
-    own.small_sort();
+    own.sort();
     own.dedup();
     if run.system.call.is_none() && !own.is_empty() {
         keys.clear();

@@ -5,7 +5,6 @@ use faultline_runtime::panels::table;
 use faultline_sim::{NodeId, Time};
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::picture::*;
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, Panel, Tone, View};
 
 use super::judge::QUORUM;
@@ -126,7 +125,7 @@ fn values(run: &Scene<Capstone>) -> Panel {
         .iter()
         .flat_map(|id| run.disk(*id).keys())
         .collect();
-    keys.small_sort();
+    keys.sort();
     keys.dedup();
     let row = |key: &Label| {
         let held = |id| {

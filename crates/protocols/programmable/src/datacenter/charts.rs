@@ -4,7 +4,6 @@ use faultline_runtime::Scene;
 use faultline_sim::NodeId;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line, Stretch, number};
-use faultline_view::sorting::SmallSort;
 
 use super::activity::Does;
 use super::process::QUEUE_MAX;
@@ -56,9 +55,9 @@ pub fn utilisation(run: &Scene<DataCenter>, attempt: Option<&Attempt>, most: usi
 
 /// The rest stay in the order in which they were bought.
 fn keep_busiest(machines: &mut Vec<(NodeId, f64)>, count: usize) {
-    machines.small_sort_by(|a, b| b.1.total_cmp(&a.1));
+    machines.sort_by(|a, b| b.1.total_cmp(&a.1));
     machines.truncate(count);
-    machines.small_sort_by_key(|one| one.0);
+    machines.sort_by_key(|one| one.0);
 }
 
 fn stacked(spent: [f64; 3]) -> Vec<Stretch> {

@@ -6,7 +6,6 @@
 
 use faultline_runtime::{CommandError, Scene};
 use faultline_sim::{Fault, NodeId, Span};
-use faultline_view::sorting::SmallSort;
 
 use super::DataCenter;
 use super::process::Settings;
@@ -31,7 +30,7 @@ pub fn schedule(settings: &Settings) -> Vec<(Span, String)> {
             commands.push((over, format!("recover {round}")));
         }
     }
-    commands.small_sort_by_key(|(after, _)| *after);
+    commands.sort_by_key(|(after, _)| *after);
     commands
 }
 

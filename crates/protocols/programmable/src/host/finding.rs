@@ -7,7 +7,6 @@ use faultline_runtime::Scene;
 use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Monitor, NodeId, Span, Time};
 use faultline_view::Label;
-use faultline_view::sorting::SmallSort;
 
 use super::Profile;
 use super::history::History;
@@ -55,7 +54,7 @@ impl Finding {
         let ends = requests.iter().filter_map(|place| history[*place].end);
         let mut requests = requests.to_vec();
         let at = ends.max();
-        requests.small_sort();
+        requests.sort();
         requests.dedup();
         Self {
             category: Category::Incorrect,

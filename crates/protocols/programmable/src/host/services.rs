@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, Stream};
-use faultline_view::sorting::SmallSort;
 
 use super::Profile;
 use super::message::Body;
@@ -187,7 +186,7 @@ impl Store {
         for (replica, name) in self.replicas.iter().zip([" (A)", " (B)"]) {
             let name = if service == Service::LwwKv { name } else { "" };
             let mut table: Vec<_> = replica.table.iter().collect();
-            table.small_sort_by_key(|(key, _)| key);
+            table.sort_by_key(|(key, _)| key);
             for (key, versions) in table {
                 let key = format!("{}{name}", key.trim_matches('"'));
                 contents.extend(versions.last().map(|(_, value)| (key, Rc::clone(value))));
@@ -285,7 +284,7 @@ fn sorted(value: &Datum) -> Datum {
                 .iter()
                 .map(|(key, value)| (key.clone(), sorted(value)))
                 .collect();
-            entries.small_sort_by_key(|(key, _)| key.to_string());
+            entries.sort_by_key(|(key, _)| key.to_string());
             Datum::Dict(entries)
         }
         _ => value.clone(),

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_sim::{Kernel, NodeId, Span, Time};
-use faultline_view::sorting::SmallSort;
 
 use super::knowledge::mentions;
 use crate::host::history::Request;
@@ -138,7 +137,7 @@ impl Replicas {
     /// The time within which this share of the acknowledged values reached every node.
     pub fn latency(&self, share: f64) -> Span {
         let mut all: Vec<_> = self.acknowledged().map(Broadcast::latency).collect();
-        all.small_sort();
+        all.sort();
         let place = (all.len() as f64 * share) as usize;
         all.get(place).or(all.last()).copied().unwrap_or_default()
     }

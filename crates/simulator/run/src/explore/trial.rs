@@ -3,7 +3,6 @@
 use faultline_runtime::commands::{Names, fault_text};
 use faultline_runtime::{Lab, PropertyState};
 use faultline_sim::{Entry, Fault, FaultKind, Purpose, Stream, Time};
-use faultline_view::sorting::SmallSort;
 
 use super::messages::Adversary;
 use super::nemesis::Nemesis;
@@ -78,7 +77,7 @@ impl Trial {
                 .episodes(lab, seed, self.events_max)
                 .concat(),
         };
-        faults.small_sort_by_key(|(at, _)| *at);
+        faults.sort_by_key(|(at, _)| *at);
         faults
     }
 }

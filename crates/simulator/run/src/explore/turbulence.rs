@@ -5,7 +5,6 @@ use std::ops::Range;
 use faultline_runtime::Lab;
 use faultline_runtime::commands::{Names, fault_text};
 use faultline_sim::{Fault, FaultKind, NodeId, Purpose, Span, Stream, Time};
-use faultline_view::sorting::SmallSort;
 
 use super::messages::{self, Adversary};
 use super::nemesis::Nemesis;
@@ -80,7 +79,7 @@ impl Turbulence {
             window: window.clone(),
         };
         let mut episodes = outages.draw(count, random);
-        episodes.small_sort_by_key(|episode| episode[0].0);
+        episodes.sort_by_key(|episode| episode[0].0);
         let mut episodes: Vec<_> = episodes.into_iter().map(|one| strike(lab, one)).collect();
         if reacts {
             episodes.extend(reactions(

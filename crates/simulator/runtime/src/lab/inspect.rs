@@ -8,7 +8,6 @@ use std::rc::Rc;
 use faultline_sim::{
     EntryId, Kind, Latency, MessageId, Network, NodeId, Payload, Span, Status, Time, Timeline,
 };
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, NodeStatus};
 
 use super::model::LabModel;
@@ -136,7 +135,7 @@ pub(super) fn node(scene: &dyn DynScene, names: Names, id: NodeId) -> NodeReport
             due,
         });
     });
-    timers.small_sort_by_key(|timer| timer.due);
+    timers.sort_by_key(|timer| timer.due);
     NodeReport {
         name: names.of(id).into(),
         status: shown_status(status),

@@ -1,8 +1,9 @@
 //! The latest events of a run, in sentences.
 
+use std::cmp::Reverse;
+
 use faultline_sim::{Entry, Fault, Kind, MessageAction, NodeId, Process, Span, Time};
 use faultline_view::chart::number;
-use faultline_view::sorting::SmallSort;
 
 use super::{Lab, Scene, System};
 use crate::commands::{Names, fault_text};
@@ -71,7 +72,7 @@ impl Lab {
         // At one moment, what a node logs follows from the fault or message that reached it.
         let mut events = self.running().latest_events(count);
         events.extend(traced);
-        events.small_sort_by(|a, b| b.0.cmp(&a.0));
+        events.sort_by_key(|(at, _)| Reverse(*at));
         events.dedup();
         events.truncate(count);
         events

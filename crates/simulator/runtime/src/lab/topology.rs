@@ -4,7 +4,6 @@ use std::fmt::Write;
 
 use faultline_sim::{Described, Flight, Latency, Loss, MessageId, Network, NodeId, Payload};
 use faultline_sim::{Process, Span, Status, Time, World};
-use faultline_view::sorting::SmallSort;
 use faultline_view::{
     Label, NodeStatus, Tone, Topology, TopologyLink, TopologyLoss, TopologyMessage, TopologyNode,
 };
@@ -264,7 +263,7 @@ impl<'a> Picture<'a> {
         } else if self.ids.len() <= LINKED_NODES_MAX {
             let ends = |one: &TopologyMessage| (one.from.min(one.to), one.from.max(one.to));
             pairs.extend(self.messages.iter().map(ends));
-            pairs.small_sort();
+            pairs.sort();
             pairs.dedup();
         }
         pairs

@@ -6,7 +6,6 @@ use crate::display::{Anchor, Bounds, Family, Point, Rect, Stroke, TargetKind};
 use crate::measure;
 use crate::mechanism::{Pen, TextStyle};
 use crate::panel::Tone;
-use crate::sorting::SmallSort;
 
 pub(super) fn write(chart: &Chart, layout: &Layout, pen: Pen) {
     let mut labels = Labels { chart, layout, pen };
@@ -226,7 +225,7 @@ impl Labels<'_, '_> {
             labels.push((end, label, self.style(Tone::Ink)));
         }
         labels.retain(|label| !label.1.is_empty());
-        labels.small_sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
+        labels.sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
         let mut reach = 0.0_f32;
         for (end, words, style) in &mut labels {
             end.x = end.x.max(front) + 0.65 * size;

@@ -4,7 +4,6 @@ use super::words::{NAMED, Sentence, list, sentence};
 use crate::panel::{
     Bars, NodeStatus, Panel, Series, SeriesLine, Table, Topology, TopologyMessage, TopologyNode,
 };
-use crate::sorting::SmallSort;
 
 /// What matters, in one to three sentences.
 pub fn summary(panel: &Panel, out: &mut Vec<String>) {
@@ -90,7 +89,7 @@ fn topology_summary(topology: &Topology, out: &mut Vec<String>) {
 /// "The network is split: Node 1 and Node 2 are apart from Node 3."; none if it is whole.
 pub fn split(topology: &Topology) -> Option<String> {
     let mut sides = topology.sides.clone();
-    sides.small_sort();
+    sides.sort();
     sides.dedup();
     if sides.len() < 2 {
         return None;

@@ -2,7 +2,6 @@
 
 use faultline_runtime::code::Datum;
 use faultline_sim::{Span, Time};
-use faultline_view::sorting::SmallSort;
 
 use super::{Index, Workload};
 use crate::host::finding::Finding;
@@ -69,7 +68,7 @@ impl Offered {
 fn held(read: &Request, workload: Workload) -> Vec<i64> {
     let values = items(read.result(elements(workload).name));
     let mut values: Vec<i64> = values.iter().filter_map(int).collect();
-    values.small_sort();
+    values.sort();
     values
 }
 
@@ -164,7 +163,7 @@ pub fn stability(history: &History, settings: &Settings, transit: Span) -> (Vec<
         }
     }
     latencies.extend(open.iter().map(|_| Span::ZERO));
-    latencies.small_sort();
-    lost.small_sort();
+    latencies.sort();
+    lost.sort();
     (latencies, lost)
 }

@@ -2,7 +2,6 @@
 
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{Pen, Side};
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, NodeKind, NodeStatus, Tone, Topology};
 
 use super::{Actor, Stage, items, radius, side};
@@ -149,7 +148,7 @@ fn arrange(
         let mut column: Vec<_> = (0..rects.len())
             .filter(|index| side(stage.nodes[*index].place) == wanted && heights[*index] > 0.0)
             .collect();
-        column.small_sort_by_key(|index| (centres[*index].y * 16.0) as i32);
+        column.sort_by_key(|index| (centres[*index].y * 16.0) as i32);
         spread(&mut rects, &column, whole, unit * GAP);
     }
     let is_clear = |(index, rect): (usize, &Rect)| {

@@ -6,7 +6,6 @@ use faultline_sim::NodeId;
 use faultline_view::Tone;
 use faultline_view::display::Rect;
 use faultline_view::mechanism::Pen;
-use faultline_view::sorting::SmallSort;
 
 use super::super::OwnNodes;
 use super::super::knowledge::Knowledge;
@@ -103,7 +102,7 @@ impl Spread {
         let across = ((cell.width / pitch) as usize).max(1);
         let room = across * ((cell.height / row + 0.01) as usize).max(1);
         let mut shown = self.values[..room.min(self.values.len())].to_vec();
-        shown.small_sort_by_key(|one| one.order);
+        shown.sort_by_key(|one| one.order);
         let left = match centered {
             true => cell.center().x - across.min(shown.len()) as f32 * pitch / 2.0 + 1.0,
             false => cell.x,

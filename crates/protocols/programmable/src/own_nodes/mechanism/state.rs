@@ -4,7 +4,6 @@ use faultline_runtime::Scene;
 use faultline_runtime::code::{Datum, Entries};
 use faultline_runtime::text::{listed, shortened};
 use faultline_sim::NodeId;
-use faultline_view::sorting::SmallSort;
 
 use super::super::OwnNodes;
 use super::payload;
@@ -126,7 +125,7 @@ fn wordings(value: &Datum) -> [String; 2] {
             let is_short = entries.len() <= ITEMS_MAX && entries.iter().all(|one| is_flat(&one.1));
             let mut items: Option<Vec<_>> = is_short.then(|| entries.iter().map(entry).collect());
             // In one order on every node, so that they can be compared.
-            items.iter_mut().for_each(|items| items.small_sort());
+            items.iter_mut().for_each(|items| items.sort());
             (counted(entries.len(), "key"), items)
         }
         other => return [40, 10].map(|chars| shortened(&plain(other), chars)),

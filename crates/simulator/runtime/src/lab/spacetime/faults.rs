@@ -1,7 +1,6 @@
 //! What was done to the cluster: when nodes were down, when the network was split, and marks.
 
 use faultline_sim::Time;
-use faultline_view::sorting::SmallSort;
 use faultline_view::{Label, MarkKind, NodeStatus, SpaceTimeMark, StatusSpan};
 use litemap::LiteMap;
 
@@ -174,6 +173,6 @@ pub fn marks(model: &SpaceTimeModel, from: Time, to: Time) -> Vec<SpaceTimeMark>
         refused: None,
     }));
     // Stable: of equal times, commands come first and in their order.
-    marks.small_sort_by_key(|mark| mark.at_ns);
+    marks.sort_by_key(|mark| mark.at_ns);
     marks
 }

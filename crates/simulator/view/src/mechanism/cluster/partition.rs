@@ -1,7 +1,6 @@
 //! Finds straight lines that separate the sides of a partition.
 
 use crate::display::{Point, Rect};
-use crate::sorting::SmallSort;
 
 /// A line between two sides is looked for in so many directions: at least, at most, and for
 /// each node. Two neighbours on a circle leave room for lines of a whole turn over the number
@@ -24,7 +23,7 @@ pub(super) struct Split {
 pub(super) fn find(sides: &[u32], places: &[Point], large: bool) -> Vec<Split> {
     let mut found = Vec::new();
     let mut distinct: Vec<u32> = sides.to_vec();
-    distinct.small_sort();
+    distinct.sort();
     distinct.dedup();
     // Of two sides one line tells both apart.
     if distinct.len() == 2 {

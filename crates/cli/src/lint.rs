@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use faultline_course::{ProgramError, Recorded, RecordingRequest, Runner};
 use faultline_systems::Lab;
+use faultline_systems::text::pluralise;
 
 use crate::course::{COURSE_FILE, is_course, locate, nearest_folder, select};
 use crate::failure::Failure;
@@ -54,10 +55,10 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     writeln!(
         out,
         "{} checked: {}",
-        counted(lessons, "lesson"),
+        pluralise(lessons, "lesson"),
         match faults.len() {
             0 => "no problems".to_owned(),
-            count => counted(count, "problem"),
+            count => pluralise(count, "problem"),
         }
     )?;
     Ok(if faults.is_empty() {
@@ -89,8 +90,4 @@ impl Runner for Engine {
     ) -> Result<(), ProgramError> {
         program::engine(program::UNNAMED).run(recording, steps, work)
     }
-}
-
-pub fn counted(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
 }

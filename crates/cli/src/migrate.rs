@@ -8,9 +8,10 @@ use std::process::ExitCode;
 use faultline_course::author::migrate::{Migrated, is_current, migrate};
 use faultline_course::lint;
 use faultline_lessons::{ORIGINAL_SUFFIX, read_folder};
+use faultline_systems::text::pluralise;
 
 use crate::failure::{Failure, one_line};
-use crate::lint::{Engine, counted};
+use crate::lint::Engine;
 
 /// Convert lesson folders from release 0.0.1 to the current format.
 ///
@@ -57,7 +58,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             }
         }
     }
-    writeln!(out, "\n{} converted.", counted(converted.len(), "lesson"))?;
+    writeln!(out, "\n{} converted.", pluralise(converted.len(), "lesson"))?;
     if !converted.is_empty() {
         writeln!(out, "{ADVICE}")?;
         for fault in remaining_faults(&converted).unwrap_or_else(|why| vec![why]) {

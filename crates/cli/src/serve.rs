@@ -13,9 +13,9 @@ use faultline_course::author::Selection;
 use faultline_course::{Course, Diagnostic};
 use faultline_site::live::Live;
 use faultline_site::{Site, http};
+use faultline_systems::text::pluralise;
 
 use crate::failure::{Failure, one_line, say};
-use crate::lint::counted;
 use crate::site::{BUILDING, Builder, CourseArgs, Draft, Purpose, cache_beside, maker};
 
 /// How often the folder is read. A course is small, and unlike change notifications, polling also
@@ -104,7 +104,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
             problems.iter().for_each(|problem| say(&one_line(problem)));
             say(&match problems.len() {
                 0 => "The preview is up to date.".to_owned(),
-                count => format!("{} to fix.", counted(count, "problem")),
+                count => format!("{} to fix.", pluralise(count, "problem")),
             });
             preview.live.say(problems.join("\n"));
             seen = Some(selection);

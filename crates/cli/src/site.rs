@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use faultline_site::live::Live;
 use faultline_site::{SiteAddress, output};
+use faultline_systems::text::pluralise;
 use indicatif::ProgressBar;
 
 pub use builder::{Builder, CourseArgs, Draft, cache_beside, maker};
@@ -20,7 +21,6 @@ pub use page::{BUILDING, Page};
 
 use crate::course::BUILT_IN_NAME;
 use crate::failure::{Failure, one_line, say};
-use crate::lint::counted;
 
 /// Write a course as a static site, for any web server.
 ///
@@ -61,7 +61,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let selection = builder.select()?;
     let course = selection.compile().map_err(|faults| {
         (faults.iter()).for_each(|fault| say(&one_line(&builder.locate(&selection, fault))));
-        let problems = counted(faults.len(), "problem");
+        let problems = pluralise(faults.len(), "problem");
         Failure::Failed(format!("the lessons have {problems}; nothing was written"))
     })?;
     let unwritable = |why| Failure::Failed(format!("--out: {why}"));
@@ -102,7 +102,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         writeln!(out, "withheld: {}", one_line(note))?;
     }
     let megabytes = files.values().map(Vec::len).sum::<usize>() as f64 / 1e6;
-    let lessons = counted(course.lessons.len(), "lesson");
+    let lessons = pluralise(course.lessons.len(), "lesson");
     let origin = builder.folder().map(|folder| folder.display().to_string());
     let origin = origin.as_deref().unwrap_or(BUILT_IN_NAME);
     writeln!(

@@ -6,11 +6,11 @@ use std::process::ExitCode;
 use faultline_course::Lesson;
 use faultline_course::suite::{Harmless, Options, Report, Role, Specimen, Suite, Verdict};
 use faultline_script::{Mutant, mutants};
+use faultline_systems::text::pluralise;
 
 use crate::course::{LessonsFolder, lesson_named, suite_of};
 use crate::failure::{Failure, one_line};
 use crate::jobs::{Aborted, Job, Parallelism};
-use crate::lint::counted;
 use crate::program::UNNAMED;
 
 /// Test the exercises' test suites.
@@ -96,12 +96,12 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let summary = if problems == 0 {
         "no problems".to_owned()
     } else {
-        counted(problems, "problem")
+        pluralise(problems, "problem")
     };
     writeln!(
         out,
         "{} verified: {summary}",
-        counted(suites.len(), "suite")
+        pluralise(suites.len(), "suite")
     )?;
     Ok(ExitCode::from(u8::from(problems > 0)))
 }
@@ -218,7 +218,7 @@ fn outcome(report: &Report) -> String {
                 row.id, failure.seed, failure.found
             )
         }
-        None => format!("passes {}", counted(report.score().0, "run")),
+        None => format!("passes {}", pluralise(report.score().0, "run")),
     }
 }
 

@@ -13,6 +13,7 @@ mod sheet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use faultline_systems::text::pluralise;
 use quick_xml::escape::partial_escape;
 
 use self::layout::{Layout, column, number};
@@ -24,7 +25,6 @@ use super::mark::some_of;
 use super::owner::Platform;
 use crate::failure::{Failure, one_line, say};
 use crate::input;
-use crate::lint::counted;
 
 const BYTES_MAX: usize = 16 << 20;
 
@@ -137,7 +137,7 @@ impl Gradebook {
             .keys()
             .filter(|cell| cell.1 == self.layout.points)
             .count();
-        let students = counted(self.layout.students.len(), "student");
+        let students = pluralise(self.layout.students.len(), "student");
         let heading = &self.sheet.rows[0][self.layout.points].text;
         say(&format!(
             "Entered points for {count} of {students} under {heading:?}, out of {}.",

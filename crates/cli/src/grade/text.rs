@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 
 use faultline_course::suite::{Failure, Row};
+use faultline_systems::text::pluralise;
 
 use super::{Grade, Grades, found};
 use crate::failure::one_line;
-use crate::lint::counted;
 
 /// A single hand-in is shown scenario by scenario; of several, only each one's worst failure.
 pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
@@ -20,7 +20,7 @@ pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "  {}", one_line(&points(grade)))?;
         }
     }
-    let total = counted(grades.total, "hand-in");
+    let total = pluralise(grades.total, "hand-in");
     let task = match grades.step {
         "" => String::new(),
         id if grades.is_of_goals => format!(", goal {id}"),

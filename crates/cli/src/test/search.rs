@@ -3,11 +3,11 @@
 use std::sync::Mutex;
 
 use faultline_nodes::{Error, MistakeKind, Observer, Outcome, Summary, Test, Validity, shrink};
+use faultline_systems::text::pluralise;
 use faultline_wasi::Module;
 
 use super::watcher::{Quiet, Watcher};
 use super::{Plan, StatusLine, Store, Tested};
-use crate::lint::counted;
 use crate::parallel::in_parallel;
 
 /// Each instance has a memory of its own, so large clusters get fewer threads.
@@ -111,7 +111,7 @@ impl Search<'_> {
         let mut attempts = 0;
         let shrunk = shrink(tested.outcome.clone(), &mut |test| {
             attempts += 1;
-            let (seed, faults) = (test.seed, counted(test.episodes().len(), "fault"));
+            let (seed, faults) = (test.seed, pluralise(test.episodes().len(), "fault"));
             self.status.show(&format!(
                 "Shrinking seed {seed}'s failure: attempt {attempts}, {faults} · Ctrl-C skips this"
             ));

@@ -6,12 +6,11 @@ use console::style;
 use faultline_nodes::{Outcome, Status, Summary, Validity, quantile};
 use faultline_report::Report;
 use faultline_sim::Span;
-use faultline_systems::text::{grouped, listed};
+use faultline_systems::text::{grouped, listed, pluralise};
 
 use super::plan::param;
 use super::{Plan, Tested};
 use crate::failure::one_line;
-use crate::lint::counted;
 
 const FAULTS_SHOWN: usize = 3;
 const SEEDS_SHOWN: usize = 8;
@@ -28,7 +27,7 @@ pub fn heading(plan: &Plan) -> String {
         "Testing {}: {} on {}, {seeds}, in {} time",
         one_line(&plan.program.name),
         param(&plan.test, "workload"),
-        counted(plan.nodes(), "node"),
+        pluralise(plan.nodes(), "node"),
         if plan.program.is_wasi() {
             "virtual"
         } else {
@@ -127,8 +126,8 @@ fn shrinking(
     let size = |faults, requests| {
         format!(
             "{} and {}",
-            counted(faults, "fault"),
-            counted(requests, "request")
+            pluralise(faults, "fault"),
+            pluralise(requests, "request")
         )
     };
     let shrinking = shrinking.as_ref()?;
@@ -139,7 +138,7 @@ fn shrinking(
             "Not shrunk",
             format!(
                 "{} found no simpler failure; --no-shrink skips this step",
-                counted(shrinking.attempts, "rerun")
+                pluralise(shrinking.attempts, "rerun")
             ),
         ),
         false => ("Shrunk", format!("from {before} to {after}")),

@@ -30,7 +30,7 @@ use std::rc::Rc;
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{grouped, pluralise};
 use faultline_runtime::traffic::{Latencies, Percentiles, Shares};
 use faultline_runtime::{
     Interest, Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo,
@@ -395,10 +395,7 @@ impl System for Service {
             1 => "One server".to_owned(),
             many => format!("{} servers", grouped(many.into())),
         };
-        let workers = match settings.workers {
-            1 => "1 worker".into(),
-            many => format!("{many} workers"),
-        };
+        let workers = pluralise(settings.workers, "worker");
         let each = if settings.nodes == 1 { "" } else { " each" };
         let rest = format!("{workers}{each}, {}", settings.traffic());
         // What tells runs side by side apart stands first.

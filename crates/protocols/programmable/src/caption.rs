@@ -42,11 +42,6 @@ pub fn label_once(cluster: &mut Topology) {
     }
 }
 
-/// "1 worker" or "5 workers".
-pub fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
 /// A countdown, such as "4.0 s".
 pub fn seconds(span: Span) -> String {
     format!("{:.1} s", span.as_secs_f64())

@@ -24,7 +24,7 @@ use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::text::{excerpt, grouped, listed};
+use faultline_runtime::text::{excerpt, grouped, listed, pluralise};
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
     Scene, System, SystemInfo, Values, metrics,
@@ -471,10 +471,7 @@ impl System for Sharding {
             }
             None => (system.nodes(), "Changing nothing".into()),
         };
-        let before = match before.members.len() {
-            1 => "1 node".into(),
-            many => format!("{many} nodes"),
-        };
+        let before = pluralise(before.members.len(), "node");
         let cells = |part: usize, cell: &str| cell.repeat(part * BAR_CELLS / keys);
         let bar = cells(moved, "▓") + &cells(keys - moved, "░");
         let count = run.config().count();

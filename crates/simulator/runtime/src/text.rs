@@ -3,6 +3,8 @@
 use std::fmt;
 
 use faultline_sim::Time;
+#[doc(hidden)]
+pub use faultline_view::plural::pluralise;
 
 /// What clients are called where each is a person.
 pub const PEOPLE: [&str; 10] = [
@@ -47,9 +49,9 @@ pub fn grouped(number: u64) -> String {
     out
 }
 
-/// "1 query" or "1,200 queries".
+/// "1 query" or "1,200 queries": `pluralise` with the thousands set apart.
 pub fn counted(count: u64, one: &str, many: &str) -> String {
-    format!("{} {}", grouped(count), if count == 1 { one } else { many })
+    pluralise(grouped(count), (one, many))
 }
 
 /// A time as a message shows it, such as "6.449s": to the millisecond, or to four significant

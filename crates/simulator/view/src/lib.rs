@@ -20,6 +20,8 @@ pub mod number;
 pub mod paint;
 pub mod panel;
 pub mod picture;
+#[doc(hidden)]
+pub mod plural;
 pub mod sentences;
 pub mod sorting;
 pub mod spacetime;

@@ -10,12 +10,12 @@ mod runs;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline_nodes::Validity;
-use faultline_runtime::text::shortened;
+use faultline_runtime::text::{counted, shortened};
 use faultline_view::svg::escaped;
 use sha2::{Digest, Sha256};
 
 use crate::Report;
-use crate::words::{counted, verdict};
+use crate::words::verdict;
 
 // The site forbids inline styles and scripts, so it serves these same files by their paths.
 const STYLE: &str = include_str!("page/style.css");
@@ -102,7 +102,7 @@ fn subject(report: &Report) -> String {
         format!("Your {}", report.language).trim_end(),
         report.program,
         workload.map_or(String::new(), |(_, name)| format!(": {name}")),
-        counted(report.outcome.servers().len(), "node"),
+        counted(report.outcome.servers().len() as u64, "node", "nodes"),
         test.seed
     )
 }
@@ -117,7 +117,7 @@ fn context(report: &Report) -> String {
     let mut text = match validity {
         Validity::Valid => format!(
             "Faultline checked {} and found no anomaly.",
-            counted(outcome.results.requests.len(), "request")
+            counted(outcome.results.requests.len() as u64, "request", "requests")
         ),
         Validity::Unknown => format!(
             "{} This run cannot show whether that holds.",
@@ -126,7 +126,10 @@ fn context(report: &Report) -> String {
         Validity::Invalid => outcome.results.rule.clone(),
     };
     if let (Validity::Invalid, lost @ 2..) = (validity, outcome.results.lost.len()) {
-        text += &format!(" This run lost {}.", counted(lost, "value"));
+        text += &format!(
+            " This run lost {}.",
+            counted(lost as u64, "value", "values")
+        );
     }
     if let all @ 2.. = report.runs.len() {
         let alike = report

@@ -1,14 +1,8 @@
 //! Numbers, times and messages in words.
 
 use faultline_nodes::{Fate, Message, Outcome, Validity};
-use faultline_runtime::text;
 use faultline_sim::{DropReason, Span};
 use faultline_view::chart::number;
-
-/// "1 node" or "1,200 messages".
-pub fn counted(count: usize, noun: &str) -> String {
-    text::counted(count as u64, noun, &format!("{noun}s"))
-}
 
 pub fn duration(span: Option<Span>) -> String {
     match span.map(Span::as_millis_f64) {

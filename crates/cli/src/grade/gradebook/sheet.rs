@@ -4,9 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
-use faultline_systems::text::excerpt;
-
-use crate::lint::counted;
+use faultline_systems::text::{excerpt, pluralise};
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
@@ -65,7 +63,7 @@ impl Sheet {
             Some(row) => Err(format!(
                 "line {} has {}, but the first has {}; {ADVICE}",
                 line(row),
-                counted(row.len(), "cell"),
+                pluralise(row.len(), "cell"),
                 first.len()
             )),
             None => Ok(()),

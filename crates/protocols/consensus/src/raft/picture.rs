@@ -2,7 +2,7 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{seconds, table};
-use faultline_runtime::text::{listed, shortened};
+use faultline_runtime::text::{listed, pluralise, shortened};
 use faultline_sim::{NodeId, Status, World};
 use faultline_view::chart::{Axis, Chart};
 use faultline_view::picture::*;
@@ -24,10 +24,7 @@ const SHOWN: std::ops::RangeInclusive<f64> = 10.0..=30.0;
 pub(super) fn view(run: &Scene<Raft>) -> View {
     let (cluster, mechanism) = mechanism::view(run);
     let settings = run.config();
-    let mut variant = match nodes(run).count() {
-        1 => "1 node".to_owned(),
-        count => format!("{count} nodes"),
-    };
+    let mut variant = pluralise(nodes(run).count(), "node");
     for (is_on, name) in [
         (settings.pre_vote, ", pre-vote"),
         (settings.check_quorum, ", check quorum"),

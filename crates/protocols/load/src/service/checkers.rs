@@ -2,7 +2,7 @@
 
 use faultline_runtime::Lab;
 use faultline_runtime::checker::{Checker, Violation, field, whole_trace};
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{grouped, pluralise};
 use faultline_sim::{Kind, NodeId, Span, Time};
 
 use super::Service;
@@ -128,9 +128,9 @@ fn choice(lab: &Lab, requests: &[Forwarded], request: &Forwarded) -> String {
         open.filter(|one| one.server == server).count()
     };
     let (server, queue) = (run.name(request.server), active(request.server));
-    let noun = if queue == 1 { "request" } else { "requests" };
+    let requests = pluralise(queue, "unfinished request");
     let sent = format!(
-        "to server {server} at {:.1} s, when it had {queue} unfinished {noun}",
+        "to server {server} at {:.1} s, when it had {requests}",
         at.as_secs_f64()
     );
     let mut then = lab.clone();

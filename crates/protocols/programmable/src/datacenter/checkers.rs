@@ -3,14 +3,13 @@
 mod capacity;
 
 use faultline_runtime::checker::{Checker, Violation};
-use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::text::{grouped, listed, pluralise};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::NodeId;
 
 use super::program::Kind;
 use super::users::{HOT_USER, User};
 use super::{DataCenter, price};
-use crate::caption::counted;
 
 /// The checkers of `datacenter`.
 pub const CHECKERS: &[Checker] = &[
@@ -118,7 +117,7 @@ fn budget(lab: &Lab, most: f64) -> Result<(), Violation> {
     let items = [Kind::Database, Kind::Worker, Kind::Balancer].map(|kind| {
         let count = run.system.all(kind).count();
         let total = grouped(count as u64 * price(kind) * 1_000);
-        (count > 0).then(|| format!("${total} for {}", counted(count, kind.name())))
+        (count > 0).then(|| format!("${total} for {}", pluralise(count, kind.name())))
     });
     let items = listed(items.into_iter().flatten(), "and");
     let found = format!("Your design costs ${}: {items}.", grouped(cost));
@@ -137,7 +136,7 @@ fn missing_copies(run: &Run, copies: usize) -> Option<(User, u32)> {
 fn whereabouts(run: &Run, user: User, all: u32) -> String {
     let parts = run.system.tally.parts(user);
     let parts = parts.map(|(id, count)| format!("{} holds {}", run.name(id), count.min(all)));
-    let updates = counted(all as usize, "update");
+    let updates = pluralise(all as usize, "update");
     format!("Of {user}'s {updates}, {}.", listed(parts, "and"))
 }
 
@@ -241,7 +240,7 @@ fn shards(lab: &Lab, least: f64) -> Result<(), Violation> {
     }
     let found = format!(
         "The requests reached only {}.{}",
-        counted(used.len(), "shard"),
+        pluralise(used.len(), "shard"),
         idle_workers(run)
     );
     Err(at_end(run, found))

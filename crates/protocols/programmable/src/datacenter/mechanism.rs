@@ -4,7 +4,7 @@
 mod diagram;
 mod layout;
 
-use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::text::{grouped, listed, pluralise};
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId, Span};
 use faultline_view::mechanism::Mechanism;
@@ -15,7 +15,7 @@ use super::process::{CONNECTIONS, Message, Node, USERS};
 use super::program::Kind;
 use super::users::User;
 use super::{DataCenter, Overflow, latest};
-use crate::caption::{Caption, counted};
+use crate::caption::Caption;
 
 /// A message crosses a link too quickly to be seen at most speeds, so a request's path stays lit
 /// for this long after it was sent.
@@ -268,7 +268,7 @@ impl Site {
                 "{} has {} of its {CONNECTIONS} connections in use, and {} in its queue.",
                 database.name,
                 database.connections.iter().flatten().count(),
-                counted(database.waiting.len(), "save"),
+                pluralise(database.waiting.len(), "save"),
             ));
         }
         for (_, worker) in &self.unhealthy {

@@ -3,7 +3,7 @@
 use faultline_runtime::Scene;
 use faultline_runtime::code::Datum;
 use faultline_runtime::panels::newest;
-use faultline_runtime::text::shortened;
+use faultline_runtime::text::{pluralise, shortened};
 use faultline_sim::Time;
 
 use super::Profile;
@@ -12,7 +12,6 @@ use super::history::{Outcome, Request, describe, transaction_name};
 use super::judge::Judge;
 use super::message::{entries, items, plain};
 use super::settings::Settings;
-use crate::caption::counted;
 use crate::sentences::{logged, quoted};
 
 pub fn latest<P: Profile>(run: &Scene<P>, count: usize) -> Vec<(Time, String)> {
@@ -79,7 +78,7 @@ fn outcome(request: &Request, place: usize, settings: &Settings) -> String {
         ("write", Some(key), _) => format!("sets {key} to {} at", field("value")),
         ("cas", Some(key), _) => format!("sets {key} to {} at", field("to")),
         ("read", _, Some(Datum::List(_) | Datum::None)) => {
-            format!("reads {} at", counted(items(result).len(), "value"))
+            format!("reads {} at", pluralise(items(result).len(), "value"))
         }
         ("read", ..) => format!("reads a total of {} at", field("value")),
         ("add", ..) => format!("adds {}{} at", field("delta"), field("element")),
@@ -91,7 +90,10 @@ fn outcome(request: &Request, place: usize, settings: &Settings) -> String {
             let lengths = entries(result)
                 .iter()
                 .map(|(_, log)| items(Some(log)).len());
-            format!("fetches {} from", counted(lengths.sum(), "message"))
+            format!(
+                "fetches {} from",
+                pluralise(lengths.sum::<usize>(), "message")
+            )
         }
         ("commit_offsets", ..) => "commits its offsets at".into(),
         ("list_committed_offsets", ..) => "reads the committed offsets at".into(),

@@ -8,7 +8,7 @@ mod table;
 mod tests;
 
 use faultline_runtime::code::Datum;
-use faultline_runtime::text::{grouped, shortened};
+use faultline_runtime::text::{grouped, pluralise, shortened};
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
@@ -17,7 +17,7 @@ use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 use super::OwnNodes;
 use super::activity::LANES_MAX;
 use super::knowledge::mentions;
-use crate::caption::{Caption, counted};
+use crate::caption::Caption;
 use crate::host::message::{Body, plain};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::{Cables, Settings};
@@ -138,8 +138,8 @@ fn style(settings: &Settings, flight: &Flight<'_, Body>, followed: Option<i64>) 
 fn payload(body: &Body) -> Option<(&str, String)> {
     let (name, value) = body.payload()?;
     let value = match value {
-        Datum::List(items) if items.len() > 4 => counted(items.len(), "item"),
-        Datum::Dict(entries) => counted(entries.len(), "key"),
+        Datum::List(items) if items.len() > 4 => pluralise(items.len(), "item"),
+        Datum::Dict(entries) => pluralise(entries.len(), "key"),
         other => plain(other),
     };
     Some((name, value))

@@ -2,10 +2,10 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::newest;
+use faultline_runtime::text::pluralise;
 use faultline_sim::{Entry, Kind, Time};
 
 use super::OwnNodes;
-use crate::caption::counted;
 use crate::host::narration;
 use crate::host::workload::Workload;
 use crate::sentences::{quoted, sent};
@@ -18,7 +18,10 @@ pub fn latest(run: &Scene<OwnNodes>, count: usize) -> Vec<(Time, String)> {
         let (at, values) = change[1];
         events.push((
             at,
-            format!("All nodes now share {}.", counted(values as usize, "value")),
+            format!(
+                "All nodes now share {}.",
+                pluralise(values as usize, "value")
+            ),
         ));
     }
     events.extend(narration::latest(run, count));

@@ -3,7 +3,7 @@
 //! listed.
 
 use faultline_runtime::code::Datum;
-use faultline_runtime::text::{grouped, shortened};
+use faultline_runtime::text::{grouped, pluralise, shortened};
 use faultline_runtime::{ClusterView, Scene};
 use faultline_sim::NodeId;
 use faultline_view::display::{Point, Rect};
@@ -13,7 +13,7 @@ use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 use super::schedule::Phase;
 use super::system::Stdio;
 use super::{json, topology};
-use crate::caption::{Caption, counted};
+use crate::caption::Caption;
 use crate::host::message::{Body, items};
 use crate::host::process::Line;
 use crate::host::settings::Role;
@@ -108,7 +108,7 @@ fn status(run: &Scene<Stdio>, id: NodeId) -> String {
     match (workload, read) {
         _ if system.setup.is_pending(id) => "starting".into(),
         (Workload::Broadcast | Workload::GSet, Some(_)) => {
-            format!("read: {}", counted(items(read).len(), "value"))
+            format!("read: {}", pluralise(items(read).len(), "value"))
         }
         (Workload::GCounter | Workload::PnCounter, Some(total)) => format!("read: {total}"),
         (Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter, None) => {
@@ -125,8 +125,10 @@ fn words(body: &Body) -> String {
         .filter(|(name, _)| !matches!(*name, "msg_id" | "in_reply_to"));
     for (name, value) in fields.take(4) {
         words += &match value {
-            Datum::List(all) if all.len() > 4 => format!(" {name}={}", counted(all.len(), "item")),
-            Datum::Dict(all) if all.len() > 4 => format!(" {name}={}", counted(all.len(), "key")),
+            Datum::List(all) if all.len() > 4 => {
+                format!(" {name}={}", pluralise(all.len(), "item"))
+            }
+            Datum::Dict(all) if all.len() > 4 => format!(" {name}={}", pluralise(all.len(), "key")),
             _ => format!(" {name}={}", json::value(value)),
         };
     }

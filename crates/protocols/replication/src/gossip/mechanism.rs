@@ -7,7 +7,7 @@ mod field;
 use std::rc::Rc;
 
 use faultline_runtime::Scene;
-use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::text::{grouped, listed, pluralise};
 use faultline_sim::{Span, Time};
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
@@ -164,10 +164,7 @@ impl Spread {
     }
 
     fn hops(&self) -> String {
-        match self.tree.depth() {
-            1 => "1 hop".to_owned(),
-            hops => format!("{hops} hops"),
-        }
+        pluralise(self.tree.depth(), "hop")
     }
 
     /// The round, and how many nodes have the update.

@@ -7,7 +7,7 @@ mod lookup;
 mod ring;
 mod stage;
 
-use faultline_runtime::text::{grouped, listed};
+use faultline_runtime::text::{counted, grouped, listed};
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
@@ -152,8 +152,7 @@ fn describe(run: &Scene<Sharding>, held: &[KeySet], id: NodeId) -> TopologyNode 
     let is_member = run.system.nodes().has(node);
     let state = match load {
         0 if !is_member => "removed".to_owned(),
-        1 => "1 key".to_owned(),
-        _ => format!("{} keys", grouped(load as u64)),
+        _ => counted(load as u64, "key", "keys"),
     };
     let change = run.system.change.as_ref();
     let before = change.map_or(load, |change| change.held[node.index()].count_ones(..));

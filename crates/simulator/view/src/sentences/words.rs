@@ -1,6 +1,7 @@
 //! Small parts of sentences.
 
 use crate::number::{push_count, push_readable};
+use crate::plural::pluralise;
 
 /// Most things that are named one by one; beyond, they are counted.
 pub const NAMED: usize = 12;
@@ -36,8 +37,8 @@ impl Sentence {
 
     /// Adds "1 key", "2 keys".
     pub fn count(self, value: usize, noun: &str) -> Self {
-        let ending = if value == 1 { "" } else { "s" };
-        self.number(value).say(" ").say(noun).say(ending)
+        let Self(digits) = sentence().number(value);
+        self.say(&pluralise(digits, noun))
     }
 
     /// Ends it.

@@ -1,12 +1,12 @@
 //! The faults of a run, as a list and for the diagram.
 
 use faultline_nodes::{Episode, Fate, Message, Nemesis, Outcome, Validity};
+use faultline_runtime::text::counted;
 use faultline_sim::{DropReason, Time};
 use faultline_view::svg::escaped;
 use serde::Serialize;
 
 use crate::Report;
-use crate::words::counted;
 
 #[derive(Serialize)]
 pub struct Fault {
@@ -102,7 +102,7 @@ pub fn html(report: &Report) -> String {
             &*format!("{count} faults are enough"),
             "Remove any one of them and this run passes.",
         ),
-        _ => (&*counted(count, "fault"), ""),
+        _ => (&*counted(count as u64, "fault", "faults"), ""),
     };
     let mut html = match before > count {
         true => format!("<h2>{heading} <small>shrunk from {before}</small></h2>"),

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use faultline_nodes::{Fate, LogLine};
+use faultline_runtime::text::counted;
 use serde::Serialize;
 
 use crate::Report;
-use crate::words::counted;
 
 /// The lines kept at the starts and ends of all the logs together.
 const ENDS_MAX: usize = 2_000;
@@ -60,7 +60,10 @@ fn excerpt(log: &[LogLine], kept: &BTreeSet<usize>) -> Vec<Line> {
     for (index, line) in numbered.filter(|(index, line)| line.is_note || kept.contains(index)) {
         let at = line.at.as_nanos();
         if index > next {
-            let text = format!("{} left out of this report", counted(index - next, "line"));
+            let text = format!(
+                "{} left out of this report",
+                counted((index - next) as u64, "line", "lines")
+            );
             lines.push(Line {
                 at,
                 text,

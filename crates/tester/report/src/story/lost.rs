@@ -1,14 +1,13 @@
 //! Following one value of a set from node to node, to see where it was lost.
 
 use faultline_nodes::{Fate, Finding, Message, Outcome, Request, Status};
-use faultline_runtime::text::shortened;
+use faultline_runtime::text::{counted, shortened};
 use faultline_sim::{DropReason, NodeId, Time};
 
 use super::carriers::{self, added, returned};
 use super::journal::{self, arrival, is_dropped};
 use super::{Holder, Story, final_reads, rejected};
 use crate::body::Body;
-use crate::words::counted;
 
 /// With more nodes than this, the diagram follows the value towards one node only.
 const NODES_SHOWN: usize = 5;
@@ -181,7 +180,7 @@ impl<'a> Trail<'a> {
             2 => format!("{dropped} both messages that carried it to {node}"),
             count => format!(
                 "{dropped} all {} that carried it to {node}",
-                counted(count, "message")
+                counted(count as u64, "message", "messages")
             ),
         };
         format!("Value {value} was lost: {promise}, but {but}.")

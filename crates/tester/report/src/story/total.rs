@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 
 use faultline_nodes::{Finding, Nemesis, Outcome, Request, Status};
-use faultline_runtime::text::shortened;
+use faultline_runtime::text::{counted, shortened};
 use faultline_sim::Time;
 
 use super::store::{Access, Store};
@@ -202,7 +202,7 @@ fn show_peers(story: &mut Story, outcome: &Outcome, read: &Request) -> Option<St
             ),
             count => ("dropped", count),
         };
-        let messages = crate::words::counted(count, "message");
+        let messages = counted(count as u64, "message", "messages");
         return Some(format!("the network had {verb} {messages} to {node}"));
     }
     let is_alone = outcome.servers().len() == 1;

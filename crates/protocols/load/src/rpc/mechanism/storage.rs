@@ -1,7 +1,7 @@
 //! The server's disk: the requests that it has executed, and its deduplication table.
 
 use faultline_runtime::Scene;
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{counted, grouped};
 use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
@@ -192,8 +192,5 @@ impl Storage {
 }
 
 fn entries(count: usize) -> String {
-    match count {
-        1 => "1 entry".into(),
-        _ => format!("{} entries", grouped(count as u64)),
-    }
+    counted(count as u64, "entry", "entries")
 }

@@ -1,6 +1,7 @@
 //! Inside a server: its workers, the requests that each is serving, its cores and its memory.
 
 use faultline_runtime::Scene;
+use faultline_runtime::text::pluralise;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
 use faultline_view::{Label, Tone};
@@ -162,8 +163,7 @@ impl Worker {
     fn amount(&self) -> String {
         match self.keys {
             0 => "empty".to_owned(),
-            1 => "1 key".to_owned(),
-            many => format!("{many} keys"),
+            keys => pluralise(keys, "key"),
         }
     }
 

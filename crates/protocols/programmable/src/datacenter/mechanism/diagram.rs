@@ -1,6 +1,6 @@
 //! Draws what the workers do, the databases' connections, and the links that are in use.
 
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{grouped, pluralise};
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Diagram, Pen};
 use faultline_view::{Label, NodeStatus, Tone, Topology};
@@ -9,7 +9,7 @@ use super::super::activity::Does;
 use super::super::process::QUEUE_MAX;
 use super::layout::{Floor, Tier};
 use super::{Database, Site, Worker};
-use crate::caption::{Caption, counted, label_once};
+use crate::caption::{Caption, label_once};
 
 impl Diagram for Site {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
@@ -241,7 +241,7 @@ impl Site {
                 workers.x - left - gap,
             );
         }
-        let count = counted(self.workers.len(), "worker");
+        let count = pluralise(self.workers.len(), "worker");
         let start = pen
             .opaque_text(&count, Point::new(workers.right(), y), strong.right())
             .x;
@@ -254,7 +254,7 @@ impl Site {
                 start - workers.x - gap,
             );
         }
-        let count = counted(self.databases.len(), "database");
+        let count = pluralise(self.databases.len(), "database");
         let half = strong.width(&count) / 2.0;
         let middle = match self.databases.first() {
             Some(first) if !floor.databases.is_grid => floor.layout.spots[first.node].center.x,

@@ -1,7 +1,7 @@
 //! How far the values of the broadcast workload have spread.
 
 use faultline_runtime::Scene;
-use faultline_runtime::text::listed;
+use faultline_runtime::text::{listed, pluralise};
 use faultline_sim::NodeId;
 use faultline_view::Tone;
 use faultline_view::display::Rect;
@@ -10,7 +10,7 @@ use faultline_view::mechanism::Pen;
 use super::super::OwnNodes;
 use super::super::knowledge::Knowledge;
 use super::BLUE;
-use crate::caption::{Caption, counted};
+use crate::caption::Caption;
 
 /// No more values than this are shown.
 const SHOWN_MAX: usize = 12;
@@ -79,7 +79,7 @@ impl Spread {
         let reached = format!(
             "has reached {} of {}.",
             holders.count_ones(),
-            counted(self.nodes, "node")
+            pluralise(self.nodes, "node")
         );
         let full = format!("Value {value}, shown in blue, {reached}");
         Caption::new(full, format!("Value {value} {reached}"), BLUE)

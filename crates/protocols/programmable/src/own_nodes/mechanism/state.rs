@@ -2,12 +2,12 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::code::{Datum, Entries};
-use faultline_runtime::text::{listed, shortened};
+use faultline_runtime::text::{listed, pluralise, shortened};
 use faultline_sim::NodeId;
 
 use super::super::OwnNodes;
 use super::payload;
-use crate::caption::{counted, seconds};
+use crate::caption::seconds;
 use crate::host::message::{Body, plain};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::Cables;
@@ -116,7 +116,7 @@ fn wordings(value: &Datum) -> [String; 2] {
     let (count, items): (_, Option<Vec<String>>) = match value {
         Datum::None => return ["None".into(), "None".into()],
         Datum::List(items) => (
-            counted(items.len(), "item"),
+            pluralise(items.len(), "item"),
             (items.len() <= ITEMS_MAX && items.iter().all(is_flat))
                 .then(|| items.iter().map(plain).collect()),
         ),
@@ -126,7 +126,7 @@ fn wordings(value: &Datum) -> [String; 2] {
             let mut items: Option<Vec<_>> = is_short.then(|| entries.iter().map(entry).collect());
             // In one order on every node, so that they can be compared.
             items.iter_mut().for_each(|items| items.sort());
-            (counted(entries.len(), "key"), items)
+            (pluralise(entries.len(), "key"), items)
         }
         other => return [40, 10].map(|chars| shortened(&plain(other), chars)),
     };

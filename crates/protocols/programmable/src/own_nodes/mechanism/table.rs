@@ -1,7 +1,7 @@
 //! The table of the nodes' state. A program can keep any amount, so the table shows as many
 //! fields as fit and counts the rest, which the inspector shows.
 
-use faultline_runtime::text::shortened;
+use faultline_runtime::text::{pluralise, shortened};
 use faultline_sim::NodeId;
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Pen, TextStyle};
@@ -9,7 +9,6 @@ use faultline_view::{NodeStatus, Tone, Topology};
 
 use super::Lab;
 use super::state::{Field, Source};
-use crate::caption::counted;
 
 pub enum Table {
     /// One row for each node.
@@ -86,7 +85,7 @@ fn rows(lab: &Lab, cluster: &Topology, rect: Rect, pen: &mut Pen) {
         band(lab, cluster, (fields, widths), rect, pen);
     }
     if has_footer {
-        let words = format!("{} not shown", counted(hidden, "more field"));
+        let words = format!("{} not shown", pluralise(hidden, "more field"));
         pen.text(&words, footer.at(0.0, 0.4), pen.small(Tone::Muted));
     } else if hidden > 0 {
         let corner = Point::new(rect.x, top + unit * 0.6);

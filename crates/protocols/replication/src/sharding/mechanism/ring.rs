@@ -1,6 +1,7 @@
 //! The hash ring: who owns each arc, which arcs have changed owner, and where the keys are.
 
 use faultline_runtime::Scene;
+use faultline_runtime::text::pluralise;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
 use faultline_view::{NodeStatus, Tone, Topology};
@@ -163,10 +164,7 @@ impl Ring {
         let hollow = self.paint_dots(center, inner, pen);
 
         origin(center, outer, rim, pen);
-        let legend = match self.keys_per_dot {
-            1 => "● 1 key".to_owned(),
-            many => format!("● {many} keys"),
-        };
+        let legend = format!("● {}", pluralise(self.keys_per_dot, "key"));
         let corner = Point::new(center.x - rim, center.y + rim - unit * 0.55);
         pen.text(&legend, corner, pen.small(Tone::Muted));
 

@@ -9,6 +9,9 @@ pub enum Failure {
     /// What was asked for does not exist or is not allowed. The text says what is. Exit code 2.
     #[error("{0}")]
     Refused(String),
+    /// A refusal of a program that calls a service in a run without any. Exit code 2.
+    #[error("{0}")]
+    NeedsServices(String),
     /// It was asked for rightly, and did not work out. Exit code 1.
     #[error("{0}")]
     Failed(String),
@@ -37,7 +40,7 @@ impl Failure {
             _ => say(&format!("error: {}", one_line(&self.to_string()))),
         }
         match self {
-            Self::Refused(_) => ExitCode::from(2),
+            Self::Refused(_) | Self::NeedsServices(_) => ExitCode::from(2),
             Self::Undecided(_) => ExitCode::from(3),
             Self::Failed(_) | Self::Output(_) => ExitCode::from(1),
         }

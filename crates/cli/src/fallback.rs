@@ -1,10 +1,12 @@
 //! Runs of `lab` that need something from `maelstrom`.
 
 use faultline_course::{Panes, Run};
-use faultline_systems::own_nodes::NEEDS_SERVICES;
 use faultline_systems::{Values, maelstrom};
 
 use crate::failure::{Failure, say};
+
+/// The parameter that gives a run of `lab` the services.
+pub const SERVICES: &str = "services";
 
 /// A larger cluster that calls a service stays in `lab`, where scripts expect its metrics.
 const MOVED_NODES_MAX: u32 = 9;
@@ -23,9 +25,9 @@ pub fn with_services<R>(
     mut run: Run,
     mut work: impl FnMut(Run) -> Result<R, Failure>,
 ) -> Result<R, Failure> {
-    let is_open = asked_for == "lab" && run.params.iter().all(|(name, _)| name != "services");
+    let is_open = asked_for == "lab" && run.params.iter().all(|(name, _)| name != SERVICES);
     match work(run.clone()) {
-        Err(Failure::Refused(why)) if is_open && why.contains(NEEDS_SERVICES) => {}
+        Err(Failure::NeedsServices(_)) if is_open => {}
         done => return done,
     }
     if suits_maelstrom(&run) {
@@ -36,7 +38,7 @@ pub fn with_services<R>(
         run.system = maelstrom::INFO.name.into();
     } else {
         say("note: the program calls a service, so it runs with --set services=true");
-        run.set(Panes::All, &[("services".into(), "true".into())]);
+        run.set(Panes::All, &[(SERVICES.into(), "true".into())]);
     }
     work(run)
 }

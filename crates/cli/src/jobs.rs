@@ -34,8 +34,6 @@ pub trait Work: DeserializeOwned + Serialize + Sync {
     const SUBCOMMAND: &str;
     type Report: DeserializeOwned + Serialize + Send;
 
-    /// What messages call its program.
-    fn file(&self) -> &str;
     fn perform(self) -> Result<Self::Report, Failure>;
 }
 
@@ -52,10 +50,6 @@ pub struct Job {
 impl Work for Job {
     const SUBCOMMAND: &str = SUBCOMMAND;
     type Report = Report;
-
-    fn file(&self) -> &str {
-        &self.file
-    }
 
     fn perform(self) -> Result<Report, Failure> {
         install(&self.suite.system, &self.suite.protocol)?;
@@ -137,22 +131,17 @@ pub fn spawn<W: Work>(job: &W) -> io::Result<Result<W::Report, Aborted>> {
         return Ok(Ok(serde_json::from_slice(&output.stdout)?));
     }
     let said = String::from_utf8_lossy(&output.stderr);
-    let by_watchdog = said.trim().strip_prefix(&format!("error: {}:", job.file()));
-    Ok(Err(
-        match by_watchdog.and_then(|rest| rest.split_once(":1: ")) {
-            Some((_, why)) if why.contains(watchdog::STUCK) => {
-                Aborted::Unfinished(watchdog::STUCK.to_owned())
-            }
-            Some((line, why)) => Aborted::Exceeded(format!("line {line}: {why}")),
-            None => {
-                let first = said.trim().lines().next().unwrap_or_default();
-                Aborted::Unfinished(format!(
-                    "the test process ended ({}) {first}",
-                    output.status
-                ))
-            }
-        },
-    ))
+    let mut lines = said.trim().lines();
+    Ok(Err(match output.status.code() {
+        Some(watchdog::EXIT_STUCK) => Aborted::Unfinished(watchdog::STUCK.to_owned()),
+        Some(watchdog::EXIT_OUT_OF_MEMORY) => {
+            Aborted::Exceeded(lines.next_back().unwrap_or_default().to_owned())
+        }
+        _ => {
+            let (status, first) = (output.status, lines.next().unwrap_or_default());
+            Aborted::Unfinished(format!("the test process ended ({status}) {first}"))
+        }
+    }))
 }
 
 /// Reads a job from standard input and writes its report.
@@ -161,7 +150,7 @@ pub fn child<W: Work>(out: &mut dyn Write) -> Result<ExitCode, Failure> {
     io::stdin().read_line(&mut line).map_err(Failure::refused)?;
     let job: W = serde_json::from_str(&line).map_err(Failure::refused)?;
     thread::spawn(exit_with_parent);
-    watchdog::start_with(job.file(), 2, PATIENCE);
+    watchdog::start_in_child(PATIENCE);
     json::line(&job.perform()?, out)?;
     Ok(ExitCode::SUCCESS)
 }

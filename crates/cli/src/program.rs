@@ -7,15 +7,15 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use faultline_course::{
-    Course, Engine as _, MAX_CODE_BYTES, Panes, ProgramError, Recorded, RecordingRequest, Run,
-    Session, StackFrame,
+    Course, MAX_CODE_BYTES, Panes, ProgramError, Recorded, RecordingRequest, Run, Session,
+    StackFrame,
 };
-use faultline_script::{Exceeded, Limits, Python};
+use faultline_script::{Diagnosis, Exceeded, Limits, Python};
 use faultline_sim::Span;
 use faultline_systems::{Lab, protocol, registry};
 
 use crate::failure::{Failure, one_line, say};
-use crate::{input, watchdog};
+use crate::{fallback, input, watchdog};
 
 /// How long a run's program may take, unless [`TIME_VARIABLE`] says otherwise.
 pub const TIME_MAX: Duration = Duration::from_secs(10);
@@ -87,8 +87,8 @@ pub fn start<R>(
     work: impl FnOnce(&mut Lab) -> R,
 ) -> Result<R, Failure> {
     let name = name_in(run, name);
-    let done = timed_engine(name)?.start(run, work);
-    done.map_err(|fault| refusal(&fault, run, name))
+    let done = timed_engine(name)?.start_or_diagnose(run, work);
+    done.map_err(|diagnosis| refusal(&diagnosis, run, name))
 }
 
 /// Asks a run's program all that the run will ask it. What a program that fails has printed is said.
@@ -97,11 +97,12 @@ pub fn start<R>(
 /// What is wrong with the program: `name:line:column: message`.
 pub fn record(recording: &RecordingRequest, name: &str) -> Result<Recorded, Failure> {
     let name = name_in(recording, name);
-    timed_engine(name)?.record(recording).map_err(|fault| {
-        if !outgrew_protocol(&fault, recording) {
-            explain(&fault, &recording.code, name);
+    let recorded = timed_engine(name)?.record_or_diagnose(recording);
+    recorded.map_err(|diagnosis| {
+        if !outgrew_protocol(&diagnosis.error, recording) {
+            explain(&diagnosis.error, &recording.code, name);
         }
-        refusal(&fault, recording, name)
+        refusal(&diagnosis, recording, name)
     })
 }
 
@@ -122,7 +123,11 @@ fn outgrew_protocol(fault: &ProgramError, run: &RecordingRequest) -> bool {
     is_protocol(run) && Exceeded::by(fault).is_some()
 }
 
-fn refusal(fault: &ProgramError, run: &RecordingRequest, name: &str) -> Failure {
+fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str) -> Failure {
+    let fault = &diagnosis.error;
+    if diagnosis.missing_parameter == Some(fallback::SERVICES) {
+        return Failure::NeedsServices(format!("{name}:{fault}"));
+    }
     let Some(limit) = Exceeded::by(fault) else {
         return failure(fault, name);
     };

@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 use crate::failure::{Failure, say};
 use crate::jobs::{self, Work};
 use crate::lint::Engine;
-use crate::program::UNNAMED;
 
 /// The hidden subcommand that replays one attempt.
 pub const SUBCOMMAND: &str = "__attempt";
@@ -128,10 +127,6 @@ impl Work for Attempt {
     const SUBCOMMAND: &str = SUBCOMMAND;
     /// An error says that the run fits no goal.
     type Report = Result<Judgement, String>;
-
-    fn file(&self) -> &str {
-        UNNAMED
-    }
 
     fn perform(self) -> Result<Self::Report, Failure> {
         thread::spawn(|| {

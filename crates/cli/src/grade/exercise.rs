@@ -118,8 +118,8 @@ fn choose<'a>(
     if own.len() + lost.len() > 1 {
         let names = own.iter().map(|(name, _)| file_name(name));
         let names = some_of(names.chain(lost.iter().map(Grade::excuse)));
-        let why = format!("ambiguous: there are several different programs ({names})");
-        return Err(Grade::untested(submission.path.clone(), Verdict::Undecided, why).into());
+        let why = format!("there are several different programs ({names})");
+        return Err(Grade::ambiguous(submission, &why).into());
     } else if let Some(grade) = lost.pop() {
         return Err(grade.into());
     }

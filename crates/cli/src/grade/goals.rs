@@ -62,8 +62,8 @@ pub fn grade(
             wanted,
         ),
         None => {
-            let why = format!("ambiguous: there are more than {ATTEMPTS_MAX} files and links");
-            Grade::untested(submission.path.clone(), Verdict::Undecided, why)
+            let why = format!("there are more than {ATTEMPTS_MAX} files and links");
+            Grade::ambiguous(submission, &why)
         }
     };
     Ok(class.iter().zip(hand_ins).map(of_student).collect())

@@ -11,7 +11,6 @@ use super::links;
 use crate::program;
 
 const PROGRAMS: &[&str] = &["py", "star"];
-const IS_EMPTY: &str = "the file is empty";
 
 pub struct HandIn {
     /// Its path, or the start of its link.
@@ -20,6 +19,8 @@ pub struct HandIn {
     pub content: Result<Content, String>,
     /// It is a link that has been cut short or altered, as by wrapping a line.
     pub is_damaged_link: bool,
+    /// It is a program's file with nothing in it.
+    is_blank: bool,
 }
 
 impl HandIn {
@@ -29,12 +30,14 @@ impl HandIn {
             name,
             content,
             is_damaged_link: false,
+            is_blank: false,
         }
     }
 
     /// Whether it cannot be read although, unlike a README, it may well be the answer.
     pub fn is_lost_work(&self) -> bool {
-        self.content.as_ref().is_err_and(|why| why != IS_EMPTY)
+        self.content.is_err()
+            && !self.is_blank
             && (has_extension(&self.name, PROGRAMS) || has_extension(&self.name, &["zip"]))
     }
 
@@ -94,7 +97,10 @@ impl Reader<'_> {
                 length if length > MAX_CODE_BYTES => Err(format!(
                     "it has {length} bytes; the limit for a program is {MAX_CODE_BYTES}"
                 )),
-                _ => Ok(vec![named(program(&file_name(name), text, IS_EMPTY))]),
+                _ => Ok(vec![HandIn {
+                    is_blank: text.trim().is_empty(),
+                    ..named(program(&file_name(name), text, "the file is empty"))
+                }]),
             };
         } else if is_markup {
             let text = text.replace("&nbsp;", " ").replace("&amp;", "&");

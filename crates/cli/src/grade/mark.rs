@@ -44,10 +44,8 @@ fn feedback(grade: &Grade) -> String {
         sentences.push("Not marked automatically.".to_owned());
     }
     sentences.push(match (&grade.error, &grade.solved) {
-        (Some(error), _) => match error.split_once(": ") {
-            Some(("empty" | "ambiguous" | "unreadable", _)) => format!("The hand-in is {error}."),
-            _ => format!("No results: {error}."),
-        },
+        (Some(error), _) if grade.is_unusable => format!("The hand-in is {error}."),
+        (Some(error), _) => format!("No results: {error}."),
         (_, Some(solved)) => solved.clone(),
         _ => format!("Runs passed: {} of {}.", grade.runs_passed, grade.runs),
     });

@@ -30,6 +30,9 @@ pub struct Grade {
     pub verdict: Verdict,
     /// Why it has no test results.
     pub error: Option<String>,
+    /// Whether that describes the hand-in itself, as empty, ambiguous or unreadable.
+    #[serde(skip)]
+    pub is_unusable: bool,
     pub runs_passed: usize,
     pub runs: usize,
     #[serde(flatten)]
@@ -69,6 +72,7 @@ impl Grade {
             name,
             verdict: report.verdict,
             error: None,
+            is_unusable: false,
             runs_passed,
             runs,
             worst: report.rows.iter().position(|row| Some(&row.id) == worst),
@@ -87,6 +91,7 @@ impl Grade {
             name,
             verdict,
             error: Some(error),
+            is_unusable: false,
             runs_passed: 0,
             runs: 0,
             kinds: Default::default(),
@@ -103,7 +108,17 @@ impl Grade {
     pub fn unreadable(name: String, why: &str) -> Self {
         Self {
             share: None,
+            is_unusable: true,
             ..Self::untested(name, Verdict::Failed, format!("unreadable: {why}"))
+        }
+    }
+
+    /// The grade of a student whose answer could be any of several hand-ins.
+    pub fn ambiguous(submission: &Submission, why: &str) -> Self {
+        let why = format!("ambiguous: {why}");
+        Self {
+            is_unusable: true,
+            ..Self::untested(submission.path.clone(), Verdict::Undecided, why)
         }
     }
 
@@ -123,6 +138,7 @@ impl Grade {
                 .iter()
                 .all(|one| one.share.is_some())
                 .then_some(0.0),
+            is_unusable: untested.is_empty(),
             ..Self::untested(submission.path.clone(), verdict, why)
         }
     }

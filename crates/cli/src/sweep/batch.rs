@@ -38,6 +38,7 @@ struct Point {
 #[derive(Deserialize, Serialize)]
 pub enum Stopped {
     Refused(String),
+    NeedsServices(String),
     Failed(String),
     Undecided(String),
 }
@@ -118,10 +119,6 @@ impl Work for Batch {
     const SUBCOMMAND: &str = SUBCOMMAND;
     type Report = Report;
 
-    fn file(&self) -> &str {
-        &self.program
-    }
-
     fn perform(self) -> Result<Report, Failure> {
         jobs::install(&self.system, &self.protocol)?;
         Ok(self.here())
@@ -133,6 +130,7 @@ impl Stopped {
         let text = format!("with {}: {failure}", point.name);
         match failure {
             Failure::Refused(_) => Self::Refused(text),
+            Failure::NeedsServices(_) => Self::NeedsServices(text),
             Failure::Undecided(_) => Self::Undecided(text),
             Failure::Failed(_) | Failure::Output(_) => Self::Failed(text),
         }
@@ -143,6 +141,7 @@ impl From<Stopped> for Failure {
     fn from(stopped: Stopped) -> Self {
         match stopped {
             Stopped::Refused(text) => Self::Refused(text),
+            Stopped::NeedsServices(text) => Self::NeedsServices(text),
             Stopped::Failed(text) => Self::Failed(text),
             Stopped::Undecided(text) => Self::Undecided(text),
         }

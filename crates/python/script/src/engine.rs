@@ -30,25 +30,36 @@ pub struct Python<'a> {
     pub progress: &'a dyn Fn(f64),
 }
 
+/// A program's error, with what a caller needs to know to remedy it. [`ProgramError`] is a stored
+/// type, and cannot carry that itself.
+#[doc(hidden)]
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Diagnosis {
+    /// What is wrong with the program.
+    pub error: ProgramError,
+    /// A parameter that the program needs the run to turn on.
+    pub missing_parameter: Option<&'static str>,
+}
+
+impl From<CodeError> for Diagnosis {
+    fn from(error: CodeError) -> Self {
+        Self {
+            error: error.into(),
+            missing_parameter: None,
+        }
+    }
+}
+
+impl From<Diagnosis> for ProgramError {
+    fn from(diagnosis: Diagnosis) -> Self {
+        diagnosis.error
+    }
+}
+
 impl Engine for Python<'_> {
     fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError> {
-        let pane = |pane| {
-            let read = |lab: &mut Lab| (lab.fingerprint(), designs::figures(lab));
-            let ((fingerprint, figures), tape, stats) =
-                self.pane(recording, pane, Audience::Stage, end(recording), read)?;
-            Ok(RecordedPane {
-                tape,
-                fingerprint,
-                steps: stats.steps,
-                printed: stats.printed,
-                figures,
-            })
-        };
-        let panes = all_panes(recording, pane);
-        Ok(Recorded {
-            until: recording.until,
-            panes: panes?,
-        })
+        Ok(self.record_or_diagnose(recording)?)
     }
 
     fn runner(&self) -> Option<&dyn Runner> {
@@ -82,6 +93,28 @@ impl Runner for Python<'_> {
 }
 
 impl Python<'_> {
+    /// [`Engine::record`], with more about an error.
+    #[doc(hidden)]
+    pub fn record_or_diagnose(&self, recording: &RecordingRequest) -> Result<Recorded, Diagnosis> {
+        let pane = |pane| {
+            let read = |lab: &mut Lab| (lab.fingerprint(), designs::figures(lab));
+            let ((fingerprint, figures), tape, stats) =
+                self.pane(recording, pane, Audience::Stage, end(recording), read)?;
+            Ok(RecordedPane {
+                tape,
+                fingerprint,
+                steps: stats.steps,
+                printed: stats.printed,
+                figures,
+            })
+        };
+        let panes = all_panes(recording, pane);
+        Ok(Recorded {
+            until: recording.until,
+            panes: panes?,
+        })
+    }
+
     /// Runs all panes for what they come to, and keeps no answers.
     ///
     /// # Errors
@@ -111,6 +144,16 @@ impl Python<'_> {
         recording: &RecordingRequest,
         work: impl FnOnce(&mut Lab) -> R,
     ) -> Result<R, ProgramError> {
+        Ok(self.start_or_diagnose(recording, work)?)
+    }
+
+    /// [`start`](Self::start), with more about an error.
+    #[doc(hidden)]
+    pub fn start_or_diagnose<R>(
+        &self,
+        recording: &RecordingRequest,
+        work: impl FnOnce(&mut Lab) -> R,
+    ) -> Result<R, Diagnosis> {
         if !recording.code.is_empty() {
             return Ok(self.pane(recording, 0, Audience::Search, None, work)?.0);
         }
@@ -127,7 +170,7 @@ impl Python<'_> {
         audience: Audience,
         stop: Option<Time>,
         read: impl FnOnce(&mut Lab) -> R,
-    ) -> Result<(R, Tape, Stats), CodeError> {
+    ) -> Result<(R, Tape, Stats), Diagnosis> {
         let source = Source {
             name: self.name,
             text: &recording.code,
@@ -174,7 +217,16 @@ impl Python<'_> {
             keeps_tape: true,
             protocol: protocol.map(|protocol| (&*protocol.source, audience)),
         };
-        let (result, tape, stats) = options.run(source, work)?;
+        let mut missing_parameter = None;
+        let recorded = options.run(source, |recorder| {
+            let result = work(recorder.clone());
+            missing_parameter = recorder.missing_parameter.get();
+            result
+        });
+        let (result, tape, stats) = recorded.map_err(|error| Diagnosis {
+            error: error.into(),
+            missing_parameter,
+        })?;
         let result = result.map_err(|message| self.fault_of_all(message))?;
         Ok((result, tape, stats))
     }
@@ -200,8 +252,8 @@ impl Python<'_> {
 /// Keeps the interpreter between panes, so that waiting for it does not count as the run's time.
 fn all_panes<R>(
     recording: &RecordingRequest,
-    pane: impl Fn(usize) -> Result<R, CodeError>,
-) -> Result<Vec<R>, CodeError> {
+    pane: impl Fn(usize) -> Result<R, Diagnosis>,
+) -> Result<Vec<R>, Diagnosis> {
     vm::exclusively(|| (0..recording.panes.len()).map(pane).collect())
 }
 

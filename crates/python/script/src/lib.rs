@@ -36,6 +36,8 @@ mod system;
 mod text;
 mod vm;
 
+#[doc(hidden)]
+pub use engine::Diagnosis;
 /// The engine's former name.
 pub use engine::Python as Starlark;
 pub use engine::Python;

@@ -38,6 +38,8 @@ pub struct Trip {
     pub kind: Kind,
     pub message: String,
     pub frames: Vec<Frame>,
+    /// The name of the coroutine, if it is about one that was never awaited.
+    pub unawaited: Option<String>,
 }
 
 /// What every step reads, kept apart so that the usual check is two comparisons.
@@ -381,7 +383,13 @@ pub fn trip(kind: Kind, message: impl Into<String>, vm: &VirtualMachine) -> PyBa
         kind,
         message: message.into(),
         frames: stack::current(vm),
+        unawaited: None,
     };
+    trip_with(trip, vm)
+}
+
+/// The same, for a caller that knows more about the cause.
+pub fn trip_with(trip: Trip, vm: &VirtualMachine) -> PyBaseExceptionRef {
     STATE.with_borrow_mut(|state| {
         if !state.is_muted {
             state.trip.get_or_insert(trip);

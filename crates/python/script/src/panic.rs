@@ -59,5 +59,6 @@ fn trip(reason: Option<&str>) -> Trip {
             ProgramError::ENGINE_FAULT
         ),
         frames: Vec::new(),
+        unawaited: None,
     }
 }

@@ -91,7 +91,7 @@ pub fn record<R>(
         keeps_tape: true,
         protocol: None,
     };
-    options.run(source, work)
+    options.run(source, |recorder| work(recorder))
 }
 
 /// Like [`record`], but keeps no tape, so a program can run for ever in constant memory. Each
@@ -116,7 +116,8 @@ pub fn run_live<R>(
         keeps_tape: false,
         protocol: None,
     };
-    options.run(source, work).map(|(result, ..)| result)
+    let recorded = options.run(source, |recorder| work(recorder));
+    recorded.map(|(result, ..)| result)
 }
 
 pub(crate) struct Options<'a> {
@@ -149,7 +150,7 @@ impl Options<'_> {
     pub fn run<R>(
         &self,
         source: Source<'_>,
-        work: impl FnOnce(Rc<dyn Program>) -> R,
+        work: impl FnOnce(Rc<Recorder>) -> R,
     ) -> Result<(R, Tape, Stats), CodeError> {
         vm::with(|_| {
             let recorder = self.begin(source)?;
@@ -206,6 +207,7 @@ impl Options<'_> {
             nodes: RefCell::default(),
             tape: RefCell::new(tape),
             fault: RefCell::default(),
+            missing_parameter: Cell::new(None),
             ended: Cell::new(false),
         })
     }
@@ -222,6 +224,8 @@ pub(crate) struct Recorder {
     nodes: RefCell<LiteMap<u32, (Time, Rc<Loaded>)>>,
     pub tape: RefCell<Tape>,
     pub fault: RefCell<Option<CodeError>>,
+    /// The parameter that would have prevented that fault, if there is one.
+    pub missing_parameter: Cell<Option<&'static str>>,
     ended: Cell<bool>,
 }
 
@@ -357,6 +361,13 @@ impl Program for Recorder {
     fn refuse(&self, function: &'static str, what: &str) {
         let fault = self.shared.code.fault_at(function, Kind::Answer, what);
         self.or_fault::<()>(Err(fault));
+    }
+
+    fn refuse_without(&self, parameter: &'static str, function: &'static str, what: &str) {
+        if self.fault.borrow().is_none() {
+            self.missing_parameter.set(Some(parameter));
+        }
+        self.refuse(function, what);
     }
 
     fn ended(&self) -> bool {

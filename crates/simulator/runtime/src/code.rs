@@ -260,6 +260,14 @@ pub trait Program {
     /// a whole sentence without its full stop, and says what would be of use.
     fn refuse(&self, function: &'static str, what: &str);
 
+    /// Like [`refuse`](Program::refuse), for an answer that would be of use if the run turned this
+    /// parameter on.
+    #[doc(hidden)]
+    fn refuse_without(&self, parameter: &'static str, function: &'static str, what: &str) {
+        let _ = parameter;
+        self.refuse(function, what);
+    }
+
     /// Whether it has failed, or its tape has ended: it answers nothing any more.
     fn ended(&self) -> bool;
 

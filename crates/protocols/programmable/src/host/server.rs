@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_runtime::code::Datum;
+use faultline_runtime::code::{Datum, Program};
 use faultline_sim::{NodeId, TimerId};
 use faultline_view::Label;
 
@@ -81,7 +81,7 @@ impl Server {
             match effect {
                 Effect::Send(name, body) => match settings.find(&name) {
                     Some(to) => self.send(to, body, out),
-                    None => program.refuse(function, &unknown(function, &name, &settings)),
+                    None => refuse_receiver(&**program, function, &name, &settings),
                 },
                 Effect::Broadcast(body) => {
                     for to in settings.servers().filter(|to| *to != me) {
@@ -122,15 +122,17 @@ impl Server {
     }
 }
 
-/// The error for a message to a name that nobody has.
-fn unknown(function: &str, name: &str, settings: &Settings) -> String {
-    let known = if settings.has_services() {
+/// Fails a program that sends to a name that nobody has.
+fn refuse_receiver(program: &dyn Program, function: &'static str, name: &str, settings: &Settings) {
+    let error = |known: String| format!("{function} sends to {name:?}, but the nodes are {known}");
+    if settings.has_services() {
         let nodes = settings.server_names().join(", ");
-        format!("{nodes} and the services are {}", SERVICES.join(", "))
+        let known = format!("{nodes} and the services are {}", SERVICES.join(", "));
+        program.refuse(function, &error(known));
     } else if SERVICES.contains(&name) {
-        format!("n1 to n{}; {NEEDS_SERVICES}", settings.nodes)
+        let known = format!("n1 to n{}; {NEEDS_SERVICES}", settings.nodes);
+        program.refuse_without("services", function, &error(known));
     } else {
-        format!("n1 to n{}", settings.nodes)
-    };
-    format!("{function} sends to {name:?}, but the nodes are {known}")
+        program.refuse(function, &error(format!("n1 to n{}", settings.nodes)));
+    }
 }

@@ -102,7 +102,7 @@ pub const NEVER_AWAITED: &str = "() is async but was never awaited: write await 
 pub fn tripped(code: &Code, function: &str, trip: Trip) -> CodeError {
     // A coroutine in a variable is dropped only after its caller has returned, so no frame shows it.
     if trip.frames.is_empty()
-        && let Some(name) = trip.message.strip_suffix(NEVER_AWAITED)
+        && let Some(name) = &trip.unawaited
         && let Some(place) = unawaited_call(code.text.as_str(), name)
     {
         return code.text.fault(trip.kind, place, trip.message);

@@ -7,7 +7,8 @@ use rustpython_vm::{PyObject, PyResult, VirtualMachine};
 use super::patch::wrap_slot;
 use crate::error::Kind;
 use crate::messages::NEVER_AWAITED;
-use crate::meter;
+use crate::meter::{self, Trip};
+use crate::stack;
 
 pub fn install(vm: &VirtualMachine) {
     // A loop over a coroutine lacks an await too, and must not run it as if it were a generator.
@@ -19,9 +20,15 @@ pub fn install(vm: &VirtualMachine) {
                 && !coroutine.closed()
                 && coroutine.frame().lasti() == 0
             {
-                let message = format!("{}{NEVER_AWAITED}", coroutine.name());
+                let name = coroutine.name().to_string();
+                let trip = Trip {
+                    kind: Kind::Runtime,
+                    message: format!("{name}{NEVER_AWAITED}"),
+                    frames: stack::current(vm),
+                    unawaited: Some(name),
+                };
                 // A finaliser cannot raise, but the next step will.
-                meter::trip(Kind::Runtime, message, vm);
+                meter::trip_with(trip, vm);
             }
             original(object, vm)
         }

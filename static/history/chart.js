@@ -1,6 +1,7 @@
 // The client timelines: a scrolling list box that only holds the bars in view.
 
-import { OUTCOMES, describe, make } from "./elements.js";
+import { make } from "../shared/dom.js";
+import { OUTCOMES, describe } from "./operations.js";
 import { firstWhere, layOut } from "./layout.js";
 
 /** @typedef {import("./layout.js").Placed} Placed */

@@ -2,7 +2,9 @@
 //
 // src/course_page/mod.rs places the <history-checker> element and loads this script.
 
-import { button, count, make } from "./elements.js";
+import { button } from "../shared/button.js";
+import { make } from "../shared/dom.js";
+import { counted } from "../shared/words.js";
 import { Source } from "./source.js";
 import { Viewer } from "./viewer.js";
 
@@ -148,8 +150,8 @@ class HistoryChecker extends HTMLElement {
    */
   #show(request, [timeline, titles]) {
     const { format, model, noun, bars, clients } = timeline;
-    const by = clients.length ? ` by ${count(clients.length, "client")}` : "";
-    this.#about.textContent = `${request.file.name}: ${format}, ${model}, ${count(bars.length, noun)}${by}`;
+    const by = clients.length ? ` by ${counted(clients.length, "client")}` : "";
+    this.#about.textContent = `${request.file.name}: ${format}, ${model}, ${counted(bars.length, noun)}${by}`;
     if (titles.length > 1) {
       const choice = make("select", { id: "history-choice", className: "select" });
       for (const title of titles) choice.add(new Option(title));

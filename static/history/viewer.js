@@ -1,7 +1,10 @@
 // A history that has been read: the marked operations, the chart with its controls, and the table.
 
 import { Chart } from "./chart.js";
-import { OUTCOMES, button, count, describe, make } from "./elements.js";
+import { button } from "../shared/button.js";
+import { make } from "../shared/dom.js";
+import { counted } from "../shared/words.js";
+import { OUTCOMES, describe } from "./operations.js";
 
 /** How many keys the filter offers besides those of a violation, and how many rows the table has. */
 const KEYS_OFFERED = 500;
@@ -56,7 +59,7 @@ export class Viewer {
     this.#marks = marks;
     const { keys, noun, bars } = this.#timeline;
     const involved = [...new Set(marks.flatMap(({ bar }) => bars[bar].keys))];
-    const options = [new Option(bars.length > 1 ? `all ${count(bars.length, noun)}` : `the only ${noun}`, "all")];
+    const options = [new Option(bars.length > 1 ? `all ${counted(bars.length, noun)}` : `the only ${noun}`, "all")];
     if (marks.length) options.push(new Option(`the marked ${noun}s`, "marked"));
     if (keys.length > 1) {
       if (involved.length > 1) options.push(new Option("the keys involved", "involved"));
@@ -122,7 +125,7 @@ export class Viewer {
       return make("tr", { className: mark?.is_offence ? "offence" : "" }, ...cells.map((cell) => make("td", {}, cell)));
     });
     const heads = [noun[0].toUpperCase() + noun.slice(1), "Steps", "Outcome"].map((head) => make("th", { scope: "col" }, head));
-    const caption = `${first + 1} to ${first + listed.length} of ${count(layout.all.length, noun)}, in order of their start`;
+    const caption = `${first + 1} to ${first + listed.length} of ${counted(layout.all.length, noun)}, in order of their start`;
     const table = make("table", {}, make("caption", {}, caption), make("thead", {}, make("tr", {}, ...heads)), make("tbody", {}, ...rows));
     const turn = (/** @type {string} */ label, /** @type {number} */ by) =>
       button(`history-${label.toLowerCase()}`, label, () => {

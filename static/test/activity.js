@@ -1,7 +1,8 @@
 // One piece of work at a time, with its progress and a Stop button.
 
 import { untilBuilt } from "../code/build.js";
-import { button, make } from "../history/elements.js";
+import { button } from "../shared/button.js";
+import { make } from "../shared/dom.js";
 
 /** Why work has ended early: by the user's hand, or because something else has taken its place. */
 export const [STOPPED, REPLACED] = [Symbol("stopped"), Symbol("replaced")];

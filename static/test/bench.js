@@ -1,7 +1,9 @@
 // From a file to its report. There is one bench, so the module, the settings and the report are
 // still there when the user comes back from the workspace or a lesson.
 
-import { button, count, make } from "../history/elements.js";
+import { button } from "../shared/button.js";
+import { make } from "../shared/dom.js";
+import { counted } from "../shared/words.js";
 import { Activity, REPLACED, STOPPED } from "./activity.js";
 import { chooser, downloads, inspect } from "./files.js";
 import { Form } from "./form.js";
@@ -95,7 +97,7 @@ export class Bench {
   async #test() {
     if (!this.#module) return;
     const search = new Search(this.#module, this.#form.settings);
-    const tally = () => `${search.rows.length} of ${count(search.total, "seed")} done, ${search.failures} failed`;
+    const tally = () => `${search.rows.length} of ${counted(search.total, "seed")} done, ${search.failures} failed`;
     const words = () => `Running ${describe(search.settings)}${search.total > 1 ? `: ${tally()}` : "…"}`;
     const failure = `Could not test ${search.module.name}`;
     this.#hasRun = true;

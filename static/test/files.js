@@ -1,6 +1,7 @@
 // Files on their way in and out.
 
-import { button, make } from "../history/elements.js";
+import { button } from "../shared/button.js";
+import { make } from "../shared/dom.js";
 
 /** The worker has the last word on sizes; this saves reading a file that is far too large. */
 const MAX_MIB = 256;

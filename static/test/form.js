@@ -1,6 +1,6 @@
 // The form that holds a test's settings.
 
-import { make } from "../history/elements.js";
+import { make } from "../shared/dom.js";
 import { PRESETS, hasTransactions } from "./settings.js";
 
 /** @import { Settings } from "./settings.js" */

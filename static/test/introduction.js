@@ -1,6 +1,6 @@
 // What the page says before it has a file.
 
-import { make } from "../history/elements.js";
+import { make } from "../shared/dom.js";
 import { chooser } from "./files.js";
 
 const WAYS = [

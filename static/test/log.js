@@ -1,6 +1,7 @@
 // What the nodes have written to standard error, up to the cursor.
 
-import { count, make } from "../history/elements.js";
+import { make } from "../shared/dom.js";
+import { counted } from "../shared/words.js";
 
 /** @import { LogLine, Replay } from "./types.js" */
 
@@ -75,7 +76,7 @@ export class Log {
       return make("li", { className: isNote ? "fault" : "" }, time, " ", make("b", {}, this.#replay.nodes[node]), " ", text);
     });
     const note = (/** @type {string} */ words) => items.unshift(make("li", { className: "muted" }, words));
-    if (first) note(`Rewind to see ${count(first, "earlier line")}.`);
+    if (first) note(`Rewind to see ${counted(first, "earlier line")}.`);
     if (!items.length) note(this.#lines.length ? "Nothing has been logged yet." : "Nothing was logged in this run.");
     this.#list.replaceChildren(...items);
     this.#scroll();

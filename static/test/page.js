@@ -2,7 +2,7 @@
 //
 // src/course_page/node_test.rs places the <node-tester> element and loads this script.
 
-import { make } from "../history/elements.js";
+import { make } from "../shared/dom.js";
 import { Bench } from "./bench.js";
 import { shownFrame } from "./report-frame.js";
 import { FRAGMENT, SteppedRun } from "./stepped-run.js";

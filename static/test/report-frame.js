@@ -1,6 +1,6 @@
 // A report inside the page.
 
-import { make } from "../history/elements.js";
+import { make } from "../shared/dom.js";
 import { offer } from "./files.js";
 
 const FOLDER = new URL("report/", import.meta.url);

@@ -1,6 +1,6 @@
 // A test's settings: the presets, and the test and command line that they stand for.
 
-import { count } from "../history/elements.js";
+import { counted } from "../shared/words.js";
 
 /** Everything is text, as in a form. `nemesis` is a list with commas. */
 const BASE = {
@@ -97,4 +97,4 @@ export function commandOf(settings, name) {
 }
 
 /** @param {Settings} settings */
-export const describe = ({ workload, nodes }) => `${workload} on ${count(Number(nodes), "node")}`;
+export const describe = ({ workload, nodes }) => `${workload} on ${counted(Number(nodes), "node")}`;

@@ -1,6 +1,7 @@
 // The run that is open in the workspace. src/lesson_page/node_test/bridge.rs calls it.
 
-import { button, make } from "../history/elements.js";
+import { button } from "../shared/button.js";
+import { make } from "../shared/dom.js";
 import { Activity } from "./activity.js";
 import { chooser, downloads } from "./files.js";
 import { Log } from "./log.js";

@@ -19,7 +19,8 @@ import {
   lineNumbers,
 } from "@codemirror/view";
 
-import { element, loadApi } from "./editor/api.js";
+import { make } from "../../../static/shared/dom.js";
+import { loadApi } from "./editor/api.js";
 import { PaneDivider } from "./editor/divider.js";
 import { download, readProgram } from "./editor/files.js";
 import { help } from "./editor/help.js";
@@ -56,7 +57,7 @@ function mount(host, text, system, maxBytes, tell) {
       (program) => tell("opened", program),
       (error) => tell("refused", error.message),
     );
-  const chooser = Object.assign(element("input"), { type: "file", accept: ".py,.star", hidden: true });
+  const chooser = make("input", { type: "file", accept: ".py,.star", hidden: true });
   chooser.onchange = () => {
     if (chooser.files?.length) open(chooser.files[0]);
     chooser.value = "";

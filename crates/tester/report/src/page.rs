@@ -20,10 +20,13 @@ use crate::words::verdict;
 // The site forbids inline styles and scripts, so it serves these same files by their paths.
 const STYLE: &str = include_str!("page/style.css");
 
-/// The script's modules, each after those that it imports.
-const MODULES: [&str; 8] = [
+/// The script's modules, each after those that it imports. They import `static/shared` by its path
+/// on the site, where they are in `test/report`; `rootDirs` in `tsconfig.json` resolves that here.
+const MODULES: [&str; 10] = [
+    include_str!("../../../../static/shared/dom.js"),
+    include_str!("../../../../static/shared/words.js"),
     include_str!("script/data.js"),
-    include_str!("script/dom.js"),
+    include_str!("script/controls.js"),
     include_str!("script/layout.js"),
     include_str!("script/labels.js"),
     include_str!("script/diagram.js"),

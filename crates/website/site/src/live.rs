@@ -26,7 +26,9 @@ use step::Step;
 /// The script that follows the build and its style sheet, each after its address.
 const SCRIPT: (&str, &str) = ("live.js", include_str!("live/follow.js"));
 const STYLE: (&str, &str) = ("live.css", include_str!("live/style.css"));
-/// Where that script asks for news, and how long it waits for any.
+/// What that script imports.
+const DOM: &str = include_str!("../../../../static/shared/dom.js");
+/// Where it asks for news, and how long it waits for any.
 const NEWS: (&str, Duration) = ("news", Duration::from_secs(25));
 
 /// The step that makes an article on demand, and how long that may take before a page shows it.
@@ -35,6 +37,13 @@ const NOTICEABLE: Duration = Duration::from_millis(400);
 
 /// What is served in place of a page that has not been built yet.
 const PROGRESS_PAGE: &str = include_str!("live/progress.html");
+
+/// The script as one module, because it runs before the site has any files.
+fn script() -> String {
+    let lines = DOM.lines().chain(SCRIPT.1.lines());
+    let code = lines.filter(|line| !line.starts_with("import "));
+    code.flat_map(|line| [line, "\n"]).collect()
+}
 
 /// What the open pages are told.
 #[derive(Default)]
@@ -156,7 +165,7 @@ impl Live {
         };
         let (name, content) = match (name, withheld) {
             _ if name == NEWS.0 => ("news.json", self.news(query.parse().unwrap_or(0))),
-            _ if name == SCRIPT.0 => (name, SCRIPT.1.into()),
+            _ if name == SCRIPT.0 => (name, script().into()),
             _ if name == STYLE.0 => (name, STYLE.1.into()),
             (_, None) if is_folder(name) => {
                 let mut html = file(&format!("{name}{INDEX}"))?;

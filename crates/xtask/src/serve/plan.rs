@@ -135,6 +135,10 @@ fn parts_of(path: &Path) -> Option<&'static [Part]> {
     if path.starts_with("src/workspace/code") && path.extension() == Some("js".as_ref()) {
         return Some(&[Part::Editor]);
     }
+    // The editor's bundle and the tester's reports have copies of these scripts.
+    if path.starts_with("static/shared") {
+        return Some(&[Part::Files, Part::Editor, Part::LearnerCode]);
+    }
     let watched = WATCHED
         .iter()
         .find(|(watched, _)| path.starts_with(watched));
@@ -207,6 +211,7 @@ mod tests {
         assert_eq!(changed("crates/simulator/sim/src/lib.rs"), all);
         assert_eq!(changed("src/lib.rs"), [Part::Program]);
         assert_eq!(changed("src/workspace/code/editor.js"), [Part::Editor]);
+        assert!(changed("static/shared/dom.js").contains(&Part::Editor));
         assert_eq!(changed("target/x"), []);
         let read = EventKind::Access(AccessKind::Any);
         assert_eq!(parts(read, "src/lib.rs"), []);

@@ -1,5 +1,7 @@
 // The description of Faultline's API, which completion, hover help and the reference share.
 
+import { make } from "../../../../static/shared/dom.js";
+
 /**
  * @typedef {object} Entry
  * @property {string} name
@@ -29,18 +31,6 @@ export async function loadApi(system) {
   return api && { ...api, entries: api.entries.filter((entry) => entry.systems.includes(system)) };
 }
 
-/**
- * Makes an element. Strings among its children stay text.
- * @template {keyof HTMLElementTagNameMap} Tag
- * @param {Tag} tag
- * @param {(Node | string)[]} children
- */
-export function element(tag, ...children) {
-  const made = document.createElement(tag);
-  made.append(...children);
-  return made;
-}
-
 /** What a program usually calls an instance. @type {Record<string, string>} */
 const INSTANCES = { Node: "self", Message: "msg" };
 
@@ -56,7 +46,7 @@ export function usage({ owner, kind, signature }) {
 /** An entry's documentation. @param {Entry} entry */
 export function paragraphs({ doc }) {
   return doc.split("\n\n").map((text) => {
-    const parts = text.split("`").map((part, index) => (index % 2 ? element("code", part) : part));
-    return element("p", ...parts);
+    const parts = text.split("`").map((part, index) => (index % 2 ? make("code", {}, part) : part));
+    return make("p", {}, ...parts);
   });
 }

@@ -1,6 +1,6 @@
 // Opening a program from a file, and downloading one.
 
-import { element } from "./api.js";
+import { make } from "../../../../static/shared/dom.js";
 
 /**
  * The program in a file.
@@ -24,7 +24,7 @@ export async function readProgram(file, maxBytes) {
 /** @param {string} name @param {string} text */
 export function download(name, text) {
   const href = URL.createObjectURL(new Blob([text], { type: "text/x-python" }));
-  Object.assign(element("a"), { href, download: name }).click();
+  make("a", { href, download: name }).click();
   // The browser has taken the file by then.
   setTimeout(() => URL.revokeObjectURL(href), 10_000);
 }

@@ -5,7 +5,8 @@ import { globalCompletion, localCompletionSource } from "@codemirror/lang-python
 import { syntaxTree } from "@codemirror/language";
 import { hoverTooltip } from "@codemirror/view";
 
-import { element, loadApi, paragraphs, usage } from "./api.js";
+import { make } from "../../../../static/shared/dom.js";
+import { loadApi, paragraphs, usage } from "./api.js";
 
 /** @import { Completion, CompletionContext } from "@codemirror/autocomplete" */
 /** @import { EditorState } from "@codemirror/state" */
@@ -58,7 +59,7 @@ function lookUp(api, state, from) {
 
 /** @param {Entry} entry */
 function card(entry) {
-  const help = element("div", element("b", usage(entry)), ...paragraphs(entry));
+  const help = make("div", {}, make("b", {}, usage(entry)), ...paragraphs(entry));
   help.className = "cm-help";
   return help;
 }

@@ -1,7 +1,8 @@
 // <api-reference system="lab">: the API tab. An entry takes one line until it is opened or found.
 
-import { element, loadApi, paragraphs, usage } from "./api.js";
-import { keepKeys, tag } from "./dom.js";
+import { make } from "../../../../static/shared/dom.js";
+import { loadApi, paragraphs, usage } from "./api.js";
+import { keepKeys } from "./keep-keys.js";
 
 /** @import { Api, Entry } from "./api.js" */
 
@@ -45,11 +46,11 @@ function heading({ owner, kind, name }, all) {
 /** Entries under their headings. @param {Entry[]} entries @param {Entry[]} all @param {boolean} isOpen */
 function listing(entries, all, isOpen) {
   const item = (/** @type {Entry} */ entry) => {
-    const summary = element("summary", element("code", usage(entry)), " ", element("span", entry.doc.split(/(?<=\.)\s/)[0].replaceAll("`", "")));
-    return tag("details.entry", isOpen ? { open: "" } : {}, summary, ...paragraphs(entry));
+    const summary = make("summary", {}, make("code", {}, usage(entry)), " ", make("span", {}, entry.doc.split(/(?<=\.)\s/)[0].replaceAll("`", "")));
+    return make("details.entry", isOpen ? { open: true } : {}, summary, ...paragraphs(entry));
   };
   const titles = new Set(entries.map((entry) => heading(entry, all)));
-  return [...titles].flatMap((title) => [element("h3", title), ...entries.filter((entry) => heading(entry, all) === title).map(item)]);
+  return [...titles].flatMap((title) => [make("h3", {}, title), ...entries.filter((entry) => heading(entry, all) === title).map(item)]);
 }
 
 /** What matches every word of a query, with the entries that it names first. @param {Api} api @param {string} query */
@@ -64,10 +65,10 @@ function found({ entries, modules }, query) {
   // A short reference needs no folding.
   const isOpen = words.length > 0 || entries.length <= 8;
   const parts = listing(main, entries, isOpen);
-  if (names.length) parts.push(element("h3", "Modules that you can import"), element("p", element("code", names.join(", "))));
+  if (names.length) parts.push(make("h3", {}, "Modules that you can import"), make("p", {}, make("code", {}, names.join(", "))));
   if (others.length) {
-    const title = element("summary", "The function API, for programs without a Node class");
-    parts.push(tag("details.functions", parts.length ? {} : { open: "" }, title, ...listing(others, entries, isOpen)));
+    const title = make("summary", {}, "The function API, for programs without a Node class");
+    parts.push(make("details.functions", parts.length ? {} : { open: true }, title, ...listing(others, entries, isOpen)));
   }
   return parts;
 }
@@ -84,18 +85,18 @@ export class ApiReference extends HTMLElement {
   async connectedCallback() {
     const api = await loadApi(this.getAttribute("system") ?? "");
     if (!api) {
-      const retry = element("button", "Try again");
+      const retry = make("button", {}, "Try again");
       retry.onclick = () => this.connectedCallback();
-      this.#root.replaceChildren(element("p", "The reference did not load. Check your connection. ", retry));
+      this.#root.replaceChildren(make("p", {}, "The reference did not load. Check your connection. ", retry));
       return;
     }
-    const field = Object.assign(element("input"), { type: "search", placeholder: "Search the API", ariaLabel: "Search the API" });
-    const [list, status] = [element("div", ...found(api, "")), tag("p", { role: "status" })];
+    const field = make("input", { type: "search", placeholder: "Search the API", ariaLabel: "Search the API" });
+    const [list, status] = [make("div", {}, ...found(api, "")), make("p", { role: "status" })];
     field.oninput = () => {
       list.replaceChildren(...found(api, field.value));
       status.textContent = list.firstChild ? "" : "Nothing in the API matches that.";
       this.parentElement?.scrollTo(0, 0);
     };
-    this.#root.replaceChildren(tag("div.search", {}, field), status, list);
+    this.#root.replaceChildren(make("div.search", {}, field), status, list);
   }
 }

@@ -1,10 +1,11 @@
 // What the Tests tab shows. Its buttons name their actions, and tests.js does them.
 
-import { tag } from "./dom.js";
+import { make } from "../../../../static/shared/dom.js";
+import { counted } from "../../../../static/shared/words.js";
 import { KINDS, listed, plan, rank, scopeOf, score, worst } from "./suite.js";
 import { verdict } from "./testing.js";
 
-/** @import { Child } from "./dom.js" */
+/** @import { Attributes, Child } from "../../../../static/shared/dom.js" */
 /** @import { Failure, Kind, Requirement, Row, Suite, Verdict } from "./suite.js" */
 /** @import { Attempt } from "./testing.js" */
 
@@ -36,11 +37,11 @@ const KIND_NAMES = {
 
 const NO_SUITE = "The tests did not load. Check your connection.";
 
-/** @param {string} name @param {string} action @param {string} words @param {Record<string, string | number>} more */
-const button = (name, action, words, more = {}) => tag(name, { type: "button", "data-action": action, ...more }, words);
+/** @param {`button.${string}`} name @param {string} action @param {string} words @param {Attributes} more */
+const button = (name, action, words, more = {}) => make(name, { type: "button", "data-action": action, ...more }, words);
 
 /** @param {Verdict | "waiting" | "skipped"} outcome @param {string} title */
-const mark = (outcome, title = "") => tag(`i.mark.${outcome}`, title ? { title } : {});
+const mark = (outcome, title = "") => make(`i.mark.${outcome}`, title ? { title } : {});
 
 /** Keeps a number on the same line as its unit. @param {string} text */
 const unbroken = (text) => text.replace(/(\d) (m?s)\b/g, "$1\u00a0$2");
@@ -51,7 +52,7 @@ const rowsOf = ({ suite, attempt }) => attempt?.report?.rows ?? (suite ? plan(su
 /** @param {State} state */
 function tally(state) {
   const { all, passed } = score(rowsOf(state));
-  if (passed < all) return `${passed} of ${all} ${all === 1 ? "run" : "runs"} passed`;
+  if (passed < all) return `${passed} of ${counted(all, "run")} passed`;
   return all === 1 ? "The run passed" : `All ${all} runs passed`;
 }
 
@@ -79,17 +80,17 @@ export function count(state) {
   const { attempt, isStale } = state;
   if (!attempt) return [];
   const { all, made } = score(rowsOf(state));
-  const line = (/** @type {Child[]} */ ...children) => [tag("p.count", {}, ...children)];
+  const line = (/** @type {Child[]} */ ...children) => [make("p.count", {}, ...children)];
   if (attempt.isRunning) {
     const loading = attempt.loading !== null && attempt.loading < 1 && `Loading Python… ${Math.floor(attempt.loading * 100)}%`;
     const waiting = attempt.awaitsBuild && "Waiting for the build…";
     const words = waiting || loading || (attempt.report ? `${made} of ${all} runs made…` : "Starting…");
-    return line(tag("span", {}, words), button("button.link", "stop", "Stop"));
+    return line(make("span", {}, words), button("button.link", "stop", "Stop"));
   }
   const outcome = verdict(attempt);
   const words = isStale ? "Out of date" : outcome === "undecided" ? "Undecided" : tally(state);
   const again = (isStale || outcome === "undecided") && button("button.link", "run", "Run again");
-  return line(tag("span", {}, !isStale && mark(outcome), words), again, expander(state));
+  return line(make("span", {}, !isStale && mark(outcome), words), again, expander(state));
 }
 
 /** Trades the stage for a taller panel, where workspace.css allows that. @param {State} state */
@@ -106,23 +107,23 @@ function expander(state) {
  */
 export function results(state, hasCount) {
   const { suite, attempt, isStale } = state;
-  if (suite === undefined) return [tag("p.muted", {}, "Loading…")];
-  if (suite === null) return [tag("p", {}, `${NO_SUITE} `, button("button.link", "load", "Try again"))];
+  if (suite === undefined) return [make("p.muted", {}, "Loading…")];
+  if (suite === null) return [make("p", {}, `${NO_SUITE} `, button("button.link", "load", "Try again"))];
   const rows = rowsOf(state);
   const lengths = rows.map((row) => row.seeds.length).filter((length) => length <= MARKS_MAX);
   const columns = lengths.length < rows.length ? Math.max(5, ...lengths) : Math.max(...lengths);
   const failed = rows.filter((row) => row.failure).sort((a, b) => rank(a) - rank(b));
   const ordered = [...failed, ...rows.filter((row) => !row.failure)];
-  const table = tag(
+  const table = make(
     `div.table.columns-${columns}${isStale ? ".stale" : ""}`,
     {},
     heading(state, suite, rows, hasCount),
-    tag("ul.rows", { "aria-label": "Scenarios" }, ...ordered.map((row) => scenario(row, state))),
+    make("ul.rows", { "aria-label": "Scenarios" }, ...ordered.map((row) => scenario(row, state))),
   );
   return [
-    tag("div.top", {}, attempt && banner(state, attempt)),
+    make("div.top", {}, attempt && banner(state, attempt)),
     table,
-    tag("div", {}, attempt && !attempt.isRunning && key(rows, attempt)),
+    make("div", {}, attempt && !attempt.isRunning && key(rows, attempt)),
     specification(state, suite, rows),
   ];
 }
@@ -136,24 +137,24 @@ function key(rows, { report }) {
   const { all, made } = score(rows);
   const isUndecided = [...rows.flatMap((row) => row.runs), ...Object.values(report?.kinds ?? {})].includes("undecided");
   const items = [
-    isUndecided && tag("li", {}, mark("undecided"), "Undecided: neither a pass nor a failure"),
-    made < all && tag("li", {}, mark("skipped"), `Not run (${all - made} of ${all}): skipped after a failure, or stopped`),
+    isUndecided && make("li", {}, mark("undecided"), "Undecided: neither a pass nor a failure"),
+    made < all && make("li", {}, mark("skipped"), `Not run (${all - made} of ${all}): skipped after a failure, or stopped`),
   ];
-  return items.some(Boolean) && tag("ul.key.muted", {}, ...items);
+  return items.some(Boolean) && make("ul.key.muted", {}, ...items);
 }
 
 /** What the attempt as a whole has come to. @param {State} state @param {Attempt} attempt */
 function banner(state, attempt) {
-  if (state.isStale) return tag("p.banner", {}, "You have edited the program, so these results are out of date.");
+  if (state.isStale) return make("p.banner", {}, "You have edited the program, so these results are out of date.");
   if (verdict(attempt) === "passed") {
-    const words = tag("div", {}, tag("b", {}, "All tests passed"), kinds(attempt));
+    const words = make("div", {}, make("b", {}, "All tests passed"), kinds(attempt));
     const buttons = [button("button.plain", "download", "Download"), button("button.black", "continue", "Continue")];
-    return tag("div.banner.passed", {}, mark("passed"), words, tag("div.buttons", {}, ...buttons));
+    return make("div.banner.passed", {}, mark("passed"), words, make("div.buttons", {}, ...buttons));
   }
   if (!attempt.ending) return false;
   const { verdict: outcome, why, line } = attempt.ending;
   const neither = verdict(attempt) === "undecided" && " That is neither a pass nor a failure.";
-  return tag(`div.banner.${outcome}`, {}, mark(outcome), tag("p", {}, why, neither, ...onLine(line)));
+  return make(`div.banner.${outcome}`, {}, mark(outcome), make("p", {}, why, neither, ...onLine(line)));
 }
 
 /** A kind's verdict, which is still to come while the tests run. @param {Attempt} attempt @param {Kind} kind */
@@ -163,16 +164,16 @@ function verdictOf({ report, isRunning }, kind) {
 }
 
 /** @param {ReturnType<typeof verdictOf>} outcome */
-const spoken = (outcome) => tag("span.said", {}, `: ${outcome === "waiting" ? "still being tested" : outcome}`);
+const spoken = (outcome) => make("span.said", {}, `: ${outcome === "waiting" ? "still being tested" : outcome}`);
 
 /** Safety, liveness and efficiency, each with its own verdict. @param {Attempt} attempt */
 function kinds(attempt) {
   const shown = KINDS.filter((kind) => kind !== "goal" && attempt.report?.kinds[kind]);
   const item = (/** @type {Kind} */ kind) => {
     const outcome = verdictOf(attempt, kind);
-    return tag("li", { title: outcome, "data-kind": kind }, mark(outcome), KIND_NAMES[kind][0], spoken(outcome));
+    return make("li", { title: outcome, "data-kind": kind }, mark(outcome), KIND_NAMES[kind][0], spoken(outcome));
   };
-  return shown.length > 0 && tag("ul.kinds", {}, ...shown.map(item));
+  return shown.length > 0 && make("ul.kinds", {}, ...shown.map(item));
 }
 
 /**
@@ -186,27 +187,27 @@ function heading(state, { goal }, rows, hasCount) {
   const { attempt } = state;
   const marked = rows.filter((row) => row.seeds.length <= MARKS_MAX);
   const length = Math.max(0, ...marked.map((row) => row.seeds.length));
-  const numbers = Array.from({ length }, (_, index) => tag("span", {}, String(index + 1)));
+  const numbers = Array.from({ length }, (_, index) => make("span", {}, String(index + 1)));
   // A scenario that needs exact timing has a seed of its own.
   const label = marked.every((row) => row.seeds[0] === 1) ? "Seed" : "Run";
-  const seeds = length > 1 && tag("div.seeds", { "aria-hidden": "true" }, label, tag("div.marks", {}, ...numbers));
+  const seeds = length > 1 && make("div.seeds", { "aria-hidden": "true" }, label, make("div.marks", {}, ...numbers));
   const standing = attempt && verdict(attempt) !== "passed" && kinds(attempt);
-  const task = tag("p", {}, `${goal} `, button("button.link", "specification", "Read the specification"));
-  const words = tag("div.standing", {}, tag("div", {}, ...(hasCount ? count(state) : [])), standing || task);
-  return tag(attempt && verdict(attempt) !== "passed" ? "div.head.pinned" : "div.head", {}, words, seeds);
+  const task = make("p", {}, `${goal} `, button("button.link", "specification", "Read the specification"));
+  const words = make("div.standing", {}, make("div", {}, ...(hasCount ? count(state) : [])), standing || task);
+  return make(attempt && verdict(attempt) !== "passed" ? "div.head.pinned" : "div.head", {}, words, seeds);
 }
 
 /** @param {Row} row @param {State} state */
 function scenario(row, state) {
   const { id, name, detail, failure } = row;
   const isOpen = Boolean(failure) && state.open === id;
-  const title = failure ? tag("button.name", { type: "button", "aria-expanded": String(isOpen) }, name) : tag("span.name", {}, name);
+  const title = failure ? make("button.name", { type: "button", "aria-expanded": String(isOpen) }, name) : make("span.name", {}, name);
   // The whole line can be clicked; its button is for the keyboard.
   const toggle = failure && { "data-action": "toggle", "data-row": id };
-  return tag(
+  return make(
     isOpen ? `li.open.${failure?.verdict}` : "li",
     { "data-row": id },
-    tag("div.line", toggle ?? {}, title, tag("span.detail", {}, unbroken(detail)), runs(row, state.attempt)),
+    make("div.line", toggle ?? {}, title, make("span.detail", {}, unbroken(detail)), runs(row, state.attempt)),
     isOpen && failure && explanation(id, failure, state),
   );
 }
@@ -219,12 +220,12 @@ function runs({ seeds, runs: made, failure }, attempt) {
   const counts = [...new Set(outcomes)].map((outcome) => `${outcomes.filter((one) => one === outcome).length} ${words(outcome)}`);
   const label = { role: "img", "aria-label": `Runs: ${listed(counts)}` };
   if (seeds.length <= MARKS_MAX) {
-    return tag("div.marks", label, ...outcomes.map((outcome, index) => mark(outcome, `Seed ${seeds[index]}: ${words(outcome)}`)));
+    return make("div.marks", label, ...outcomes.map((outcome, index) => mark(outcome, `Seed ${seeds[index]}: ${words(outcome)}`)));
   }
   const passed = made.filter((run) => run === "passed").length;
   const outcome = failure?.verdict ?? (passed === seeds.length ? "passed" : missing);
   const text = made.length ? `${passed} of ${seeds.length}` : `${seeds.length} runs`;
-  return tag("div.marks.many", label, mark(outcome), tag("span", {}, text));
+  return make("div.marks.many", label, mark(outcome), make("span", {}, text));
 }
 
 /** @param {number | null | undefined} line */
@@ -240,21 +241,21 @@ function explanation(id, { verdict: outcome, kind, seed, expected, found, line, 
   const isError = kind === "error";
   // The first sentence says what happened, and any others why.
   const [, what, why] = unbroken(found).match(/^(.*?[.?]) +(\S.*)$/s) ?? ["", unbroken(found), ""];
-  const headline = tag("b", {}, `Seed ${seed}${outcome === "undecided" ? " is undecided" : ""}: ${isError ? found : what}`);
-  const happened = tag("p.found", {}, headline, !isError && why && ` ${why}`, ...(traceback.length ? [] : onLine(line)));
+  const headline = make("b", {}, `Seed ${seed}${outcome === "undecided" ? " is undecided" : ""}: ${isError ? found : what}`);
+  const happened = make("p.found", {}, headline, !isError && why && ` ${why}`, ...(traceback.length ? [] : onLine(line)));
   const label = kind === "goal" ? "Expected" : `Expected (${kind})`;
   const commands = schedule.slice(0, COMMANDS_MAX).map(([at, command]) => `${command} at ${at}`);
   if (schedule.length > COMMANDS_MAX) commands.push(`${schedule.length - COMMANDS_MAX} more`);
-  const words = tag(
+  const words = make(
     "div",
     {},
     happened,
-    isError ? frames(traceback, attempt?.code ?? "") : tag("p", {}, tag("span.muted", {}, `${label}: `), unbroken(expected)),
-    commands.length > 0 && tag("p.muted.schedule", {}, `Timeline: ${commands.join("; ")}`),
+    isError ? frames(traceback, attempt?.code ?? "") : make("p", {}, make("span.muted", {}, `${label}: `), unbroken(expected)),
+    commands.length > 0 && make("p.muted.schedule", {}, `Timeline: ${commands.join("; ")}`),
   );
   // A run that ends in an exception has no picture, but it has what the program printed.
   const show = link && !(isError && isStale) && button("button.show", "show", isError ? "Show output" : "Show me", { "data-row": id });
-  return tag("div.explanation", {}, words, show);
+  return make("div.explanation", {}, words, show);
 }
 
 /** A traceback, in which each frame leads to its line. @param {Failure["traceback"]} traceback @param {string} code */
@@ -262,24 +263,24 @@ function frames(traceback, code) {
   const lines = code.split("\n");
   const frame = (/** @type {Failure["traceback"][0]} */ { function: name, line }) => {
     const place = name === "<module>" ? `Line ${line}` : `Line ${line}, in ${name}`;
-    return tag("li", {}, button("button.link", "line", place, { "data-line": line }), tag("code", {}, lines[line - 1]?.trim()));
+    return make("li", {}, button("button.link", "line", place, { "data-line": line }), make("code", {}, lines[line - 1]?.trim()));
   };
   const label = { "aria-label": "Traceback, most recent call last" };
-  return traceback.length > 0 && tag("ol.frames", label, ...traceback.slice(-FRAMES_MAX).map(frame));
+  return traceback.length > 0 && make("ol.frames", label, ...traceback.slice(-FRAMES_MAX).map(frame));
 }
 
 /** The requirements by kind. @param {State} state @param {Suite} suite @param {Row[]} rows */
 function specification({ attempt, isStale }, { goal, requirements }, rows) {
   const item = (/** @type {Requirement} */ requirement) => {
     const [{ kind, text }, scope] = [requirement, scopeOf(requirement, rows)];
-    return tag("li", {}, unbroken(text), kind !== "goal" && scope && tag("span.muted", {}, ` ${scope}`));
+    return make("li", {}, unbroken(text), kind !== "goal" && scope && make("span.muted", {}, ` ${scope}`));
   };
   const part = (/** @type {Kind} */ kind) => {
     const [own, [name, meaning]] = [requirements.filter((one) => one.kind === kind), KIND_NAMES[kind]];
     const outcome = attempt && !isStale && verdictOf(attempt, kind);
-    const title = tag("h4", {}, mark(outcome || "waiting"), name, outcome && spoken(outcome), tag("span.muted", {}, meaning));
-    return own.length ? [title, tag("ul", {}, ...own.map(item))] : [];
+    const title = make("h4", {}, mark(outcome || "waiting"), name, outcome && spoken(outcome), make("span.muted", {}, meaning));
+    return own.length ? [title, make("ul", {}, ...own.map(item))] : [];
   };
   const search = rows.some((row) => row.id === "search") && "In “Random faults”, a fault may never end, so those runs check only safety.";
-  return tag("section", {}, tag("h3", {}, "Specification"), tag("p", {}, goal), ...KINDS.flatMap(part), search && tag("p.muted", {}, search));
+  return make("section", {}, make("h3", {}, "Specification"), make("p", {}, goal), ...KINDS.flatMap(part), search && make("p.muted", {}, search));
 }

@@ -1,14 +1,15 @@
 // The Tests tab: which exercise is open, what its last attempt came to, and what the page is told.
 // <test-results> is the tab's panel, and <test-count> stands beside the tabs.
 
-import { keepKeys, patch } from "./dom.js";
+import { keepKeys } from "./keep-keys.js";
+import { patch } from "./patch.js";
 import { keepAttempt, keptAttempt } from "./last-attempt.js";
 import { count, results, summary } from "./results.js";
 import { resultsStyle } from "./results-style.js";
 import { loadSuite, rank, worst } from "./suite.js";
 import { Tester, verdict } from "./testing.js";
 
-/** @import { Child } from "./dom.js" */
+/** @import { Child } from "../../../../static/shared/dom.js" */
 /** @import { State } from "./results.js" */
 /** @import { Suite } from "./suite.js" */
 /** @import { Attempt } from "./testing.js" */

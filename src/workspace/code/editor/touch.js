@@ -3,7 +3,7 @@
 import { indentLess, indentMore, redo, undo } from "@codemirror/commands";
 import { showPanel } from "@codemirror/view";
 
-import { element } from "./api.js";
+import { make } from "../../../../static/shared/dom.js";
 
 /** @import { EditorView } from "@codemirror/view" */
 
@@ -22,13 +22,13 @@ const KEYS = [
 
 export const touchKeys = showPanel.of((view) => {
   const keys = KEYS.map(([name, command]) => {
-    const key = element("button", name);
+    const key = make("button", {}, name);
     // Taking the focus would close the keyboard.
     key.onmousedown = (event) => event.preventDefault();
     key.onclick = () => command(view);
     return key;
   });
-  const dom = element("div", ...keys);
+  const dom = make("div", {}, ...keys);
   dom.className = "cm-keys";
   return { dom, top: true };
 });

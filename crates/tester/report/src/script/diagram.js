@@ -1,12 +1,15 @@
 // The space-time diagram: the lanes' names, the plot, and the final reads.
 
+import { make, svg } from "../../shared/dom.js";
 import { data, isServer, messageOf, seconds } from "./data.js";
-import { html, path, svg } from "./dom.js";
 import { Labels, along, around, beside, xAt } from "./labels.js";
 import { CLIENTS, Layout, STRIP_HEIGHT, laneOf, stopsNode } from "./layout.js";
 
 /** @import { Fault, Message } from "./data.js" */
 /** @import { Segment } from "./labels.js" */
+
+/** @type {(kind: string, d: string) => SVGElement} */
+const path = (kind, d) => svg("path", { class: kind, d });
 
 const NAMES_WIDTH = 56;
 const READS_WIDTH = 124;
@@ -204,25 +207,25 @@ function level(element, y) {
 function laneNames(layout) {
   const names = layout.lanes.map((lane, row) => {
     const { name, role } = data.nodes[lane] ?? { name: "Clients", role: "client" };
-    return level(html("b", { class: role }, name), layout.rowY(row));
+    return level(make("b", { className: role }, name), layout.rowY(row));
   });
-  return html("div", { class: "names" }, ...names, level(html("small", {}, "Time"), layout.axis + 14));
+  return make("div", { className: "names" }, ...names, level(make("small", {}, "Time"), layout.axis + 14));
 }
 
 /** @param {Layout} layout */
 function finalReads(layout) {
   const reads = layout.lanes.flatMap((lane) => data.reads.filter(({ node }) => node === lane));
   const buttons = reads.map(({ message, node, words, isWrong }) => {
-    const attributes = {
-      class: isWrong ? "wrong" : "",
+    const properties = {
+      className: isWrong ? "wrong" : "",
       "data-id": message,
       "aria-label": `Final read at ${data.nodes[node].name}: ${words}`,
     };
-    return level(html("button", attributes, words), layout.y(node));
+    return level(make("button", properties, words), layout.y(node));
   });
-  const time = html("small", {}, seconds(messageOf(data.reads[0].message)?.sent ?? 0));
-  const heading = level(html("b", {}, "Final reads"), 16);
-  return html("div", { class: "reads" }, heading, ...buttons, level(time, layout.axis + 14));
+  const time = make("small", {}, seconds(messageOf(data.reads[0].message)?.sent ?? 0));
+  const heading = level(make("b", {}, "Final reads"), 16);
+  return make("div", { className: "reads" }, heading, ...buttons, level(time, layout.axis + 14));
 }
 
 /**
@@ -235,7 +238,7 @@ function finalReads(layout) {
 export function drawDiagram(box, messages, isAll, room) {
   const readsWidth = data.reads.length ? Math.min(READS_WIDTH, Math.floor(room.width * 0.21)) : 0;
   const layout = new Layout(messages, isAll, { ...room, width: room.width - NAMES_WIDTH - readsWidth });
-  const columns = html("div", {}, laneNames(layout), new Plot(layout).draw());
+  const columns = make("div", {}, laneNames(layout), new Plot(layout).draw());
   if (readsWidth) columns.append(finalReads(layout));
   columns.style.gridTemplateColumns = `${NAMES_WIDTH}px auto ${readsWidth}px`;
   columns.style.setProperty("--width", String(NAMES_WIDTH + layout.width + readsWidth));

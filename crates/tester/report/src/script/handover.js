@@ -1,7 +1,8 @@
 // Handing the recorded run to the site, from window to window, or to the reader as a file.
 
+import { make } from "../../shared/dom.js";
 import { data } from "./data.js";
-import { byId, html } from "./dom.js";
+import { byId } from "./controls.js";
 
 const PATIENCE_MS = 4000;
 const isFramed = window.parent !== window;
@@ -50,7 +51,7 @@ function placeStepButton() {
 
 function download() {
   const href = URL.createObjectURL(new Blob([recording()], { type: "application/octet-stream" }));
-  html("a", { href, download: "run.faultline" }).click();
+  make("a", { href, download: "run.faultline" }).click();
   setTimeout(() => URL.revokeObjectURL(href), PATIENCE_MS);
 }
 

@@ -1,6 +1,6 @@
 // Placing text where it covers nothing. A label with no such place is left out.
 
-import { svg } from "./dom.js";
+import { svg } from "../../shared/dom.js";
 
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
 /** @typedef {{ x1: number, y1: number, x2: number, y2: number }} Segment */

@@ -1,7 +1,8 @@
 // The nodes' standard error, one node at a time.
 
+import { make } from "../../shared/dom.js";
 import { data, isServer, seconds } from "./data.js";
-import { byId, html, reveal } from "./dom.js";
+import { byId, reveal } from "./controls.js";
 
 /** @import { Message } from "./data.js" */
 
@@ -33,13 +34,13 @@ function showLog(node) {
   picker.querySelectorAll("button").forEach((button, index) => (button.ariaPressed = String(index === node)));
   picker.querySelectorAll("option").forEach((option, index) => (option.selected = index === node));
   const items = lines.map(({ at, text, kind }) => {
-    const time = html("span", { class: "time" }, kind === "gap" ? "⋮" : seconds(at));
-    return html("li", { class: kind }, time, text.replace(WALL_CLOCK, ""));
+    const time = make("span", { className: "time" }, kind === "gap" ? "⋮" : seconds(at));
+    return make("li", { className: kind }, time, text.replace(WALL_CLOCK, ""));
   });
   box.replaceChildren(...items);
   if (!lines.some(({ kind }) => kind === "output")) {
     const hint = `${data.nodes[node].name} wrote nothing to standard error. Anything that it logs there appears here.`;
-    box.append(html("li", { class: "gap" }, hint));
+    box.append(make("li", { className: "gap" }, hint));
   }
   if (!followed || !lines.length) return;
   const nearest = items[nearestLine(followed, node)];
@@ -61,12 +62,12 @@ export function startLog() {
   const names = data.logs.map((_, node) => data.nodes[node].name);
   if (names.length > BUTTONS_MAX) {
     const options = names.map((name) => new Option(name));
-    const menu = /** @type {HTMLSelectElement} */ (html("select", { "aria-label": "Node" }, ...options));
+    const menu = make("select", { "aria-label": "Node" }, ...options);
     menu.onchange = () => showLog(menu.selectedIndex);
     byId("log-nodes").append(menu);
   } else {
     names.forEach((name, node) => {
-      byId("log-nodes").appendChild(html("button", {}, name)).onclick = () => showLog(node);
+      byId("log-nodes").appendChild(make("button", {}, name)).onclick = () => showLog(node);
     });
   }
   showLog(data.culprit ?? 0);

@@ -1,8 +1,10 @@
 // The report's controls: tabs, the choice of messages, and the selected one.
 
+import { make } from "../../shared/dom.js";
+import { counted } from "../../shared/words.js";
 import { data, isServer, messageOf, seconds } from "./data.js";
 import { drawDiagram } from "./diagram.js";
-import { byId, html, reveal, rove } from "./dom.js";
+import { byId, reveal, rove } from "./controls.js";
 import { startHandover } from "./handover.js";
 import { followInLog, startLog } from "./log.js";
 
@@ -28,8 +30,8 @@ function select(id) {
     else if (isIt) reveal(diagram, item);
   }
   byId("detail").replaceChildren(
-    html("p", {}, html("mark", {}, seconds(message.sent)), " ", message.words),
-    html("code", {}, message.body),
+    make("p", {}, make("mark", {}, seconds(message.sent)), " ", message.words),
+    make("code", {}, message.body),
   );
   followInLog(message);
 }
@@ -39,7 +41,7 @@ function select(id) {
  * @param {number[]} lanes
  */
 function caption(count, lanes) {
-  const messages = count === 1 ? "1 message" : `${count} messages`;
+  const messages = counted(count, "message");
   let what = `${messages} ${data.topic}`;
   if (isPressed("show-all")) {
     what = count === data.total ? "every message" : `the nearest ${messages} of ${data.total.toLocaleString("en")}`;
@@ -54,7 +56,7 @@ function redraw() {
   const [isAll, isEmpty] = [isPressed("show-all"), data.total === 0];
   byId("story").classList.toggle("in-words", isPressed("in-words") || isEmpty);
   byId("options").hidden = isEmpty || !byId("story").matches(".current");
-  if (isEmpty) byId("words").replaceChildren(html("li", {}, "The test ended before any message was sent."));
+  if (isEmpty) byId("words").replaceChildren(make("li", {}, "The test ended before any message was sent."));
   if (!diagram.offsetWidth) return;
   const hadFocus = diagram.contains(document.activeElement);
   const messages = data.messages.filter(({ matters, isNearby }) => matters || (isAll && isNearby));

@@ -1,6 +1,8 @@
 // Follows the build: fills in progress.html, or shows a strip above any other page, and reloads
 // when there is something newer to show. Only `cargo xtask serve` and `faultline serve` add this.
 
+import { make } from "../../../../../static/shared/dom.js";
+
 /**
  * @typedef {object} Step
  * @property {string} name
@@ -35,18 +37,6 @@ let heardAt = 0;
 
 /** @param {string} name */
 const part = (name) => /** @type {HTMLElement} */ (document.getElementById(`build-${name}`));
-
-/**
- * @template {keyof HTMLElementTagNameMap} Tag
- * @param {Tag} tag
- * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
- * @param {(Node | string)[]} children
- */
-function make(tag, properties, ...children) {
-  const element = Object.assign(document.createElement(tag), properties);
-  element.append(...children);
-  return element;
-}
 
 /**
  * Leaves unchanged text alone, so that it stays selected and is not announced again.

@@ -1,31 +1,7 @@
-// Building elements. Text is only ever appended as text.
-
-/** @typedef {Record<string, string | number>} Attributes */
+// Finding the report's controls, and moving among them.
 
 /** @param {string} id */
 export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-
-/**
- * @template {Element} E
- * @param {E} element
- * @param {Attributes} attributes
- * @param {(Node | string)[]} children
- */
-function filled(element, attributes, children) {
-  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
-  element.append(...children);
-  return element;
-}
-
-/** @type {(tag: string, attributes: Attributes, ...children: (Node | string)[]) => HTMLElement} */
-export const html = (tag, attributes, ...children) => filled(document.createElement(tag), attributes, children);
-
-/** @type {(tag: string, attributes: Attributes, ...children: (Node | string)[]) => SVGElement} */
-export const svg = (tag, attributes, ...children) =>
-  filled(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, children);
-
-/** @type {(kind: string, d: string) => SVGElement} */
-export const path = (kind, d) => svg("path", { class: kind, d });
 
 /**
  * Scrolls a box, and never the page, to centre something that is out of sight.

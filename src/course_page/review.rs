@@ -87,8 +87,8 @@ fn Section(props: &Props) -> Html {
 
 /// "2 of 3 goals solved".
 pub fn goals_solved(solved: usize, goals: usize) -> String {
-    let unit = if goals == 1 { "goal" } else { "goals" };
-    format!("{solved} of {goals} {unit} solved")
+    let goals = faultline_systems::text::pluralise(goals, "goal");
+    format!("{solved} of {goals} solved")
 }
 
 fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {

@@ -163,8 +163,5 @@ pub fn show(workspace: &Workspace, puzzles: &Puzzles, rules: &[PropertyReport]) 
 }
 
 fn faults(count: usize) -> String {
-    match count {
-        1 => "1 fault".to_owned(),
-        count => format!("{count} faults"),
-    }
+    faultline_systems::text::pluralise(count, "fault")
 }

@@ -1,12 +1,12 @@
 //! The version history of a lesson's program: a list, a preview and a button to restore.
 
 use faultline_storage::history::{Kind, Version, versions};
+use faultline_systems::text::counted;
 use js_sys::Date;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::recording::counted;
 use crate::app::dialog::Dialog;
 use crate::app::dom;
 use crate::app::el::{button_of, el};
@@ -84,7 +84,7 @@ impl Component for History {
         });
         let note = format!(
             "{} saved in this browser. Restoring one keeps all the others.",
-            counted(self.versions.len() as u64, "version")
+            counted(self.versions.len() as u64, "version", "versions")
         );
         el("div")
             .child(el("p").class("muted").text(note))
@@ -115,6 +115,6 @@ fn summary(version: &Version) -> String {
     };
     format!(
         "{kind} · {}",
-        counted(version.code.lines().count() as u64, "line")
+        counted(version.code.lines().count() as u64, "line", "lines")
     )
 }

@@ -1,6 +1,7 @@
 //! Having a run recorded, and playing or undoing it when the outcome arrives.
 
 use faultline_course::{ProgramError, Session};
+use faultline_systems::text::counted;
 use yew::Callback;
 
 use super::engine::{self, Outcome};
@@ -49,7 +50,11 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
                 design: designs::of_run(player, figures.unwrap_or_default()),
                 said: match steps {
                     0 => format!("Ran in {}.", span(took_ms)),
-                    _ => format!("Ran in {}, {}.", span(took_ms), counted(steps, "step")),
+                    _ => format!(
+                        "Ran in {}, {}.",
+                        span(took_ms),
+                        counted(steps, "step", "steps")
+                    ),
                 },
                 printed: printed.unwrap_or_default(),
             };
@@ -167,9 +172,4 @@ fn take_back(player: &Player) -> bool {
 /// "0.12 s".
 fn span(ms: f64) -> String {
     format!("{}.{:02} s", ms as u64 / 1000, ms as u64 % 1000 / 10)
-}
-
-pub fn counted(count: u64, what: &str) -> String {
-    let count_text = faultline_systems::text::grouped(count);
-    format!("{count_text} {what}{}", if count == 1 { "" } else { "s" })
 }

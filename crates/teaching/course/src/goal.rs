@@ -185,5 +185,5 @@ impl Goal {
 
 /// "1 move", "3 moves".
 pub fn moves_text(count: usize) -> String {
-    format!("{count} move{}", if count == 1 { "" } else { "s" })
+    faultline_systems::text::pluralise(count, "move")
 }

@@ -7,7 +7,6 @@ use faultline_course::{EngineReply, EngineRequest, Session, TimedCommand};
 use faultline_sim::FaultKind;
 use faultline_systems::PropertyReport;
 use faultline_systems::text::grouped;
-use faultline_view::sorting::SmallSort;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -103,7 +102,7 @@ impl Component for Explore {
                     Some(index) => drop(faults.remove(index)),
                     None => faults.push(kind),
                 }
-                faults.small_sort_by_key(|kind| *kind as u8);
+                faults.sort_by_key(|kind| *kind as u8);
                 self.faults = Some(faults);
             }
             Msg::Start => self.start(ctx),

@@ -19,7 +19,6 @@ use faultline_view::View;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
-use faultline_view::sorting::SmallSort;
 use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -378,7 +377,7 @@ impl Player {
             .overlays
             .retain(|(other, _)| (*other == 0) != (first == 0));
         inner.overlays.push((first, overlay));
-        inner.overlays.small_sort_by_key(|(first, _)| *first);
+        inner.overlays.sort_by_key(|(first, _)| *first);
         drop(inner);
         self.repaint();
     }

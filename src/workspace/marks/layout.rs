@@ -1,7 +1,5 @@
 //! Where marks stand: at their times, but never on one another.
 
-use faultline_view::sorting::SmallSort;
-
 /// The left edge of each mark in pixels, for times as parts of the timeline in rising order, on
 /// a timeline of this width, with marks of this width. Marks that come too close are pushed
 /// apart, to the right first and back from the end; where there is no room for all, they share
@@ -11,7 +9,7 @@ pub fn places(parts: &[f64], width: f64, mark: f64) -> Vec<f64> {
     let gaps = parts.len().saturating_sub(1).max(1) as f64;
     let apart = mark.min((width - mark) / gaps);
     let mut order: Vec<usize> = (0..parts.len()).collect();
-    order.small_sort_by(|a, b| parts[*a].total_cmp(&parts[*b]));
+    order.sort_by(|a, b| parts[*a].total_cmp(&parts[*b]));
     let mut places = vec![0.0; parts.len()];
     let mut free = 0.0_f64;
     for &index in &order {

@@ -6,7 +6,6 @@
 mod natural;
 
 use faultline_sim::Fingerprint;
-use faultline_view::sorting::SmallSort;
 use serde::{Deserialize, Serialize};
 
 use crate::lesson::{Lesson, Step};
@@ -71,17 +70,17 @@ pub(crate) fn shown_order(id: &str, options: &[String], shuffle: Option<bool>) -
     match natural::amounts(&options).filter(|_| is_natural) {
         Some(amounts) => {
             let mut pairs: Vec<_> = amounts.into_iter().zip(order).collect();
-            pairs.small_sort_by(|a, b| a.0.total_cmp(&b.0));
+            pairs.sort_by(|a, b| a.0.total_cmp(&b.0));
             order = pairs.into_iter().map(|(_, index)| index).collect();
         }
         None => {
-            order.small_sort_by_key(|index| lot(id, option(index)));
+            order.sort_by_key(|index| lot(id, option(index)));
             if is_natural && options.iter().any(|one| natural::is_yes(one)) {
-                order.small_sort_by_key(|index| natural::verdict_rank(option(index)));
+                order.sort_by_key(|index| natural::verdict_rank(option(index)));
             }
         }
     }
-    closing.small_sort_by_key(|index| natural::closing_rank(option(index)));
+    closing.sort_by_key(|index| natural::closing_rank(option(index)));
     order.extend(closing);
     order
 }

@@ -6,7 +6,6 @@
 
 use faultline_sim::Time;
 use faultline_systems::{Lab, ParamKind, SystemInfo, Values};
-use faultline_view::sorting::SmallSort;
 
 use crate::recording::{RecordingPane, RecordingRequest};
 use crate::samples::{Number, seek_all};
@@ -79,7 +78,7 @@ fn choices(
 
 fn sort(ranked: &mut [Ranked]) {
     let order = |one: &Ranked| one.score.map_or(f64::INFINITY, Number::value);
-    ranked.small_sort_by(|one, other| order(one).total_cmp(&order(other)));
+    ranked.sort_by(|one, other| order(one).total_cmp(&order(other)));
 }
 
 /// The same over many seeds.

@@ -1,7 +1,6 @@
 //! What a metric does over many seeds: its summary and its histogram.
 
 use faultline_view::number::next_round;
-use faultline_view::sorting::SmallSort;
 
 /// A metric's distribution over seeds.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -29,7 +28,7 @@ pub struct Summary {
 /// Summarises `(seed, value)` pairs; none for no pairs. Values are finite.
 pub fn summarise(samples: &[(u64, f64)]) -> Option<Summary> {
     let mut sorted = samples.to_vec();
-    sorted.small_sort_by(|a, b| a.1.total_cmp(&b.1).then(a.0.cmp(&b.0)));
+    sorted.sort_by(|a, b| a.1.total_cmp(&b.1).then(a.0.cmp(&b.0)));
     let (min_seed, min) = *sorted.first()?;
     let max = sorted.last()?.1;
     let max_seed = sorted.iter().find(|(_, value)| *value == max)?.0;

@@ -5,7 +5,6 @@ mod split;
 use faultline_sim::{FaultKind, MessageId, NodeId, Status};
 use faultline_systems::commands::Names;
 use faultline_systems::{Lab, LogEntry};
-use faultline_view::sorting::SmallSort;
 use serde::{Deserialize, Serialize};
 
 use super::board::{Offer, Subject};
@@ -216,7 +215,7 @@ impl Rule {
         }
         let (kernel, names) = (scope.lab.kernel(), scope.lab.node_names());
         let mut ids: Vec<MessageId> = kernel.message_ids().collect();
-        ids.small_sort_by_key(|id| (id.from, id.number));
+        ids.sort_by_key(|id| (id.from, id.number));
         for id in ids {
             let (is_held, id) = (kernel.held_since(id).is_some(), Names(&names).message(id));
             if sending(scope.lab, &id)

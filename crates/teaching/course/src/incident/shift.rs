@@ -2,7 +2,6 @@
 
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
-use faultline_view::sorting::SmallSort;
 use serde::{Deserialize, Serialize};
 
 use super::{Incident, LogLine, MAX_SAMPLES, Report, Score, logs};
@@ -313,7 +312,7 @@ impl Shift {
             "The service is healthy again.",
         );
         // An event that an action brings about at once belongs after it.
-        entries.small_sort_by_key(|entry| {
+        entries.sort_by_key(|entry| {
             (
                 entry.at,
                 matches!(entry.kind, EntryKind::Event | EntryKind::Failure)

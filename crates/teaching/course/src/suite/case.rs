@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use faultline_sim::Time;
-use faultline_view::sorting::SmallSort;
 
 use super::nemesis::Nemesis;
 use super::timeline::Timeline;
@@ -74,7 +73,7 @@ impl Case {
     pub fn commands(&self) -> Vec<TimedCommand> {
         let commands = self.events.iter().flat_map(|event| &event.commands);
         let mut commands: Vec<_> = commands.cloned().collect();
-        commands.small_sort_by_key(|command| command.at);
+        commands.sort_by_key(|command| command.at);
         commands
     }
 

@@ -3,7 +3,6 @@
 use faultline_sim::Span;
 use faultline_systems::text::{excerpt, grouped};
 use faultline_systems::{ParamKind, ParamSpec, Value, number};
-use faultline_view::sorting::SmallSort;
 
 use super::plan::{MAX_VALUES, SweepError};
 use crate::nearest::did_you_mean;
@@ -72,7 +71,7 @@ pub(crate) fn read(spec: &ParamSpec, text: &str) -> Result<Vec<Value>, SweepErro
 pub(super) fn ascending(spec: &ParamSpec, text: &str) -> Result<Vec<String>, SweepError> {
     let mut values = read(spec, text)?;
     let place = |value: &Value| magnitude(value).unwrap_or_default();
-    values.small_sort_by(|a, b| place(a).total_cmp(&place(b)));
+    values.sort_by(|a, b| place(a).total_cmp(&place(b)));
     Ok(values.iter().map(Value::to_string).collect())
 }
 

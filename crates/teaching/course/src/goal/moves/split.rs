@@ -3,7 +3,6 @@
 use faultline_sim::{Fault, NodeId};
 use faultline_systems::Lab;
 use faultline_systems::commands::{Names, fault_text};
-use faultline_view::sorting::SmallSort;
 
 use crate::run::TimedCommand;
 
@@ -70,7 +69,7 @@ impl Split {
             groups[*side].push(node);
         }
         groups.retain(|group| !group.is_empty());
-        groups.small_sort_by_key(Vec::len);
+        groups.sort_by_key(Vec::len);
         // The nodes that are not listed form the largest group.
         groups.pop();
         fault_text(&Fault::Partition { groups }, Names(&lab.node_names()))

@@ -418,7 +418,7 @@ class NewEvents:
 
     def __getattr__(self, name: str) -> Any: ...
 
-class Register:
+class RegisterHistory:
     """A register's history, which a `@fold` function can check for
     linearizability as it grows. It has the lists `operations` and `answered`,
     and the first `unexplained` operation, or `None`."""

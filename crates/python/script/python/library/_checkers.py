@@ -68,7 +68,7 @@ def check_linearizable(operations: Iterable[dict[str, Any]]) -> Any:
     return None if index is None else given[index]
 
 
-class Register:
+class RegisterHistory:
     """One register's operations, each checked as it ends.
 
     Usually the writes take effect in the order in which they began, which is

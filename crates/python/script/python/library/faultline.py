@@ -360,7 +360,7 @@ _ON_DEMAND = {
     ),
     "_items": "Coins Gauge Look Progress Slots Steps Tile Tray",
     "_stage": "Grid Legend Link Region Style",
-    "_checkers": "Register check_isolation check_linearizable",
+    "_checkers": "RegisterHistory check_isolation check_linearizable",
     "_load": "Pending WorkQueue binomial poisson",
 }
 # Only annotations use these.

@@ -10,15 +10,23 @@ use super::usage::{self, Usage};
 use crate::context::Context;
 use crate::process;
 
-/// The shorter length for a system in Rust, so that starting the program hardly counts.
-const SECONDS: u64 = 1_200;
+/// The shorter length for a system in Rust, so that starting the program hardly counts. One in
+/// Python is far slower, so it gets its usual length.
+const RUST_SECONDS: u64 = 2_400;
 /// How long a Python program may take before its run counts as stopped.
-const TIME_LIMIT: &str = "20s";
+const TIME_LIMIT: &str = "1m";
 
 /// `faultline list --format json`.
 #[derive(Deserialize)]
 struct Catalogue {
+    lessons: Vec<Lesson>,
     systems: Vec<System>,
+}
+
+#[derive(Deserialize)]
+struct Lesson {
+    slug: String,
+    system: String,
 }
 
 #[derive(Deserialize)]
@@ -27,14 +35,15 @@ struct System {
     duration_ms: u64,
 }
 
-/// The arguments of a system's run that lasts so many seconds.
-fn arguments(system: &str, seconds: u64) -> String {
-    format!("run {system} --until {seconds}s --format json")
-}
-
-fn shorter_seconds(system: &System) -> u64 {
-    let _ = SECONDS;
-    system.duration_ms / 1_000
+fn shorter_seconds(context: &Context, lessons: &[Lesson], system: &System) -> u64 {
+    let defines_it = |lesson: &Lesson| {
+        let folder = context.root.join("lessons").join(&lesson.slug);
+        lesson.system == system.name && folder.join("protocol.py").is_file()
+    };
+    match lessons.iter().any(defines_it) {
+        true => system.duration_ms / 1_000,
+        false => RUST_SECONDS,
+    }
 }
 
 /// Measures the chosen systems, or all, and prints a table in Markdown.
@@ -53,7 +62,10 @@ pub fn run(context: &Context, chosen: &[String], program: Option<&Path>) -> Resu
         command
     };
     let listed = process::captured(&mut command("list --format json"))?;
-    let Catalogue { mut systems } = serde_json::from_str(&listed).context("not a catalogue")?;
+    let Catalogue {
+        lessons,
+        mut systems,
+    } = serde_json::from_str(&listed).context("not a catalogue")?;
     let names: Vec<&str> = systems.iter().map(|system| &*system.name).collect();
     if let Some(unknown) = chosen.iter().find(|name| !names.contains(&name.as_str())) {
         bail!("no system {unknown:?}; allowed: {}", names.join(", "));
@@ -62,9 +74,10 @@ pub fn run(context: &Context, chosen: &[String], program: Option<&Path>) -> Resu
     println!("| system | length | CPU (s) | MB | ten times as long: CPU (s) | MB |");
     println!("| --- | --- | --- | --- | --- | --- |");
     for system in &systems {
-        let seconds = shorter_seconds(system);
-        let measure = |seconds| -> Result<String> {
-            let mut run = command(&arguments(&system.name, seconds));
+        let seconds = shorter_seconds(context, &lessons, system);
+        let measure = |seconds: u64| -> Result<String> {
+            let name = &system.name;
+            let mut run = command(&format!("run {name} --until {seconds}s --format json"));
             run.env("FAULTLINE_TIME_LIMIT", TIME_LIMIT);
             let (usage, status) = usage::measure(run.stdout(Stdio::null()))?;
             Ok(cells(&usage, status.success()))

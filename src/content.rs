@@ -7,8 +7,8 @@ use std::cell::RefCell;
 use std::pin::Pin;
 use std::sync::OnceLock;
 
-use faultline_course::option_order::OptionOrder;
 use faultline_course::{Address, Course, Lesson, Run, RunError, SavedRun, Session};
+use faultline_page::opening::{Extras, first_run};
 use faultline_systems::{SystemInfo, Values};
 use futures_util::future::join3;
 use js_sys::{Promise, Reflect, Uint8Array};
@@ -200,7 +200,7 @@ pub async fn open(
     };
     let only = Course::of(lesson.0.clone());
     let SavedRun { run, fingerprint } =
-        run.unwrap_or_else(|| first_run(lesson.0, &extras.goals).into());
+        run.unwrap_or_else(|| first_run(lesson.0, &extras.goals, &dom::fragment()).into());
     dom::yield_to_browser().await;
     let mut session = Session::open_among(&[system], &only, run)?;
     dom::yield_to_browser().await;
@@ -221,23 +221,6 @@ pub async fn open(
         });
     }
     Ok(((lesson, extras), session, expected))
-}
-
-/// The run of the step or challenge that the address names; or else the lesson's opening.
-fn first_run(lesson: &Lesson, goals: &[String]) -> Run {
-    let fragment = dom::fragment();
-    let id = Address::step_in(&fragment).unwrap_or_default();
-    match lesson.steps.iter().position(|step| step.id == id) {
-        Some(index) => lesson.moment(index),
-        None => Run {
-            step: goals
-                .iter()
-                .find(|goal| *goal == id)
-                .unwrap_or(&lesson.opening.step)
-                .clone(),
-            ..lesson.opening.clone()
-        },
-    }
 }
 
 /// The run in a link to a lesson that is open.
@@ -291,21 +274,6 @@ async fn load(
 
 /// A lesson with its prose, and what its file has beside it.
 pub type Whole = (LessonRef, Extras);
-
-/// What a [`Lesson`] has no place for.
-#[derive(Clone, Default, serde::Deserialize)]
-pub struct Extras {
-    /// Where its options were written; the lesson has them as they are shown.
-    pub order: OptionOrder,
-    /// The ids of its goals.
-    pub goals: Vec<String>,
-    /// Its closing questions as a worksheet has them, because a browser that prints cannot wait.
-    pub questions: String,
-    /// The ids of the steps that show a sweep.
-    pub sweeps: Vec<String>,
-    /// If it is an incident, the id of the step in which the cause is named.
-    pub diagnosis: Option<String>,
-}
 
 async fn whole(entry: &'static Lesson) -> Result<Whole, Unloaded> {
     thread_local! {

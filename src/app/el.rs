@@ -1,8 +1,7 @@
 //! Elements by function calls.
 //!
-//! `html!` writes out, at every element, the code that builds it: three times as much as a call
-//! here. The page has some hundreds of elements and is downloaded by phones, so they are built
-//! by these few functions; `html!` stays where components are named.
+//! Unlike `html!`, a builder can be handed on and added to, and it puts every text in an element of
+//! its own, which keeps a translated page working. `html!` stays where components are named.
 
 use std::rc::Rc;
 
@@ -241,19 +240,16 @@ impl El {
         self.add(children.into_iter().map(Into::into).collect())
     }
 
-    #[inline(never)]
     fn put(mut self, name: &'static str, value: AttrValue) -> Self {
         self.0.add_attribute(name, value);
         self
     }
 
-    #[inline(never)]
     fn listen(mut self, listener: Rc<dyn Listener>) -> Self {
         self.0.add_listener(listener);
         self
     }
 
-    #[inline(never)]
     fn add(mut self, child: Html) -> Self {
         self.0.add_child(child);
         self

@@ -34,7 +34,6 @@ use yew::prelude::*;
 
 use crate::content::{LessonRef, Unloaded, course, load_style};
 use crate::course_page;
-use crate::lesson_page::replay::is_about_replay;
 use crate::lesson_page::{self, LessonPage, tools};
 use backup_offer::BackupOffer;
 use el::{button, el};
@@ -66,6 +65,8 @@ pub struct Site {
     pub on_letter_keys: Callback<()>,
     /// Tells the reader something, above the page.
     pub on_notice: Callback<String>,
+    /// Likewise, but only until the reader leaves the run that is open.
+    pub on_run_notice: Callback<String>,
 }
 
 /// The page.
@@ -119,6 +120,8 @@ impl LetterKeys {
 enum Notice {
     /// Words, to be dismissed.
     Words(String),
+    /// Words that hold only for the run that is open.
+    AboutRun(String),
     /// This device has a newer version of the page, which is taken over on the reader's word.
     NewVersion,
 }
@@ -141,6 +144,8 @@ pub enum Msg {
     Print(bool),
     /// Something to tell.
     Notice(String),
+    /// Something to tell about the run that is open.
+    RunNotice(String),
     /// The first notice was read.
     Dismiss,
     /// A newer version of the page is on the device: static/page/start.js says so.
@@ -232,9 +237,8 @@ impl Component for App {
             Msg::Went => {
                 self.address = Address::parse(&dom::fragment());
                 self.visit += 1;
-                self.notices.retain(
-                    |notice| !matches!(notice, Notice::Words(words) if is_about_replay(words)),
-                );
+                self.notices
+                    .retain(|notice| !matches!(notice, Notice::AboutRun(_)));
                 if !matches!(self.address, Ok(Address::Lesson { .. })) {
                     ctx.link().send_message(Msg::Project(false));
                 }
@@ -286,6 +290,7 @@ impl Component for App {
                 theme::apply(self.theme());
             }
             Msg::Notice(text) => self.notices.push(Notice::Words(text)),
+            Msg::RunNotice(text) => self.notices.push(Notice::AboutRun(text)),
             Msg::NewVersion => self.notices.push(Notice::NewVersion),
             Msg::TakeOver => dom::announce("take-over"),
             Msg::Course(loaded) => self.course = Some(loaded),
@@ -337,6 +342,7 @@ impl Component for App {
             letter_keys: self.letter_keys == LetterKeys::On,
             on_letter_keys: link.callback(|()| Msg::LetterKeys),
             on_notice: link.callback(Msg::Notice),
+            on_run_notice: link.callback(Msg::RunNotice),
         };
         let skip = Callback::from(|event: MouseEvent| {
             // The fragment is the page's address, so this link may not change it.
@@ -428,7 +434,9 @@ impl App {
             return Html::default();
         };
         let (words, take_over) = match notice {
-            Notice::Words(words) => (AttrValue::from(words.clone()), None),
+            Notice::Words(words) | Notice::AboutRun(words) => {
+                (AttrValue::from(words.clone()), None)
+            }
             Notice::NewVersion => {
                 let words = "A new version of Faultline is ready. Your run is kept.";
                 let take_over = el("button")

@@ -1,6 +1,10 @@
 //! The home page's Raft cluster: the playground's run, in which a click crashes or restarts a node.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use faultline_course::{Course, Found, Readings, Session, playground};
+use faultline_page::playback::Playback;
 use faultline_sim::Time;
 use faultline_view::mechanism::Focus;
 use faultline_view::theme::Theme;
@@ -77,11 +81,13 @@ impl Component for LiveCluster {
             (Msg::Opened(session), _) => {
                 let speed = session.system().playground.speed;
                 let on_change = ctx.link().callback(|()| Msg::Changed);
-                let player = Player::new(*session, ctx.props().theme, speed, on_change);
-                player.set_focus(Focus {
+                let mut playback = Playback::new(*session, speed);
+                playback.set_focus(Focus {
                     hidden: ["chat", "votes", "logs"].map(str::to_owned).into(),
                     ..Focus::default()
                 });
+                let playback = Rc::new(RefCell::new(playback));
+                let player = Player::new(playback, ctx.props().theme, on_change);
                 if !dom::reduced_motion() {
                     play(&player);
                 }

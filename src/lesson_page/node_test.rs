@@ -3,8 +3,8 @@
 //! The scripts in static/test own the files, the workers, the verdict and the nodes' logs. This
 //! part, which loads on demand, puts their run on the ordinary stage.
 
+mod activity;
 mod bridge;
-mod host;
 mod replay;
 mod screen;
 
@@ -12,16 +12,20 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use faultline_course::{Address, Course, Lesson, Run, Session};
+use faultline_page::Message;
+use faultline_page::opening::Extras;
 use faultline_systems::stdio;
 use js_sys::Reflect;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::view::LoadedActivity;
 use super::{Guest, LessonPage};
 use crate::app::part::Lazy;
 use crate::app::{Site, dom, opening};
-use crate::content::{Extras, LessonRef, Unloaded};
+use crate::content::{LessonRef, Unloaded};
 use crate::lazy::lazy;
+use activity::TestActivity;
 use bridge::Bridge;
 use replay::Replay;
 
@@ -110,8 +114,14 @@ async fn open() -> Result<(LessonRef, Guest), String> {
     let parts = Cell::new(Some((session, bridge)));
     let guest = Guest(Rc::new(move |page, ctx| {
         if let Some((session, bridge)) = parts.take() {
-            page.opened(ctx, Ok(((lesson, Extras::default()), session, Vec::new())));
-            host::take_over(page, bridge);
+            let wake = ctx.link().callback(|()| Message::Changed);
+            let guest = LoadedActivity {
+                activity: Box::new(TestActivity::new(bridge, &session, wake)),
+                draw: screen::draw,
+            };
+            let opened = ((lesson, Extras::default()), session, Vec::new());
+            page.open(ctx, Ok(opened), Some(guest));
+            dom::set_title(TITLE);
         }
     }));
     Ok((lesson, guest))

@@ -3,15 +3,15 @@
 use std::pin::Pin;
 
 use faultline_course::{Course, Lesson, SETTLE_EVENTS, Session, handout};
+use faultline_page::LessonState;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{LessonPage, Msg, tools};
+use super::tools;
 use crate::app::el::el;
 use crate::app::{dom, prose};
 use crate::content::fetch;
-use crate::workspace::player::Player;
 
 /// What can be printed.
 #[derive(Clone, Copy)]
@@ -25,31 +25,31 @@ pub enum Paper {
 /// The pages of an answer key, once its files have loaded.
 pub type Key = Pin<Box<dyn Future<Output = Option<Html>>>>;
 
-impl LessonPage {
-    /// Its pages, at once: a browser that prints waits for nothing.
-    pub(super) fn worksheet(&self, player: &Player) -> Html {
-        let sheet = player.read(|shown| {
-            let opening = opening(self.lesson.0, shown);
-            let session = opening.as_ref().unwrap_or(shown);
-            handout::worksheet_with_goals(
-                self.lesson.0,
-                session,
-                &dom::base_address(),
-                &self.goals.ids,
-            )
-        });
-        pages(sheet + &self.questions)
+impl Paper {
+    /// Makes its pages, or reports that they did not load.
+    pub fn prepare(self, state: &LessonState, on_ready: Callback<Option<Html>>) {
+        match self {
+            Self::Sheet => on_ready.emit(Some(worksheet(state))),
+            Self::Key => {
+                let (lesson, extras) = (state.lesson(), state.content().extras());
+                let has_goals = !extras.goals.is_empty();
+                let has_questions = !extras.questions.is_empty();
+                let key = async move {
+                    (tools::load().await.ok()?.key)(lesson, has_goals, has_questions).await
+                };
+                spawn_local(async move { on_ready.emit(key.await) });
+            }
+        }
     }
+}
 
-    pub(super) fn fetch_key(&self, ctx: &Context<Self>) {
-        let (lesson, link) = (self.lesson.0, ctx.link().clone());
-        let (has_goals, has_questions) = (!self.goals.ids.is_empty(), !self.questions.is_empty());
-        spawn_local(async move {
-            let key =
-                async { (tools::load().await.ok()?.key)(lesson, has_goals, has_questions).await };
-            link.send_message(Msg::Pages(key.await));
-        });
-    }
+/// Its pages, at once: a browser that prints waits for nothing.
+pub fn worksheet(state: &LessonState) -> Html {
+    let (lesson, extras) = (state.lesson(), state.content().extras());
+    let opening = opening(lesson, state.session());
+    let session = opening.as_ref().unwrap_or(state.session());
+    let sheet = handout::worksheet_with_goals(lesson, session, &dom::base_address(), &extras.goals);
+    pages(sheet + &extras.questions)
 }
 
 pub fn key(lesson: &'static Lesson, has_goals: bool, has_questions: bool) -> Key {

@@ -1,16 +1,17 @@
 //! The stage's canvases: a mechanism and a result for each pane.
 
 use faultline_course::Session;
+use faultline_page::LessonState;
+use faultline_page::playback::HasPlayback as _;
 use faultline_view::arrangement::{Shown, has_room_for_both};
 use faultline_view::sentences;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::stage_view::{self, StageView};
+use super::view_switch;
 use crate::app::el::{El, el};
 use crate::workspace::canvas::picture_size;
 use crate::workspace::intent::Workspace;
-use crate::workspace::player::Player;
 use crate::workspace::stage::{PaneText, StageWatch, canvases};
 use crate::workspace::watch::{ScreenWatch, SizeWatch};
 
@@ -27,24 +28,23 @@ pub struct Stages {
 }
 
 impl Stages {
-    pub fn view(&self, player: &Player, view: &StageView, stacked: bool) -> El {
-        let (shown, followed) =
-            player.read(|session| (view.shown(session), view.followed(session)));
+    pub fn view(&self, state: &LessonState) -> El {
+        let (playback, session) = (state.playback(), state.session());
+        let view = state.stage_view();
+        let (shown, followed) = (view.shown(playback), view.followed(session));
         let text = |pane: usize, label: String, hidden: bool| PaneText {
-            id: player
-                .read(|session| session.pane_id(pane).to_owned())
-                .into(),
+            id: session.pane_id(pane).to_owned().into(),
             label: label.trim().to_owned().into(),
             hidden,
         };
-        let panes = || 0..player.read(Session::pane_count);
+        let panes = || 0..session.pane_count();
         let mechanism = |pane: usize| {
             let hidden = pane != followed || shown == Shown::Result;
-            let words = (!hidden).then(|| sentences::mechanism(&player.view(pane)).join(" "));
+            let words = (!hidden).then(|| sentences::mechanism(&playback.view(pane)).join(" "));
             text(pane, words.unwrap_or_default(), hidden)
         };
         let result = |pane: usize| {
-            let view = player.view(pane);
+            let view = playback.view(pane);
             let words = match sentences::headline(&view) {
                 Some(headline) => format!("{} {headline}", view.title),
                 None => sentences::view(&view).join(" "),
@@ -57,9 +57,14 @@ impl Stages {
             .class("stages")
             .id("stages")
             .node(&self.whole)
-            .set("data-shown", stage_view::name(shown))
+            .set("data-shown", view_switch::name(shown))
             .child(canvases("mechanism", &self.mechanisms, &mechanisms, false))
-            .child(canvases("stage", &self.results, &results, stacked))
+            .child(canvases(
+                "stage",
+                &self.results,
+                &results,
+                state.lesson().stacked,
+            ))
     }
 
     /// Hands the canvases that are on the page to the player.

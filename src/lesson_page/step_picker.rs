@@ -4,27 +4,31 @@ use std::cmp::Ordering;
 
 use faultline_course::outline::GoalOutline;
 use faultline_course::{Address, Session, Step};
+use faultline_page::Message;
+use faultline_page::narration::StepEntry;
+use faultline_page::state::Modal;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{LessonPage, Msg, Over, recap};
-use crate::app::Site;
+use super::recap;
+use super::tools::ModalProps;
+use super::view::PageView;
 use crate::app::el::{El, button_of, el};
 use crate::app::outline::{self, outline};
 use crate::app::progress::Standing;
 use crate::app::results::{self, GoalResult};
 use crate::content::LessonRef;
-use crate::workspace::intent::{Intent, Workspace};
+use crate::workspace::intent::Intent;
 use crate::workspace::keys::Press;
 
-impl LessonPage {
-    pub(super) fn step_picker(&self, ctx: &Context<Self>, index: usize) -> El {
-        let (link, steps) = (ctx.link(), &self.lesson.0.steps);
+impl PageView<'_> {
+    pub(super) fn step_picker(&self, index: usize) -> El {
+        let (link, steps) = (self.link, &self.state.lesson().steps);
         let back = (index > 0).then(|| {
             Html::from(
                 button_of("back", "Back")
                     .id("back")
-                    .on_click(link.callback(|_| Msg::Press(Press::Backward))),
+                    .on_click(self.presses(Press::Backward)),
             )
         });
         let dot = |place: usize| {
@@ -44,7 +48,7 @@ impl LessonPage {
             .class("back step-picker")
             .id("jump")
             .set("type", "button")
-            .on_click(link.callback(|_| Msg::Over(Some(Over::Steps))))
+            .on_click(link.callback(|_| Message::ShowModal(Some(Modal::Steps))))
             .child(dots)
             .child(el("span").text("Steps"));
         el("div")
@@ -55,50 +59,37 @@ impl LessonPage {
 }
 
 /// The list of a lesson's steps and challenges, for its dialog.
-pub fn content(
-    site: &Site,
-    workspace: &Workspace,
-    LessonRef(lesson): LessonRef,
-    goals: &[String],
-    diagnosis: Option<&str>,
-) -> Html {
-    let (current, steps) = (workspace.player.read(Session::step_index), &lesson.steps);
-    let open = diagnosis.filter(|id| !workspace.player.read(|session| session.is_done(id)));
-    let mystery = steps
-        .iter()
-        .position(|step| Some(&*step.id) == open)
-        .filter(|place| *place >= current);
+pub fn content(props: &ModalProps) -> Html {
+    let ModalProps {
+        site,
+        workspace,
+        steps,
+        ..
+    } = props;
+    let (lesson, current) = (props.lesson.0, workspace.player.read(Session::step_index));
     let progress = site.progress.of(&lesson.slug);
-    let standing = |step: &Step| match step {
+    let standing = |step: &Step, entry: &StepEntry| match step {
         // A presenter's rehearsal is not for the class to see.
         _ if workspace.presenting => None,
         _ if step.by_code => Some(exercise_standing(progress.standing(&step.id))),
-        _ => (goals.contains(&step.id)).then(|| goal_standing(&lesson.slug, &step.id)),
+        _ => entry.is_goal.then(|| goal_standing(&lesson.slug, &step.id)),
     };
-    let item = |(index, step): (usize, &'static Step)| {
-        // The heading after a question states its answer.
-        let is_spoiler = index > current
-            && !steps[index - 1].options.is_empty()
-            && !goals.contains(&step.id)
-            && !workspace
-                .player
-                .read(|session| session.is_done(&steps[index - 1].id));
-        let title = match is_spoiler {
-            _ if mystery.is_some_and(|place| index > place) => "After the diagnosis".to_owned(),
-            true => format!("After the question in step {index}"),
-            false => step.event.clone(),
-        };
-        let button = button_of("", format!("{}. {title}", index + 1))
-            .child_some(standing(step))
+    let item = |(index, (step, entry)): (usize, (&Step, &StepEntry))| {
+        let button = button_of("", format!("{}. {}", index + 1, entry.title))
+            .child_some(standing(step, entry))
             .set_some("aria-current", (index == current).then_some("step"))
             .on_click(workspace.on_intent.reform(move |_| Intent::Step(index)));
         el("li").child(button)
     };
-    let list = el("ol")
-        .class("menu")
-        .children(steps.iter().enumerate().map(item));
-    let has_challenges = goals.iter().any(|id| !is_step(LessonRef(lesson), id));
-    let challenges = (has_challenges && mystery.is_none()).then(|| {
+    let list = el("ol").class("menu").children(
+        lesson
+            .steps
+            .iter()
+            .zip(&steps.entries)
+            .enumerate()
+            .map(item),
+    );
+    let challenges = steps.offers_challenges.then(|| {
         html! { <Challenges lesson={LessonRef(lesson)} is_room={workspace.presenting} /> }
     });
     el("div").child(list).child_some(challenges).into()

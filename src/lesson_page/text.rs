@@ -1,6 +1,7 @@
 //! A step's longer text, the stage in words, and the keys.
 
 use faultline_course::Session;
+use faultline_page::keys::{Group, HOT_KEYS, HotKey};
 use faultline_view::sentences;
 use yew::prelude::*;
 
@@ -8,7 +9,6 @@ use crate::app::el::{El, el, text};
 use crate::app::prose::blocks;
 use crate::content::LessonRef;
 use crate::workspace::intent::Workspace;
-use crate::workspace::keys::{Group, HOT_KEYS, HotKey};
 
 /// The longer text of a step.
 pub fn why(lesson: LessonRef, step: usize) -> Html {

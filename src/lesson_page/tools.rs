@@ -2,11 +2,13 @@
 
 use faultline_course::walkthrough::Vote;
 use faultline_course::{Lesson, Panes};
+use faultline_page::narration::StepList;
+use faultline_page::state::Modal;
 use web_sys::File;
 use yew::prelude::*;
 
 use super::{
-    Over, break_it, change_it, figures, paper, recap, room_keys, speaker, step_picker, text, vote,
+    break_it, change_it, figures, paper, recap, room_keys, speaker, step_picker, text, vote,
 };
 use crate::app::el::El;
 use crate::app::part::Lazy;
@@ -43,12 +45,26 @@ pub struct DoorProps {
     pub on_seed: Callback<u64>,
 }
 
+/// What a dialog is given.
+pub struct ModalProps {
+    /// Which dialog.
+    pub modal: Modal,
+    /// The page around the lesson.
+    pub site: Site,
+    /// The run.
+    pub workspace: Workspace,
+    /// The lesson.
+    pub lesson: LessonRef,
+    /// Its steps.
+    pub steps: StepList,
+}
+
 /// Plain functions, so that they are called without waiting once they have loaded.
 pub struct Tools {
     /// What is behind a door.
     pub door: fn(&DoorProps) -> Html,
-    /// What stands over the page.
-    pub over: OverContent,
+    /// What a dialog holds.
+    pub modal: fn(&ModalProps) -> Html,
     /// A lesson's answer key, with its goals and its closing questions if it has them.
     pub key: fn(&'static Lesson, bool, bool) -> paper::Key,
     /// What the dialog on the reader's progress holds, with a way to reset it or without.
@@ -67,12 +83,9 @@ pub struct Tools {
     pub history: fn(String, Callback<String>, Callback<()>) -> Html,
 }
 
-/// Takes the ids of the lesson's goals, and that of an incident's diagnosis.
-type OverContent = fn(&Site, &Workspace, LessonRef, &[String], Option<&str>, Over) -> Html;
-
 static TOOLS: Tools = Tools {
     door,
-    over,
+    modal,
     key: paper::key,
     progress: progress_dialog::content,
     backup: progress_dialog::save,
@@ -116,7 +129,7 @@ lazy! { code_tools:
             code: code::content,
             record: code::record,
             run: code::run,
- waiting: code::waiting,
+            waiting: code::waiting,
             awaiting_build: code::awaiting_build,
         })
     }
@@ -148,21 +161,14 @@ fn door(props: &DoorProps) -> Html {
     }
 }
 
-fn over(
-    site: &Site,
-    workspace: &Workspace,
-    lesson: LessonRef,
-    goals: &[String],
-    diagnosis: Option<&str>,
-    over: Over,
-) -> Html {
-    match over {
-        Over::Recap => recap::content(lesson),
-        Over::Steps => step_picker::content(site, workspace, lesson, goals, diagnosis),
-        Over::Share => share::content(workspace, lesson),
-        Over::Backup => progress_dialog::content(site, false),
-        Over::Help => text::help(),
+fn modal(props: &ModalProps) -> Html {
+    match props.modal {
+        Modal::Recap => recap::content(props.lesson),
+        Modal::Steps => step_picker::content(props),
+        Modal::Share => share::content(&props.workspace, props.lesson),
+        Modal::Backup => progress_dialog::content(&props.site, false),
+        Modal::Help => text::help(),
         // It is a part of its own.
-        Over::WhatIf => Html::default(),
+        Modal::WhatIf => Html::default(),
     }
 }

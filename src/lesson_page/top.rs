@@ -1,23 +1,26 @@
 //! The line at the top: where one is, and what helps everywhere.
 
-use faultline_course::{Address, Panes, Session};
+use faultline_course::{Address, Panes};
+use faultline_page::Message;
+use faultline_page::state::Modal;
+use web_sys::Element;
 use yew::prelude::*;
 
+use super::Msg;
 use super::paper::Paper;
 use super::playground::Playground;
-use super::{LessonPage, Msg, Over};
+use super::view::PageView;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon::mark;
 use crate::app::part::Part;
 use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
-use crate::workspace::player::Player;
 
-impl LessonPage {
-    pub(super) fn top(&self, ctx: &Context<Self>, player: &Player) -> Html {
-        let link = ctx.link();
-        let lesson = self.lesson.0;
+impl PageView<'_> {
+    pub(super) fn top(&self) -> Html {
+        let (lesson, content) = (self.state.lesson(), self.state.content());
+        let session = self.state.session();
         let home = el("a")
             .class("logo")
             .set("href", "#/")
@@ -31,36 +34,43 @@ impl LessonPage {
         let title = title
             .class("title")
             .id("title")
-            .child(el("h1").text(self.title()))
+            .child(el("h1").text(content.title()))
             .child(
                 el("small")
                     .class("wide-only")
                     .text(lesson.subtitle.as_str()),
             );
-        let title = match self.is_playground() {
-            true => systems(self.title(), player.read(Session::system).name),
+        let title = match content.is_playground() {
+            true => systems(content.title(), session.system().name),
             false => title,
         };
         let press = |id, name, press| {
             button_of("plain wide-only", name)
                 .id(id)
-                .on_click(link.callback(move |_| Msg::Press(press)))
+                .on_click(self.presses(press))
         };
         // Once there, it stays: who has pressed it last must not lose it.
-        let [undoes, redoes] = player.read(|session| [session.can_undo(), session.can_redo()]);
+        let (undoes, redoes) = (session.can_undo(), session.can_redo());
         let undo = (undoes || redoes)
             .then(|| press("undo", "Undo", Press::Undo).state("aria-disabled", !undoes));
         let words = button_of("plain wide-only", "In words")
             .id("words")
-            .state("aria-expanded", self.door == Some(Door::Words))
-            .on_click(link.callback(|_| Msg::Door(Door::Words)));
+            .state(
+                "aria-expanded",
+                self.state.panels().open() == Some(Door::Words),
+            )
+            .on_click(self.link.callback(|_| Message::TogglePanel(Door::Words)));
         el("header")
             .class("top")
             .child(home)
             .child(title)
             .child(el("span").class("space"))
             .child_some(undo)
-            .child_some(self.is_playground().then(|| what_if(ctx, "btn wide-only")))
+            .child_some(
+                content
+                    .is_playground()
+                    .then(|| self.what_if_button("btn wide-only")),
+            )
             .child_some(
                 self.article_link()
                     .map(|link| link.class("plain").id("article").text("Article")),
@@ -70,38 +80,36 @@ impl LessonPage {
                     .map(|link| link.class("plain wide-only").id("playground")),
             )
             .child_some(
-                self.is_playground()
+                content
+                    .is_playground()
                     .then(|| press("share-run", "Share", Press::Share)),
             )
             .child(press("compare", "Compare", Press::Compare))
             .child(words)
             .child(glossary().class("plain wide-only").id("glossary"))
             .child(press("help", "Help", Press::Help))
-            .child(self.more(ctx))
+            .child(self.more())
             .into()
     }
 
     /// Only the course's own lessons have articles.
     fn article_link(&self) -> Option<El> {
-        let has_article = self.lesson.is_in_course() && !self.is_story();
-        has_article.then(|| el("a").set("href", format!("read/{}/", self.lesson.0.slug)))
+        let has_article = self.state.content().is_course_lesson();
+        has_article.then(|| el("a").set("href", format!("read/{}/", self.state.lesson().slug)))
     }
 
     /// From a lesson to the playground of its system.
     fn playground_link(&self) -> Option<El> {
-        let address = Address::lesson(&self.lesson.0.opening.system).to_string();
-        (!self.is_playground()).then(|| el("a").set("href", address).text("Playground"))
+        let address = Address::lesson(&self.state.lesson().opening.system).to_string();
+        (!self.state.content().is_playground())
+            .then(|| el("a").set("href", address).text("Playground"))
     }
 
     /// What one seldom wants.
-    fn more(&self, ctx: &Context<Self>) -> El {
-        let link = ctx.link();
-        let item = |id, name, press| {
-            button_of("", name)
-                .id(id)
-                .on_click(link.callback(move |_| Msg::Press(press)))
-        };
-        let site = &ctx.props().site;
+    fn more(&self) -> El {
+        let link = self.link;
+        let item = |id, name, press| button_of("", name).id(id).on_click(self.presses(press));
+        let site = self.site;
         let theme = format!("Theme: {}", site.choice.name());
         let letters = match site.letter_keys {
             true => "Letter shortcuts: on",
@@ -139,7 +147,7 @@ impl LessonPage {
             always(
                 button_of("", "Back up or restore your work")
                     .id("backup")
-                    .on_click(link.callback(|_| Msg::Over(Some(Over::Backup)))),
+                    .on_click(link.callback(|_| Message::ShowModal(Some(Modal::Backup)))),
             ),
             always(item("again", "Restart this lesson", Press::Again)),
             always(el("a").set("href", "#/").text("All lessons")),
@@ -151,27 +159,30 @@ impl LessonPage {
             .child(
                 el("ul")
                     .child_some(self.playground_link().map(narrow))
-                    .child_some((!self.is_playground()).then(|| always(what_if(ctx, ""))))
+                    .child_some(
+                        (!self.state.content().is_playground())
+                            .then(|| always(self.what_if_button(""))),
+                    )
                     .children(items),
             )
     }
 
     /// Above the sentence while two runs are compared: to which of them the reader's doings go.
-    pub(super) fn compare_bar(&self, ctx: &Context<Self>, player: &Player) -> Option<Html> {
-        let names = player.read(|session| {
-            let panes = 0..session.pane_count();
-            let names = panes.map(|pane| session.pane(pane).title.clone());
-            session.is_compared().then(|| names.collect::<Vec<_>>())
-        })?;
-        let link = ctx.link();
+    pub(super) fn compare_bar(&self) -> Option<Html> {
+        let (session, link) = (self.state.session(), self.link);
+        if !session.is_compared() {
+            return None;
+        }
+        let panes = 0..session.pane_count();
+        let names: Vec<_> = panes.map(|pane| session.pane(pane).title.clone()).collect();
         let choices = names.iter().enumerate();
         let choices = choices.map(|(pane, name)| (Panes::Only(pane), name.as_str()));
         let choice = |(panes, name): (Panes, &str)| {
             let input = el("input")
                 .set("type", "radio")
                 .set("name", "compare-to")
-                .checked(panes == self.to)
-                .on_change(link.callback(move |_| Msg::To(panes)));
+                .checked(panes == self.state.selection().chosen_target())
+                .on_change(link.callback(move |_| Message::SetTargetPanes(panes)));
             let name = el("span").text(name.to_owned());
             el("label").class("segment").child(input).child(name)
         };
@@ -179,7 +190,7 @@ impl LessonPage {
         let keep = |pane: usize| {
             button_of("btn", format!("Keep \u{201c}{}\u{201d}", names[pane]))
                 .id(["keep-a", "keep-b"][pane.min(1)])
-                .on_click(link.callback(move |_| Msg::Press(Press::Keep(pane))))
+                .on_click(self.presses(Press::Keep(pane)))
         };
         let bar = el("section")
             .class("compare")
@@ -194,13 +205,6 @@ impl LessonPage {
             .children((0..names.len()).map(keep));
         Some(bar.into())
     }
-}
-
-pub(super) fn what_if(ctx: &Context<LessonPage>, class: &'static str) -> El {
-    button_of(class, "What if?")
-        .id("what-if")
-        .set("title", "Plot any metric against any parameter")
-        .on_click(ctx.link().callback(|_| Msg::Over(Some(Over::WhatIf))))
 }
 
 fn glossary() -> El {
@@ -223,8 +227,16 @@ fn systems(title: String, current: &'static str) -> El {
         .child(html! { <Part<Playground> {content} /> })
 }
 
-/// Closes the menu; whether it was open.
-pub(super) fn close_menu() -> bool {
-    let menu = dom::document().query_selector("#more[open]").ok().flatten();
-    menu.is_some_and(|menu| menu.remove_attribute("open").is_ok())
+fn open_menu() -> Option<Element> {
+    dom::document().query_selector("#more[open]").ok().flatten()
+}
+
+pub(super) fn is_menu_open() -> bool {
+    open_menu().is_some()
+}
+
+pub(super) fn close_menu() {
+    if let Some(menu) = open_menu() {
+        let _ = menu.remove_attribute("open");
+    }
 }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use faultline_course::sweep::{Curves, Field, Form, Plan};
 use faultline_course::{Address, Session};
+use faultline_page::address_of;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -13,7 +14,6 @@ use super::step::Fetched;
 use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::workspace::intent::Workspace;
-use crate::workspace::share;
 
 /// Each field with its id and its label. Together they read as a sentence.
 const FIELDS: [(Field, &str, &str); 7] = [
@@ -164,8 +164,7 @@ impl WhatIf {
             .and_then(|plan| Curves::new(player.read(Session::system), plan))
         {
             Ok(curves) => {
-                if let (Ok(run), Ok(code)) = (player.read(share::address), curves.plan().to_link())
-                {
+                if let (Ok(run), Ok(code)) = (player.read(address_of), curves.plan().to_link()) {
                     dom::replace_fragment(&format!("{run}&sweep={code}"));
                 }
                 (self.sweep, self.problem) = (Some(Blank(Rc::new(curves))), None);

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::door::Door;
+use super::door::{self, Door};
 use super::intent::Workspace;
 use super::player::Player;
 use crate::app::dom;
@@ -121,7 +121,7 @@ impl Component for Content {
             log.set_scroll_top(top.min(log.scroll_height()));
         }
         // Who has it always open has not asked for it just now.
-        if first && Door::kept() != Some(Door::Type) {
+        if first && door::pinned() != Some(Door::Type) {
             dom::focus(FIELD);
         }
     }
@@ -209,7 +209,7 @@ impl Content {
         let last = self.console.entries().last();
         if let Some(slug) = last.and_then(|entry| entry.lesson.clone()) {
             CARRIED.set(self.console.take_rest());
-            Door::open_next(Door::Type);
+            door::request(Door::Type);
             dom::go(&Address::lesson(&slug).to_string());
         }
         is_new

@@ -1,99 +1,34 @@
-//! What opens beneath the stage, one at a time.
+//! Which panel a lesson opens with.
 
 use std::cell::Cell;
 
-use serde::{Deserialize, Serialize};
+pub use faultline_page::door::{Door, Tab};
 
 use crate::app::storage;
 
-/// Where the device keeps what is always open; empty for nothing.
-const KEPT: &str = "faultline.door";
-
-/// What can be opened, named by what one wants to do.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub enum Door {
-    /// Faults of machines, messages and the network.
-    Break,
-    /// Parameters.
-    Change,
-    /// The run from close by.
-    Inside(Tab),
-    /// The learner's program.
-    Code,
-    /// A terminal for the run.
-    Type,
-    /// The longer text of a step.
-    Why,
-    /// The stage in words.
-    Words,
-}
-
-/// A part of *Look inside*.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub enum Tab {
-    /// The space-time diagram.
-    Messages,
-    /// The log.
-    Log,
-    /// The charts.
-    Charts,
-    /// What is measured, and what must hold.
-    Figures,
-}
-
-impl Tab {
-    /// Every tab with its name and its id.
-    pub const ALL: [(Self, &'static str, &'static str); 4] = [
-        (Self::Messages, "Messages", "tab-messages"),
-        (Self::Log, "Log", "tab-log"),
-        (Self::Charts, "Charts", "tab-charts"),
-        (Self::Figures, "Metrics", "tab-figures"),
-    ];
-}
-
-/// The doors that can stay open, with the names under which the device keeps them.
-const LASTING: [(Door, &str); 8] = [
-    (Door::Break, "break"),
-    (Door::Change, "change"),
-    (Door::Inside(Tab::Messages), "messages"),
-    (Door::Inside(Tab::Log), "log"),
-    (Door::Inside(Tab::Charts), "charts"),
-    (Door::Inside(Tab::Figures), "figures"),
-    (Door::Code, "code"),
-    (Door::Type, "type"),
-];
+/// Where the device keeps the panel that is always open; empty for none.
+const PINNED: &str = "faultline.door";
 
 thread_local! {
-    /// What the next lesson opens with.
-    static NEXT: Cell<Option<Door>> = const { Cell::new(None) };
+    static REQUESTED: Cell<Option<Door>> = const { Cell::new(None) };
 }
 
-impl Door {
-    /// Has the next lesson open with this.
-    pub fn open_next(door: Self) {
-        NEXT.set(Some(door));
-    }
+/// Has the next lesson open with this panel.
+pub fn request(door: Door) {
+    REQUESTED.set(Some(door));
+}
 
-    /// What the last lesson wanted this one to open with.
-    pub fn next() -> Option<Self> {
-        NEXT.take()
-    }
+/// What the last lesson wanted this one to open with.
+pub fn take_requested() -> Option<Door> {
+    REQUESTED.take()
+}
 
-    /// What the reader has always open.
-    pub fn kept() -> Option<Self> {
-        storage::read(KEPT, |name| {
-            Some(LASTING.iter().find(|one| one.1 == name).map(|one| one.0))
-        })
-    }
+/// What the reader has always open.
+pub fn pinned() -> Option<Door> {
+    storage::read(PINNED, |name| Some(Door::from_name(name)))
+}
 
-    /// Whether it can always be open.
-    pub fn lasts(self) -> bool {
-        LASTING.iter().any(|one| one.0 == self)
-    }
-
-    /// Keeps what is always open from now on.
-    pub fn keep(door: Option<Self>) {
-        let name = LASTING.iter().find(|one| Some(one.0) == door);
-        storage::write(KEPT, name.map_or("", |one| one.1));
-    }
+/// Keeps what is always open from now on.
+pub fn pin(door: Option<Door>) {
+    storage::write(PINNED, door.and_then(Door::name).unwrap_or_default());
 }

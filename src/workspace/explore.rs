@@ -69,8 +69,9 @@ impl Component for Explore {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let puzzles = puzzles::kept(&ctx.props().workspace);
-        puzzles::confirm(&ctx.props().workspace, &puzzles);
+        let player = &ctx.props().workspace.player;
+        let puzzles = player.read(puzzles::kept);
+        player.read(|session| puzzles::confirm(session, &puzzles));
         Self {
             puzzles,
             ..Self::default()
@@ -86,7 +87,9 @@ impl Component for Explore {
         if self.property > 0 && self.property >= self.rules(workspace).len() {
             (self.property, self.faults) = (0, None);
         }
-        puzzles::confirm(workspace, &self.puzzles);
+        workspace
+            .player
+            .read(|session| puzzles::confirm(session, &self.puzzles));
         true
     }
 

@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::clock;
-use super::faults::{Fault, Seen, delay_ms, flies, has_python_nodes, seen, to_message, to_node};
+use super::faults::{Fault, Seen, delay_ms, flies, has_python_nodes, to_message, to_node};
 use super::intent::{Intent, Selected, Workspace};
 use super::network;
 use crate::app::el::{El, button, el, refused};
@@ -28,7 +28,7 @@ pub fn inspector(workspace: &Workspace) -> Html {
     match &workspace.selected.what {
         Selection::None => Html::default(),
         Selection::Mark(id) => mark(workspace, id).into(),
-        _ => match seen(workspace) {
+        _ => match workspace.seen() {
             Some(Seen::Node(report)) => node(workspace, &report).into(),
             Some(Seen::Message(report)) => message(workspace, &report).into(),
             None => gone(workspace).into(),
@@ -116,9 +116,7 @@ fn message(workspace: &Workspace, report: &MessageReport) -> El {
     let (label, end) = match (&report.end, arrives) {
         (Some(MessageEnd::Delivered { at }), _) => ("arrived", time(*at)),
         (Some(MessageEnd::Lost { at, why }), _) => ("lost", format!("{}: {why}", time(*at))),
-        (None, _) if super::faults::is_held(workspace, report) => {
-            ("arrives", "when you deliver it".to_owned())
-        }
+        (None, _) if workspace.is_held(report) => ("arrives", "when you deliver it".to_owned()),
         (None, Some(at)) if report.arrives <= Some(now) => ("waiting since", at),
         (None, at) => ("arrives", at.unwrap_or_else(|| "never".to_owned())),
     };

@@ -18,7 +18,7 @@ use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent};
 use yew::prelude::*;
 
 use super::intent::{Intent, Selected, Workspace};
-use super::player::Beside;
+use super::player::SidePicture;
 use super::watch::SizeWatch;
 use crate::app::dom;
 use crate::app::el::el;
@@ -67,7 +67,7 @@ enum Msg {
 struct Content {
     pane: usize,
     book: Rc<RefCell<Book>>,
-    beside: Beside,
+    beside: SidePicture,
     /// The entry that is looked at.
     current: Option<u64>,
     /// The last selection that was made here.
@@ -209,11 +209,11 @@ fn lab_of(session: &Session, pane: usize) -> &Lab {
 }
 
 /// Reads on in the player's frames, and has the log shown when all is read.
-fn read_beside(ctx: &Context<Content>, pane: usize, book: &Rc<RefCell<Book>>) -> Beside {
+fn read_beside(ctx: &Context<Content>, pane: usize, book: &Rc<RefCell<Book>>) -> SidePicture {
     let player = ctx.props().workspace.player.clone();
     let (read, link, book) = (player.clone(), ctx.link().clone(), Rc::clone(book));
     let mut behind = false;
-    player.paint_beside(move |_| {
+    player.add_side_picture(move |_| {
         let more = read.read(|session| book.borrow_mut().update(lab_of(session, pane)));
         if behind && !more {
             link.send_message(Msg::Read);

@@ -2,14 +2,12 @@
 
 pub mod canvas;
 pub mod charts;
-pub mod clock;
 pub mod code;
 pub mod compare;
 pub mod console;
 pub mod door;
 pub mod download;
 pub mod explore;
-pub mod faults;
 mod frames;
 pub mod inspector;
 pub mod intent;
@@ -32,3 +30,5 @@ mod targets;
 mod tools;
 pub mod until;
 pub mod watch;
+
+pub use faultline_page::{clock, faults};

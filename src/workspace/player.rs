@@ -1,23 +1,24 @@
-//! Moves a session in time and paints it, outside the virtual DOM.
+//! Gives a [`Playback`] its frames and paints it, outside the virtual DOM.
 //!
 //! One `requestAnimationFrame` closure per stage; it asks for the next frame only while time
 //! runs or something is to be painted, and is cancelled when the player is dropped. Components
-//! are told of changes a few times a second, and at once when the reader did something.
+//! are updated a few times a second, and at once when the reader did something.
 
+mod clock_face;
 mod lateness;
-mod motion;
-mod viewed;
+mod rings;
+mod side_picture;
 
 use std::any::Any;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use faultline_course::pacing::Pacer;
-use faultline_course::{SearchGoal, SearchResult, Session};
+use faultline_course::Session;
+use faultline_page::playback::{HasPlayback, Playback, STEP_EVERY_MS, Tick};
 use faultline_sim::Time;
 use faultline_view::View;
 use faultline_view::display::{DisplayList, Size};
-use faultline_view::mechanism::{self, Focus};
+use faultline_view::mechanism;
 use faultline_view::picture::Stage;
 use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
@@ -26,34 +27,18 @@ use web_sys::{Element, HtmlCanvasElement, HtmlInputElement};
 use yew::Callback;
 
 use super::canvas::Canvas;
-use super::clock;
 use crate::app::dom;
+use clock_face::ClockFace;
 use lateness::{Extra, Lateness};
-use motion::Motion;
-use viewed::Viewed;
+use side_picture::Slot;
+pub use side_picture::{FrameTask, SidePicture};
 
-/// Events that one frame may process; what is left waits for the next, so that the page
-/// answers while a busy run catches up.
-const EVENTS_PER_FRAME: u64 = 20_000;
-/// Between two tellings while time runs: the least, and the most.
-const TELL_EVERY_MS: f64 = 125.0;
-const TELL_EVERY_MAX_MS: f64 = 500.0;
-/// Tellings make frames late for at most this part of the time: what is read would else take the
-/// time of what is watched.
-const TELL_PART: f64 = 0.04;
-/// A picture beside the stage takes at most this part of the time while that runs: one of a crowd
-/// is painted in every third frame, or fourth. It never rests longer than so many milliseconds.
-const BESIDE_PART: f64 = 0.06;
-const BESIDE_REST_MAX_MS: f64 = 200.0;
-/// So many places of the slider of time are told apart: more than a wide one has pixels.
-const SLIDER_PLACES: f64 = 2_000.0;
-/// Between two pictures where less motion was asked for: discrete steps instead of a film.
-const STEP_EVERY_MS: f64 = 500.0;
-
-/// Looking for a moment takes so much of a frame, and so many events between two looks at the
-/// clock.
-const HUNT_MS: f64 = 8.0;
-const HUNT_EVENTS: u64 = 16;
+/// Between two updates of the components while time runs: the least, and the most.
+const UPDATE_EVERY_MS: f64 = 125.0;
+const UPDATE_EVERY_MAX_MS: f64 = 500.0;
+/// Updates may delay frames for at most this share of the time, or the text would slow down the
+/// animation.
+const UPDATE_SHARE: f64 = 0.04;
 
 /// A session that is being shown.
 #[derive(Clone)]
@@ -69,59 +54,24 @@ impl PartialEq for Player {
 /// frames follow by themselves.
 pub type Overlay = Rc<dyn Fn(usize, bool, &mut DisplayList)>;
 
-/// Looks for a moment a little further on each time it is called, until it says how that ended.
-type Search = Box<dyn FnMut(&mut Session) -> SearchResult>;
-
-/// A picture beside the stage, painted in the player's frames; dropped, it is painted no more.
-pub struct Beside {
-    player: Player,
-    slot: Rc<Slot>,
-}
-
-/// What a picture beside the stage is to do in a frame.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Turn {
-    /// Take in what has happened: it is little in each frame, and much after a rest.
-    Follow,
-    /// That, and paint it.
-    Paint,
-}
-
-struct Slot {
-    turn: RefCell<Box<dyn FnMut(Turn) -> bool>>,
-    /// Somebody asked for it, or it has not taken in all that there is.
-    dirty: Cell<bool>,
-    visible: Cell<bool>,
-    /// When it was painted last, how long that took, and how long it rests then; milliseconds.
-    painted_ms: Cell<f64>,
-    took_ms: Cell<f64>,
-    rest_ms: Cell<f64>,
-}
-
 struct Inner {
-    session: Viewed,
+    owner: Rc<RefCell<dyn HasPlayback>>,
     /// The result of each pane, then the mechanism of each.
     surfaces: Vec<Surface>,
     /// What is painted over the surfaces from one on, by its number.
     overlays: Vec<(usize, Overlay)>,
-    /// What a goal paints over every surface, before those.
-    guide: Option<Overlay>,
-    /// What the lesson's step names and hides.
-    focus: Focus,
-    beside: Vec<Weak<Slot>>,
+    side_pictures: Vec<Weak<Slot>>,
     kept: Option<Box<dyn Any>>,
     theme: &'static Theme,
-    face: Option<Face>,
-    motion: Motion,
-    /// Goes on with what is looked for.
-    search: Option<Search>,
-    /// How the last search ended, until that is read.
-    hunted: Option<SearchResult>,
+    clock_face: Option<ClockFace>,
+    /// Less motion was asked for when time began to run.
+    is_stepped: bool,
     /// On screen, as far as the browser has told.
     visible: bool,
     dirty: bool,
     resized: bool,
-    last_told_ms: f64,
+    last_paint_ms: f64,
+    last_update_ms: f64,
     lateness: Lateness,
     frame: Option<i32>,
     on_frame: Option<Closure<dyn FnMut(f64)>>,
@@ -134,53 +84,34 @@ struct Surface {
     list: DisplayList,
 }
 
-/// The time's element and the slider, written at display rate.
-struct Face {
-    time: Element,
-    scrub: HtmlInputElement,
-    /// Where the slider stands.
-    place: u32,
-    shown_second: u64,
+/// What a frame did to the stage.
+#[derive(Default)]
+struct FrameOutcome {
+    has_painted: bool,
+    is_update_due: bool,
 }
 
 impl Player {
-    /// Shows a session, paused. `on_change` is called when there is something new to read.
+    /// Shows a playback. `on_change` is called when there is something new to read.
     pub fn new(
-        session: Session,
+        owner: Rc<RefCell<dyn HasPlayback>>,
         theme: &'static Theme,
-        speed: f64,
         on_change: Callback<()>,
     ) -> Self {
-        let now = session.now();
         let inner = Rc::new(RefCell::new(Inner {
-            session: Viewed::new(session),
+            owner,
             surfaces: Vec::new(),
             overlays: Vec::new(),
-            guide: None,
-            focus: Focus::default(),
-            beside: Vec::new(),
+            side_pictures: Vec::new(),
             kept: None,
             theme,
-            face: None,
-            motion: Motion {
-                playing: false,
-                speed,
-                until: now,
-                target: now,
-                stepped: false,
-                slows_down: true,
-                is_precise: false,
-                pacer: Pacer::default(),
-                played_out: false,
-                last_frame_ms: None,
-                last_paint_ms: 0.0,
-            },
-            search: None,
-            hunted: None,
+            clock_face: None,
+            is_stepped: false,
             visible: true,
             dirty: true,
             resized: true,
-            last_told_ms: 0.0,
+            last_paint_ms: 0.0,
+            last_update_ms: 0.0,
             lateness: Lateness::default(),
             frame: None,
             on_frame: None,
@@ -191,155 +122,85 @@ impl Player {
         inner.borrow_mut().on_frame = Some(closure);
         Self(inner)
     }
-}
 
-impl Player {
+    fn inspect<R>(&self, read: impl FnOnce(&Playback) -> R) -> R {
+        read(self.0.borrow().owner.borrow().playback())
+    }
+
+    fn with_playback<R>(&self, change: impl FnOnce(&mut Playback) -> R) -> R {
+        change(self.0.borrow().owner.borrow_mut().playback_mut())
+    }
+
+    /// Changes the playback, then paints soon and reports the change at once.
+    fn control<R>(&self, change: impl FnOnce(&mut Playback) -> R) -> R {
+        let result = self.with_playback(change);
+        self.refresh();
+        let on_change = self.0.borrow().on_change.clone();
+        for _ in 0..self.with_playback(Playback::take_changes) {
+            on_change.emit(());
+        }
+        result
+    }
+
+    /// Catches up with whatever has been done to the playback.
+    pub fn refresh(&self) {
+        if !self.with_playback(Playback::take_needs_paint) {
+            return;
+        }
+        if self.playing() {
+            self.0.borrow_mut().is_stepped = dom::reduced_motion();
+        }
+        self.repaint();
+    }
+
     /// Reads the session.
     pub fn read<R>(&self, read: impl FnOnce(&Session) -> R) -> R {
-        read(&self.0.borrow().session)
+        self.inspect(|playback| read(playback.session()))
     }
 
     /// What a pane shows at the cursor.
     pub fn view(&self, pane: usize) -> Rc<View> {
-        self.0.borrow().session.look(pane)
+        self.inspect(|playback| playback.view(pane))
     }
 
-    /// Changes the session (its commands or parameters), then paints and tells.
+    /// Changes the session's commands or parameters.
     pub fn change<R>(&self, change: impl FnOnce(&mut Session) -> R) -> R {
-        let result = {
-            let mut inner = self.0.borrow_mut();
-            inner.search = None;
-            let result = change(&mut inner.session);
-            if inner.session.is_settled() {
-                inner.motion.target = inner.session.now();
-            }
-            result
-        };
-        self.touched();
-        result
-    }
-
-    /// Changes what has no picture: which step is the current one, and which are done.
-    pub fn quietly<R>(&self, change: impl FnOnce(&mut Session) -> R) -> R {
-        change(self.0.borrow_mut().session.unseen())
+        self.control(|playback| playback.change(change))
     }
 
     /// Whether time runs.
     pub fn playing(&self) -> bool {
-        self.0.borrow().motion.playing
+        self.inspect(Playback::is_playing)
     }
 
     /// Until when time runs, if it does.
     pub fn playing_until(&self) -> Option<Time> {
-        let motion = &self.0.borrow().motion;
-        motion.playing.then_some(motion.until)
+        self.inspect(Playback::playing_until)
     }
 
-    /// Whether time has run to the end of the timeline; once.
+    /// Whether time has run to the end of the timeline since this was last asked.
     pub fn has_played_out(&self) -> bool {
-        std::mem::take(&mut self.0.borrow_mut().motion.played_out)
-    }
-
-    /// Whether quick messages are shown in slow motion, and whether one is now.
-    pub fn slow_motion(&self) -> (bool, bool) {
-        let motion = &self.0.borrow().motion;
-        (motion.slows_down, motion.playing && motion.pacer.is_slow())
-    }
-
-    /// Shows milliseconds from now on, for a run whose steps are much shorter than a tenth.
-    pub fn show_milliseconds(&self) {
-        self.0.borrow_mut().motion.is_precise = true;
-    }
-
-    /// Switches slow motion on or off.
-    pub fn toggle_slow_motion(&self) {
-        let motion = &mut self.0.borrow_mut().motion;
-        motion.slows_down = !motion.slows_down;
+        self.with_playback(Playback::take_played_out)
     }
 
     /// Virtual seconds per real second.
     pub fn speed(&self) -> f64 {
-        self.0.borrow().motion.speed
+        self.inspect(Playback::speed)
     }
 
-    /// Sets the virtual seconds per real second.
-    pub fn set_speed(&self, speed: f64) {
-        self.0.borrow_mut().motion.speed = speed;
-        self.touched();
+    /// Whether a search is under way.
+    pub fn is_searching(&self) -> bool {
+        self.inspect(Playback::is_searching)
     }
 
     /// Runs until a moment, at most to the end of the timeline.
     pub fn play_until(&self, until: Time) {
-        {
-            let mut inner = self.0.borrow_mut();
-            inner.hold();
-            let now = inner.session.now();
-            inner.motion.until = until.min(inner.session.end());
-            inner.motion.playing = inner.motion.until > now;
-            inner.motion.target = now;
-            inner.motion.pacer = Pacer::default();
-            inner.motion.stepped = dom::reduced_motion();
-            inner.motion.last_frame_ms = None;
-        }
-        self.touched();
+        self.control(|playback| playback.play_until(until));
     }
 
-    /// Holds time.
+    /// Stops time.
     pub fn pause(&self) {
-        self.0.borrow_mut().hold();
-        self.touched();
-    }
-
-    /// Goes forward until something is found or the timeline ends, a part of it in each frame.
-    pub fn search(&self, sought: SearchGoal) {
-        {
-            let mut inner = self.0.borrow_mut();
-            inner.hold();
-            inner.hunted = None;
-            let mut search = inner.session.search_for(sought);
-            let go_on = move |session: &mut Session| session.search(&mut search, HUNT_EVENTS);
-            inner.search = Some(Box::new(go_on));
-        }
-        self.touched();
-    }
-
-    /// Whether something is looked for.
-    pub fn hunting(&self) -> bool {
-        self.0.borrow().search.is_some()
-    }
-
-    /// How the last search ended; once.
-    pub fn hunted(&self) -> Option<SearchResult> {
-        self.0.borrow_mut().hunted.take()
-    }
-
-    /// Holds time and moves the cursor.
-    pub fn seek(&self, to: Time) {
-        {
-            let mut inner = self.0.borrow_mut();
-            inner.hold();
-            let to = to.min(inner.session.end()).max(inner.session.beginning());
-            if !inner.session.needs_recording() {
-                inner.session.seek(to, EVENTS_PER_FRAME);
-            }
-        }
-        self.touched();
-    }
-
-    /// Holds time and moves one event, forward or back.
-    pub fn step(&self, forward: bool) {
-        {
-            let mut inner = self.0.borrow_mut();
-            inner.hold();
-            if inner.session.needs_recording() {
-                // There is nowhere to go yet.
-            } else if forward {
-                inner.session.step();
-            } else {
-                inner.session.step_back();
-            }
-        }
-        self.touched();
+        self.control(Playback::pause);
     }
 
     /// Paints on a canvas from now on: the stage of a pane, by its index, or, by numbers after
@@ -382,55 +243,20 @@ impl Player {
         self.repaint();
     }
 
-    /// Paints a goal's guidance over every surface, or no longer.
-    pub fn set_guide(&self, guide: Option<Overlay>) {
-        self.0.borrow_mut().guide = guide;
-        if !self.playing() {
-            self.repaint();
-        }
-    }
-
-    /// Marks on the stage what the lesson's step names, and hides what it has yet to reveal.
-    pub fn focus_on_step(&self, is_narrated: bool) {
-        let mut focus = self.read(Session::focus);
-        focus.marks.retain(|_| is_narrated);
-        // Whoever has edited the protocol needs to see all of its state.
-        if self.read(Session::has_edited_protocol) {
-            focus.hidden.clear();
-        }
-        focus.hint = "Click a node or message. Drag to partition the network.";
-        self.set_focus(focus);
-    }
-
-    /// Sets what the stage marks and hides.
-    pub fn set_focus(&self, focus: Focus) {
-        if self.0.borrow().focus != focus {
-            self.0.borrow_mut().focus = focus;
-            self.repaint();
-        }
-    }
-
     /// Reads a surface as it was painted last; none where there is no such surface.
     pub fn picture<R>(&self, surface: usize, read: impl FnOnce(&DisplayList) -> R) -> Option<R> {
         let inner = self.0.borrow();
         inner.surfaces.get(surface).map(|one| read(&one.list))
     }
 
-    /// Calls `turn` in every frame in which the stage is painted, and when it is asked for; it
+    /// Calls `work` in every frame in which the stage is painted, and when it is asked for; it
     /// says whether it wants another frame to paint what is new. It may read the player.
-    pub fn paint_beside(&self, turn: impl FnMut(Turn) -> bool + 'static) -> Beside {
-        let slot = Rc::new(Slot {
-            turn: RefCell::new(Box::new(turn)),
-            dirty: Cell::new(true),
-            visible: Cell::new(true),
-            painted_ms: Cell::new(0.0),
-            took_ms: Cell::new(0.0),
-            rest_ms: Cell::new(0.0),
-        });
+    pub fn add_side_picture(&self, work: impl FnMut(FrameTask) -> bool + 'static) -> SidePicture {
+        let slot = Rc::new(Slot::new(Box::new(work)));
         let mut inner = self.0.borrow_mut();
-        inner.beside.push(Rc::downgrade(&slot));
+        inner.side_pictures.push(Rc::downgrade(&slot));
         inner.request();
-        Beside {
+        SidePicture {
             player: self.clone(),
             slot,
         }
@@ -447,23 +273,14 @@ impl Player {
     }
 
     /// Writes time and the slider's place from now on.
-    pub fn attach_face(&self, time: Element, scrub: HtmlInputElement) {
+    pub fn attach_clock(&self, time: Element, scrub: HtmlInputElement) {
         let mut inner = self.0.borrow_mut();
-        if inner
-            .face
-            .as_ref()
-            .is_some_and(|face| face.time == time && face.scrub == scrub)
-        {
-            return;
+        let face = inner.clock_face.as_ref();
+        if !face.is_some_and(|face| face.is(&time, &scrub)) {
+            inner.clock_face = Some(ClockFace::new(time, scrub));
+            inner.dirty = true;
+            inner.request();
         }
-        inner.face = Some(Face {
-            time,
-            scrub,
-            place: u32::MAX,
-            shown_second: u64::MAX,
-        });
-        inner.dirty = true;
-        inner.request();
     }
 
     /// Paints in other colours, at once: what is printed gets no other frame.
@@ -472,16 +289,18 @@ impl Player {
         inner.theme = theme;
         // Letters may have another size now.
         inner.resized = true;
-        if !inner.session.needs_recording() {
-            inner.paint();
+        let owner = Rc::clone(&inner.owner);
+        let owner = owner.borrow();
+        if !owner.playback().session().needs_recording() {
+            inner.paint(owner.playback());
         }
     }
 
     /// The stage came on screen or left it: off screen, time does not run.
     pub fn set_visible(&self, visible: bool) {
+        self.with_playback(Playback::skip_gap);
         let mut inner = self.0.borrow_mut();
         inner.visible = visible;
-        inner.motion.last_frame_ms = None;
         inner.request();
     }
 
@@ -501,27 +320,6 @@ impl Player {
         inner.dirty = true;
         inner.request();
     }
-
-    /// Paints soon and tells now.
-    fn touched(&self) {
-        self.repaint();
-        let on_change = self.0.borrow().on_change.clone();
-        on_change.emit(());
-    }
-}
-
-impl Beside {
-    /// Paints it in the next frame, whether or not the stage has something new.
-    pub fn repaint(&self) {
-        self.slot.dirty.set(true);
-        self.player.0.borrow_mut().request();
-    }
-
-    /// It came on screen or left it.
-    pub fn set_visible(&self, visible: bool) {
-        self.slot.visible.set(visible);
-        self.player.0.borrow_mut().request();
-    }
 }
 
 fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
@@ -529,50 +327,59 @@ fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
         return;
     };
     // What is called may read the player, so it is called after the borrow has ended.
-    let (tell, news, late_ms) = {
+    let (on_change, due, late_ms) = {
         let mut inner = inner.borrow_mut();
+        let owner = Rc::clone(&inner.owner);
+        let mut owner = owner.borrow_mut();
+        let playback = owner.playback_mut();
         inner.frame = None;
-        if let Some(last_ms) = inner.motion.last_frame_ms {
+        if let Some(last_ms) = playback.last_frame_ms() {
             inner.lateness.begin(now_ms - last_ms);
         }
-        let (painted, tell) = inner.turn(now_ms);
-        let tell = tell.then(|| inner.on_change.clone());
-        (tell, inner.news(painted), inner.lateness.of(Extra::Beside))
+        let outcome = inner.advance(playback, now_ms);
+        (
+            outcome.is_update_due.then(|| inner.on_change.clone()),
+            inner.due_side_pictures(outcome.has_painted, playback.is_busy()),
+            inner.lateness.of(Extra::SidePictures),
+        )
     };
     let mut did = Extra::None;
-    for (slot, resting) in &news {
-        if *resting && slot.is_resting(now_ms) {
+    for (slot, may_rest) in &due {
+        if *may_rest && slot.is_resting(now_ms) {
             slot.follow();
-        } else if tell.is_some() {
-            // That is enough for one frame; they have the next.
+        } else if on_change.is_some() {
+            // An update is enough for one frame; they have the next.
             slot.dirty.set(true);
         } else {
-            did = Extra::Beside;
+            did = Extra::SidePictures;
             slot.paint_now(now_ms, late_ms);
         }
     }
     {
         let mut inner = inner.borrow_mut();
-        inner.lateness.end(match tell {
-            Some(_) => Extra::Told,
+        inner.lateness.end(match on_change {
+            Some(_) => Extra::Update,
             None => did,
         });
         inner.request();
     }
-    if let Some(tell) = tell {
-        tell.emit(());
+    if let Some(on_change) = on_change {
+        on_change.emit(());
     }
 }
 
 impl Inner {
     /// Asks for a frame, if there is a reason and none is asked for.
     fn request(&mut self) {
-        self.beside.retain(|slot| slot.strong_count() > 0);
-        let beside = || self.beside.iter().filter_map(Weak::upgrade);
-        let visible = self.visible || beside().any(|slot| slot.visible.get());
-        let dirty = || self.dirty || beside().any(|slot| slot.is_asked_for());
+        self.side_pictures.retain(|slot| slot.strong_count() > 0);
+        let owner = self.owner.borrow();
+        let playback = owner.playback();
+        let slots = || self.side_pictures.iter().filter_map(Weak::upgrade);
+        let visible = self.visible || slots().any(|slot| slot.visible.get());
+        let dirty = || self.dirty || slots().any(|slot| slot.is_asked_for());
         // A run that is being recorded has nothing new to show until it is played.
-        let wanted = visible && (self.busy() || dirty()) && !self.session.needs_recording();
+        let wanted =
+            visible && (playback.is_busy() || dirty()) && !playback.session().needs_recording();
         let (true, None, Some(closure)) = (wanted, self.frame, &self.on_frame) else {
             return;
         };
@@ -581,103 +388,76 @@ impl Inner {
             .ok();
     }
 
-    /// Time runs, or the cursor has not reached where it was sent or what it looks for.
-    fn busy(&self) -> bool {
-        self.motion.playing || self.search.is_some() || !self.session.is_settled()
-    }
-
-    /// Time does not run, and nothing is looked for.
-    fn hold(&mut self) {
-        self.motion.playing = false;
-        self.search = None;
-    }
-
-    /// Goes on with the search for as long as a frame allows.
-    fn look(&mut self) {
-        let until = dom::clock_ms() + HUNT_MS;
-        while let Some(go_on) = &mut self.search {
-            match go_on(&mut self.session) {
-                SearchResult::Going if dom::clock_ms() < until => {}
-                SearchResult::Going => return,
-                end => {
-                    self.search = None;
-                    self.hunted = Some(end);
-                }
-            }
-        }
-    }
-
-    /// The pictures beside the stage that have something new, and whether they may rest.
-    fn news(&self, painted: bool) -> Vec<(Rc<Slot>, bool)> {
-        // Where time stands, what was painted is painted everywhere.
-        let runs = self.busy();
-        let slots = self.beside.iter().filter_map(Weak::upgrade);
-        let slots = slots.filter(|slot| slot.visible.get() && (painted || slot.dirty.get()));
+    /// The side pictures that have something new, and whether each may rest.
+    fn due_side_pictures(&self, has_painted: bool, is_busy: bool) -> Vec<(Rc<Slot>, bool)> {
+        let slots = self.side_pictures.iter().filter_map(Weak::upgrade);
         slots
+            .filter(|slot| slot.visible.get() && (has_painted || slot.dirty.get()))
             .map(|slot| {
-                let may_rest = runs && !slot.dirty.get();
+                // Where time stands, what was painted is painted everywhere.
+                let may_rest = is_busy && !slot.dirty.get();
                 (slot, may_rest)
             })
             .collect()
     }
 
-    /// One frame; whether the stage was painted, and whether it is time to tell.
-    fn turn(&mut self, now_ms: f64) -> (bool, bool) {
-        if self.session.needs_recording() {
+    /// Moves the playback on by one frame, and paints the stage if that is due.
+    fn advance(&mut self, playback: &mut Playback, now_ms: f64) -> FrameOutcome {
+        if playback.session().needs_recording() {
             // Nothing is known of this run yet: what was painted last stays.
-            self.motion.last_frame_ms = None;
-            return (false, false);
+            playback.skip_gap();
+            return FrameOutcome::default();
         }
-        let waits = self.motion.playing
-            && !self.dirty
-            && self.motion.stepped
-            && now_ms - self.motion.last_paint_ms < STEP_EVERY_MS;
-        let was_busy = self.busy();
-        if waits || !was_busy && !self.dirty {
-            return (false, false);
+        let has_just_painted = now_ms - self.last_paint_ms < STEP_EVERY_MS;
+        let waits = playback.is_playing() && self.is_stepped && has_just_painted;
+        let was_busy = playback.is_busy();
+        if !self.dirty && (waits || !was_busy) {
+            return FrameOutcome::default();
         }
-        if self.motion.playing {
-            let panes = self.session.pane_count();
-            let mut mechanisms = self.surfaces.iter().skip(panes).take(panes);
-            let watched = mechanisms.position(Surface::is_shown);
-            self.motion.run(&mut self.session, now_ms, watched);
-        } else if self.search.is_some() {
-            self.look();
-        } else if was_busy {
-            self.session.settle(EVENTS_PER_FRAME);
-        }
-        let passing = self.search.is_some() && now_ms - self.motion.last_paint_ms < STEP_EVERY_MS;
-        if passing {
+        let panes = playback.session().pane_count();
+        let mut mechanisms = self.surfaces.iter().skip(panes).take(panes);
+        let tick = Tick {
+            now_ms,
+            watched_pane: mechanisms.position(Surface::is_shown),
+            is_stepped: self.is_stepped,
+        };
+        playback.advance(tick, dom::clock_ms);
+        if playback.is_searching() && has_just_painted {
             // What flies by is not looked at: the slider shows how far the search is.
-            self.show_time();
-            return (false, self.due(now_ms));
+            self.show_time(playback);
+            return FrameOutcome {
+                has_painted: false,
+                is_update_due: self.take_update_if_due(now_ms),
+            };
         }
-        self.paint();
-        self.motion.last_paint_ms = now_ms;
-        let stopped = was_busy && !self.busy();
-        if stopped {
-            self.last_told_ms = now_ms;
+        self.paint(playback);
+        self.last_paint_ms = now_ms;
+        let has_stopped = was_busy && !playback.is_busy();
+        if has_stopped {
+            self.last_update_ms = now_ms;
         }
-        (true, stopped || was_busy && self.due(now_ms))
+        FrameOutcome {
+            has_painted: true,
+            is_update_due: has_stopped || was_busy && self.take_update_if_due(now_ms),
+        }
     }
 
-    /// Whether the last telling is long enough ago.
-    fn due(&mut self, now_ms: f64) -> bool {
-        let every_ms = self.lateness.of(Extra::Told) / TELL_PART;
-        let every_ms = every_ms.clamp(TELL_EVERY_MS, TELL_EVERY_MAX_MS);
-        let due = now_ms - self.last_told_ms >= every_ms;
-        if due {
-            self.last_told_ms = now_ms;
+    fn take_update_if_due(&mut self, now_ms: f64) -> bool {
+        let every_ms = self.lateness.of(Extra::Update) / UPDATE_SHARE;
+        let every_ms = every_ms.clamp(UPDATE_EVERY_MS, UPDATE_EVERY_MAX_MS);
+        let is_due = now_ms - self.last_update_ms >= every_ms;
+        if is_due {
+            self.last_update_ms = now_ms;
         }
-        due
+        is_due
     }
 
-    fn paint(&mut self) {
+    fn paint(&mut self, playback: &Playback) {
         self.dirty = false;
         // Asking for a size makes the browser lay the page out, so it is asked only when due.
         let resized = std::mem::take(&mut self.resized);
-        let moving = self.busy();
-        let panes = self.session.pane_count();
+        let moving = playback.is_busy();
+        let panes = playback.session().pane_count();
         for canvas in self
             .surfaces
             .iter_mut()
@@ -693,12 +473,10 @@ impl Inner {
             .take(panes)
             .filter(|one| one.is_shown());
         let sizes: Vec<Size> = shown.map(Surface::size).collect();
-        let views: Vec<_> = (0..sizes.len())
-            .map(|pane| self.session.look(pane))
-            .collect();
+        let views: Vec<_> = (0..sizes.len()).map(|pane| playback.view(pane)).collect();
         let stage = Stage::new(
             views.iter().map(|view| &**view).zip(sizes),
-            &self.focus.marks,
+            &playback.focus().marks,
         );
         let results = self.surfaces.iter_mut().take(panes);
         stage.paint(results.map(|surface| &mut surface.list));
@@ -711,11 +489,11 @@ impl Inner {
             if !is_shown {
                 list.clear();
             } else if (panes..2 * panes).contains(&index) {
-                let view = self.session.look(index - panes);
-                mechanism::paint(&view, canvas.size(), &self.focus, list);
+                let view = playback.view(index - panes);
+                mechanism::paint(&view, canvas.size(), playback.focus(), list);
             }
-            if let Some(guide) = &self.guide {
-                guide(index, moving, list);
+            if let Some(subjects) = playback.clickable() {
+                rings::paint(subjects, moving, list);
             }
             let mut overlays = self.overlays.iter().rev();
             if let Some((_, overlay)) = overlays.find(|(first, _)| *first <= index) {
@@ -723,21 +501,12 @@ impl Inner {
             }
             canvas.paint(list, self.theme);
         }
-        self.show_time();
+        self.show_time(playback);
     }
 
-    fn show_time(&mut self) {
-        let now = self.session.now().as_nanos();
-        let end = self.session.end().as_nanos();
-        let runs = self.busy();
-        let is_slow = self.motion.playing && self.motion.pacer.is_slow();
-        if let Some(face) = &mut self.face {
-            face.show(
-                now,
-                (self.session.beginning().as_nanos(), end),
-                runs,
-                is_slow || self.motion.is_precise,
-            );
+    fn show_time(&mut self, playback: &Playback) {
+        if let Some(face) = &mut self.clock_face {
+            face.show(playback);
         }
     }
 }
@@ -753,77 +522,10 @@ impl Surface {
     }
 }
 
-impl Slot {
-    /// Whether it is to be painted whatever the stage does.
-    fn is_asked_for(&self) -> bool {
-        self.visible.get() && self.dirty.get()
-    }
-
-    /// Whether it took so long lately that others have their turn.
-    fn is_resting(&self, now_ms: f64) -> bool {
-        now_ms - self.painted_ms.get() < self.rest_ms.get()
-    }
-
-    /// Takes in what has happened, and rests.
-    fn follow(&self) {
-        self.turn.borrow_mut()(Turn::Follow);
-    }
-
-    fn paint_now(&self, now_ms: f64, late_ms: f64) {
-        let begun_ms = dom::clock_ms();
-        let again = self.turn.borrow_mut()(Turn::Paint);
-        self.painted_ms.set(now_ms);
-        // What goes on in the next frame is one picture with this.
-        let before_ms = if self.dirty.replace(again) {
-            self.took_ms.get()
-        } else {
-            0.0
-        };
-        let took_ms = before_ms + dom::clock_ms() - begun_ms;
-        self.took_ms.set(took_ms);
-        let rest_ms = (took_ms.max(late_ms) / BESIDE_PART).min(BESIDE_REST_MAX_MS);
-        self.rest_ms.set(rest_ms);
-    }
-}
-
 impl Drop for Inner {
     fn drop(&mut self) {
         if let Some(frame) = self.frame {
             let _ = dom::window().cancel_animation_frame(frame);
-        }
-    }
-}
-
-impl Face {
-    /// Shows the time; the slider, too, as soon as anybody could see that it has moved, and where
-    /// time has come to rest.
-    fn show(&mut self, now: u64, (beginning, end): (u64, u64), runs: bool, is_precise: bool) {
-        // Who types another time is not disturbed.
-        if !self.time.matches(":focus").unwrap_or(false) {
-            // In slow motion or a short run, tenths of a second would seem to stand still.
-            let write = if is_precise || end - beginning < 1_000_000_000 {
-                clock::milliseconds
-            } else {
-                clock::seconds
-            };
-            self.time.set_text_content(Some(&write(now)));
-        }
-        let part = now.saturating_sub(beginning) as f64 / (end - beginning).max(1) as f64;
-        let place = (part * SLIDER_PLACES) as u32;
-        if runs && self.place == place {
-            return;
-        }
-        self.place = place;
-        self.scrub.set_value_as_number((now / 1_000_000) as f64);
-        let filled = format!("{:.2}%", part * 100.0);
-        let _ = self.scrub.style().set_property("--filled", &filled);
-        // Spoken time changes by the second: a screen reader would stumble over every frame.
-        let second = now / 1_000_000_000;
-        if second != self.shown_second || now == end {
-            self.shown_second = second;
-            let _ = self
-                .scrub
-                .set_attribute("aria-valuetext", &clock::spoken(now));
         }
     }
 }

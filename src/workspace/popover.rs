@@ -21,7 +21,7 @@ pub const FIRST_ITEM: &str = "popover-first";
 /// The menu for what is selected; `anchor` is where that is in the window.
 pub fn view(workspace: &Workspace, anchor: Rect) -> Option<El> {
     let mut line = None;
-    let (title, faults) = match faults::seen(workspace)? {
+    let (title, faults) = match workspace.seen()? {
         Seen::Node(node) => (node_name(&node.name), for_node(workspace, &node)),
         Seen::Message(message) => {
             let title = format!("Message from {} to {}", message.from, message.to);
@@ -175,7 +175,7 @@ fn isolate(workspace: &Workspace, node: &NodeReport) -> Fault {
 
 fn for_message(workspace: &Workspace, message: &MessageReport) -> Vec<Fault> {
     let [drop, duplicate] = faults::to_message(message);
-    let (label, verb) = match faults::is_held(workspace, message) {
+    let (label, verb) = match workspace.is_held(message) {
         true => ("Deliver now", "deliver"),
         false => ("Hold back", "hold"),
     };

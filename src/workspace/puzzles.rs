@@ -11,52 +11,46 @@ use super::intent::{Intent, Workspace};
 use crate::app::el::{El, button_of, el};
 use crate::app::storage;
 
-fn key(workspace: &Workspace) -> String {
-    let name = workspace
-        .player
-        .read(|session| session.edits().name().to_owned());
-    format!("faultline.puzzles.{name}")
+fn key(session: &Session) -> String {
+    format!("faultline.puzzles.{}", session.edits().name())
 }
 
 /// Those of the lesson, and those that searches on this device have found.
-pub fn kept(workspace: &Workspace) -> Puzzles {
-    let mut puzzles = storage::read(&key(workspace), Puzzles::from_text);
-    workspace.player.read(|session| {
-        let own = session.lesson().map_or(&[][..], |lesson| &lesson.puzzles);
-        for puzzle in own {
-            puzzles.add(puzzle.clone(), session.system());
-        }
-    });
+pub fn kept(session: &Session) -> Puzzles {
+    let mut puzzles = storage::read(&key(session), Puzzles::from_text);
+    let own = session.lesson().map_or(&[][..], |lesson| &lesson.puzzles);
+    for puzzle in own {
+        puzzles.add(puzzle.clone(), session.system());
+    }
     puzzles
 }
 
 /// Keeps the run on the stage, with which the learner has just solved a puzzle, if it is their best.
-pub fn keep_best(workspace: &Workspace) {
-    let mut puzzles = kept(workspace);
+pub fn keep_best(session: &Session) {
+    let mut puzzles = kept(session);
     puzzles.0.iter_mut().for_each(|one| one.begun = true);
-    if workspace.player.read(|session| puzzles.keep(session)) {
-        save(workspace, &mut puzzles);
+    if puzzles.keep(session) {
+        save(&key(session), &mut puzzles);
     }
-    confirm(workspace, &puzzles);
+    confirm(session, &puzzles);
 }
 
 /// Notes which bests the run on the stage has matched in this version of the course.
-pub fn confirm(workspace: &Workspace, puzzles: &Puzzles) {
+pub fn confirm(session: &Session, puzzles: &Puzzles) {
     let faults_needed = |tried: &Tried| {
-        let player = &workspace.player;
-        let attempt = player.read(|session| tried.puzzle.attempt(session))?;
+        let attempt = tried.puzzle.attempt(session)?;
         (attempt.refused.is_none() && attempt.broken.is_some()).then_some(attempt.faults)
     };
     if puzzles.0.iter().any(|tried| tried.best.is_some()) {
-        let mut measured = storage::measured(&key(workspace));
+        let mut measured = storage::measured(&key(session));
         storage::report(measured.confirm_bests(puzzles, &faults_needed));
     }
 }
 
 /// Keeps them on the device, with what another tab has kept meanwhile.
-fn save(workspace: &Workspace, puzzles: &mut Puzzles) {
-    puzzles.merge(storage::read(&key(workspace), Puzzles::from_text));
-    storage::write(&key(workspace), &puzzles.to_text());
+fn save(key: &str, puzzles: &mut Puzzles) {
+    puzzles.merge(storage::read(key, Puzzles::from_text));
+    storage::write(key, &puzzles.to_text());
 }
 
 /// Puts on the timeline what a search has found in a pane's run, and makes a puzzle of it.
@@ -83,7 +77,7 @@ pub fn show_answer(
         };
         puzzles.add(puzzle, info);
     }
-    save(workspace, puzzles);
+    save(&workspace.player.read(key), puzzles);
 }
 
 fn act(workspace: &Workspace, run: Run) {
@@ -125,7 +119,7 @@ pub fn show(workspace: &Workspace, puzzles: &Puzzles, rules: &[PropertyReport]) 
                 .to_string();
             let link = el("a").set("href", address);
             let link = link.text(faults(best.fault_count()));
-            let is_older = !storage::measured(&key(workspace)).has_best(tried);
+            let is_older = !storage::measured(&workspace.player.read(key)).has_best(tried);
             let older = is_older.then(|| el("span").text(", in an earlier version of the course"));
             Some(el("span").text("Your best: ").child(link).child_some(older))
         });

@@ -41,21 +41,6 @@ const TELL_EVERY_MS: f64 = 200.0;
 /// How often metrics over time are measured, unless the reader says otherwise.
 const EVERY: &str = "100ms";
 
-/// The fragment, with its `#`, that holds the run as it is now.
-///
-/// # Errors
-/// Why there is none: the run is too large for a link.
-pub fn address(session: &Session) -> Result<String, String> {
-    let mut saved = session.saved();
-    // Without an unedited protocol in it, a reload follows a change to the lesson's file.
-    if saved.run.code == session.system().source() {
-        saved.run.code.clear();
-    }
-    Address::of_saved(&saved, false)
-        .map(|address| address.telling(session.lesson()).to_string())
-        .map_err(|error| error.to_string())
-}
-
 /// What the dialog holds.
 pub fn content(workspace: &Workspace, lesson: LessonRef) -> Html {
     html! { <Share workspace={workspace.clone()} {lesson} /> }

@@ -23,7 +23,7 @@ use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
 use super::intent::{Intent, Selected, Workspace};
-use super::player::Beside;
+use super::player::SidePicture;
 use super::tools::panes;
 use super::watch::{ScreenWatch, SizeWatch};
 use crate::app::el::{El, el};
@@ -59,7 +59,7 @@ enum Msg {
 
 struct Content {
     diagram: Rc<RefCell<Diagram>>,
-    beside: Rc<Beside>,
+    beside: Rc<SidePicture>,
     /// The last selection that was made here: what it is of is in sight.
     own: Rc<RefCell<Option<Selected>>>,
     asks: bool,
@@ -92,7 +92,7 @@ impl Component for Content {
         let painted = Rc::clone(&diagram);
         let beside = workspace
             .player
-            .paint_beside(move |turn| painted.borrow_mut().turn(turn));
+            .add_side_picture(move |turn| painted.borrow_mut().turn(turn));
         Self {
             diagram,
             beside: Rc::new(beside),

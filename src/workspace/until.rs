@@ -132,7 +132,7 @@ fn Until(props: &Props) -> Html {
             }));
         })
     };
-    let hunting = workspace.player.hunting();
+    let is_searching = workspace.player.is_searching();
     let stop = el("button")
         .class("btn")
         .id("until-stop")
@@ -147,7 +147,7 @@ fn Until(props: &Props) -> Html {
     let (at, end) = workspace
         .player
         .read(|session| (session.now().as_nanos(), session.end().as_nanos()));
-    let progress = hunting.then(|| {
+    let progress = is_searching.then(|| {
         el("p").class("figures").text(format!(
             "Searching: {} of {}",
             clock::long(at),
@@ -165,7 +165,7 @@ fn Until(props: &Props) -> Html {
                 .child(what_list)
                 .child(compare)
                 .child_some(number)
-                .child(if hunting { stop } else { go }),
+                .child(if is_searching { stop } else { go }),
         )
         .child_some(progress)
         .into()

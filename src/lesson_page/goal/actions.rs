@@ -1,59 +1,57 @@
 //! A goal's buttons beneath the stage.
 
-use yew::html::Scope;
+use faultline_page::Message;
+use faultline_page::goal::{Author, GoalMessage};
 
-use super::GoalMsg;
-use super::turn::{Author, Turn};
+use super::screen::GoalView;
 use crate::app::el::{El, button_of, el};
-use crate::lesson_page::{LessonPage, Msg};
 use crate::workspace::keys::Press;
-use crate::workspace::player::Player;
 
-impl Turn {
-    pub fn actions(&self, page: &LessonPage, link: &Scope<LessonPage>, player: &Player) -> El {
+impl GoalView<'_> {
+    pub fn actions(&self) -> El {
+        let Self { page, active } = *self;
         let button = |id: &'static str, words: &'static str| button_of("btn", words).id(id).key(id);
-        let own = |id, words, msg: GoalMsg| {
-            button(id, words).on_click(link.callback(move |_| Msg::Goal(msg)))
+        let own = |id, words, message: GoalMessage| {
+            button(id, words).on_click(page.link.callback(move |_| Message::Goal(message)))
         };
-        let key = |id, words, press: Press| {
-            button(id, words).on_click(link.callback(move |_| Msg::Press(press)))
-        };
+        let key = |id, words, press: Press| button(id, words).on_click(page.presses(press));
         let mut buttons = Vec::new();
-        if !self.board.is_won() {
+        if !active.board().is_won() {
             // A button that is disabled would lose the keyboard's focus.
-            let can_undo = player.read(|session| self.play.can_undo(session));
+            let can_undo = active.can_undo(page.state);
             buttons.push(key("goal-undo", "Undo", Press::Undo).state("aria-disabled", !can_undo));
-            buttons.push(own("goal-hint", "Hint", GoalMsg::Hint));
+            buttons.push(own("goal-hint", "Hint", GoalMessage::Hint));
             buttons.extend(
-                (!self.goal.solution.is_empty()).then(|| key("goal-show", "Show me", Press::Solve)),
+                (!active.goal().solution.is_empty())
+                    .then(|| key("goal-show", "Show me", Press::Solve)),
             );
             buttons.push(own(
                 "goal-skip",
-                if self.goal.is_challenge() {
+                if active.goal().is_challenge() {
                     "Leave"
                 } else {
                     "Skip"
                 },
-                GoalMsg::Skip,
+                GoalMessage::Skip,
             ));
-        } else if self.author == Author::Solution {
-            buttons.push(own("goal-again", "Try it yourself", GoalMsg::Restart));
+        } else if active.author() == Author::Solution {
+            buttons.push(own("goal-again", "Try it yourself", GoalMessage::Restart));
         } else {
-            buttons.push(own("goal-again", "Play again", GoalMsg::Restart));
-            let words = if self.copied == Some(true) {
+            buttons.push(own("goal-again", "Play again", GoalMessage::Restart));
+            let words = if active.was_link_copied() == Some(true) {
                 "Link copied"
             } else {
                 "Copy link"
             };
             buttons.push(
-                own("goal-copy", words, GoalMsg::Copy)
+                own("goal-copy", words, GoalMessage::CopyLink)
                     .set("title", "A link to your solution, to share or hand in"),
             );
         }
-        let onward = button_of("black", self.onward_label(page, player))
+        let onward = button_of("black", active.main_button(page.state))
             .id("go")
-            .state("aria-disabled", self.is_onward_idle(player))
-            .on_click(link.callback(|_| Msg::Press(Press::Onward)));
+            .state("aria-disabled", active.is_main_button_idle(page.state))
+            .on_click(page.presses(Press::Onward));
         el("div")
             .class("turn-actions")
             .child(el("div").children(buttons))

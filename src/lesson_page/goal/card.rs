@@ -1,13 +1,12 @@
 //! Beside the stage: the checklist, the controls and the rules.
 
-use faultline_course::goal::{Kind, Line, Mark, Subject, moves_text};
+use faultline_course::goal::{Kind, Line, Mark, moves_text};
 use faultline_course::html::unbroken;
 use faultline_view::Topology;
-use faultline_view::theme::Theme;
 use yew::prelude::*;
 
 use super::dials;
-use super::turn::Turn;
+use super::screen::GoalView;
 use crate::app::dom;
 use crate::app::el::{El, el};
 
@@ -38,15 +37,13 @@ pub fn for_device(text: String) -> String {
     }
 }
 
-impl Turn {
-    pub fn card(
-        &self,
-        cluster: &Topology,
-        is_playing: bool,
-        theme: &'static Theme,
-        on_move: &Callback<String>,
-    ) -> El {
-        let (board, is_break) = (&self.board, self.goal.kind() == Kind::Break);
+impl GoalView<'_> {
+    pub fn card(&self, cluster: &Topology) -> El {
+        let (theme, on_move) = (self.page.site.theme, &self.on_move());
+        let (board, is_break) = (
+            self.active.board(),
+            self.active.goal().kind() == Kind::Break,
+        );
         let question = board
             .question
             .as_ref()
@@ -56,7 +53,8 @@ impl Turn {
             None => dials::view(dial, on_move),
         });
         let rules = self
-            .goal
+            .active
+            .goal()
             .rules
             .iter()
             .chain(board.caption.iter().filter(|_| is_break));
@@ -68,7 +66,8 @@ impl Turn {
                 .children(rules)
         });
         let coaching = self
-            .coaching(is_playing)
+            .active
+            .coaching(self.page.state)
             .map(|words| el("p").id("coach").text(for_device(words)));
         el("section")
             .id("goal-card")
@@ -88,7 +87,7 @@ impl Turn {
     }
 
     pub fn checklist(&self) -> El {
-        let lines = &self.board.checklist;
+        let lines = &self.active.board().checklist;
         let next = lines
             .iter()
             .position(|line| matches!(line.mark, Mark::Open | Mark::Missed));
@@ -96,7 +95,8 @@ impl Turn {
             el("li")
                 .set_some(
                     "class",
-                    (Some(index) == next && self.goal.kind() == Kind::Break).then_some("next"),
+                    (Some(index) == next && self.active.goal().kind() == Kind::Break)
+                        .then_some("next"),
                 )
                 .child(sign(line.mark))
                 .child(el("span").class("says").text(unbroken(&line.says)))
@@ -104,7 +104,9 @@ impl Turn {
         };
         let count = |mark| lines.iter().filter(|line| line.mark == mark).count();
         let standing = match (count(Mark::Met), count(Mark::Holding)) {
-            _ if self.goal.kind() == Kind::Decide => self.board.caption.clone().unwrap_or_default(),
+            _ if self.active.goal().kind() == Kind::Decide => {
+                self.active.board().caption.clone().unwrap_or_default()
+            }
             (met, 0) => format!("{met} of {} done", lines.len()),
             (met, holding) => format!("{} of {} so far", met + holding, lines.len()),
         };
@@ -120,13 +122,13 @@ impl Turn {
     }
 
     fn tally(&self) -> El {
-        let (made, par) = (self.board.moves, self.goal.par());
-        let unit = match self.board.max_moves {
+        let (made, par) = (self.active.board().moves, self.active.goal().par());
+        let unit = match self.active.board().max_moves {
             Some(most) => format!("of {} used", moves_text(most)),
             None if made == 1 => "move so far".to_owned(),
             None => "moves so far".to_owned(),
         };
-        let enough = (par > 0 && self.board.max_moves != Some(par)).then(|| {
+        let enough = (par > 0 && self.active.board().max_moves != Some(par)).then(|| {
             el("span")
                 .class("shows")
                 .text(format!("It can be done in {par}."))
@@ -136,61 +138,5 @@ impl Turn {
             .child(el("b").text(made.to_string()))
             .child(el("span").text(unit))
             .child_some(enough)
-    }
-
-    /// What to do next: at a dead end, or for someone who has never played a goal of this kind.
-    fn coaching(&self, is_playing: bool) -> Option<String> {
-        let board = &self.board;
-        if self.play.is_following() || board.verdict.is_some() {
-            return None;
-        }
-        let press = || Some(format!("\u{201c}{}\u{201d}", board.button.as_ref()?));
-        if board
-            .feedback
-            .as_ref()
-            .is_some_and(|feedback| !feedback.is_won)
-        {
-            return Some("Undo lets you make this decision again.".to_owned());
-        } else if board.max_moves == Some(board.moves) && !is_playing {
-            return Some(format!(
-                "You have no moves left. Press {} to see what happens.",
-                press()?
-            ));
-        } else if !self.is_coached {
-            return None;
-        }
-        let has_rings = board
-            .offers
-            .iter()
-            .any(|offer| offer.subject != Subject::System);
-        Some(match self.goal.kind() {
-            Kind::Decide if has_rings && board.moves == 0 => {
-                "Click an answer, or a node outlined in yellow.".to_owned()
-            }
-            Kind::Break if is_playing => {
-                "Watch what happens. Time stops by itself when there is something to decide."
-                    .to_owned()
-            }
-            Kind::Break if board.moves > 0 && !board.offers.is_empty() => format!(
-                "Make another move, or press {}. Undo takes you back.",
-                press()?
-            ),
-            Kind::Break if board.moves > 0 => format!(
-                "Press {} to see what comes of it. Undo takes a move back.",
-                press()?
-            ),
-            Kind::Break if has_rings => {
-                "Time waits for you. Click anything outlined in yellow, and choose a move."
-                    .to_owned()
-            }
-            Kind::Break if board.offers.is_empty() => {
-                format!("Press {}. Time stops again when you can act.", press()?)
-            }
-            Kind::Break => format!(
-                "Time waits for you. Make a move with a yellow button, or press {}.",
-                press()?
-            ),
-            _ => return None,
-        })
     }
 }

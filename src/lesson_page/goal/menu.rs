@@ -4,7 +4,7 @@ use faultline_course::goal::{Kind, Offer, Subject};
 use faultline_view::Topology;
 use yew::prelude::*;
 
-use super::turn::Turn;
+use super::screen::GoalView;
 use crate::app::el::{El, button_of, el};
 use crate::workspace::popover::{self, FIRST_ITEM};
 
@@ -20,18 +20,20 @@ fn button(class: &'static str, offer: &Offer, on_move: &Callback<String>) -> El 
         .on_click(on_move.reform(move |_| command.clone()))
 }
 
-impl Turn {
-    pub fn menu(&self, cluster: &Topology, on_move: &Callback<String>) -> Option<El> {
-        let (subject, anchor) = self.menu.as_ref()?;
+impl GoalView<'_> {
+    pub fn menu(&self, cluster: &Topology) -> Option<El> {
+        let (subject, anchor) = self.active.menu()?;
+        let on_move = &self.on_move();
         let mut items: Vec<El> = self
+            .active
             .offers_for(subject)
             .into_iter()
             .map(|offer| button("move", offer, on_move))
             .collect();
         if items.is_empty() {
-            let why = match self.board.max_moves {
-                _ if self.board.verdict.is_some() => "This attempt is over.",
-                Some(most) if self.board.moves >= most => {
+            let why = match self.active.board().max_moves {
+                _ if self.active.board().verdict.is_some() => "This attempt is over.",
+                Some(most) if self.active.board().moves >= most => {
                     "You have no moves left. Undo takes one back."
                 }
                 _ => "There is nothing to do here at the moment.",
@@ -58,9 +60,10 @@ impl Turn {
 
     /// The choices of a decision, or the moves that have nothing on the stage to click.
     pub fn buttons(&self, on_move: &Callback<String>) -> Option<El> {
-        let is_decision = self.goal.kind() == Kind::Decide;
+        let is_decision = self.active.goal().kind() == Kind::Decide;
         let offers = self
-            .board
+            .active
+            .board()
             .offers
             .iter()
             .filter(|offer| is_decision || offer.subject == Subject::System);
@@ -74,7 +77,8 @@ impl Turn {
                 .set("role", "group")
                 .set(
                     "aria-label",
-                    self.board
+                    self.active
+                        .board()
                         .question
                         .clone()
                         .unwrap_or_else(|| "Your moves".to_owned()),
@@ -86,7 +90,7 @@ impl Turn {
     /// The moves on nodes and messages in words: for a screen reader, a room, or a crowded stage.
     pub fn list(&self, cluster: &Topology, on_move: &Callback<String>) -> El {
         let mut subjects: Vec<&Subject> = Vec::new();
-        for offer in &self.board.offers {
+        for offer in &self.active.board().offers {
             if offer.subject != Subject::System && !subjects.contains(&&offer.subject) {
                 subjects.push(&offer.subject);
             }
@@ -100,7 +104,7 @@ impl Turn {
             let one = |offer: &Offer| {
                 button("btn", offer, on_move).set("aria-label", format!("{}: {title}", offer.label))
             };
-            let buttons = el("span").children(self.offers_for(subject).into_iter().map(one));
+            let buttons = el("span").children(self.active.offers_for(subject).into_iter().map(one));
             el("li").child(el("span").text(title)).child(buttons)
         };
         // It is hidden rather than left out, so that it stays open from one stop to the next.

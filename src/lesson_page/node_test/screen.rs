@@ -4,48 +4,39 @@ use faultline_course::{Session, playground};
 use faultline_view::Selection;
 use yew::prelude::*;
 
+use super::activity::TestActivity;
 use super::{ADDRESS, TITLE};
 use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
-use crate::lesson_page::goal::Screen;
 use crate::lesson_page::playground::{EVENTS, event};
-use crate::lesson_page::{LessonPage, Msg};
+use crate::lesson_page::view::{PageView, Screen};
 use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
-use crate::workspace::player::Player;
 
-pub fn view(
-    page: &LessonPage,
-    ctx: &Context<LessonPage>,
-    player: &Player,
-    has_module: bool,
-) -> Screen {
+pub fn draw(page: &PageView) -> Option<Screen> {
+    let state = page.state;
+    let has_module = state.activity().get::<TestActivity>()?.has_module();
     let heading = el("div")
         .class("event")
         .child(el("run-verdict"))
-        .child(page.view_switch(ctx, player));
-    Screen {
+        .child(page.view_switch());
+    Some(Screen {
         class: match has_module {
             true => "lesson playground node-test",
             false => "lesson playground node-test recorded",
         },
-        top: Some(top(page, ctx, player, has_module)),
+        top: Some(top(page, has_module)),
         heading: heading.into(),
         strip: None,
-        card: player
-            .read(|session| side(session, &page.selected.what))
-            .into(),
+        card: side(state.session(), &state.selection().selected().what).into(),
         sentence: page.refusal().map(Html::from).unwrap_or_default(),
         menu: Html::default(),
-    }
+    })
 }
 
-fn top(page: &LessonPage, ctx: &Context<LessonPage>, player: &Player, has_module: bool) -> Html {
-    let press = |class, id, name, press| {
-        button_of(class, name)
-            .id(id)
-            .on_click(ctx.link().callback(move |_| Msg::Press(press)))
-    };
+fn top(page: &PageView, has_module: bool) -> Html {
+    let press =
+        |class, id, name, press| button_of(class, name).id(id).on_click(page.presses(press));
     let back = if has_module { "Report" } else { "Close" };
     let items = [
         el("h1").id("test-title").text(TITLE),
@@ -56,14 +47,16 @@ fn top(page: &LessonPage, ctx: &Context<LessonPage>, player: &Player, has_module
             .text(back),
         press("plain", "undo", "Undo", Press::Undo)
             .flag("hidden", !has_module)
-            .state("aria-disabled", !player.read(Session::can_undo)),
+            .state("aria-disabled", !page.state.session().can_undo()),
         press("plain", "share-run", "Share", Press::Share),
-        press("plain", "words", "In words", Press::Words)
-            .state("aria-expanded", page.door == Some(Door::Words)),
+        press("plain", "words", "In words", Press::Words).state(
+            "aria-expanded",
+            page.state.panels().open() == Some(Door::Words),
+        ),
         press("plain wide-only", "present", "Present", Press::Present),
         press("plain wide-only", "help", "Help", Press::Help),
     ];
-    header(&ctx.props().site, items.map(Html::from).into())
+    header(page.site, items.map(Html::from).into())
 }
 
 fn side(session: &Session, selected: &Selection) -> El {

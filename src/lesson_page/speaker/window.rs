@@ -3,13 +3,14 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_page::speaker::Cue;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
 use web_sys::Window;
 use yew::prelude::*;
 
-use super::{Cue, listen, send};
+use super::{listen, send};
 use crate::app::dialog::Dialog;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};

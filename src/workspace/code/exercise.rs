@@ -36,7 +36,7 @@ impl Code {
         let tested = Tested {
             step: self.step,
             passed: has_passed.then(|| self.text.clone()),
-            summary: summary.into(),
+            summary,
         };
         let workspace = &ctx.props().workspace;
         workspace.intend(Intent::Tested(Box::new(tested)));

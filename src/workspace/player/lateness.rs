@@ -12,9 +12,9 @@ pub enum Extra {
     #[default]
     None,
     /// It painted pictures beside the stage.
-    Beside,
-    /// It told what there is to read.
-    Told,
+    SidePictures,
+    /// It had the components drawn again.
+    Update,
 }
 
 /// Measures from frame to frame. What the browser makes of a picture or of a changed page is not
@@ -70,19 +70,25 @@ mod tests {
     fn what_makes_the_next_frame_late_is_told_from_what_does_not() {
         let late = after([
             (Extra::None, 17.0),
-            (Extra::Beside, 17.0),
-            (Extra::Told, 33.0),
+            (Extra::SidePictures, 17.0),
+            (Extra::Update, 33.0),
         ]);
-        assert_eq!((late.of(Extra::Beside), late.of(Extra::Told)), (0.0, 16.0));
+        assert_eq!(
+            (late.of(Extra::SidePictures), late.of(Extra::Update)),
+            (0.0, 16.0)
+        );
         // A slow screen makes nothing late.
-        let slow = after([Extra::None, Extra::Beside, Extra::Told].map(|did| (did, 33.0)));
-        assert_eq!((slow.of(Extra::Beside), slow.of(Extra::Told)), (0.0, 0.0));
+        let slow = after([Extra::None, Extra::SidePictures, Extra::Update].map(|did| (did, 33.0)));
+        assert_eq!(
+            (slow.of(Extra::SidePictures), slow.of(Extra::Update)),
+            (0.0, 0.0)
+        );
         // A tab that was hidden does not either.
         let hidden = after([
             (Extra::None, 17.0),
-            (Extra::Beside, 900.0),
-            (Extra::Told, 17.0),
+            (Extra::SidePictures, 900.0),
+            (Extra::Update, 17.0),
         ]);
-        assert_eq!(hidden.of(Extra::Beside), 0.0);
+        assert_eq!(hidden.of(Extra::SidePictures), 0.0);
     }
 }

@@ -14,7 +14,7 @@ use super::camera::Camera;
 use super::hand::Hand;
 use super::overview::Overview;
 use crate::workspace::canvas::Canvas;
-use crate::workspace::player::{Player, Turn};
+use crate::workspace::player::{FrameTask, Player};
 
 /// Trace entries that one frame takes in; what is left waits for the next.
 const ENTRIES_PER_FRAME: usize = 4_000;
@@ -265,16 +265,16 @@ impl Diagram {
     }
 
     /// What a frame asks; whether another is wanted.
-    pub fn turn(&mut self, turn: Turn) -> bool {
+    pub fn turn(&mut self, turn: FrameTask) -> bool {
         match turn {
-            Turn::Follow => self.take_in(),
+            FrameTask::Follow => self.take_in(),
             // With a crowd on the stage, both together are too much for one frame.
-            Turn::Paint if self.player.playing() && !self.looked => {
+            FrameTask::Paint if self.player.playing() && !self.looked => {
                 self.look();
                 self.looked = true;
                 true
             }
-            Turn::Paint => self.paint(),
+            FrameTask::Paint => self.paint(),
         }
     }
 

@@ -16,7 +16,7 @@ use super::diagram::Diagram;
 use super::hand::slop;
 use super::keys::Key;
 use crate::workspace::intent::{Intent, Selected};
-use crate::workspace::player::Beside;
+use crate::workspace::player::SidePicture;
 
 /// Turning a wheel by so many pixels shows twice as much.
 const WHEEL_PIXELS: f64 = 320.0;
@@ -33,7 +33,7 @@ pub struct Handling {
     /// The diagram.
     pub diagram: Rc<RefCell<Diagram>>,
     /// Has it painted.
-    pub beside: Rc<Beside>,
+    pub beside: Rc<SidePicture>,
     /// Keeps what was selected here.
     pub own: Rc<RefCell<Option<Selected>>>,
     /// Says what the reader wants.

@@ -2,15 +2,14 @@
 
 use faultline_course::goal::{Board, Kind, Offer};
 use faultline_course::html::unbroken;
+use faultline_page::goal::{ActiveGoal, Author};
 use yew::prelude::*;
 
-use super::screen::View;
+use super::screen::ConsoleView;
 use crate::app::el::{El, el};
-use crate::lesson_page::Msg;
 use crate::lesson_page::goal::card::slot;
 use crate::lesson_page::goal::dials;
-use crate::lesson_page::goal::turn::{Author, Turn};
-use crate::workspace::intent::Intent;
+use crate::lesson_page::goal::screen::GoalView;
 
 /// The most cards in a row.
 const ROW: usize = 5;
@@ -24,42 +23,37 @@ fn cards_on(board: &Board) -> Vec<(&Offer, bool)> {
     cards
 }
 
-impl View<'_> {
-    pub fn task(&self, turn: &Turn) -> El {
-        let Self {
-            page, ctx, player, ..
-        } = *self;
-        let on_move = ctx
-            .link()
-            .callback(|command| Msg::Intent(Intent::Inject(command)));
-        let choices = match turn.goal.kind() {
+impl ConsoleView<'_> {
+    pub fn task(&self, view: GoalView) -> El {
+        let (page, act, on_move) = (self.page, view.active, view.on_move());
+        let choices = match act.goal().kind() {
             Kind::Tune => el("div").class("designs-row").children(
-                turn.board
+                act.board()
                     .dials
                     .iter()
                     .map(|dial| dials::view(dial, &on_move)),
             ),
-            Kind::Break if turn.board.verdict.is_some() => {
-                let name = match turn.author {
+            Kind::Break if act.board().verdict.is_some() => {
+                let name = match act.author() {
                     Author::Learner => "You",
                     Author::Link => "From the link",
                     Author::Solution => "This attempt",
                 };
                 self.scores(self.shift.map(|shift| (name, shift.score())))
             }
-            _ => self.cards(turn, &on_move),
+            _ => self.cards(act, &on_move),
         };
         let feedback = page
-            .feedback(player, self.console.step)
-            .filter(|_| turn.is_fresh);
+            .answer_feedback(self.console.step())
+            .filter(|_| act.is_untouched());
         let words = el("div")
             .class("brief")
             .child(slot(feedback))
-            .child(turn.told(page, ctx, player))
-            .child(slot(turn.hint()));
+            .child(view.told())
+            .child(slot(view.hint()));
         let choices = el("div")
             .id("goal-card")
-            .set_some("aria-busy", turn.is_busy(player).then_some("true"))
+            .set_some("aria-busy", act.is_busy(page.state).then_some("true"))
             .child(choices);
         el("section")
             .class("duty")
@@ -67,14 +61,12 @@ impl View<'_> {
             .set("aria-label", "Your task")
             .child(words)
             .child(choices)
-            .child(turn.actions(page, ctx.link(), player))
+            .child(view.actions())
     }
 
-    fn cards(&self, turn: &Turn, on_move: &Callback<String>) -> El {
-        let (cards, board) = (cards_on(&turn.board), &turn.board);
-        let shown = self
-            .player
-            .read(|session| turn.play.next_offer(session, board));
+    fn cards(&self, act: &ActiveGoal, on_move: &Callback<String>) -> El {
+        let (cards, board) = (cards_on(act.board()), act.board());
+        let shown = act.demonstrated_offer(self.page.state);
         let card = |&(offer, is_ruled_out): &(&Offer, bool)| {
             let (command, on_move) = (offer.command.clone(), on_move.clone());
             // The first click of a double click may have put another card under the pointer.
@@ -103,7 +95,7 @@ impl View<'_> {
             .set("role", "group")
             .set(
                 "aria-label",
-                if turn.goal.kind() == Kind::Break {
+                if act.goal().kind() == Kind::Break {
                     "Actions"
                 } else {
                     "Possible causes"

@@ -1,49 +1,31 @@
 //! Looking back: the table of scores, and the post-mortem.
 
-use faultline_course::incident::{Entry, EntryKind, Report, Score};
+use faultline_course::incident::{Entry, EntryKind, Score};
+use faultline_page::incident::{Benchmark, Responder};
 use faultline_sim::Time;
 
-use super::Responder;
-use super::benchmarks::Standing;
 use super::evidence::moment;
-use super::screen::View;
+use super::screen::ConsoleView;
 use crate::app::el::{El, el};
 use crate::app::prose;
 
-impl Responder {
-    fn name(self) -> &'static str {
-        match self {
-            Self::Learner => "You",
-            Self::Link => "From the link",
-            Self::Room => "The room",
-        }
-    }
-
-    fn timeline_title(self) -> &'static str {
-        match self {
-            Self::Learner => "Your timeline",
-            Self::Link => "The timeline from the link",
-            Self::Room => "The room\u{2019}s timeline",
-        }
+fn name_of(responder: Responder) -> &'static str {
+    match responder {
+        Responder::Learner => "You",
+        Responder::Link => "From the link",
+        Responder::Room => "The room",
     }
 }
 
-impl View<'_> {
-    /// A room sees none of the presenter's own results.
-    fn best(&self) -> Option<&Report> {
-        self.console
-            .best
-            .as_ref()
-            .filter(|_| !self.page.walk.presenting)
+fn timeline_title(responder: Responder) -> &'static str {
+    match responder {
+        Responder::Learner => "Your timeline",
+        Responder::Link => "The timeline from the link",
+        Responder::Room => "The room\u{2019}s timeline",
     }
+}
 
-    fn benchmarks(&self) -> &[(&'static str, Standing)] {
-        self.console
-            .benchmarks
-            .as_ref()
-            .map_or(&[], |all| &all.runs)
-    }
-
+impl ConsoleView<'_> {
     /// A named score beside the learner's best and the benchmarks.
     pub fn scores(&self, own: Option<(&'static str, Score)>) -> El {
         let row = |name: &'static str| el("tr").child(el("th").set("scope", "row").text(name));
@@ -53,16 +35,18 @@ impl View<'_> {
         let blank =
             |name, why: &'static str| row(name).child(el("td").set("colspan", "3").text(why));
         let best = self
-            .best()
+            .console
+            .best(self.page.state)
             .filter(|best| own.is_none_or(|(_, score)| score != best.score));
-        let benchmarks = self
-            .benchmarks()
-            .iter()
-            .map(|(name, standing)| match standing {
-                Standing::Known(shift) => scored(*name, shift.score()),
-                Standing::Waiting(_) => blank(*name, "Simulating\u{2026}"),
-                Standing::Failed => blank(*name, "This run could not be simulated."),
-            });
+        let benchmarks =
+            self.console
+                .benchmarks()
+                .iter()
+                .map(|(name, benchmark)| match benchmark {
+                    Benchmark::Known(shift) => scored(*name, shift.score()),
+                    Benchmark::Waiting(_) => blank(*name, "Simulating\u{2026}"),
+                    Benchmark::Failed => blank(*name, "This run could not be simulated."),
+                });
         let headings = ["Response"]
             .into_iter()
             .chain(Score::HEADINGS)
@@ -79,13 +63,10 @@ impl View<'_> {
 
     pub fn post_mortem(&self) -> El {
         let real = &self.incident.post_mortem;
-        let own = match &self.console.latest {
-            Some((responder, report)) => Some((*responder, report)),
-            None => self.best().map(|best| (Responder::Learner, best)),
-        };
-        let (title, timeline) = match (own, self.benchmarks().last()) {
-            (Some((who, report)), _) => (who.timeline_title().to_owned(), report.timeline.clone()),
-            (None, Some((name, Standing::Known(shift)))) => {
+        let own = self.console.reviewed(self.page.state);
+        let (title, timeline) = match (own, self.console.benchmarks().last()) {
+            (Some((who, report)), _) => (timeline_title(who).to_owned(), report.timeline.clone()),
+            (None, Some((name, Benchmark::Known(shift)))) => {
                 (format!("{name}, in our model"), shift.timeline(Time::MAX))
             }
             (None, _) => ("In our model".to_owned(), Vec::new()),
@@ -107,7 +88,7 @@ impl View<'_> {
                 .child(el("ol").class("moments").children(moments))
         };
         let notes = el("div")
-            .child(self.scores(own.map(|(who, report)| (who.name(), report.score))))
+            .child(self.scores(own.map(|(who, report)| (name_of(who), report.score))))
             .child(el("div").class("prose").child(prose::blocks(&real.notes())));
         el("section")
             .id("post-mortem")

@@ -5,33 +5,30 @@ use std::rc::Rc;
 use faultline_course::goal::Kind;
 use faultline_course::html::unbroken;
 use faultline_course::incident::{Entry, EntryKind, Level, LogLine, Reading};
+use faultline_page::Message;
+use faultline_page::incident::{Evidence, EvidenceTab};
 use faultline_view::theme::Theme;
 use yew::prelude::*;
 
 use super::graphs::{Graph, Graphs};
-use super::screen::View;
-use super::{Look, Pane};
+use super::screen::ConsoleView;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
-use crate::lesson_page::Msg;
-use crate::lesson_page::goal::GoalMsg;
 use crate::workspace::intent::Intent;
 
-/// Where `incident.css` shows one pane at a time.
+/// Where `incident.css` shows one tab at a time.
 const NARROW: &str = "(max-width: 999px)";
 /// Earlier lines are reached by rewinding.
 const LOG_LINES: usize = 60;
 
-impl Pane {
-    fn name(self) -> &'static str {
-        match self {
-            Self::Goal => "Goal",
-            Self::Charts => "Charts",
-            Self::Cluster => "Cluster",
-            Self::Timeline => "Timeline",
-            Self::Logs => "Logs",
-            Self::Nodes => "Nodes",
-        }
+fn name_of(tab: EvidenceTab) -> &'static str {
+    match tab {
+        EvidenceTab::Goal => "Goal",
+        EvidenceTab::Charts => "Charts",
+        EvidenceTab::Cluster => "Cluster",
+        EvidenceTab::Timeline => "Timeline",
+        EvidenceTab::Logs => "Logs",
+        EvidenceTab::Nodes => "Nodes",
     }
 }
 
@@ -66,30 +63,26 @@ fn group(class: &'static str, label: &'static str) -> El {
         .set("aria-label", label)
 }
 
-impl View<'_> {
+impl ConsoleView<'_> {
     pub fn evidence(&self) -> El {
-        let panes = self.panes();
-        let chosen = self
-            .console
-            .pane
-            .filter(|pane| panes.contains(pane))
-            .unwrap_or(panes[0]);
-        let tab = |pane: &Pane| self.switch("tab", pane.name(), Look::Pane(*pane), *pane == chosen);
+        let tabs = self.console.tabs(self.page.state, dom::matches(NARROW));
+        let chosen = self.console.evidence().tab_among(&tabs);
+        let tab = |tab| self.switch("tab", name_of(tab), Evidence::Tab(tab), tab == chosen);
         let content = match chosen {
-            Pane::Goal => self.goal(),
-            Pane::Logs => self.logs(),
-            Pane::Nodes => self.node(),
-            Pane::Charts | Pane::Cluster | Pane::Timeline => self.events(),
+            EvidenceTab::Goal => self.goal(),
+            EvidenceTab::Logs => self.logs(),
+            EvidenceTab::Nodes => self.node(),
+            EvidenceTab::Charts | EvidenceTab::Cluster | EvidenceTab::Timeline => self.events(),
         };
         let reading = el("section")
             .id("reading")
-            .key(chosen.name())
+            .key(name_of(chosen))
             .set("tabindex", "0")
-            .set("aria-label", chosen.name())
+            .set("aria-label", name_of(chosen))
             .child(content);
         el("div")
             .class("evidence")
-            .set("data-shows", chosen.name())
+            .set("data-shows", name_of(chosen))
             .child(
                 el("p")
                     .class("cluster-head")
@@ -97,48 +90,26 @@ impl View<'_> {
                     .child(el("span").text("Select a node to inspect it.")),
             )
             .child(self.dashboard())
-            .child(group("pane-tabs", "Evidence").children(panes.iter().map(tab)))
+            .child(group("pane-tabs", "Evidence").children(tabs.into_iter().map(tab)))
             .child(reading)
     }
 
-    /// The panes that share one place on this screen. The first is shown until another is chosen.
-    fn panes(&self) -> Vec<Pane> {
-        let (is_narrow, turn) = (dom::matches(NARROW), self.console.host.turn.as_ref());
-        let mut panes = match turn {
-            Some(_) if is_narrow => vec![Pane::Charts, Pane::Cluster],
-            None if is_narrow => vec![Pane::Cluster, Pane::Charts],
-            _ if self.page.walk.presenting => vec![Pane::Cluster],
-            _ => Vec::new(),
-        };
-        panes.extend([Pane::Timeline, Pane::Logs, Pane::Nodes]);
-        if let Some(turn) = self.console.act(Kind::Tune) {
-            panes.insert(0, Pane::Goal);
-            if is_narrow && turn.board.verdict.is_some() {
-                panes.swap(0, 1);
-            }
-        } else if turn.is_some_and(|turn| !turn.goal.rules.is_empty()) {
-            panes.push(Pane::Goal);
-        }
-        panes
-    }
-
-    fn switch(&self, class: &'static str, name: &str, look: Look, is_on: bool) -> El {
+    fn switch(&self, class: &'static str, name: &str, evidence: Evidence, is_on: bool) -> El {
         button_of(class, name.to_owned())
             .set("data-look", name.to_owned())
             .state("aria-pressed", is_on)
-            .on_click(
-                self.ctx
-                    .link()
-                    .callback(move |_| Msg::Goal(GoalMsg::Look(look))),
-            )
+            .on_click(self.page.link.callback(move |_| Message::Examine(evidence)))
     }
 
     fn dashboard(&self) -> El {
-        let (all, chosen) = (self.incident.dashboards(), self.console.dashboard);
+        let (all, chosen) = (
+            self.incident.dashboards(),
+            self.console.evidence().dashboard(),
+        );
         let tabs = all.iter().enumerate().map(|(index, (name, _))| {
-            self.switch("tab", name, Look::Dashboard(index), index == chosen)
+            self.switch("tab", name, Evidence::Dashboard(index), index == chosen)
         });
-        let theme = self.ctx.props().site.theme;
+        let theme = self.page.site.theme;
         let charts = all[chosen].1.clone().filter_map(|index| {
             let shift = self.shift?;
             let chart = Rc::new(shift.chart(index, self.now));
@@ -167,14 +138,13 @@ impl View<'_> {
     fn goal(&self) -> El {
         let rules = self
             .console
-            .host
-            .turn
-            .iter()
-            .flat_map(|turn| &turn.goal.rules);
+            .active()
+            .into_iter()
+            .flat_map(|act| &act.goal().rules);
         let test = self.console.act(Kind::Tune);
         el("div")
-            .child_some(test.map(|turn| turn.checklist()))
-            .child_some(test.map(|turn| el("p").id("test-state").text(turn.caption(self.player))))
+            .child_some(test.map(|act| self.act_view(act).checklist()))
+            .child_some(test.map(|act| el("p").id("test-state").text(act.caption(self.page.state))))
             .child(
                 el("ul")
                     .class("turn-rules")
@@ -186,7 +156,7 @@ impl View<'_> {
         if self.timeline.is_empty() {
             return el("p").class("muted").text("Nothing to report so far.");
         }
-        let beginning = self.player.read(|session| session.beginning());
+        let beginning = self.page.state.session().beginning();
         let line = |entry: &Entry| {
             let (at, time) = (entry.at.as_nanos(), self.incident.clock.read(entry.at));
             let time = match entry.at < beginning {
@@ -194,9 +164,9 @@ impl View<'_> {
                 false => button_of("", time)
                     .set("title", "Go to this moment")
                     .on_click(
-                        self.ctx
-                            .link()
-                            .callback(move |_| Msg::Intent(Intent::Seek(at))),
+                        self.page
+                            .link
+                            .callback(move |_| Message::Intent(Intent::Seek(at))),
                     ),
             };
             moment(entry.kind, time, &entry.says).flag("data-ahead", entry.at > self.now)
@@ -208,10 +178,15 @@ impl View<'_> {
 
     /// A button for each node, and the name of the chosen one.
     fn node_picker(&self, picker: El, chosen: Option<usize>) -> (El, Option<String>) {
-        let names = self.player.read(|session| session.lab(0).node_names());
+        let names = self.page.state.session().lab(0).node_names();
         let buttons = names.iter().enumerate().map(|(index, name)| {
             let label = self.incident.label(name);
-            self.switch("", label, Look::Node(Some(index)), chosen == Some(index))
+            self.switch(
+                "",
+                label,
+                Evidence::Node(Some(index)),
+                chosen == Some(index),
+            )
         });
         (
             picker.children(buttons),
@@ -222,18 +197,21 @@ impl View<'_> {
     }
 
     fn logs(&self) -> El {
-        let chosen = self.console.node;
-        let all = self.switch("", "All", Look::Node(None), chosen.is_none());
+        let chosen = self.console.evidence().node();
+        let all = self.switch("", "All", Evidence::Node(None), chosen.is_none());
         let (picker, name) = self.node_picker(group("node-picker", "Whose log").child(all), chosen);
         el("div").child(picker).child(self.lines(name.as_deref()))
     }
 
     fn node(&self) -> El {
-        let (picker, name) =
-            self.node_picker(group("node-picker", "Node"), self.console.node.or(Some(0)));
-        let entry = self
-            .player
-            .read(|session| self.incident.inspect(session.lab(0), name.as_ref()?));
+        let (picker, name) = self.node_picker(
+            group("node-picker", "Node"),
+            self.console.evidence().node().or(Some(0)),
+        );
+        let lab = self.page.state.session().lab(0);
+        let entry = name
+            .as_ref()
+            .and_then(|name| self.incident.inspect(lab, name));
         let entry = entry.map(|(about, facts)| {
             let facts = facts.iter().map(|fact| el("li").text(unbroken(fact)));
             el("div")

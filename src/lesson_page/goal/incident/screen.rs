@@ -1,79 +1,63 @@
 //! How the console's parts make up the page, with the alert above them and the clock beneath.
 
-use faultline_course::Session;
 use faultline_course::goal::{Kind, Mark};
 use faultline_course::html::unbroken;
 use faultline_course::incident::{Entry, EntryKind, Health, Incident, Score, Shift};
+use faultline_page::goal::ActiveGoal;
+use faultline_page::incident::IncidentConsole;
 use faultline_sim::Time;
-use yew::prelude::*;
 
-use super::Console;
 use crate::app::el::{El, button_of, el};
-use crate::lesson_page::goal::Screen;
 use crate::lesson_page::goal::card::{sign, slot};
-use crate::lesson_page::layout::playing_heading;
-use crate::lesson_page::{LessonPage, Msg};
+use crate::lesson_page::goal::screen::GoalView;
+use crate::lesson_page::view::{PageView, Screen};
 use crate::workspace::keys::Press;
-use crate::workspace::player::Player;
 
-/// What one rendering of the console reads.
-pub(super) struct View<'a> {
-    pub console: &'a Console,
+/// One drawing of the console.
+pub(super) struct ConsoleView<'a> {
+    pub console: &'a IncidentConsole,
     pub incident: &'a Incident,
     pub shift: Option<&'a Shift>,
-    pub page: &'a LessonPage,
-    pub ctx: &'a Context<LessonPage>,
-    pub player: &'a Player,
+    pub page: &'a PageView<'a>,
     pub now: Time,
     pub timeline: Vec<Entry>,
 }
 
-impl<'a> View<'a> {
-    pub fn new(
-        console: &'a Console,
-        page: &'a LessonPage,
-        ctx: &'a Context<LessonPage>,
-        player: &'a Player,
-    ) -> Self {
+impl<'a> ConsoleView<'a> {
+    pub fn new(console: &'a IncidentConsole, page: &'a PageView<'a>) -> Self {
         // While a change is being recorded, the cursor has yet to get back to its place.
-        let (shift, now) = (console.shift.as_ref(), player.read(Session::opens_at));
+        let (shift, now) = (console.shift(), page.state.session().opens_at());
         let timeline = shift.map(|shift| shift.timeline(now)).unwrap_or_default();
         Self {
             console,
-            incident: &console.incident,
+            incident: console.incident(),
             shift,
             page,
-            ctx,
-            player,
             now,
             timeline,
         }
     }
 
+    pub fn act_view(&self, active: &'a ActiveGoal) -> GoalView<'a> {
+        GoalView {
+            page: self.page,
+            active,
+        }
+    }
+
     pub fn screen(&self) -> Screen {
-        let Self {
-            console,
-            page,
-            ctx,
-            player,
-            ..
-        } = *self;
-        let steps = &page.lesson.0.steps;
-        let title = steps.get(console.step).map_or("", |step| {
-            match page.walk.is_playing() && console.host.turn.is_none() {
-                true => playing_heading(step),
-                false => &step.event,
-            }
-        });
-        let title = el("h2").id("event").text(unbroken(title));
-        let (class, heading, card) = match &console.host.turn {
+        let (console, state) = (self.console, self.page.state);
+        let (steps, step) = (&state.lesson().steps, console.step());
+        let title = el("h2").id("event").text(unbroken(console.heading(state)));
+        let is_playing = state.walkthrough().is_playing();
+        let (class, heading, card) = match console.active() {
             Some(_) => ("lesson on-call turn", self.banner(title), self.evidence()),
-            None if page.walk.is_playing() && page.goals.has(&steps[console.step].id) => (
+            None if is_playing && state.content().has_goal(&steps[step].id) => (
                 "lesson on-call after-act",
                 self.banner(title),
                 self.evidence(),
             ),
-            None if console.step + 1 < steps.len() => {
+            None if step + 1 < steps.len() => {
                 ("lesson on-call", self.banner(title), self.evidence())
             }
             None => (
@@ -86,9 +70,9 @@ impl<'a> View<'a> {
             class,
             heading: heading.into(),
             card: card.into(),
-            sentence: match &console.host.turn {
-                Some(turn) => self.task(turn).into(),
-                None => page.sentence(ctx, player),
+            sentence: match console.active() {
+                Some(act) => self.task(self.act_view(act)).into(),
+                None => self.page.sentence(),
             },
             strip: Some((self.marks().into(), self.standing().into())),
             ..Screen::default()
@@ -113,7 +97,7 @@ impl<'a> View<'a> {
         el("div")
             .class("banner")
             .set("data-health", name)
-            .flag("data-mystery", self.console.is_mystery(self.page))
+            .flag("data-mystery", self.console.is_mystery(self.page.state))
             .child(sign(mark).set("aria-hidden", "true"))
             .child(
                 el("p")
@@ -123,15 +107,16 @@ impl<'a> View<'a> {
             )
             .child(title)
             .child(slot(
-                self.console.act(Kind::Break).map(|turn| turn.checklist()),
+                self.console
+                    .act(Kind::Break)
+                    .map(|act| self.act_view(act).checklist()),
             ))
     }
 
     /// The time of day, and the alert and the actions over the slider.
     fn marks(&self) -> El {
-        let (from, to) = self
-            .player
-            .read(|session| (session.beginning(), session.end()));
+        let session = self.page.state.session();
+        let (from, to) = (session.beginning(), session.end());
         let (mut marks, mut actions) = (Vec::new(), 0);
         for entry in self.timeline.iter().filter(|entry| entry.at >= from) {
             let mark = match entry.kind {
@@ -164,7 +149,7 @@ impl<'a> View<'a> {
         let response = self
             .console
             .act(Kind::Break)
-            .filter(|turn| turn.board.verdict.is_none());
+            .filter(|act| act.board().verdict.is_none());
         let damage = response.and(self.shift).map(|shift| {
             let figures = Score::HEADINGS
                 .into_iter()
@@ -176,7 +161,7 @@ impl<'a> View<'a> {
             };
             let finish = button_of("btn", "Jump to the end")
                 .id("finish")
-                .on_click(self.ctx.link().callback(|_| Msg::Press(Press::End)));
+                .on_click(self.page.presses(Press::End));
             el("div")
                 .class("damage")
                 .child(finish)
@@ -184,10 +169,8 @@ impl<'a> View<'a> {
         });
         let steps = self
             .console
-            .host
-            .turn
-            .is_some()
-            .then(|| self.page.step_picker(self.ctx, self.console.step));
+            .active()
+            .map(|_| self.page.step_picker(self.console.step()));
         el("div")
             .class("shift-standing")
             .child(slot(damage))

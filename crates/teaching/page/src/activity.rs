@@ -1,0 +1,226 @@
+//! Handing the page over to a goal, an incident or a test.
+//!
+//! The page reaches these only through [`Activity`], so the published site loads them on demand.
+
+use std::any::Any;
+
+use faultline_course::puzzle::Puzzle;
+
+use crate::door::Door;
+use crate::incident::briefing;
+use crate::speaker::ActivityCue;
+use crate::{Control, Effect, LessonState, Message, Notice};
+
+/// Something that has the first and the last word on every message.
+pub trait Activity: Any {
+    /// Takes a message that means something to it, and returns any other.
+    fn handle(&mut self, page: &mut LessonState, message: Message) -> Option<Message>;
+
+    /// Begins, continues or ends, after whatever has happened.
+    fn sync(&mut self, page: &mut LessonState);
+
+    /// Prepares a page that opens with it as the [guest](crate::opening::Opening::guest).
+    fn take_over(&mut self, _page: &mut LessonState) {}
+
+    /// Whether a guest lets this panel stay open as the page opens.
+    fn allows_panel(&self, _door: Door) -> bool {
+        true
+    }
+
+    /// What the speaker view shows of it.
+    fn cue(&self, _page: &LessonState) -> Option<ActivityCue> {
+        None
+    }
+}
+
+/// How the page came to a step, and so how a goal there begins.
+pub(crate) enum Entry {
+    /// From its start.
+    Step,
+    /// With the attempt in a link.
+    Link,
+    /// As a puzzle under *Break it*.
+    Puzzle(Box<Puzzle>),
+}
+
+#[derive(Default)]
+enum Download {
+    #[default]
+    NotAsked,
+    Pending,
+    Failed,
+    Ready(Box<dyn Activity>),
+}
+
+/// The page's activity, and what the page knows of it.
+#[derive(Default)]
+pub struct ActivitySlot {
+    download: Download,
+    /// The latest entry, until the activity has seen it.
+    entry: Option<Entry>,
+    has_stage: bool,
+    is_voting: bool,
+    is_briefing: bool,
+}
+
+impl ActivitySlot {
+    /// The activity, if it has loaded and is of this type.
+    pub fn get<A: Activity>(&self) -> Option<&A> {
+        (self.loaded()? as &dyn Any).downcast_ref()
+    }
+
+    /// Whether it has the stage.
+    pub fn has_stage(&self) -> bool {
+        self.has_stage
+    }
+
+    /// Whether an incident's first step is being shown without its console.
+    pub fn is_briefing(&self) -> bool {
+        self.is_briefing
+    }
+
+    pub(crate) fn loaded(&self) -> Option<&dyn Activity> {
+        match &self.download {
+            Download::Ready(activity) => Some(&**activity),
+            _ => None,
+        }
+    }
+
+    /// Whether a goal's question is put to the room.
+    pub(crate) fn is_voting(&self) -> bool {
+        self.is_voting
+    }
+
+    /// Notes a new step. A download that has failed gets another chance.
+    pub(crate) fn enter(&mut self, entry: Entry) {
+        self.entry = Some(entry);
+        if matches!(self.download, Download::Failed) {
+            self.download = Download::NotAsked;
+        }
+    }
+
+    pub(crate) fn has_entry(&self) -> bool {
+        self.entry.is_some()
+    }
+
+    pub(crate) fn take_entry_if(&mut self, is_due: impl FnOnce(&Entry) -> bool) -> Option<Entry> {
+        self.entry.take_if(|entry| is_due(entry))
+    }
+
+    pub(crate) fn set_has_stage(&mut self, has_stage: bool) {
+        self.has_stage = has_stage;
+    }
+
+    pub(crate) fn set_voting(&mut self, is_voting: bool) {
+        self.is_voting = is_voting;
+    }
+}
+
+impl LessonState {
+    /// Whether an incident's console is on its way. The ordinary page would show the trigger.
+    pub fn awaits_console(&self) -> bool {
+        self.content.is_incident()
+            && !self.activity.is_briefing
+            && matches!(self.activity.download, Download::Pending)
+    }
+
+    /// Whether an incident's console did not load.
+    pub fn lacks_console(&self) -> bool {
+        self.content.is_incident() && matches!(self.activity.download, Download::Failed)
+    }
+
+    /// Drops the activity, and with it any work that it has begun, as the reader leaves the page.
+    pub fn close(&mut self) {
+        self.activity = ActivitySlot::default();
+    }
+
+    /// Whether the step is a goal that is about to begin.
+    pub(crate) fn awaits_goal(&self) -> bool {
+        self.activity.has_entry()
+            && !matches!(self.activity.download, Download::Failed)
+            && self.content.has_goal(self.session().step_id())
+    }
+
+    /// Handles a message, with the activity first and last; returns whether the page looks different.
+    pub(crate) fn dispatch(&mut self, message: Message) -> bool {
+        let message = match message {
+            Message::ActivityLoaded(activity) => {
+                self.install(activity);
+                Message::Changed
+            }
+            // The console has the runbook and the logs, for a learner who looks around first.
+            _ if self.activity.is_briefing && briefing::is_withheld(&message, false) => {
+                self.load_activity();
+                Message::Changed
+            }
+            message => message,
+        };
+        match std::mem::replace(&mut self.activity.download, Download::Pending) {
+            Download::Ready(mut activity) => {
+                let rest = activity.handle(self, message);
+                let looks_different = rest.is_none_or(|message| self.handle(message));
+                activity.sync(self);
+                self.activity.download = Download::Ready(activity);
+                looks_different || self.activity.has_stage
+            }
+            download => {
+                self.activity.download = download;
+                let looks_different = self.handle(message);
+                self.load_activity_if_wanted();
+                looks_different
+            }
+        }
+    }
+
+    fn install(&mut self, activity: Option<Box<dyn Activity>>) {
+        if activity.is_none() && !self.content.is_incident() {
+            self.emit(Effect::Notify(Notice::GoalsUnloaded));
+        }
+        self.activity.is_briefing = false;
+        self.activity.download = activity.map_or(Download::Failed, Download::Ready);
+    }
+
+    /// Gives a guest the stage for good.
+    pub(crate) fn hand_over_to(&mut self, mut guest: Box<dyn Activity>) {
+        guest.take_over(self);
+        self.panels.close_if(|door| !guest.allows_panel(door));
+        self.activity = ActivitySlot {
+            download: Download::Ready(guest),
+            has_stage: true,
+            ..ActivitySlot::default()
+        };
+        self.stage_view.watch();
+        self.emit(Effect::Focus(Control::Page));
+    }
+
+    /// Fetches the goals once the reader sets out, so that they are there when the first comes up.
+    pub(crate) fn load_activity_if_wanted(&mut self) {
+        let has_goals = !self.content.extras().goals.is_empty();
+        let mut is_wanted = has_goals && self.walkthrough.is_playing()
+            || self.awaits_goal()
+            || matches!(self.activity.entry, Some(Entry::Puzzle(_)));
+        if self.content.is_incident() && matches!(self.activity.download, Download::NotAsked) {
+            let session = self.session();
+            is_wanted |=
+                session.step_index() > 0 || session.now().as_nanos() > self.lesson().opening.at;
+            self.activity.is_briefing |= !is_wanted;
+        }
+        if self.activity.is_briefing {
+            briefing::show_cluster(self);
+            briefing::hide_parts(self, &["cuts".to_owned()]);
+        }
+        if is_wanted {
+            self.load_activity();
+        }
+    }
+
+    fn load_activity(&mut self) {
+        if matches!(self.activity.download, Download::NotAsked) {
+            self.activity.download = Download::Pending;
+            self.emit(match self.content.is_incident() {
+                true => Effect::LoadIncident,
+                false => Effect::LoadGoals,
+            });
+        }
+    }
+}

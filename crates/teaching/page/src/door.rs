@@ -1,0 +1,81 @@
+//! What opens beneath the stage, one at a time.
+
+use serde::{Deserialize, Serialize};
+
+/// What can be opened, named by what one wants to do.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub enum Door {
+    /// Faults of machines, messages and the network.
+    Break,
+    /// Parameters.
+    Change,
+    /// The run from close by.
+    Inside(Tab),
+    /// The learner's program.
+    Code,
+    /// A terminal for the run.
+    Type,
+    /// The longer text of a step.
+    Why,
+    /// The stage in words.
+    Words,
+}
+
+/// A part of *Look inside*.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub enum Tab {
+    /// The space-time diagram.
+    Messages,
+    /// The log.
+    Log,
+    /// The charts.
+    Charts,
+    /// What is measured, and what must hold.
+    Figures,
+}
+
+impl Tab {
+    /// Every tab with its name and its id.
+    pub const ALL: [(Self, &'static str, &'static str); 4] = [
+        (Self::Messages, "Messages", "tab-messages"),
+        (Self::Log, "Log", "tab-log"),
+        (Self::Charts, "Charts", "tab-charts"),
+        (Self::Figures, "Metrics", "tab-figures"),
+    ];
+}
+
+/// The panels that can be pinned open, with the names under which the device keeps them.
+const PINNABLE: [(Door, &str); 8] = [
+    (Door::Break, "break"),
+    (Door::Change, "change"),
+    (Door::Inside(Tab::Messages), "messages"),
+    (Door::Inside(Tab::Log), "log"),
+    (Door::Inside(Tab::Charts), "charts"),
+    (Door::Inside(Tab::Figures), "figures"),
+    (Door::Code, "code"),
+    (Door::Type, "type"),
+];
+
+impl Door {
+    /// The pinnable panel of a stored name.
+    pub fn from_name(name: &str) -> Option<Self> {
+        let (door, _) = PINNABLE.into_iter().find(|(_, own)| *own == name)?;
+        Some(door)
+    }
+
+    /// The name under which it is stored; none if it cannot be pinned.
+    pub fn name(self) -> Option<&'static str> {
+        let (_, name) = PINNABLE.into_iter().find(|(door, _)| *door == self)?;
+        Some(name)
+    }
+
+    /// Whether it can always be open.
+    pub fn can_be_pinned(self) -> bool {
+        self.name().is_some()
+    }
+
+    /// Whether it is only for reading, and so cannot change the run.
+    pub(crate) fn is_text(self) -> bool {
+        matches!(self, Self::Why | Self::Words)
+    }
+}

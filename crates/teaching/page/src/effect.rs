@@ -1,0 +1,167 @@
+//! What the state machine asks of the browser.
+
+use std::fmt;
+
+use faultline_storage::progress::LessonProgress;
+
+use crate::door::Door;
+
+/// Something for the browser to do, in the order given.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Effect {
+    /// Draws the page again.
+    Redraw,
+    /// Moves the focus, once the page has been drawn.
+    Focus(Control),
+    /// If the keyboard is in the stage's menu, moves it to the node or message that the menu is of.
+    RefocusStage,
+    /// If the keyboard is in a goal's card, moves it to the main button.
+    RefocusMainButton,
+    /// Scrolls, once the page has been drawn.
+    Reveal(Region),
+    /// Closes the header's menu.
+    CloseMenu,
+    /// Closes it and focuses its button, to which a dialog can give the focus back.
+    LeaveMenu,
+    /// Tells the reader something, above the page.
+    Notify(Notice),
+    /// Sends [`Message::Timer`](crate::Message::Timer) after so many milliseconds, in place of any
+    /// earlier request.
+    StartTimer(Timer, u32),
+    /// Cancels that.
+    StopTimer(Timer),
+    /// Puts this fragment in the address bar, or leaves the one that is there.
+    WriteAddress(Option<String>),
+    /// Takes the address bar back from *What if?*.
+    RestoreAddress,
+    /// Follows a link to this fragment.
+    Navigate(String),
+    /// Copies the link to the run, and answers with
+    /// [`GoalMessage::LinkCopied`](crate::goal::GoalMessage::LinkCopied).
+    CopyLink,
+    /// Adds to the reader's progress in the lesson.
+    SaveProgress(LessonProgress),
+    /// Remembers which panel is always open.
+    SavePinnedPanel(Option<Door>),
+    /// Keeps the vote for as long as the tab is open, so that a reload loses no hands.
+    SaveVote(Option<String>),
+    /// Has the run's program recorded.
+    Record,
+    /// Keeps the recorder near the cursor, so that a goal's next move is recorded quickly.
+    PrepareRecorder,
+    /// Runs the program in the editor.
+    RunEditor,
+    /// Loads the [`LessonGoals`](crate::goal::LessonGoals), and answers with
+    /// [`Message::ActivityLoaded`](crate::Message::ActivityLoaded).
+    LoadGoals,
+    /// Likewise for an [`IncidentConsole`](crate::incident::IncidentConsole).
+    LoadIncident,
+    /// Decodes a grader's feedback, and answers with [`Message::Graded`](crate::Message::Graded)
+    /// unless it is damaged.
+    DecodeFeedback(String),
+    /// Goes on to the next theme.
+    NextTheme,
+    /// Presenter mode has begun, or ended.
+    Present(bool),
+    /// Asks for the whole screen.
+    EnterFullScreen,
+    /// Opens the speaker view, and answers with
+    /// [`Message::SpeakerConnected`](crate::Message::SpeakerConnected) unless that is blocked.
+    OpenSpeakerView,
+    /// Sends the speaker view a new [`Cue`](crate::speaker::Cue), if it is open.
+    UpdateSpeakerView,
+}
+
+/// Something that can be given the focus.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Control {
+    /// The page as a whole, from which every hot-key works.
+    Page,
+    /// The black button.
+    MainButton,
+    /// The options of a step's question.
+    Answers,
+    /// A goal's first choice.
+    FirstOffer,
+    /// The first item of the stage's menu.
+    FirstMenuItem,
+    /// *Compare*.
+    Compare,
+    /// *Code it*.
+    CodeDoor,
+}
+
+/// Something that can be scrolled into view.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Region {
+    /// The very top of the page.
+    Top,
+    /// The header.
+    Header,
+    /// The heading above the stage.
+    Heading,
+    /// The open panel, for which the header makes room in a low window.
+    Panel,
+    /// The stage.
+    Stage,
+    /// The editor.
+    Editor,
+    /// The controls for drawing a partition.
+    PartitionControls,
+    /// The black button, which feedback and narration together can push off a phone's screen.
+    MainButton,
+    /// A goal's hint.
+    Hint,
+    /// A goal's verdict.
+    Verdict,
+    /// The feedback on a goal's decision, or else its next question.
+    Decision,
+}
+
+/// A timer that the browser keeps for the page.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Timer {
+    /// Until the address is written.
+    Address,
+    /// Until a goal goes on by itself.
+    Goal,
+}
+
+/// What the reader is told above the page.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Notice {
+    /// The address names a step that the lesson lacks.
+    UnknownStep,
+    /// The lesson's goals did not load.
+    GoalsUnloaded,
+    /// A link's run no longer has the fingerprint that it was saved with.
+    ReplaysDifferently,
+    /// A link is from a release that saved no fingerprints.
+    SavedByOlderVersion,
+}
+
+impl Notice {
+    /// Whether it holds only until the reader leaves the run.
+    pub fn is_about_run(self) -> bool {
+        matches!(self, Self::ReplaysDifferently | Self::SavedByOlderVersion)
+    }
+}
+
+impl fmt::Display for Notice {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str(match self {
+            Self::UnknownStep => {
+                "This lesson has no step or goal of that name, so it opens at its start."
+            }
+            Self::GoalsUnloaded => "The goals did not load. Check your connection.",
+            Self::ReplaysDifferently => {
+                "This run replays differently from when it was saved. Either Faultline's \
+                 simulation has changed since then, or the run was edited."
+            }
+            Self::SavedByOlderVersion => {
+                "This run was saved by an earlier version of Faultline. The simulation has been \
+                 corrected since, so its results may differ."
+            }
+        })
+    }
+}

@@ -1,0 +1,185 @@
+//! What can be done to what is selected: by the inspector's buttons and by keys alike.
+
+use faultline_course::Session;
+use faultline_systems::commands::Names;
+use faultline_systems::{MessageEnd, MessageReport, NodeReport, SystemInfo};
+use faultline_view::{NodeStatus, Selection};
+
+use crate::intent::Selected;
+use crate::keys::Press;
+
+/// The shortest delay that is offered.
+const DELAY_MS_MIN: u64 = 1;
+
+/// Something that can be done to a machine or a message now, or why it cannot.
+pub struct Fault {
+    /// The button's text.
+    pub label: &'static str,
+    /// The key that does it.
+    pub key: &'static str,
+    /// The command, or why there is none.
+    pub command: Result<String, String>,
+}
+
+impl Fault {
+    /// A fault with its command, unless it is not allowed now.
+    pub fn new(
+        label: &'static str,
+        key: &'static str,
+        allowed: Result<(), &str>,
+        text: String,
+    ) -> Self {
+        Self {
+            label,
+            key,
+            command: allowed.map(|()| text).map_err(str::to_owned),
+        }
+    }
+}
+
+/// What is selected and is still there, in the pane it was selected in.
+pub enum Seen {
+    /// A node.
+    Node(NodeReport),
+    /// A message.
+    Message(MessageReport),
+}
+
+/// Looks at what is selected; none if that is no node or message, or is not there at this time.
+pub fn seen(session: &Session, selected: &Selected) -> Option<Seen> {
+    let lab = (selected.pane < session.pane_count()).then(|| session.lab(selected.pane))?;
+    match &selected.what {
+        Selection::Node(name) => lab.inspect(name).map(Seen::Node),
+        Selection::Message(id) => lab.message(id).map(Seen::Message),
+        Selection::Mark(_) | Selection::None => None,
+    }
+}
+
+/// Whether a system's nodes are programs. Only those can read a wall clock.
+pub fn has_python_nodes(system: &SystemInfo) -> bool {
+    let mut functions = system.code.iter().flat_map(|code| code.functions);
+    system.protocol.is_some() || functions.any(|function| function.name() == "on_message")
+}
+
+/// Crash, start, start empty, pause, resume.
+pub fn to_node(node: &NodeReport) -> [Fault; 5] {
+    let name = &node.name;
+    let if_in = |allowed: &[NodeStatus]| match node.status {
+        status if allowed.contains(&status) => Ok(()),
+        NodeStatus::Up => Err("The node is already up."),
+        NodeStatus::Down => Err("The node is down."),
+        NodeStatus::Paused => Err("The node is already paused."),
+    };
+    let (up, down, paused) = (NodeStatus::Up, NodeStatus::Down, NodeStatus::Paused);
+    let resume = match node.status {
+        NodeStatus::Up => Err("The node is not paused."),
+        _ => if_in(&[paused]),
+    };
+    [
+        Fault::new(
+            "Crash",
+            "Del",
+            if_in(&[up, paused]),
+            format!("crash {name}"),
+        ),
+        Fault::new(
+            "Restart",
+            "O",
+            if_in(&[down, paused]),
+            format!("restart {name}"),
+        ),
+        Fault::new(
+            "Wipe and restart",
+            "",
+            Ok(()),
+            format!("restart {name} --empty"),
+        ),
+        Fault::new("Pause", "H", if_in(&[up]), format!("pause {name}")),
+        Fault::new("Resume", "H", resume, format!("resume {name}")),
+    ]
+}
+
+/// Drop, duplicate.
+pub fn to_message(message: &MessageReport) -> [Fault; 2] {
+    let id = &message.id;
+    [
+        Fault::new("Drop", "Del", flies(message), format!("drop {id}")),
+        Fault::new("Duplicate", "C", flies(message), format!("duplicate {id}")),
+    ]
+}
+
+/// Whether a message of a pane is held back.
+pub fn is_held(session: &Session, pane: usize, message: &MessageReport) -> bool {
+    let lab = session.lab(pane);
+    let id = Names(&lab.node_names()).read_message(&message.id);
+    id.is_ok_and(|id| lab.kernel().held_since(id).is_some())
+}
+
+/// A delay by [`delay_ms`].
+pub fn delay(message: &MessageReport) -> Fault {
+    let text = format!("delay {} {}ms", message.id, delay_ms(message));
+    Fault::new("Delay", "H", flies(message), text)
+}
+
+/// Whether a message can still be changed; why not.
+pub fn flies(message: &MessageReport) -> Result<(), &'static str> {
+    match message.end {
+        None => Ok(()),
+        Some(MessageEnd::Delivered { .. }) => Err(
+            "The message has already arrived. Step back first, or drag its arrow in Look \
+                 inside.",
+        ),
+        Some(MessageEnd::Lost { .. }) => Err("The message is already lost."),
+    }
+}
+
+/// A delay that shows: the message takes twice its time.
+pub fn delay_ms(message: &MessageReport) -> u64 {
+    let way = message.arrives.map(|arrives| arrives.since(message.sent));
+    let millis = way.map_or(0, |way| way.as_nanos() / 1_000_000);
+    millis.max(DELAY_MS_MIN)
+}
+
+/// The command that crashes a node, given by its index, or restarts it if it is down.
+pub(crate) fn crash_or_restart(session: &Session, node: usize) -> Option<String> {
+    let lab = session.lab(session.followed_pane());
+    let node = lab.inspect(lab.node_names().get(node)?)?;
+    let [crash, restart, ..] = to_node(&node);
+    crash.command.or(restart.command).ok()
+}
+
+/// The command that a key stands for, given what is selected; or why there is none.
+pub(crate) fn command_for(
+    session: &Session,
+    selected: &Selected,
+    press: Press,
+) -> Result<String, String> {
+    if press == Press::Join {
+        return Ok("heal".to_owned());
+    }
+    let fault = match seen(session, selected) {
+        Some(Seen::Node(node)) => {
+            let [crash, restart, _, pause, resume] = to_node(&node);
+            match press {
+                Press::Break => crash,
+                Press::Restart => restart,
+                Press::Hold if node.status == NodeStatus::Paused => resume,
+                Press::Hold => pause,
+                _ => return Err("Only messages can be duplicated, not nodes.".to_owned()),
+            }
+        }
+        Some(Seen::Message(message)) => {
+            let [drop, copy] = to_message(&message);
+            match press {
+                Press::Break => drop,
+                Press::Copy => copy,
+                Press::Hold => delay(&message),
+                _ => return Err("Only nodes can be restarted, not messages.".to_owned()),
+            }
+        }
+        None => return Err("Select a node or a message on the stage first.".to_owned()),
+    };
+    fault
+        .command
+        .map_err(|why| format!("{}: {}", fault.label, why))
+}

@@ -1,0 +1,173 @@
+//! A lesson's goals as an [`Activity`]: when one begins and ends, and where its results go.
+
+mod active;
+
+use std::rc::Rc;
+
+use faultline_course::goal::Goal;
+use faultline_course::puzzle::Puzzle;
+use faultline_course::{Run, Session};
+use faultline_sim::Time;
+use faultline_storage::results::GoalResult;
+use faultline_storage::{Full, Store};
+
+use crate::activity::{Activity, Entry};
+use crate::speaker::ActivityCue;
+use crate::{LessonState, Message};
+pub use active::{ActiveGoal, Author};
+
+/// What only a goal's own controls send.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum GoalMessage {
+    /// The next hint is wanted.
+    Hint,
+    /// A new attempt is wanted.
+    Restart,
+    /// The learner goes on without having solved it.
+    Skip,
+    /// The attempt's link is wanted.
+    CopyLink,
+    /// It is on the clipboard, or could not be put there.
+    LinkCopied(bool),
+}
+
+/// The learner's results on this device. They are not effects, because goals also read them, and
+/// because their code is to load with the goals.
+pub trait Records {
+    /// The browser's storage.
+    fn store(&self) -> &dyn Store;
+    /// Tells the learner if something could not be saved.
+    fn report(&self, saved: Result<(), Full>);
+    /// The address of the learner's best solution to a goal.
+    fn solution(&self, slug: &str, goal: &str) -> Option<String>;
+    /// Saves how a goal ended, unless a better result is known.
+    fn save_result(&self, slug: &str, goal: &str, result: GoalResult);
+    /// Saves the run with which a puzzle has just been solved, if it is the learner's best.
+    fn save_puzzle(&self, session: &Session);
+}
+
+/// See the [module](self).
+pub struct LessonGoals {
+    goals: Vec<Rc<Goal>>,
+    active: Option<ActiveGoal>,
+    records: Rc<dyn Records>,
+}
+
+impl LessonGoals {
+    /// A lesson without goals needs this too, for the puzzles that a search finds.
+    pub fn new(goals: Vec<Goal>, records: Rc<dyn Records>) -> Self {
+        Self {
+            goals: goals.into_iter().map(Rc::new).collect(),
+            active: None,
+            records,
+        }
+    }
+
+    /// The goal that has the stage.
+    pub fn active(&self) -> Option<&ActiveGoal> {
+        self.active.as_ref()
+    }
+
+    pub(crate) fn find(&self, id: &str) -> Option<&Rc<Goal>> {
+        self.goals.iter().find(|goal| goal.id == id)
+    }
+
+    pub(crate) fn records(&self) -> &dyn Records {
+        &*self.records
+    }
+
+    /// The lesson's own challenge for a puzzle, or else one made for what a search has found.
+    fn goal_for(&self, puzzle: &Puzzle, session: &Session, speed: f64) -> Rc<Goal> {
+        let task = |run: &Run| {
+            (
+                run.seed,
+                run.commands.clone(),
+                run.code.clone(),
+                run.with_all_params(session.system()).params,
+            )
+        };
+        let is_own = |goal: &&Rc<Goal>| {
+            goal.puzzle.as_ref() == Some(&puzzle.property)
+                && task(&goal.start) == task(&puzzle.start())
+        };
+        self.goals.iter().find(is_own).cloned().unwrap_or_else(|| {
+            let mut goal = Goal::of_puzzle(
+                puzzle,
+                session.lab(0),
+                Time::ZERO + session.duration(),
+                speed,
+            );
+            // Its links and its score must not pass for those of the lesson's own puzzle.
+            goal.id = format!("found-{}", goal.id);
+            goal.start.step.clone_from(&goal.id);
+            Rc::new(goal)
+        })
+    }
+
+    fn begin(&self, page: &mut LessonState, entry: &Entry) -> Option<ActiveGoal> {
+        let session = page.session();
+        let goal = match entry {
+            Entry::Puzzle(puzzle) => self.goal_for(puzzle, session, page.lesson().speed),
+            Entry::Step | Entry::Link => Rc::clone(self.find(session.step_id())?),
+        };
+        ActiveGoal::begin(page, goal, entry, Rc::clone(&self.records))
+    }
+
+    fn end(&mut self, page: &mut LessonState) {
+        if let Some(mut active) = self.active.take() {
+            active.stop_timer(page);
+        }
+    }
+}
+
+impl Activity for LessonGoals {
+    fn handle(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
+        match &mut self.active {
+            Some(active) => active.handle(page, message),
+            None => Some(message),
+        }
+    }
+
+    fn sync(&mut self, page: &mut LessonState) {
+        if page.activity.has_stage() && page.activity.has_entry() {
+            release_stage(page);
+        }
+        // The step's own run has a tape, which the goal's shorter one would not find.
+        let is_ready = !page.is_leading_in() && !page.session().needs_recording();
+        // A vote's result keeps the stage until the speaker goes on.
+        let has_bars = page.walkthrough.shows_bars(page.session());
+        let is_due = |entry: &Entry| is_ready && (!has_bars || matches!(entry, Entry::Puzzle(_)));
+        if let Some(entry) = page.activity.take_entry_if(is_due) {
+            self.end(page);
+            self.active = self.begin(page, &entry);
+        }
+        if let Some(active) = self.active.as_mut().filter(|_| page.activity.has_stage()) {
+            active.sync(page);
+        }
+        if !page.activity.has_stage() {
+            self.end(page);
+        }
+        let is_voting = self.active().is_some_and(ActiveGoal::is_voting);
+        page.activity.set_voting(is_voting);
+    }
+
+    fn cue(&self, page: &LessonState) -> Option<ActivityCue> {
+        let active = self.active()?;
+        let hints = active.goal().hints.join(" ");
+        Some(ActivityCue {
+            button: active.main_button(page),
+            status: format!("{} Hints: {hints}", active.status()),
+        })
+    }
+}
+
+/// Gives the stage back to the lesson.
+fn release_stage(page: &mut LessonState) {
+    page.activity.set_has_stage(false);
+    page.selection.deselect();
+    page.stage_view.begin_step();
+    page.panels.return_to_pinned();
+    page.playback.set_clickable(None);
+    page.playback.set_speed(page.lesson().speed);
+    page.playback.change(|session| session.confine(None));
+}

@@ -1,0 +1,355 @@
+//! The goal that has the stage: it drives a [`Play`] with the playback, and keeps what came of it.
+
+mod input;
+mod vote;
+mod words;
+
+use std::rc::Rc;
+
+use faultline_course::Run;
+use faultline_course::goal::{Board, Goal, Input, Kind, Offer, Play, Subject};
+use faultline_sim::Time;
+use faultline_storage::history;
+use faultline_storage::results::GoalResult;
+use faultline_storage::shown::Shown;
+use faultline_view::display::Rect;
+
+use super::{Records, release_stage};
+use crate::activity::Entry;
+use crate::state::ViewChoice;
+use crate::{Control, Effect, LessonState, Region, Timer, address_of};
+
+/// How long *Show me* points at a move before making it, and rests before time runs on.
+const SHOW_MOVE_MS: u32 = 1_800;
+const SHOW_REST_MS: u32 = 800;
+/// It leaves the feedback on a decision up for long enough to be read.
+const SHOW_FEEDBACK_MS: u32 = 4_000;
+
+/// The black button rests as a verdict appears, or a late *Skip ahead* would dismiss it unread.
+const VERDICT_MS: u32 = 600;
+
+/// Whose attempt is on the stage.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Author {
+    /// The learner's own.
+    Learner,
+    /// It came in a link, and has not been touched.
+    Link,
+    /// *Show me* has had a hand in it, or may have had before the page was reloaded.
+    Solution,
+}
+
+/// A goal that is being played.
+pub struct ActiveGoal {
+    goal: Rc<Goal>,
+    play: Play,
+    board: Board,
+    author: Author,
+    records: Rc<dyn Records>,
+    /// The run to go back to after a puzzle.
+    run_before: Option<Run>,
+    /// The run that it began with, until the judge has accepted that.
+    unjudged: Option<Run>,
+    /// The address of the learner's solution from an earlier attempt.
+    saved_solution: Option<String>,
+    hints_seen: usize,
+    shows_hint: bool,
+    is_untouched: bool,
+    /// No goal of this kind has been solved on this device, so the controls are explained.
+    is_coached: bool,
+    menu: Option<(Subject, Rect)>,
+    /// During a vote, the hands for each of the board's offers.
+    hands: Vec<u32>,
+    /// An input that came while the run was being recorded.
+    queued: Option<Input>,
+    was_link_copied: Option<bool>,
+    is_timer_running: bool,
+    last_announcement: String,
+}
+
+fn coaching_key(kind: Kind) -> String {
+    let kind = kind.label().to_ascii_lowercase().replace(' ', "-");
+    format!("faultline.coached.{kind}")
+}
+
+fn not_possible(why: impl AsRef<str>) -> String {
+    format!("That is not possible: {}.", why.as_ref())
+}
+
+impl ActiveGoal {
+    /// Takes over the stage, unless a link has brought a run that is no attempt at the goal.
+    pub(super) fn begin(
+        page: &mut LessonState,
+        goal: Rc<Goal>,
+        entry: &Entry,
+        records: Rc<dyn Records>,
+    ) -> Option<Self> {
+        let (run, is_link) = (page.session().run(), matches!(entry, Entry::Link));
+        let play = page.playback.change(|session| {
+            if !is_link {
+                session.go_to(&goal.start).ok()?;
+            } else if !goal.period().contains(&Time::from_nanos(run.at)) {
+                return None;
+            }
+            Play::new(Rc::clone(&goal), session).ok()
+        })?;
+        take_stage(page, &goal);
+
+        let (slug, session) = (&page.lesson().slug, page.session());
+        let saved_solution = records.solution(slug, &goal.id);
+        let may_be_shown = || {
+            Shown::read(records.store(), slug, &goal.id).covers(session)
+                && (saved_solution.is_none() || saved_solution != address_of(session).ok())
+        };
+        let author = match is_link {
+            true if may_be_shown() => Author::Solution,
+            true => Author::Link,
+            false => Author::Learner,
+        };
+        Some(Self {
+            play,
+            board: Board::default(),
+            author,
+            run_before: matches!(entry, Entry::Puzzle(_)).then(|| run.clone()),
+            unjudged: Some(run),
+            saved_solution,
+            hints_seen: 0,
+            shows_hint: false,
+            is_untouched: true,
+            is_coached: records.store().get(&coaching_key(goal.kind())).is_none(),
+            menu: None,
+            hands: Vec::new(),
+            queued: None,
+            was_link_copied: None,
+            is_timer_running: false,
+            last_announcement: String::new(),
+            goal,
+            records,
+        })
+    }
+
+    /// The goal.
+    pub fn goal(&self) -> &Goal {
+        &self.goal
+    }
+
+    /// Its checklist, offers and verdict.
+    pub fn board(&self) -> &Board {
+        &self.board
+    }
+
+    /// Whose attempt it is.
+    pub fn author(&self) -> Author {
+        self.author
+    }
+
+    /// Whether the learner has done nothing yet.
+    pub fn is_untouched(&self) -> bool {
+        self.is_untouched
+    }
+
+    /// Whether the judge or the recorder has yet to catch up.
+    pub fn is_busy(&self, page: &LessonState) -> bool {
+        self.play.is_busy(page.session())
+    }
+
+    /// Whether there is a move to take back.
+    pub fn can_undo(&self, page: &LessonState) -> bool {
+        self.play.can_undo(page.session())
+    }
+
+    /// The node or message whose moves are offered on the stage, and its place in the window.
+    pub fn menu(&self) -> Option<&(Subject, Rect)> {
+        self.menu.as_ref()
+    }
+
+    /// What can be done to something on the stage.
+    pub fn offers_for(&self, subject: &Subject) -> Vec<&Offer> {
+        let offers = self.board.offers.iter();
+        offers.filter(|offer| offer.subject == *subject).collect()
+    }
+
+    /// The offer that *Show me* is about to take.
+    pub fn demonstrated_offer(&self, page: &LessonState) -> Option<&Offer> {
+        self.play.next_offer(page.session(), &self.board)
+    }
+
+    /// Whether the attempt's link was copied, once that has been tried.
+    pub fn was_link_copied(&self) -> Option<bool> {
+        self.was_link_copied
+    }
+
+    /// A solved goal starts afresh, but the address of its solution may still have to be handed in.
+    pub fn saved_solution(&self, page: &LessonState) -> Option<&str> {
+        let is_wanted = self.is_untouched && !self.board.is_won() && !page.is_presenting();
+        self.saved_solution.as_deref().filter(|_| is_wanted)
+    }
+
+    /// Brings the judge, the playback and the board up to date with each other.
+    pub(super) fn sync(&mut self, page: &mut LessonState) {
+        let has_caught_up = !self.is_busy(page) || self.judge(page);
+        if self.author == Author::Learner {
+            self.records
+                .report(self.shown_attempts(page).note_own(page.session()));
+        }
+        if !has_caught_up {
+            return;
+        }
+        if let Some(input) = self.queued.take() {
+            return self.act(page, input);
+        }
+        if let Some(destination) = self.play.take_destination() {
+            page.playback.play_until(destination);
+        }
+        let beginning = page.session().beginning();
+        if page.session().now() < beginning {
+            page.playback.seek(beginning);
+        }
+        let board = self.play.board(page.session());
+        let has_ended = board.verdict.is_some() && board.verdict != self.board.verdict;
+        if board.feedback != self.board.feedback
+            || board.question != self.board.question && !self.is_untouched
+        {
+            page.emit(Effect::Reveal(Region::Decision));
+        }
+        self.board = board;
+        if has_ended {
+            self.conclude(page);
+        }
+        if self.play.is_following() && !page.playback.is_playing() && !self.is_timer_running {
+            let pause_ms = match self.play.next_move() {
+                _ if self.board.feedback.is_some() => SHOW_FEEDBACK_MS,
+                Some(_) => SHOW_MOVE_MS,
+                None => SHOW_REST_MS,
+            };
+            self.start_timer(page, pause_ms);
+        }
+        self.mark_stage(page);
+        self.announce(page);
+    }
+
+    /// Lets the judge work for a while; returns whether it has caught up.
+    fn judge(&mut self, page: &mut LessonState) -> bool {
+        if !self.is_timer_running && !page.session().needs_recording() {
+            let outcome = page.playback.change(|session| self.play.update(session));
+            match (outcome, self.unjudged.take()) {
+                (Ok(()), _) => {}
+                // A link from before the step was a goal may have any faults. It opens as it is.
+                (Err(why), Some(run)) => {
+                    release_stage(page);
+                    let _ = page.playback.change(|session| session.go_to(&run));
+                    page.status
+                        .refuse(format!("This run does not count for the goal: {why}."));
+                    return false;
+                }
+                (Err(why), None) => page.status.refuse(not_possible(why)),
+            }
+            if !self.is_busy(page) {
+                return true;
+            }
+            // The browser gets a turn between the runs of a test.
+            self.start_timer(page, 0);
+        }
+        if self.goal.kind() == Kind::Tune {
+            self.board = self.play.board(page.session());
+            self.board.verdict = None;
+        }
+        false
+    }
+
+    fn start_timer(&mut self, page: &mut LessonState, after_ms: u32) {
+        self.is_timer_running = true;
+        page.emit(Effect::StartTimer(Timer::Goal, after_ms));
+    }
+
+    pub(super) fn stop_timer(&mut self, page: &mut LessonState) {
+        if std::mem::take(&mut self.is_timer_running) {
+            page.emit(Effect::StopTimer(Timer::Goal));
+        }
+    }
+
+    fn conclude(&mut self, page: &mut LessonState) {
+        self.play.stop_following();
+        (self.shows_hint, self.was_link_copied) = (false, None);
+        page.emit(Effect::Reveal(Region::Verdict));
+        if self.goal.kind() == Kind::Break {
+            self.start_timer(page, VERDICT_MS);
+        }
+        if !self.board.is_won() || self.author != Author::Learner {
+            return;
+        }
+        self.is_coached = false;
+        let (records, key) = (&self.records, coaching_key(self.goal.kind()));
+        records.report(history::save(records.store(), &key, "yes"));
+        if self.goal.puzzle.is_some() && !page.is_presenting() {
+            records.save_puzzle(page.session());
+        }
+        if let Ok(link) = address_of(page.session()) {
+            let moves = self.board.moves;
+            self.save_result(page, GoalResult::Solved { moves, link });
+        }
+    }
+
+    /// What the device knows of this goal's solution having been shown.
+    fn shown_attempts(&self, page: &LessonState) -> Shown<'_> {
+        Shown::read(self.records.store(), &page.lesson().slug, &self.goal.id)
+    }
+
+    /// What a room achieves is not the presenter's own progress.
+    fn save_result(&self, page: &LessonState, result: GoalResult) {
+        if page.content.has_goal(&self.goal.id) && !page.is_presenting() {
+            self.records
+                .save_result(&page.lesson().slug, &self.goal.id, result);
+        }
+    }
+
+    /// Hides what the goal does not need, and rings what can be clicked.
+    fn mark_stage(&self, page: &mut LessonState) {
+        let mut focus = page.session().focus_during(&self.goal);
+        if !self.is_untouched {
+            focus.marks.clear();
+        }
+        page.playback.set_focus(focus);
+        let subject = |offer: &Offer| offer.subject.clone();
+        let mut subjects: Vec<_> = match self.play.is_following() {
+            true => Vec::from_iter(self.demonstrated_offer(page).map(subject)),
+            false => self.board.offers.iter().map(subject).collect(),
+        };
+        subjects.dedup();
+        page.playback.set_clickable(Some(subjects));
+    }
+
+    /// Tells a screen reader what has changed, once time rests.
+    fn announce(&mut self, page: &mut LessonState) {
+        let Some(words) = self.spoken_status(page) else {
+            return;
+        };
+        if words == self.last_announcement {
+            return;
+        }
+        // The first follows the task, which has yet to be heard.
+        let announcement = match self.last_announcement.is_empty() {
+            true => format!("{} {words}", page.status.announcement()),
+            false => words.clone(),
+        };
+        page.status.announce(announcement);
+        self.last_announcement = words;
+    }
+}
+
+fn take_stage(page: &mut LessonState, goal: &Goal) {
+    page.playback.pause();
+    page.playback.set_speed(goal.speed);
+    page.clear_stage();
+    page.walkthrough.stop();
+    page.walkthrough.close_vote();
+    page.activity.set_has_stage(true);
+    page.panels.close();
+    page.selection.set_partitioning(false);
+    page.stage_view.choose(ViewChoice::Show(goal.view));
+    if let Some(task) = &goal.task {
+        page.status.announce(format!("{} {task}", goal.title));
+        page.emit(Effect::Focus(Control::Page));
+    }
+    page.emit(Effect::Reveal(Region::Top));
+}

@@ -1,0 +1,356 @@
+//! What the learner's clicks and keys mean during a goal.
+
+use faultline_course::Session;
+use faultline_course::goal::{Input, Kind, Subject};
+use faultline_storage::results::GoalResult;
+use faultline_view::Selection;
+use faultline_view::display::Rect;
+
+use super::{ActiveGoal, Author, not_possible};
+use crate::goal::{GoalMessage, release_stage};
+use crate::intent::{Intent, Selected};
+use crate::keys::Press;
+use crate::{Control, Effect, LessonState, Message, Region, Timer};
+
+/// What the black button does now.
+enum MainAction {
+    StopShowing,
+    Leave,
+    SkipAhead,
+    /// Lets time run or starts the test, under this label.
+    Run(String),
+    Retry,
+    /// Nothing until the learner has chosen.
+    Choose,
+    /// Makes the move that has won a vote.
+    Elect(String),
+}
+
+impl ActiveGoal {
+    pub(in crate::goal) fn handle(
+        &mut self,
+        page: &mut LessonState,
+        message: Message,
+    ) -> Option<Message> {
+        match message {
+            Message::Goal(own) => self.handle_own(page, own),
+            Message::Timer(Timer::Goal) => self.continue_showing(page),
+            Message::Press(press) => return (!self.press(page, press)).then_some(message),
+            Message::Intent(Intent::Inject(command)) => self.act(page, Input::Move(command)),
+            Message::Intent(Intent::Offer(selected, anchor)) => self.click(page, selected, anchor),
+            Message::Intent(Intent::Select(_) | Intent::Seek(_)) => {
+                self.stop_showing(page);
+                self.close_menu(page);
+                return Some(message);
+            }
+            // The other panels would change the run behind the goal's back.
+            Message::TogglePanel(door) if !door.is_text() => {}
+            _ => return Some(message),
+        }
+        None
+    }
+
+    fn handle_own(&mut self, page: &mut LessonState, message: GoalMessage) {
+        match message {
+            GoalMessage::Hint => self.show_next_hint(page),
+            GoalMessage::Restart => {
+                self.act(page, Input::Restart);
+                page.emit(Effect::Focus(Control::MainButton));
+            }
+            GoalMessage::Skip => {
+                if !self.goal.is_challenge() {
+                    self.save_result(page, GoalResult::Skipped);
+                }
+                self.leave(page);
+            }
+            GoalMessage::CopyLink => page.emit(Effect::CopyLink),
+            GoalMessage::LinkCopied(is_copied) => {
+                self.was_link_copied = Some(is_copied);
+                page.status.announce(match is_copied {
+                    true => "Link copied.",
+                    false => "Copy the link from its field.",
+                });
+            }
+        }
+    }
+
+    /// Returns whether the goal has taken the key or button.
+    fn press(&mut self, page: &mut LessonState, press: Press) -> bool {
+        let kind = self.goal.kind();
+        match press {
+            Press::Advance if page.is_presenting() => self.advance_by_remote(page),
+            Press::Onward | Press::Advance => self.go_onward(page),
+            Press::Vote => self.begin_vote(page),
+            Press::Hand(choice, change) => {
+                self.count(page, choice, |hands| hands.saturating_add_signed(change));
+                page.refocus_after_hand();
+            }
+            Press::Hands(choice, hands) => self.count(page, choice, |_| hands.into()),
+            Press::Close if self.is_voting() => self.close_vote(),
+            Press::Close if self.menu.is_some() => self.close_menu(page),
+            Press::Undo if self.can_undo(page) => self.act(page, Input::Undo),
+            Press::Solve => self.show_solution(page),
+            Press::Backward if self.goal.is_challenge() => self.leave(page),
+            Press::Play if page.playback.is_playing() => {
+                self.stop_showing(page);
+                page.playback.pause();
+            }
+            Press::Play
+                if matches!(kind, Kind::Break | Kind::Decide) && self.board.verdict.is_none() =>
+            {
+                self.go_onward(page);
+            }
+            Press::Hold if page.selection.selected().what == Selection::None => {
+                self.show_next_hint(page);
+            }
+            Press::Hold => self.shortcut(page, &["hold", "deliver", "pause", "resume"]),
+            Press::Break => self.shortcut(page, &["crash", "drop"]),
+            Press::Restart => self.shortcut(page, &["restart"]),
+            Press::Copy => self.shortcut(page, &["duplicate"]),
+            Press::Join => self.act(page, Input::Move("heal".to_owned())),
+            Press::Toggle(node) => {
+                let name = page.session().lab(0).node_names().get(node).cloned();
+                page.selection.select(Selected {
+                    what: name.map_or(Selection::None, Selection::Node),
+                    pane: page.selection.selected().pane,
+                });
+                self.shortcut(page, &["crash", "restart"]);
+            }
+            Press::Play | Press::Forward | Press::Back | Press::Start | Press::End => {
+                self.stop_showing(page);
+                self.close_menu(page);
+                // Looking ahead would give the next decision away.
+                return kind == Kind::Decide;
+            }
+            Press::Door(door) => return !door.is_text(),
+            Press::Undo
+            | Press::Redo
+            | Press::Compare
+            | Press::Extend
+            | Press::Next
+            | Press::Previous
+            | Press::View => {}
+            _ => return false,
+        }
+        true
+    }
+
+    fn main_action(&self, page: &LessonState) -> MainAction {
+        let (board, is_test) = (&self.board, self.goal.kind() == Kind::Tune);
+        let testing = || MainAction::Run("Testing\u{2026}".to_owned());
+        match &board.button {
+            _ if self.play.is_following() => MainAction::StopShowing,
+            _ if board.is_won() => MainAction::Leave,
+            _ if page.playback.is_playing() && !is_test && board.feedback.is_none() => {
+                MainAction::SkipAhead
+            }
+            _ if is_test && self.queued == Some(Input::Onward) => testing(),
+            Some(label) => MainAction::Run(label.clone()),
+            None if is_test && board.verdict.is_none() => testing(),
+            None if is_test => MainAction::Run("Replay the failure".to_owned()),
+            None if board.verdict.is_some() => MainAction::Retry,
+            None => self.elected().map_or(MainAction::Choose, MainAction::Elect),
+        }
+    }
+
+    /// The words on the black button.
+    pub fn main_button(&self, page: &LessonState) -> String {
+        let label = match self.main_action(page) {
+            MainAction::StopShowing => "Stop showing",
+            MainAction::Leave if page.content.is_playground() => "Back to the playground",
+            MainAction::Leave if self.goal.is_challenge() => "Back to the lesson",
+            MainAction::Leave => {
+                let step = &page.lesson().steps[page.session().step_index()];
+                &step.action.label
+            }
+            MainAction::SkipAhead => "Skip ahead",
+            MainAction::Run(label) => return label,
+            MainAction::Retry => "Try again",
+            MainAction::Elect(_) => "Play the top answer",
+            MainAction::Choose if self.goal.kind() == Kind::Diagnose => "Choose a cause",
+            MainAction::Choose => "Next decision",
+        };
+        label.to_owned()
+    }
+
+    /// Whether the black button has nothing to do for the moment.
+    pub fn is_main_button_idle(&self, page: &LessonState) -> bool {
+        self.is_verdict_new() || matches!(self.main_action(page), MainAction::Choose)
+    }
+
+    fn is_verdict_new(&self) -> bool {
+        self.board.verdict.is_some() && self.is_timer_running
+    }
+
+    fn go_onward(&mut self, page: &mut LessonState) {
+        match self.main_action(page) {
+            MainAction::StopShowing => {
+                self.stop_showing(page);
+                page.playback.pause();
+            }
+            MainAction::Leave | MainAction::Retry if self.is_verdict_new() => {}
+            MainAction::Leave => self.leave(page),
+            MainAction::SkipAhead => skip_ahead(page),
+            MainAction::Run(_) => self.act(page, Input::Onward),
+            MainAction::Retry => self.act(page, Input::Restart),
+            MainAction::Elect(command) => self.act(page, Input::Move(command)),
+            MainAction::Choose => {
+                page.status.announce("Choose an answer first.");
+                page.emit(Effect::Focus(Control::FirstOffer));
+            }
+        }
+    }
+
+    /// A remote control cannot make moves. Where the black button would wait for one or go round in
+    /// a circle, it shows the solution, and then hurries that along.
+    fn advance_by_remote(&mut self, page: &mut LessonState) {
+        if self.is_busy(page) || self.is_verdict_new() {
+            return;
+        }
+        let is_lost = self.board.verdict.is_some() && !self.board.is_won();
+        let is_stuck = is_lost || matches!(self.main_action(page), MainAction::Choose);
+        let can_show = !self.goal.solution.is_empty() && self.author != Author::Solution;
+        match self.play.is_following() {
+            true if page.playback.is_playing() => skip_ahead(page),
+            true => self.continue_showing(page),
+            false if !is_stuck => self.go_onward(page),
+            false if can_show => self.show_solution(page),
+            false => self.leave(page),
+        }
+    }
+
+    pub(super) fn act(&mut self, page: &mut LessonState, input: Input) {
+        self.close_vote();
+        self.stop_showing(page);
+        self.close_menu(page);
+        // A setting replaces the run, so it need not wait for the judge.
+        let is_setting = self.goal.kind() == Kind::Tune && matches!(input, Input::Move(_));
+        if self.is_busy(page) && input != Input::Restart && !is_setting {
+            // A move that waits is never displaced by the press that is meant to play it out.
+            if self.queued.is_none() || input != Input::Onward {
+                self.queued = Some(input);
+            }
+            return;
+        }
+        page.playback.pause();
+        let outcome = page
+            .playback
+            .change(|session| self.play.act(session, &input));
+        page.status.report(outcome.map_err(not_possible));
+        (self.is_untouched, self.queued) = (false, None);
+        if input == Input::Restart || self.author == Author::Link {
+            self.author = Author::Learner;
+        }
+        if self.goal.kind() != Kind::Tune {
+            // The button that had the focus may be gone.
+            page.emit(Effect::RefocusMainButton);
+        }
+        if self.goal.kind() == Kind::Break || input == Input::Restart {
+            page.emit(Effect::Reveal(Region::Stage));
+        }
+    }
+
+    fn show_next_hint(&mut self, page: &mut LessonState) {
+        let hints = &self.goal.hints;
+        if hints.is_empty() {
+            return;
+        }
+        self.hints_seen = self.hints_seen % hints.len() + 1;
+        self.shows_hint = true;
+        page.status
+            .announce(format!("Hint: {}", hints[self.hints_seen - 1]));
+        page.emit(Effect::Reveal(Region::Hint));
+    }
+
+    fn show_solution(&mut self, page: &mut LessonState) {
+        if self.goal.solution.is_empty() {
+            return;
+        }
+        self.act(page, Input::Restart);
+        self.play.follow(&self.goal.solution);
+        (self.author, self.shows_hint) = (Author::Solution, false);
+        self.save_result(page, GoalResult::Shown);
+        self.records
+            .report(self.shown_attempts(page).note_solution());
+        page.emit(Effect::Focus(Control::MainButton));
+    }
+
+    /// Ends the wait, and makes the solution's next move if one is due.
+    fn continue_showing(&mut self, page: &mut LessonState) {
+        self.stop_timer(page);
+        if self.play.is_following() && !self.is_busy(page) && !page.playback.is_playing() {
+            let outcome = page
+                .playback
+                .change(|session| self.play.advance_script(session));
+            page.status.report(outcome.map_err(not_possible));
+        }
+    }
+
+    fn stop_showing(&mut self, page: &mut LessonState) {
+        self.play.stop_following();
+        self.stop_timer(page);
+    }
+
+    /// Goes on with the lesson, or back to where a challenge was taken up.
+    fn leave(&mut self, page: &mut LessonState) {
+        page.playback.pause();
+        release_stage(page);
+        match self.run_before.take() {
+            Some(run) => _ = page.playback.change(|session| session.go_to(&run)),
+            None if self.goal.is_challenge() => page.go_to_step(usize::MAX),
+            None => page.take_step(Session::take_step),
+        }
+        page.emit(Effect::Focus(Control::Page));
+    }
+
+    /// A node or a message was clicked.
+    fn click(&mut self, page: &mut LessonState, selected: Selected, anchor: Rect) {
+        let subject = subject_of(&selected.what);
+        match (self.goal.kind(), &self.offers_for(&subject)[..]) {
+            (Kind::Decide, [choice]) => self.act(page, Input::Move(choice.command.clone())),
+            (Kind::Break, _) => {
+                self.stop_showing(page);
+                page.playback.pause();
+                self.menu = Some((subject, anchor));
+                page.selection.select(selected);
+                page.status.clear_refusal();
+                page.emit(Effect::Focus(Control::FirstMenuItem));
+            }
+            _ => {}
+        }
+    }
+
+    /// Makes the first move on what is selected that begins with one of these words.
+    fn shortcut(&mut self, page: &mut LessonState, verbs: &[&str]) {
+        let offers = self.offers_for(&subject_of(&page.selection.selected().what));
+        let offer = verbs
+            .iter()
+            .find_map(|verb| offers.iter().find(|offer| offer.command.starts_with(verb)));
+        match offer.map(|offer| offer.command.clone()) {
+            Some(command) => self.act(page, Input::Move(command)),
+            None => page
+                .status
+                .refuse(not_possible("this goal does not offer that move now")),
+        }
+    }
+
+    fn close_menu(&mut self, page: &mut LessonState) {
+        if self.menu.take().is_some() {
+            page.emit(Effect::RefocusStage);
+        }
+        page.selection.deselect();
+    }
+}
+
+fn skip_ahead(page: &mut LessonState) {
+    let until = page.playback.playing_until();
+    page.playback.seek(until.unwrap_or_default());
+}
+
+fn subject_of(selection: &Selection) -> Subject {
+    match selection {
+        Selection::Node(name) => Subject::Node(name.to_string()),
+        Selection::Message(id) => Subject::Message(id.to_string()),
+        Selection::Mark(_) | Selection::None => Subject::System,
+    }
+}

@@ -1,0 +1,166 @@
+//! How a goal stands, in words.
+
+use faultline_course::goal::{Board, Kind, Mark, Subject, Verdict};
+use faultline_sim::Span;
+
+use super::{ActiveGoal, Author};
+use crate::{LessonState, clock};
+
+impl ActiveGoal {
+    /// The verdict on the attempt, or else the feedback on its last decision, with its heading.
+    pub fn outcome(&self) -> Option<(&str, &Verdict)> {
+        let verdict = self
+            .board
+            .verdict
+            .as_ref()
+            .or(self.board.feedback.as_ref())?;
+        let heading = match self.author {
+            Author::Solution if self.board.is_won() => "That is one solution.",
+            _ => &verdict.heading,
+        };
+        Some((heading, verdict))
+    }
+
+    /// The hint that is shown, with its label.
+    pub fn hint(&self) -> Option<(String, &str)> {
+        let hints = &self.goal.hints;
+        let hint = hints.get(self.hints_seen.checked_sub(1)?)?;
+        let label = || format!("Hint {} of {}: ", self.hints_seen, hints.len());
+        self.shows_hint.then(|| (label(), hint.as_str()))
+    }
+
+    /// What time is doing.
+    pub fn caption(&self, page: &LessonState) -> String {
+        let session = page.session();
+        let now = match session.end().since(session.beginning()) < Span::from_secs(1) {
+            true => clock::milliseconds(session.now().as_nanos()),
+            false => clock::seconds(session.now().as_nanos()),
+        };
+        match self.goal.kind() {
+            Kind::Tune => {
+                let caption = self.board.caption.as_deref();
+                caption.unwrap_or("Not tested yet").to_owned()
+            }
+            _ if page.playback.is_playing() => "Time is running".to_owned(),
+            _ if self.board.verdict.is_some() => format!("Ended at {now}"),
+            _ => format!("Paused at {now}"),
+        }
+    }
+
+    /// What *Show me* is about to do; none unless it is showing.
+    pub fn demonstration(&self, page: &LessonState) -> Option<String> {
+        if !self.play.is_following() {
+            return None;
+        }
+        let next_move = self.play.next_move();
+        let Some(command) = next_move.filter(|_| !page.playback.is_playing()) else {
+            return Some("Showing a solution. Watch what happens.".to_owned());
+        };
+        let setting = self.board.dials.iter().find_map(|dial| {
+            let stop = dial.stops.iter().find(|stop| stop.command == command)?;
+            Some(format!("{}: {}", dial.label, stop.label))
+        });
+        let offer = self.demonstrated_offer(page).map(|offer| {
+            let title = offer.subject.title(&page.playback.view(0).cluster);
+            match title.is_empty() || self.goal.kind() == Kind::Decide {
+                true => offer.label.clone(),
+                false => format!("{title}: {}", offer.label),
+            }
+        });
+        Some(format!(
+            "Showing a solution. The next move is \u{201c}{}\u{201d}.",
+            setting.or(offer).as_deref().unwrap_or(command)
+        ))
+    }
+
+    /// The verdict, the question, or what is still to do.
+    pub(in crate::goal) fn status(&self) -> String {
+        let board = &self.board;
+        if let Some((_, verdict)) = self.outcome() {
+            return format!("{} {}", verdict.heading, verdict.reason);
+        }
+        board.question.clone().unwrap_or_else(|| {
+            let open = board
+                .checklist
+                .iter()
+                .filter(|line| line.mark == Mark::Open);
+            match open.map(|line| line.says.as_str()).collect::<Vec<_>>() {
+                open if open.is_empty() => "Everything on the checklist holds so far.".to_owned(),
+                open => format!("Still to do: {}.", open.join("; ")),
+            }
+        })
+    }
+
+    /// That for a screen reader; none while time runs.
+    pub(super) fn spoken_status(&self, page: &LessonState) -> Option<String> {
+        match self.goal.kind() {
+            Kind::Break | Kind::Decide if page.playback.is_playing() => None,
+            Kind::Break if self.board.verdict.is_none() => {
+                let at = clock::milliseconds(page.session().now().as_nanos());
+                let Board { moves, offers, .. } = &self.board;
+                Some(format!(
+                    "Time is paused at {at}. Moves made: {moves}. Moves possible: {}. {}",
+                    offers.len(),
+                    self.status()
+                ))
+            }
+            _ => Some(self.status()),
+        }
+    }
+
+    /// What to do next: at a dead end, or for someone who has never played a goal of this kind.
+    pub fn coaching(&self, page: &LessonState) -> Option<String> {
+        let (board, is_playing) = (&self.board, page.playback.is_playing());
+        if self.play.is_following() || board.verdict.is_some() {
+            return None;
+        }
+        let press = || Some(format!("\u{201c}{}\u{201d}", board.button.as_ref()?));
+        if board
+            .feedback
+            .as_ref()
+            .is_some_and(|feedback| !feedback.is_won)
+        {
+            return Some("Undo lets you make this decision again.".to_owned());
+        } else if board.max_moves == Some(board.moves) && !is_playing {
+            return Some(format!(
+                "You have no moves left. Press {} to see what happens.",
+                press()?
+            ));
+        } else if !self.is_coached {
+            return None;
+        }
+        let has_rings = board
+            .offers
+            .iter()
+            .any(|offer| offer.subject != Subject::System);
+        Some(match self.goal.kind() {
+            Kind::Decide if has_rings && board.moves == 0 => {
+                "Click an answer, or a node outlined in yellow.".to_owned()
+            }
+            Kind::Break if is_playing => {
+                "Watch what happens. Time stops by itself when there is something to decide."
+                    .to_owned()
+            }
+            Kind::Break if board.moves > 0 && !board.offers.is_empty() => format!(
+                "Make another move, or press {}. Undo takes you back.",
+                press()?
+            ),
+            Kind::Break if board.moves > 0 => format!(
+                "Press {} to see what comes of it. Undo takes a move back.",
+                press()?
+            ),
+            Kind::Break if has_rings => {
+                "Time waits for you. Click anything outlined in yellow, and choose a move."
+                    .to_owned()
+            }
+            Kind::Break if board.offers.is_empty() => {
+                format!("Press {}. Time stops again when you can act.", press()?)
+            }
+            Kind::Break => format!(
+                "Time waits for you. Make a move with a yellow button, or press {}.",
+                press()?
+            ),
+            _ => return None,
+        })
+    }
+}

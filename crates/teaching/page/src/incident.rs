@@ -1,0 +1,279 @@
+//! An incident as an [`Activity`]: the on-call console, whose acts are played as ordinary goals.
+
+mod benchmarks;
+pub(crate) mod briefing;
+mod evidence;
+
+use faultline_course::goal::Kind;
+use faultline_course::incident::{Incident, Report, Shift};
+use faultline_sim::Span;
+use faultline_storage::incidents;
+use faultline_view::Selection;
+
+use crate::activity::Activity;
+use crate::door::Door;
+use crate::goal::{ActiveGoal, Author, LessonGoals};
+use crate::intent::Intent;
+use crate::speaker::ActivityCue;
+use crate::{Effect, LessonState, Message, Region};
+use benchmarks::Benchmarks;
+pub use benchmarks::{Benchmark, Recorder};
+pub use evidence::{Evidence, EvidenceTab, EvidenceView};
+
+/// After an action, this much real time's worth is recorded first, and the rest while that plays.
+const LEAD: Span = Span::from_millis(400);
+
+/// Whose response a report describes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Responder {
+    /// The learner's own.
+    Learner,
+    /// One that came in a link.
+    Link,
+    /// One that was played in presenter mode.
+    Room,
+}
+
+/// See the [module](self).
+pub struct IncidentConsole {
+    goals: LessonGoals,
+    incident: Incident,
+    shift: Option<Shift>,
+    benchmarks: Benchmarks,
+    /// The latest finished response on this visit, and the learner's best on this device.
+    latest: Option<(Responder, Report)>,
+    best: Option<Report>,
+    /// The latest response is still on the stage, so leaving presenter mode does not claim it.
+    shows_latest: bool,
+    step: usize,
+    evidence: EvidenceView,
+}
+
+impl IncidentConsole {
+    /// The console of the lesson at a slug.
+    pub fn new(
+        slug: &str,
+        incident: Incident,
+        goals: LessonGoals,
+        recorder: Box<dyn Recorder>,
+    ) -> Self {
+        Self {
+            best: incidents::best(goals.records().store(), slug),
+            goals,
+            incident,
+            shift: None,
+            benchmarks: Benchmarks::new(recorder),
+            latest: None,
+            shows_latest: false,
+            step: 0,
+            evidence: EvidenceView::default(),
+        }
+    }
+
+    /// Its monitoring and post-mortem.
+    pub fn incident(&self) -> &Incident {
+        &self.incident
+    }
+
+    /// The run on the stage, as it was when it was last recorded.
+    pub fn shift(&self) -> Option<&Shift> {
+        self.shift.as_ref()
+    }
+
+    /// The index of the step that it shows.
+    pub fn step(&self) -> usize {
+        self.step
+    }
+
+    /// What the learner has chosen to look at.
+    pub fn evidence(&self) -> &EvidenceView {
+        &self.evidence
+    }
+
+    /// The runs with which a response is compared, by name.
+    pub fn benchmarks(&self) -> &[(&'static str, Benchmark)] {
+        self.benchmarks.runs()
+    }
+
+    /// The act or challenge that is being played.
+    pub fn active(&self) -> Option<&ActiveGoal> {
+        self.goals.active()
+    }
+
+    /// That, if it is of this kind.
+    pub fn act(&self, kind: Kind) -> Option<&ActiveGoal> {
+        self.active().filter(|act| act.goal().kind() == kind)
+    }
+
+    /// That, if it is a challenge, which has the ordinary page of a goal.
+    pub fn challenge(&self) -> Option<&ActiveGoal> {
+        self.active().filter(|act| act.goal().is_challenge())
+    }
+
+    /// Whether the lesson has yet to get past the diagnosis.
+    pub fn is_mystery(&self, page: &LessonState) -> bool {
+        let mut ahead = page.lesson().steps.iter().skip(self.step);
+        ahead.any(|step| step.id == self.incident.diagnosis)
+    }
+
+    /// The step's heading.
+    pub fn heading(&self, page: &LessonState) -> &'static str {
+        match page.lesson().steps.get(self.step) {
+            Some(step) if self.active().is_some() => &step.event,
+            Some(step) => page.heading_of(step),
+            None => "",
+        }
+    }
+
+    /// The learner's best response. A room sees none of the presenter's own results.
+    pub fn best(&self, page: &LessonState) -> Option<&Report> {
+        self.best.as_ref().filter(|_| !page.is_presenting())
+    }
+
+    /// The response that the post-mortem looks back on.
+    pub fn reviewed(&self, page: &LessonState) -> Option<(Responder, &Report)> {
+        match &self.latest {
+            Some((responder, report)) => Some((*responder, report)),
+            None => self.best(page).map(|best| (Responder::Learner, best)),
+        }
+    }
+
+    /// The tabs that share one place on a screen. The first is shown until another is chosen.
+    pub fn tabs(&self, page: &LessonState, is_narrow: bool) -> Vec<EvidenceTab> {
+        use EvidenceTab::{Charts, Cluster, Goal, Logs, Nodes, Timeline};
+        let mut tabs = match self.active() {
+            Some(_) if is_narrow => vec![Charts, Cluster],
+            None if is_narrow => vec![Cluster, Charts],
+            _ if page.is_presenting() => vec![Cluster],
+            _ => Vec::new(),
+        };
+        tabs.extend([Timeline, Logs, Nodes]);
+        if let Some(act) = self.act(Kind::Tune) {
+            tabs.insert(0, Goal);
+            if is_narrow && act.board().verdict.is_some() {
+                tabs.swap(0, 1);
+            }
+        } else if self
+            .active()
+            .is_some_and(|act| !act.goal().rules.is_empty())
+        {
+            tabs.push(Goal);
+        }
+        tabs
+    }
+
+    /// Takes the messages that mean something else here than in a lesson.
+    fn intercept(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
+        match message {
+            Message::Examine(evidence) => self.evidence.choose(evidence),
+            Message::Intent(Intent::Offer(selected, _)) => {
+                if let Selection::Node(name) = selected.what {
+                    let names = page.session().lab(0).node_names();
+                    let node = names.iter().position(|one| *one == name);
+                    self.evidence.choose(Evidence::Node(node));
+                    self.evidence.choose(Evidence::Tab(EvidenceTab::Nodes));
+                }
+            }
+            // A failed recording asks for the editor to explain it, and the console has none.
+            Message::Intent(Intent::Show(Door::Code)) => {
+                let why = format!("The simulation has stopped. {}", page.status.announcement());
+                page.status.refuse(why);
+            }
+            _ if briefing::is_withheld(&message, self.active().is_some()) => {}
+            // Taking it has the page drawn again, with the tabs of the new size.
+            Message::Resized { .. } => {}
+            message => return Some(message),
+        }
+        None
+    }
+
+    /// Between the acts, too, the stage offers no faults and keeps the diagnosis's secrets.
+    fn mark_stage(&self, page: &mut LessonState) {
+        briefing::show_cluster(page);
+        if self.active().is_none() {
+            let diagnosis = self.goals.find(&self.incident.diagnosis);
+            let diagnosis = diagnosis.filter(|_| self.is_mystery(page));
+            briefing::hide_parts(page, diagnosis.map_or(&[], |goal| &goal.hide));
+        }
+    }
+
+    /// Keeps the report of a response that has ended, unless *Show me* had a part in it.
+    fn keep_report(&mut self, page: &LessonState) {
+        let showed_latest = std::mem::take(&mut self.shows_latest);
+        let has_ended = |act: &&ActiveGoal| {
+            act.board().verdict.is_some() && act.author() != Author::Solution && !act.is_busy(page)
+        };
+        let (Some(act), Some(shift)) = (self.act(Kind::Break).filter(has_ended), &self.shift)
+        else {
+            return;
+        };
+        let report = shift.report(act.board().is_won());
+        let responder = match act.author() {
+            Author::Link => Responder::Link,
+            _ if page.is_presenting() => Responder::Room,
+            _ => Responder::Learner,
+        };
+        self.shows_latest = true;
+        let is_known = matches!(&self.latest, Some((_, known)) if *known == report);
+        if showed_latest && is_known {
+            return;
+        }
+        let is_best = self.best.as_ref().is_none_or(|best| report.beats(best));
+        if responder == Responder::Learner && is_best {
+            let (records, slug) = (self.goals.records(), &page.lesson().slug);
+            records.report(incidents::keep(records.store(), slug, &report));
+            self.best = incidents::best(records.store(), slug);
+        }
+        self.latest = Some((responder, report));
+    }
+}
+
+impl Activity for IncidentConsole {
+    fn handle(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
+        let message = match self.challenge() {
+            Some(_) => message,
+            None => self.intercept(page, message)?,
+        };
+        self.goals.handle(page, message)
+    }
+
+    fn sync(&mut self, page: &mut LessonState) {
+        self.goals.sync(page);
+        if self.challenge().is_some() {
+            return;
+        }
+        let step = page.session().step_index();
+        if step != self.step {
+            self.step = step;
+            self.evidence.begin_step();
+            // The alert and the post-mortem both begin at the top.
+            page.emit(Effect::Reveal(Region::Header));
+        }
+        self.mark_stage(page);
+        // The runs of a test pass too quickly to be looked at.
+        let is_testing = self.act(Kind::Tune).is_some_and(|act| act.is_busy(page));
+        if page.session().needs_recording() || is_testing {
+            return;
+        }
+        if let Some(act) = self.act(Kind::Break) {
+            let lead = LEAD.scaled(act.goal().speed);
+            page.playback.session_unseen().stream(Some(lead));
+        }
+        match &mut self.shift {
+            Some(shift) => shift.follow(page.session()),
+            None => self.shift = Some(self.incident.observe(page.session())),
+        }
+        self.keep_report(page);
+        // They begin during the diagnosis, while the processor has little else to do.
+        if (self.active().is_some() || !self.is_mystery(page))
+            && let Some(response) = self.goals.find(&self.incident.response)
+        {
+            self.benchmarks.begin(response, page.session().system());
+        }
+        self.benchmarks.advance(&self.incident);
+    }
+
+    fn cue(&self, page: &LessonState) -> Option<ActivityCue> {
+        self.goals.cue(page)
+    }
+}

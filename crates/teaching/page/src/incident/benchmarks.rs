@@ -1,0 +1,96 @@
+//! Scoring the runs with which a response is compared.
+
+use std::task::Poll;
+
+use faultline_course::goal::Goal;
+use faultline_course::incident::{Incident, Shift, benchmarks};
+use faultline_course::{Course, Recorded, RecordingRequest, Run, Session};
+use faultline_systems::SystemInfo;
+
+/// Records the benchmarks apart from the page's run, so that no action waits for them.
+pub trait Recorder {
+    /// Begins a recording, unless it cannot. Its end is to be followed by
+    /// [`Message::Changed`](crate::Message::Changed).
+    fn start(&mut self, request: RecordingRequest) -> bool;
+    /// That recording once it has ended, or none if it has failed.
+    fn poll(&mut self) -> Poll<Option<Recorded>>;
+    /// There is nothing more to record.
+    fn finish(&mut self);
+}
+
+/// How far a benchmark is.
+pub enum Benchmark {
+    /// It has yet to be recorded.
+    Waiting(Box<Session>),
+    /// It has been observed.
+    Known(Box<Shift>),
+    /// It could not be simulated.
+    Failed,
+}
+
+pub(super) struct Benchmarks {
+    /// Empty until they have begun.
+    runs: Vec<(&'static str, Benchmark)>,
+    recorder: Box<dyn Recorder>,
+    /// The recorder is at work on the first run that waits.
+    is_recording: bool,
+}
+
+impl Benchmarks {
+    pub fn new(recorder: Box<dyn Recorder>) -> Self {
+        Self {
+            runs: Vec::new(),
+            recorder,
+            is_recording: false,
+        }
+    }
+
+    pub fn runs(&self) -> &[(&'static str, Benchmark)] {
+        &self.runs
+    }
+
+    /// Does nothing once they have begun.
+    pub fn begin(&mut self, response: &Goal, system: &'static SystemInfo) {
+        if !self.runs.is_empty() {
+            return;
+        }
+        let open = |run: Run| {
+            let run = Run { at: 0, ..run };
+            let Ok(mut session) = Session::open_among(&[system], &Course::default(), run) else {
+                return Benchmark::Failed;
+            };
+            session.confine(Some(response.period().into_inner()));
+            Benchmark::Waiting(Box::new(session))
+        };
+        let runs = benchmarks(response).into_iter();
+        self.runs = runs.map(|(name, run)| (name, open(run))).collect();
+    }
+
+    /// Scores what has been recorded, and asks for the next recording.
+    pub fn advance(&mut self, incident: &Incident) {
+        for (_, benchmark) in &mut self.runs {
+            let Benchmark::Waiting(session) = benchmark else {
+                continue;
+            };
+            if self.is_recording {
+                let Poll::Ready(recorded) = self.recorder.poll() else {
+                    return;
+                };
+                if let Some(recorded) = recorded {
+                    let _ = session.play(recorded);
+                }
+                self.is_recording = false;
+            } else if let Some(request) = session.wanted_recording()
+                && self.recorder.start(request)
+            {
+                self.is_recording = true;
+                return;
+            }
+            *benchmark = match session.needs_recording() {
+                true => Benchmark::Failed,
+                false => Benchmark::Known(Box::new(incident.observe(session))),
+            };
+        }
+        self.recorder.finish();
+    }
+}

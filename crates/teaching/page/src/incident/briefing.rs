@@ -1,0 +1,40 @@
+//! An incident's first step, which introduces the healthy cluster. It needs none of the console, so
+//! that is fetched only once the learner sets out, as other lessons' goals are.
+
+use faultline_view::arrangement::Shown;
+use faultline_view::mechanism::CONTROLS;
+
+use crate::door::Door;
+use crate::intent::Intent;
+use crate::keys::Press;
+use crate::state::ViewChoice;
+use crate::{LessonState, Message};
+
+/// Whether a message would show the trigger, or change the run other than by a move in an act.
+pub fn is_withheld(message: &Message, is_in_act: bool) -> bool {
+    use Press::{Break, Compare, Copy, Extend, Hold, Join, Next, Previous, Restart, Toggle, Words};
+    match message {
+        Message::TogglePanel(door) | Message::Press(Press::Door(door)) => *door != Door::Why,
+        Message::Press(Words | Toggle(_) | Compare | Extend | Next | Previous)
+        | Message::Intent(Intent::Offer(..)) => true,
+        Message::Intent(Intent::Inject(_))
+        | Message::Press(Break | Restart | Hold | Copy | Join) => !is_in_act,
+        _ => false,
+    }
+}
+
+/// Shows the cluster alone, at a steady speed.
+pub fn show_cluster(page: &mut LessonState) {
+    page.stage_view.choose(ViewChoice::Show(Shown::Mechanism));
+    // Under load, some message is always in flight, so slow motion would never end.
+    page.playback.set_slow_motion(false);
+    page.panels.close_if(|door| door != Door::Why);
+}
+
+/// Hides the stage's controls, and any other parts that would give the cause away.
+pub fn hide_parts(page: &mut LessonState, secrets: &[String]) {
+    let mut focus = page.session().focus();
+    focus.hidden.push(CONTROLS.to_owned());
+    focus.hidden.extend_from_slice(secrets);
+    page.playback.set_focus(focus);
+}

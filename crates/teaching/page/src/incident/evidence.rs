@@ -1,0 +1,66 @@
+//! Which of an incident's evidence is in view.
+
+/// A tab of the console. How many are in view at once depends on the screen.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum EvidenceTab {
+    /// The act's checklist and rules.
+    Goal,
+    /// The dashboards.
+    Charts,
+    /// The stage.
+    Cluster,
+    /// What has happened so far.
+    Timeline,
+    /// The nodes' logs.
+    Logs,
+    /// A node's runbook entry and state.
+    Nodes,
+}
+
+/// What the learner turns to.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Evidence {
+    /// A tab.
+    Tab(EvidenceTab),
+    /// A dashboard, by its index.
+    Dashboard(usize),
+    /// A node by its index, or all of them.
+    Node(Option<usize>),
+}
+
+/// The learner's latest choices among those.
+#[derive(Debug, Default)]
+pub struct EvidenceView {
+    tab: Option<EvidenceTab>,
+    dashboard: usize,
+    node: Option<usize>,
+}
+
+impl EvidenceView {
+    /// The chosen tab if the screen has it, or else the first.
+    pub fn tab_among(&self, tabs: &[EvidenceTab]) -> EvidenceTab {
+        self.tab.filter(|tab| tabs.contains(tab)).unwrap_or(tabs[0])
+    }
+
+    /// The dashboard's index.
+    pub fn dashboard(&self) -> usize {
+        self.dashboard
+    }
+
+    /// The node's index; none for all of them.
+    pub fn node(&self) -> Option<usize> {
+        self.node
+    }
+
+    pub(super) fn choose(&mut self, evidence: Evidence) {
+        match evidence {
+            Evidence::Tab(tab) => self.tab = Some(tab),
+            Evidence::Dashboard(index) => self.dashboard = index,
+            Evidence::Node(node) => self.node = node,
+        }
+    }
+
+    pub(super) fn begin_step(&mut self) {
+        self.tab = None;
+    }
+}

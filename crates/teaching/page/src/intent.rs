@@ -1,0 +1,100 @@
+//! What the reader wants. The stage, the diagram, the log, the charts and the inspector all speak
+//! this language, so that each is linked with all others.
+
+use faultline_course::puzzle::Puzzle;
+use faultline_course::{Action, Check, Run};
+use faultline_view::Selection;
+use faultline_view::display::Rect;
+
+use crate::door::Door;
+
+/// What the reader wants, whichever part of the workspace it was said to.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Intent {
+    /// To look at something, in all parts.
+    Select(Selected),
+    /// The menu of faults for something on the stage, which is at this place in the window.
+    Offer(Selected, Rect),
+    /// A text field at this place in the window; what is typed completes this command.
+    Prompt(String, Rect),
+    /// A command at the cursor, and then time running to show what comes of it.
+    Inject(String),
+    /// Another value for a parameter.
+    Set(String, String),
+    /// Another run, from its beginning.
+    Start(Box<Run>),
+    /// Another step of the lesson: its index.
+    Step(usize),
+    /// To try a puzzle.
+    Puzzle(Box<Puzzle>),
+    /// The cursor there: nanoseconds.
+    Seek(u64),
+    /// A command on the timeline: at a time in nanoseconds, or at the cursor.
+    Place {
+        /// When; none: where the cursor stands.
+        at: Option<u64>,
+        /// As one would type it.
+        text: String,
+    },
+    /// A command of the timeline moved or rewritten.
+    Edit {
+        /// Which.
+        id: u64,
+        /// When now, nanoseconds.
+        at: u64,
+        /// What now.
+        text: String,
+    },
+    /// A command taken off the timeline.
+    Remove(u64),
+    /// What a button of the lesson does.
+    Act(Box<Action>),
+    /// Another program for the run.
+    Code(String),
+    /// The outcome of an exercise's tests has changed.
+    Tested(Box<Tested>),
+    /// A failed test on the stage, with its heading.
+    Counterexample(Box<Run>, String),
+    /// A link's program has raised an error, so the lesson's own runs instead.
+    StandIn,
+    /// One of the lesson's programs has been put into the editor.
+    Saw(String),
+    /// What the black button does.
+    Onward,
+    /// Closes the editor of a protocol.
+    CloseCode,
+    /// Something opened beneath the stage.
+    Show(Door),
+    /// To divide the network by hand, or not any more.
+    Cut(bool),
+    /// The cursor forward to where this holds.
+    Until(Check),
+    /// A search for faults has begun, or ended.
+    Exploring(bool),
+    /// No more looking, and no more running.
+    Hold,
+    /// Something that cannot be done: why not.
+    Refuse(String),
+    /// Something for the live region.
+    Say(String),
+}
+
+/// How an exercise's tests stand for the text in the editor.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Tested {
+    /// The exercise's index among the steps.
+    pub step: usize,
+    /// The text, if it has passed.
+    pub passed: Option<String>,
+    /// A sentence or two; empty before the first run.
+    pub summary: String,
+}
+
+/// What the reader looks at, and in which pane.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Selected {
+    /// The pane's index.
+    pub pane: usize,
+    /// The node, message or mark.
+    pub what: Selection,
+}

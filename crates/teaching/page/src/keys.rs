@@ -1,0 +1,233 @@
+//! The keys: one table, from which both the handler and the help are made.
+
+use serde::{Deserialize, Serialize};
+
+use crate::door::{Door, Tab};
+
+/// What a key or a button does.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub enum Press {
+    /// Play or pause.
+    Play,
+    /// One event forward.
+    Forward,
+    /// One event back.
+    Back,
+    /// On to the next event of interest.
+    Next,
+    /// Back to the last event of interest.
+    Previous,
+    /// Make the timeline longer.
+    Extend,
+    /// To the start.
+    Start,
+    /// To the end.
+    End,
+    /// Faster.
+    Faster,
+    /// Slower.
+    Slower,
+    /// The black button: on to the next moment of the lesson.
+    Onward,
+    /// The same, but in presenter mode it also gets past goals and exercises.
+    Advance,
+    /// To the moment before.
+    Backward,
+    /// The lesson from its first moment.
+    Again,
+    /// Full screen for a room, and back.
+    Present,
+    /// On to the next lesson.
+    NextLesson,
+    /// The speaker's window.
+    Speaker,
+    /// Put the step's question to the room.
+    Vote,
+    /// A hand more or less for a choice, by its index.
+    Hand(usize, i32),
+    /// The number of hands for a choice, as it was typed.
+    Hands(usize, u16),
+    /// Run the solution of a step that is done by a program, for a room.
+    Solve,
+    /// Beside a copy of itself.
+    Compare,
+    /// One of two runs alone.
+    Keep(usize),
+    /// Take the last change back.
+    Undo,
+    /// Do it again.
+    Redo,
+    /// Crash the machine that is selected, or drop the message.
+    Break,
+    /// Start the machine that is selected.
+    Restart,
+    /// Pause the machine that is selected or let it go on; delay the message.
+    Hold,
+    /// Duplicate the message that is selected.
+    Copy,
+    /// Join the network again.
+    Join,
+    /// Crash a node or restart it, by its index: for the speaker's window.
+    Toggle(usize),
+    /// The next view of the stage.
+    View,
+    /// Slow motion for quick messages, on or off.
+    SlowMotion,
+    /// Share the run.
+    Share,
+    /// The stage in words.
+    Words,
+    /// Open something beneath the stage, or close it.
+    Door(Door),
+    /// The next theme.
+    Theme,
+    /// This help.
+    Help,
+    /// Puts away what lies over the stage.
+    Close,
+}
+
+/// What a line is about: the help has a heading for each.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Group {
+    /// The lesson's moments.
+    Lesson,
+    /// Moving in time.
+    Time,
+    /// Changes of the run, and taking them back.
+    Faults,
+    /// What is shown, and how.
+    View,
+    /// Teaching a class.
+    Room,
+}
+
+impl Group {
+    /// Every group with its heading.
+    pub const ALL: [(Self, &'static str); 5] = [
+        (Self::Lesson, "Lesson"),
+        (Self::Time, "Playback"),
+        (Self::Faults, "Changes and faults"),
+        (Self::View, "View"),
+        (Self::Room, "Presenting"),
+    ];
+}
+
+/// A line of the table.
+pub struct HotKey {
+    /// What it is about.
+    pub group: Group,
+    /// Names as the browser reports them; letters count in either case.
+    keys: &'static [&'static str],
+    /// How they are written in the help.
+    pub shown: &'static [&'static str],
+    /// What they do.
+    pub press: Press,
+    /// In words.
+    pub help: &'static str,
+}
+
+use Group::{Faults, Lesson, Room, Time, View};
+
+/// Every hot-key.
+#[rustfmt::skip]
+pub const HOT_KEYS: &[HotKey] = &[
+    key(Lesson, &["Enter"], &["Enter"], Press::Onward, "Continue (the black button)"),
+    key(Lesson, &["PageDown"], &["Page ↓"], Press::Advance, "Continue; when presenting, play solutions too"),
+    key(Lesson, &["Backspace", "PageUp"], &["⌫", "Page ↑"], Press::Backward, "Previous step"),
+    key(Time, &[" ", "k"], &["Space", "K"], Press::Play, "Play or pause"),
+    key(Time, &["ArrowRight", "."], &["→", "."], Press::Forward, "Forward one event"),
+    key(Time, &["ArrowLeft", ","], &["←", ","], Press::Back, "Back one event"),
+    key(Time, &["n"], &["N"], Press::Next, "Next notable event"),
+    key(Time, &["p"], &["P"], Press::Previous, "Previous notable event"),
+    key(Time, &["Home"], &["Home"], Press::Start, "Go to the start"),
+    key(Time, &["End"], &["End"], Press::End, "Go to the end"),
+    key(Time, &["+", "="], &["+"], Press::Faster, "Faster"),
+    key(Time, &["-", "_"], &["−"], Press::Slower, "Slower"),
+    key(Time, &["q"], &["Q"], Press::SlowMotion, "Toggle slow motion for fast messages"),
+    key(Time, &["x"], &["X"], Press::Extend, "Extend the timeline"),
+    key(Faults, &["z"], &["Z"], Press::Undo, "Undo"),
+    key(Faults, &["y"], &["Y"], Press::Redo, "Redo"),
+    key(Faults, &["b"], &["B"], Press::Compare, "Compare: change a copy of the run, side by side"),
+    key(Faults, &["Delete"], &["Del"], Press::Break, "Crash the selected node, or drop the message"),
+    key(Faults, &["o"], &["O"], Press::Restart, "Restart the selected node"),
+    key(Faults, &["h"], &["H"], Press::Hold, "Pause or resume the node, or delay the message; otherwise a goal's hint"),
+    key(Faults, &["c"], &["C"], Press::Copy, "Duplicate the selected message"),
+    key(Faults, &["j"], &["J"], Press::Join, "Heal the network partition"),
+    key(View, &["u"], &["U"], Press::View, "Show the cluster, the results or both"),
+    key(View, &["1"], &["1"], Press::Door(Door::Break), "Break it"),
+    key(View, &["2"], &["2"], Press::Door(Door::Change), "Change it"),
+    key(View, &["3", "g"], &["3", "G"], Press::Door(Door::Inside(Tab::Messages)), "Look inside: messages"),
+    key(View, &["l"], &["L"], Press::Door(Door::Inside(Tab::Log)), "Look inside: log"),
+    key(View, &["v"], &["V"], Press::Door(Door::Inside(Tab::Charts)), "Look inside: charts"),
+    key(View, &["m"], &["M"], Press::Door(Door::Inside(Tab::Figures)), "Look inside: metrics and invariants"),
+    key(View, &["4", "e"], &["4", "E"], Press::Door(Door::Code), "Code it (in lessons with code)"),
+    key(View, &["5", "/"], &["5", "/"], Press::Door(Door::Type), "Type it"),
+    key(View, &["w"], &["W"], Press::Words, "In words: describe the stage"),
+    key(View, &["s"], &["S"], Press::Share, "Share this run"),
+    key(View, &["t"], &["T"], Press::Theme, "Change the theme"),
+    key(View, &["?"], &["?"], Press::Help, "Show these shortcuts"),
+    key(View, &["Escape"], &["Esc"], Press::Close, "Close the open menu or panel"),
+    key(Room, &["f"], &["F"], Press::Present, "Presenter mode (full screen)"),
+    key(Room, &["r"], &["R"], Press::Speaker, "Speaker view, with notes"),
+    key(Room, &["a"], &["A"], Press::Vote, "Take an audience vote on the question"),
+    key(Room, &["d"], &["D"], Press::Solve, "Run the solution to a goal or a coding exercise"),
+];
+
+const fn key(
+    group: Group,
+    keys: &'static [&'static str],
+    shown: &'static [&'static str],
+    press: Press,
+    help: &'static str,
+) -> HotKey {
+    HotKey {
+        group,
+        keys,
+        shown,
+        press,
+        help,
+    }
+}
+
+/// What a key means, by the name that the browser reports.
+pub fn meaning(name: &str) -> Option<Press> {
+    let name = match name.len() {
+        1 => name.to_ascii_lowercase(),
+        _ => name.to_owned(),
+    };
+    let mut lines = HOT_KEYS.iter();
+    lines
+        .find(|line| line.keys.contains(&name.as_str()))
+        .map(|line| line.press)
+}
+
+/// The hand that a key counts during a vote. It goes by the key's code, because with Shift each
+/// keyboard has other signs there.
+pub fn hand(code: &str, has_shift: bool) -> Option<Press> {
+    let digit = code
+        .trim_start_matches("Digit")
+        .trim_start_matches("Numpad");
+    let choice = ["1", "2", "3", "4"].iter().position(|one| *one == digit)?;
+    Some(Press::Hand(choice, if has_shift { -1 } else { 1 }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_key_means_two_things_and_every_line_is_reached() {
+        for line in HOT_KEYS {
+            for key in line.keys {
+                assert_eq!(meaning(key), Some(line.press), "{key}");
+            }
+            assert!(!line.shown.is_empty() && !line.help.is_empty());
+        }
+        assert_eq!(meaning("K"), Some(Press::Play));
+        assert_eq!(meaning("F5"), None);
+        for (group, _) in Group::ALL {
+            assert!(HOT_KEYS.iter().any(|line| line.group == group), "{group:?}");
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! The lesson page as a state machine without a DOM. This crate is internal, and may change in any
+//! release.
+//!
+//! A [`LessonState`] takes a [`Message`] and returns the [`Effect`]s that the browser is to perform.
+//! The Yew component in `src/lesson_page` performs them, and draws what the state's queries say.
+//!
+//! | to change | look in |
+//! | --- | --- |
+//! | what the page remembers | [`state`]: one small type for each concern |
+//! | what a key or a button does | [`keys`], then `update` |
+//! | what the page says | [`narration`], and [`speaker`] for the speaker view |
+//! | how time runs | [`playback`] |
+//! | something that takes the page over | [`activity`], as [`goal`] and [`incident`] do |
+
+pub mod activity;
+pub mod clock;
+pub mod door;
+mod effect;
+pub mod faults;
+pub mod goal;
+pub mod incident;
+pub mod intent;
+pub mod keys;
+mod message;
+pub mod narration;
+pub mod opening;
+pub mod playback;
+mod question;
+pub mod speaker;
+pub mod state;
+mod update;
+
+pub use effect::{Control, Effect, Notice, Region, Timer};
+pub use message::{Environment, Message};
+pub use state::LessonState;
+pub use update::address::address_of;

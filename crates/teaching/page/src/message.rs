@@ -1,0 +1,103 @@
+//! What the state machine is told.
+
+use std::rc::Rc;
+
+use faultline_course::Panes;
+use faultline_course::suite::Feedback;
+use faultline_course::walkthrough::Screens;
+use faultline_storage::progress::Progress;
+
+use crate::Timer;
+use crate::activity::Activity;
+use crate::door::Door;
+use crate::goal::GoalMessage;
+use crate::incident::Evidence;
+use crate::intent::Intent;
+use crate::keys::Press;
+use crate::state::{Modal, ViewChoice};
+
+/// Something that has happened to a lesson.
+pub enum Message {
+    /// A hot-key, or a button that has one.
+    Press(Press),
+    /// A part of the workspace was used.
+    Intent(Intent),
+    /// *Skip ahead* was pressed.
+    SkipAhead,
+    /// An option of the step's question was chosen, by its place.
+    Answer(usize),
+    /// The switch between the stage's views was used.
+    ChooseView(ViewChoice),
+    /// A speed was chosen, by its index in [`SPEEDS`](crate::clock::SPEEDS).
+    SetSpeed(usize),
+    /// A parameter's control was given this text.
+    SetParameter(&'static str, String),
+    /// Another seed was chosen.
+    SetSeed(u64),
+    /// The reader's changes are to go to these panes.
+    SetTargetPanes(Panes),
+    /// A panel's button was pressed.
+    TogglePanel(Door),
+    /// The open panel is to be always open, or no longer.
+    PinPanel(bool),
+    /// A dialog is to open, or to close.
+    ShowModal(Option<Modal>),
+    /// One of a goal's own controls was used.
+    Goal(GoalMessage),
+    /// Another part of an incident's console was chosen.
+    Examine(Evidence),
+    /// The run, its cursor or its playback has changed.
+    Changed,
+    /// A timer has run out.
+    Timer(Timer),
+    /// The stage may have another size.
+    Resized {
+        /// Whether it has room for the cluster and the results side by side.
+        has_room: bool,
+    },
+    /// The browser has entered or left full screen.
+    FullScreenChanged,
+    /// A speaker view has opened, or has found this page.
+    SpeakerConnected,
+    /// Something was pressed in it.
+    SpeakerPress(Press),
+    /// What records programs has loaded, or has failed to.
+    RecorderLoaded,
+    /// The lesson's goals or incident have loaded, or have failed to.
+    ActivityLoaded(Option<Box<dyn Activity>>),
+    /// The grader's feedback in the address, as it stands there and decoded.
+    Graded(String, Box<Feedback>),
+}
+
+impl From<Press> for Message {
+    fn from(press: Press) -> Self {
+        Self::Press(press)
+    }
+}
+
+impl From<Intent> for Message {
+    fn from(intent: Intent) -> Self {
+        Self::Intent(intent)
+    }
+}
+
+impl From<GoalMessage> for Message {
+    fn from(message: GoalMessage) -> Self {
+        Self::Goal(message)
+    }
+}
+
+/// What the browser and the rest of the site know as a message arrives.
+#[derive(Clone, Default)]
+pub struct Environment {
+    /// Whether the page has the whole screen, and whether a speaker view is open.
+    pub screens: Screens,
+    /// The reader has asked for less motion.
+    pub reduces_motion: bool,
+    /// Single letters and digits are hot-keys.
+    pub has_letter_keys: bool,
+    /// The header's menu is open. The browser opens it by itself.
+    pub is_menu_open: bool,
+    /// The reader's progress in every lesson.
+    pub progress: Rc<Progress>,
+}

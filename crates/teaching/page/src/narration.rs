@@ -1,0 +1,362 @@
+//! What the page says about the stage: its heading, the text beneath it, and the main button.
+
+use faultline_course::html::unbroken;
+use faultline_course::suite::Feedback;
+use faultline_course::walkthrough::Onward;
+use faultline_course::{Inline, Step};
+
+use crate::keys::Press;
+use crate::state::LeadIn;
+use crate::{LessonState, question};
+
+const ELSEWHERE: &str = "The stage shows a different run from the one that this task describes.";
+const UNSOLVED: &str = "This step follows an exercise. The stage may differ from the text until \
+    you run your solution there.";
+const REPLACED: &str =
+    "The stage runs your program, while this text describes the lesson\u{2019}s.";
+const EDITED_PROTOCOL: &str = "The stage runs your version of the protocol, which the \
+    lesson\u{2019}s text does not describe. Test it under Break it, or return to the step you were \
+    on. Your edits are saved.";
+const CHANGED_RUN: &str = "You have changed this run, so the lesson\u{2019}s text no longer \
+    describes it. Keep experimenting, or return to the step you were on.";
+
+/// What stands beneath the stage.
+#[derive(Debug)]
+pub struct Narration<'a> {
+    /// The index of the step that it belongs to.
+    pub step: usize,
+    /// What stands above its text.
+    pub preface: Option<Preface<'a>>,
+    /// Its text.
+    pub text: Text,
+    /// Whether the step's longer text is offered.
+    pub offers_why: bool,
+    /// What the exercise's tests have come to.
+    pub test_summary: Option<&'a str>,
+    /// What leads on.
+    pub button: MainButton,
+    /// What else a presenter can do, with its button's words.
+    pub presenter_action: Option<(&'static str, Press)>,
+}
+
+/// A line above a step's text.
+#[derive(Debug)]
+pub enum Preface<'a> {
+    /// The outcome of the question before.
+    Answer(AnswerFeedback),
+    /// How the stage differs from the text.
+    Mismatch(&'static str),
+    /// What a grader's test expected, and found.
+    GradedTest(&'a Feedback),
+}
+
+/// Whether the answer to a question was right, and why.
+#[derive(Debug)]
+pub struct AnswerFeedback {
+    /// The reader gave a wrong answer.
+    pub is_wrong: bool,
+    /// The sentence that names the right one.
+    pub verdict: String,
+    /// The lesson's reasons.
+    pub explanation: &'static [Inline],
+}
+
+/// A narration's text.
+#[derive(Debug)]
+pub enum Text {
+    /// The step's own.
+    Step(&'static Step),
+    /// Only its question, beside the result of a vote.
+    Question(Vec<Inline>),
+    /// In place of a text that the reader's changes have made untrue.
+    OffScript(&'static str),
+}
+
+/// The black button, or the answers in its place.
+#[derive(Debug, PartialEq)]
+pub enum MainButton {
+    /// It sends [`Press::Onward`].
+    Onward(&'static str),
+    /// The same, while the step's goal is on its way.
+    AwaitingGoal,
+    /// It sends [`Message::SkipAhead`](crate::Message::SkipAhead).
+    SkipAhead,
+    /// It sends [`Press::Again`].
+    StartAgain,
+    /// Each sends [`Message::Answer`](crate::Message::Answer).
+    Answers(&'static [String]),
+}
+
+impl MainButton {
+    /// Its words, or the name of the answers.
+    pub fn label(&self) -> &'static str {
+        match self {
+            Self::Onward(label) => label,
+            Self::AwaitingGoal => "Your turn\u{2026}",
+            Self::SkipAhead => "Skip ahead",
+            Self::StartAgain => "Start again",
+            Self::Answers(_) => "Your answer",
+        }
+    }
+}
+
+impl LessonState {
+    /// Whether the run on the stage is the one that the step's text describes.
+    pub(crate) fn is_narrated(&self) -> bool {
+        self.content.is_playground() || !self.walkthrough.is_changed(self.session())
+    }
+
+    /// Whether the step's text has to make way, because it may no longer be true of the run.
+    pub(crate) fn is_off_script(&self) -> bool {
+        let is_goal = self.activity.has_stage() || self.awaits_goal();
+        !self.content.is_playground() && !is_goal && self.walkthrough.is_off_script(self.session())
+    }
+
+    fn shows_other_run(&self) -> bool {
+        !self.is_narrated() && !self.awaits_goal()
+    }
+
+    /// What stands above the stage.
+    pub fn heading(&self) -> String {
+        let (lesson, session) = (self.lesson(), self.session());
+        if let Some(heading) = self.exercise.failed_test(session) {
+            return heading.to_owned();
+        }
+        let step = lesson.steps.get(session.step_index());
+        let is_task = self.awaits_goal() || step.is_some_and(|step| step.by_code);
+        let heading = if self.shows_other_run() {
+            "Your own experiment"
+        } else if is_task && self.walkthrough.shows_bars(session) {
+            // The step's heading sets a task, which begins after the vote.
+            "The result of the vote"
+        } else if self.exercise.summary(session).is_some()
+            || self.has_replaced_example()
+            || self.lacks_solution()
+        {
+            "Your program in the lesson\u{2019}s run"
+        } else if self.lead_in == LeadIn::Playing {
+            // The step's heading states an outcome, which is not on the stage yet.
+            match &*lesson.subtitle {
+                "" => &lesson.title,
+                question => question,
+            }
+        } else {
+            step.map_or("", |step| self.heading_of(step))
+        };
+        unbroken(heading)
+    }
+
+    /// While a step plays, its own heading describes the moment that the stage has just left.
+    pub(crate) fn heading_of(&self, step: &'static Step) -> &'static str {
+        let action = &step.action;
+        if !self.walkthrough.is_playing() || step.by_code {
+            &step.event
+        } else if step.options.is_empty() {
+            &action.label
+        } else if action.run.is_some() {
+            "Playing a new run to find the answer\u{2026}"
+        } else if action.from.is_empty() {
+            "Playing on to find the answer\u{2026}"
+        } else {
+            "Replaying the run to find the answer\u{2026}"
+        }
+    }
+
+    /// What stands beneath the stage; none for a lesson without steps.
+    pub fn narration(&self) -> Option<Narration<'_>> {
+        let (walkthrough, session) = (&self.walkthrough, self.session());
+        let index = walkthrough.narrated_step(session);
+        let step = self.lesson().steps.get(index)?;
+        if self.is_off_script() {
+            return Some(Narration {
+                step: index,
+                preface: None,
+                text: Text::OffScript(match session.has_edited_protocol() {
+                    true => EDITED_PROTOCOL,
+                    false => CHANGED_RUN,
+                }),
+                offers_why: false,
+                test_summary: None,
+                button: MainButton::Onward("Back to the lesson"),
+                presenter_action: None,
+            });
+        }
+        let has_vote = walkthrough.shown_vote(session).is_some();
+        let may_explain = match self.content.is_story() {
+            // A story's note may give its answer away.
+            true => !walkthrough.awaits_answer(session),
+            // At first there is only one thing to do.
+            false => index > 0,
+        };
+        Some(Narration {
+            step: index,
+            preface: self.preface(index, has_vote),
+            text: match walkthrough.shows_bars(session) {
+                true => Text::Question(question::within(&step.say)),
+                false => Text::Step(step),
+            },
+            offers_why: may_explain && !step.why.is_empty(),
+            test_summary: self.exercise.summary(session).filter(|_| !has_vote),
+            button: self.main_button(index),
+            presenter_action: self.presenter_action().filter(|_| self.is_presenting()),
+        })
+    }
+
+    fn preface(&self, index: usize, has_vote: bool) -> Option<Preface<'_>> {
+        if let Some(graded) = self.exercise.graded(self.session()) {
+            return Some(Preface::GradedTest(&graded.feedback));
+        }
+        // An exercise stays in view whatever is on the stage, so say when the two differ.
+        if self.shows_other_run() {
+            return Some(Preface::Mismatch(ELSEWHERE));
+        }
+        // While an answer is played, the feedback on the one before would be taken for its own.
+        let may_judge = !self.walkthrough.is_playing() && !has_vote;
+        if let Some(feedback) = self.answer_feedback(index).filter(|_| may_judge) {
+            Some(Preface::Answer(feedback))
+        } else if self.lacks_solution() {
+            Some(Preface::Mismatch(UNSOLVED))
+        } else if !self.lesson().steps[index].by_code && self.has_replaced_example() {
+            Some(Preface::Mismatch(REPLACED))
+        } else {
+            None
+        }
+    }
+
+    /// The outcome of the question before the step at an index.
+    pub fn answer_feedback(&self, index: usize) -> Option<AnswerFeedback> {
+        let before = self.lesson().steps.get(index.checked_sub(1)?)?;
+        let right = before.right()?.trim_matches(['\u{201c}', '\u{201d}']);
+        let is_right = self.walkthrough.is_right(self.session(), index - 1);
+        let lead = match is_right {
+            Some(true) => "Correct:",
+            Some(false) => "Not quite: the answer was",
+            None if self.walkthrough.shows_answer(self.session()) => "The answer was",
+            None => return None,
+        };
+        Some(AnswerFeedback {
+            is_wrong: is_right == Some(false),
+            verdict: format!("{lead} \u{201c}{right}\u{201d}. "),
+            explanation: &before.feedback,
+        })
+    }
+
+    fn main_button(&self, index: usize) -> MainButton {
+        let (walkthrough, session) = (&self.walkthrough, self.session());
+        let steps = &self.lesson().steps;
+        let (step, is_last) = (&steps[index], index + 1 == steps.len());
+        if self.awaits_goal() && !walkthrough.shows_bars(session) {
+            return MainButton::AwaitingGoal;
+        }
+        match walkthrough.onward(session) {
+            Onward::Skip(_) => MainButton::SkipAhead,
+            Onward::CloseVote | Onward::Continue => MainButton::Onward("Continue"),
+            _ if is_last && self.content.is_story() => MainButton::StartAgain,
+            _ if is_last => MainButton::Onward(self.content.ending()),
+            _ if step.options.is_empty() => MainButton::Onward(&step.action.label),
+            _ if walkthrough.is_voting(session) => MainButton::Onward("Show the answer"),
+            _ if walkthrough.awaits_answer(session) => MainButton::Answers(&step.options),
+            _ => MainButton::Onward("See it again"),
+        }
+    }
+
+    /// What else a step offers before a class, with its button's words.
+    pub(crate) fn presenter_action(&self) -> Option<(&'static str, Press)> {
+        let (walkthrough, session) = (&self.walkthrough, self.session());
+        let step = self.lesson().steps.get(session.step_index())?;
+        if self.activity.has_stage() {
+            Some(("Show me (D)", Press::Solve))
+        } else if walkthrough.can_vote(session) {
+            Some(("Ask the room (A)", Press::Vote))
+        } else if walkthrough.is_playing() || walkthrough.shows_bars(session) {
+            None
+        } else {
+            let has_solution = step.by_code && !self.lesson().solution(Some(step)).is_empty();
+            has_solution.then_some(("Run the solution (D)", Press::Solve))
+        }
+    }
+
+    /// Whether the step describes one of the lesson's programs, but the stage runs the learner's.
+    fn has_replaced_example(&self) -> bool {
+        let (lesson, session) = (self.lesson(), self.session());
+        let mut example = lesson.opening.code.as_str();
+        for step in lesson.steps.iter().take(session.step_index()) {
+            if step.by_code {
+                example = "";
+            } else if !step.action.code.is_empty() {
+                example = &step.action.code;
+            }
+        }
+        // A step that is playing may have loaded the next example.
+        !example.is_empty()
+            && !self.content.is_story()
+            && !self.walkthrough.is_playing()
+            && session.code() != example
+    }
+
+    /// Whether the step expects the solution to an earlier exercise, but the stage runs a program
+    /// from before it, or an attempt while it is still unsolved.
+    fn lacks_solution(&self) -> bool {
+        let (lesson, session) = (self.lesson(), self.session());
+        let index = session.step_index();
+        let steps = lesson.steps.get(..=index).unwrap_or_default();
+        let exercise = steps.iter().rposition(|step| step.by_code);
+        let Some(exercise) = exercise.filter(|exercise| *exercise < index) else {
+            return false;
+        };
+        let (code, task) = (session.code(), &steps[exercise]);
+        let loads =
+            |steps: &[Step]| !code.is_empty() && steps.iter().any(|step| step.action.code == code);
+        let is_older = code == lesson.opening.code || loads(&steps[..exercise]);
+        let is_solved = session.is_done(&task.id) || code == lesson.solution(Some(task));
+        (is_older || !is_solved) && !loads(&steps[exercise + 1..])
+    }
+
+    /// The steps as their list shows them, without giving an answer or a cause away.
+    pub fn step_list(&self) -> StepList {
+        let (steps, session) = (&self.lesson().steps, self.session());
+        let (extras, current) = (self.content.extras(), session.step_index());
+        let unsolved = extras.diagnosis.as_ref().filter(|id| !session.is_done(id));
+        let diagnosis = steps.iter().position(|step| Some(&step.id) == unsolved);
+        let diagnosis = diagnosis.filter(|place| *place >= current);
+        let entry = |(index, step): (usize, &Step)| {
+            let is_goal = self.content.has_goal(&step.id);
+            // The heading after a question states its answer.
+            let is_spoiler = index > current
+                && !steps[index - 1].options.is_empty()
+                && !is_goal
+                && !session.is_done(&steps[index - 1].id);
+            let title = if diagnosis.is_some_and(|place| index > place) {
+                "After the diagnosis".to_owned()
+            } else if is_spoiler {
+                format!("After the question in step {index}")
+            } else {
+                step.event.clone()
+            };
+            StepEntry { title, is_goal }
+        };
+        let is_challenge = |id: &String| steps.iter().all(|step| step.id != *id);
+        StepList {
+            entries: steps.iter().enumerate().map(entry).collect(),
+            offers_challenges: extras.goals.iter().any(is_challenge) && diagnosis.is_none(),
+        }
+    }
+}
+
+/// The list of a lesson's steps.
+#[derive(Debug, Default)]
+pub struct StepList {
+    /// One for each step.
+    pub entries: Vec<StepEntry>,
+    /// Whether the goals that are not steps are listed too.
+    pub offers_challenges: bool,
+}
+
+/// A step in that list.
+#[derive(Debug)]
+pub struct StepEntry {
+    /// Its heading, or what stands in for it.
+    pub title: String,
+    /// Whether it is a goal.
+    pub is_goal: bool,
+}

@@ -1,0 +1,69 @@
+//! What a lesson's page begins with.
+
+use faultline_course::option_order::OptionOrder;
+use faultline_course::{Address, Lesson, Run, SavedRun, Session};
+use serde::Deserialize;
+
+use crate::activity::Activity;
+use crate::door::Door;
+
+/// What a lesson's compiled file holds beside the [`Lesson`].
+#[derive(Clone, Default, Deserialize)]
+pub struct Extras {
+    /// Where its options were written; the lesson has them as they are shown.
+    pub order: OptionOrder,
+    /// The ids of its goals.
+    pub goals: Vec<String>,
+    /// Its closing questions as a worksheet has them, because a browser that prints cannot wait.
+    pub questions: String,
+    /// The ids of the steps that show a sweep.
+    pub sweeps: Vec<String>,
+    /// If it is an incident, the id of the step in which the cause is named.
+    pub diagnosis: Option<String>,
+}
+
+/// All that [`LessonState::open`](crate::LessonState::open) needs.
+pub struct Opening {
+    /// The lesson, story or playground.
+    pub lesson: &'static Lesson,
+    /// What belongs to it.
+    pub extras: Extras,
+    /// Whether it is a lesson of the course, or a story on one.
+    pub is_in_course: bool,
+    /// The slug of the lesson that follows it.
+    pub next_lesson: Option<&'static str>,
+    /// The run in the address, or else the lesson's own.
+    pub session: Session,
+    /// The address's runs that were saved with a fingerprint, or before there were any.
+    pub expected: Vec<SavedRun>,
+    /// The address.
+    pub address: Address,
+    /// Its text after the `#`, which may also name a step, a sweep or a failed test.
+    pub fragment: String,
+    /// Presenter mode lasts from one lesson to the next.
+    pub is_presenting: bool,
+    /// The panel that the reader has always open.
+    pub pinned_panel: Option<Door>,
+    /// The panel that the previous lesson wanted this one to open with.
+    pub requested_panel: Option<Door>,
+    /// What [`Effect::SaveVote`](crate::Effect::SaveVote) kept last.
+    pub saved_vote: Option<String>,
+    /// What has the page for good, with a run that no address can hold and that it records itself.
+    pub guest: Option<Box<dyn Activity>>,
+}
+
+/// The run of the step or challenge that a fragment names, or else the lesson's opening.
+pub fn first_run(lesson: &Lesson, goals: &[String], fragment: &str) -> Run {
+    let id = Address::step_in(fragment).unwrap_or_default();
+    match lesson.steps.iter().position(|step| step.id == id) {
+        Some(index) => lesson.moment(index),
+        None => Run {
+            step: goals
+                .iter()
+                .find(|goal| *goal == id)
+                .unwrap_or(&lesson.opening.step)
+                .clone(),
+            ..lesson.opening.clone()
+        },
+    }
+}

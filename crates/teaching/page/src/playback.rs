@@ -1,0 +1,286 @@
+//! A session that moves in time. Whoever shows it supplies the frames.
+
+mod motion;
+mod viewed;
+
+use std::rc::Rc;
+
+use faultline_course::goal::Subject;
+use faultline_course::{Search, SearchGoal, SearchResult, Session};
+use faultline_sim::Time;
+use faultline_view::View;
+use faultline_view::mechanism::Focus;
+
+use motion::Motion;
+use viewed::Viewed;
+
+/// Events that one frame may process; what is left waits for the next, so that the page
+/// answers while a busy run catches up.
+const EVENTS_PER_FRAME: u64 = 20_000;
+/// Between two pictures where less motion was asked for: discrete steps instead of a film.
+pub const STEP_EVERY_MS: f64 = 500.0;
+/// A search takes so much of a frame, and so many events between two looks at the clock.
+const SEARCH_MS: f64 = 8.0;
+const SEARCH_EVENTS: u64 = 16;
+
+/// One animation frame.
+#[derive(Clone, Copy, Debug)]
+pub struct Tick {
+    /// When it began, in milliseconds.
+    pub now_ms: f64,
+    /// The pane whose cluster is on the stage, for whose messages time may slow down.
+    pub watched_pane: Option<usize>,
+    /// Pictures come [`STEP_EVERY_MS`] apart.
+    pub is_stepped: bool,
+}
+
+/// See the [module](self).
+pub struct Playback {
+    session: Viewed,
+    motion: Motion,
+    search: Option<Search>,
+    /// How the last search ended, until that is read.
+    search_result: Option<SearchResult>,
+    shows_milliseconds: bool,
+    focus: Focus,
+    clickable: Option<Vec<Subject>>,
+    unreported_changes: usize,
+    needs_paint: bool,
+}
+
+impl Playback {
+    /// A paused session, which plays at so many virtual seconds per real second.
+    pub fn new(session: Session, speed: f64) -> Self {
+        Self {
+            motion: Motion::new(session.now(), speed),
+            session: Viewed::new(session),
+            search: None,
+            search_result: None,
+            shows_milliseconds: false,
+            focus: Focus::default(),
+            clickable: None,
+            unreported_changes: 0,
+            needs_paint: false,
+        }
+    }
+
+    /// The session.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// What a pane shows at the cursor.
+    pub fn view(&self, pane: usize) -> Rc<View> {
+        self.session.look(pane)
+    }
+
+    /// Changes the run, which ends any search.
+    pub fn change<R>(&mut self, change: impl FnOnce(&mut Session) -> R) -> R {
+        self.search = None;
+        let result = change(&mut self.session);
+        if self.session.is_settled() {
+            self.motion.target = self.session.now();
+        }
+        self.note_change();
+        result
+    }
+
+    /// The session, for a change that has no picture, such as which steps are done.
+    pub(crate) fn session_unseen(&mut self) -> &mut Session {
+        self.session.unseen()
+    }
+
+    /// Whether time runs.
+    pub fn is_playing(&self) -> bool {
+        self.motion.is_playing
+    }
+
+    /// Until when time runs, if it does.
+    pub fn playing_until(&self) -> Option<Time> {
+        self.motion.is_playing.then_some(self.motion.until)
+    }
+
+    /// Whether time runs, or the cursor has yet to reach where it was sent or what it looks for.
+    pub fn is_busy(&self) -> bool {
+        self.is_playing() || self.is_searching() || !self.session.is_settled()
+    }
+
+    /// Whether time has run to the end of the timeline since this was last asked.
+    pub fn take_played_out(&mut self) -> bool {
+        std::mem::take(&mut self.motion.has_played_out)
+    }
+
+    /// Whether time slows down for quick messages.
+    pub fn has_slow_motion(&self) -> bool {
+        self.motion.has_slow_motion
+    }
+
+    /// Whether it does so now.
+    pub fn is_slowed_down(&self) -> bool {
+        self.motion.is_playing && self.motion.pacer.is_slow()
+    }
+
+    pub(crate) fn set_slow_motion(&mut self, is_on: bool) {
+        self.motion.has_slow_motion = is_on;
+    }
+
+    /// Whether tenths of a second on the clock would seem to stand still.
+    pub fn needs_milliseconds(&self) -> bool {
+        self.shows_milliseconds || self.is_slowed_down()
+    }
+
+    /// Shows milliseconds from now on, for a run whose events are very close together.
+    pub fn show_milliseconds(&mut self) {
+        self.shows_milliseconds = true;
+    }
+
+    /// Virtual seconds per real second.
+    pub fn speed(&self) -> f64 {
+        self.motion.speed
+    }
+
+    pub(crate) fn set_speed(&mut self, speed: f64) {
+        self.motion.speed = speed;
+        self.note_change();
+    }
+
+    /// Runs until a moment, at most to the end of the timeline.
+    pub fn play_until(&mut self, until: Time) {
+        self.search = None;
+        let until = until.min(self.session.end());
+        self.motion.start(self.session.now(), until);
+        self.note_change();
+    }
+
+    /// Runs to the end of the timeline.
+    pub fn play_to_end(&mut self) {
+        self.play_until(self.session.end());
+    }
+
+    /// Stops time, and any search.
+    pub fn pause(&mut self) {
+        self.motion.is_playing = false;
+        self.search = None;
+        self.note_change();
+    }
+
+    /// Pauses, and moves the cursor.
+    pub(crate) fn seek(&mut self, to: Time) {
+        self.pause();
+        let to = to.min(self.session.end()).max(self.session.beginning());
+        if !self.session.needs_recording() {
+            self.session.seek(to, EVENTS_PER_FRAME);
+        }
+    }
+
+    /// Pauses, and moves one event forward or back.
+    pub(crate) fn step(&mut self, is_forward: bool) {
+        self.pause();
+        if self.session.needs_recording() {
+            // There is nowhere to go yet.
+        } else if is_forward {
+            self.session.step();
+        } else {
+            self.session.step_back();
+        }
+    }
+
+    /// Goes forward until something is found or the timeline ends, a part of the way in each frame.
+    pub(crate) fn search(&mut self, sought: SearchGoal) {
+        self.pause();
+        self.search_result = None;
+        self.search = Some(self.session.search_for(sought));
+    }
+
+    /// Whether a search is under way.
+    pub fn is_searching(&self) -> bool {
+        self.search.is_some()
+    }
+
+    pub(crate) fn take_search_result(&mut self) -> Option<SearchResult> {
+        self.search_result.take()
+    }
+
+    /// What the stage marks and hides.
+    pub fn focus(&self) -> &Focus {
+        &self.focus
+    }
+
+    /// Sets that.
+    pub fn set_focus(&mut self, focus: Focus) {
+        self.needs_paint |= self.focus != focus;
+        self.focus = focus;
+    }
+
+    /// During a goal, the only things on the stage that offer a move.
+    pub fn clickable(&self) -> Option<&[Subject]> {
+        self.clickable.as_deref()
+    }
+
+    pub(crate) fn set_clickable(&mut self, subjects: Option<Vec<Subject>>) {
+        self.clickable = subjects;
+        self.needs_paint |= !self.is_playing();
+    }
+
+    /// Does one frame's share of playing, searching or catching up. `clock_ms` limits a search.
+    pub fn advance(&mut self, tick: Tick, clock_ms: impl Fn() -> f64) {
+        if self.is_playing() {
+            self.motion.advance(&mut self.session, tick);
+        } else if let Some(search) = &mut self.search {
+            let deadline_ms = clock_ms() + SEARCH_MS;
+            let result = loop {
+                match self.session.search(search, SEARCH_EVENTS) {
+                    SearchResult::Going if clock_ms() < deadline_ms => {}
+                    SearchResult::Going => return,
+                    result => break result,
+                }
+            };
+            (self.search, self.search_result) = (None, Some(result));
+        } else if !self.session.is_settled() {
+            self.session.settle(EVENTS_PER_FRAME);
+        }
+    }
+
+    /// When the last frame that played began, unless time has stood still since.
+    pub fn last_frame_ms(&self) -> Option<f64> {
+        self.motion.last_frame_ms
+    }
+
+    /// Keeps the time since the last frame from counting, because nothing could be shown in it.
+    pub fn skip_gap(&mut self) {
+        self.motion.last_frame_ms = None;
+    }
+
+    /// How many changes there have been since this was last asked, apart from those of frames.
+    pub fn take_changes(&mut self) -> usize {
+        std::mem::take(&mut self.unreported_changes)
+    }
+
+    /// Whether the stage has gone out of date since this was last asked.
+    pub fn take_needs_paint(&mut self) -> bool {
+        std::mem::take(&mut self.needs_paint)
+    }
+
+    fn note_change(&mut self) {
+        self.unreported_changes += 1;
+        self.needs_paint = true;
+    }
+}
+
+/// Something that owns a [`Playback`], and lends it to whoever paints it.
+pub trait HasPlayback {
+    /// For reading.
+    fn playback(&self) -> &Playback;
+    /// For changing.
+    fn playback_mut(&mut self) -> &mut Playback;
+}
+
+impl HasPlayback for Playback {
+    fn playback(&self) -> &Playback {
+        self
+    }
+
+    fn playback_mut(&mut self) -> &mut Playback {
+        self
+    }
+}

@@ -1,0 +1,153 @@
+//! What the page remembers. Each part is a small type that only its own methods change.
+
+mod content;
+mod editor;
+mod exercise;
+mod fingerprints;
+mod panels;
+mod search;
+mod selection;
+mod stage_view;
+mod status;
+
+use std::collections::VecDeque;
+
+use faultline_course::walkthrough::Walkthrough;
+use faultline_course::{Lesson, Session};
+
+use crate::activity::ActivitySlot;
+use crate::playback::{HasPlayback, Playback};
+use crate::{Effect, Environment, Message};
+pub use content::{Content, Placement};
+pub(crate) use editor::EditorState;
+pub(crate) use exercise::ExerciseState;
+pub(crate) use fingerprints::Fingerprints;
+pub use panels::{Modal, Panels};
+pub(crate) use search::SearchState;
+pub use selection::{Popover, SelectionState};
+pub use stage_view::{StageView, ViewChoice};
+pub use status::Status;
+
+/// A lesson, story or playground that is open. [`Self::update`] is the way to change it.
+pub struct LessonState {
+    pub(crate) content: Content,
+    pub(crate) playback: Playback,
+    /// Steps, answers, votes and presenting.
+    pub(crate) walkthrough: Walkthrough,
+    pub(crate) lead_in: LeadIn,
+    pub(crate) activity: ActivitySlot,
+    pub(crate) panels: Panels,
+    pub(crate) stage_view: StageView,
+    pub(crate) selection: SelectionState,
+    pub(crate) status: Status,
+    pub(crate) editor: EditorState,
+    pub(crate) exercise: ExerciseState,
+    pub(crate) search: SearchState,
+    pub(crate) fingerprints: Fingerprints,
+    /// The address lags behind the run, and its timer is running.
+    pub(crate) is_address_due: bool,
+    /// What came with the latest message.
+    pub(crate) environment: Environment,
+    /// The messages that the current update has yet to handle, and what it has asked for so far.
+    pub(crate) inbox: VecDeque<Message>,
+    pub(crate) effects: Vec<Effect>,
+}
+
+/// How far the page is with playing by itself as it opens.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum LeadIn {
+    /// It begins once the run's program is recorded.
+    Due,
+    Playing,
+    Over,
+}
+
+impl LessonState {
+    /// The lesson.
+    pub fn lesson(&self) -> &'static Lesson {
+        self.content.lesson()
+    }
+
+    /// What kind of lesson it is, and what belongs to it.
+    pub fn content(&self) -> &Content {
+        &self.content
+    }
+
+    /// The run on the stage.
+    pub fn session(&self) -> &Session {
+        self.playback.session()
+    }
+
+    /// The reader's way through the steps.
+    pub fn walkthrough(&self) -> &Walkthrough {
+        &self.walkthrough
+    }
+
+    /// The goal, incident or test that may have the page.
+    pub fn activity(&self) -> &ActivitySlot {
+        &self.activity
+    }
+
+    /// Which panel and dialog are open.
+    pub fn panels(&self) -> &Panels {
+        &self.panels
+    }
+
+    /// What the stage shows.
+    pub fn stage_view(&self) -> &StageView {
+        &self.stage_view
+    }
+
+    /// What the reader points at.
+    pub fn selection(&self) -> &SelectionState {
+        &self.selection
+    }
+
+    /// Refusals and announcements.
+    pub fn status(&self) -> &Status {
+        &self.status
+    }
+
+    /// How the last search for a condition ended.
+    pub fn search_outcome(&self) -> &str {
+        self.search.outcome()
+    }
+
+    /// Whether the page is in presenter mode.
+    pub fn is_presenting(&self) -> bool {
+        self.walkthrough.presenting
+    }
+
+    /// Whether the page is playing by itself into its first step, or is about to.
+    pub fn is_leading_in(&self) -> bool {
+        self.lead_in != LeadIn::Over
+    }
+
+    /// Whether the digits count hands, on a step's question or a goal's.
+    pub fn is_voting(&self) -> bool {
+        self.activity.is_voting() || self.walkthrough.is_voting(self.session())
+    }
+
+    /// Whether a sweep's chart has the stage. It gives way whenever the reader turns to the run.
+    pub fn shows_sweep(&self) -> bool {
+        let is_playing = self.walkthrough.is_playing() || self.playback.is_playing();
+        self.content.has_sweep(self.session().step_id())
+            && self.panels.leaves_sweep_in_view()
+            && !(self.activity.has_stage() || is_playing)
+            && self.is_narrated()
+    }
+
+    pub(crate) fn emit(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+}
+
+impl HasPlayback for LessonState {
+    fn playback(&self) -> &Playback {
+        &self.playback
+    }
+
+    fn playback_mut(&mut self) -> &mut Playback {
+        &mut self.playback
+    }
+}

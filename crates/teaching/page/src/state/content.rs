@@ -1,0 +1,110 @@
+//! What is being shown, which never changes while the page is open.
+
+use faultline_course::Lesson;
+
+use crate::opening::Extras;
+
+/// Where the page is, which decides what it may do.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Placement {
+    /// At an address of its own.
+    Page,
+    /// In a frame of somebody else's page.
+    Embedded,
+    /// Around a [guest](crate::opening::Opening::guest).
+    Guest,
+}
+
+/// A lesson, story or playground, with what belongs to it.
+pub struct Content {
+    lesson: &'static Lesson,
+    extras: Extras,
+    is_in_course: bool,
+    next_lesson: Option<&'static str>,
+    placement: Placement,
+}
+
+impl Content {
+    pub(crate) fn new(
+        lesson: &'static Lesson,
+        mut extras: Extras,
+        is_in_course: bool,
+        next_lesson: Option<&'static str>,
+        placement: Placement,
+    ) -> Self {
+        if placement == Placement::Embedded {
+            // An embedded stage has no room for a goal.
+            extras.goals.clear();
+            extras.diagnosis = None;
+        }
+        Self {
+            lesson,
+            extras,
+            is_in_course,
+            next_lesson,
+            placement,
+        }
+    }
+
+    pub(crate) fn lesson(&self) -> &'static Lesson {
+        self.lesson
+    }
+
+    /// Its goals, closing questions and sweeps.
+    pub fn extras(&self) -> &Extras {
+        &self.extras
+    }
+
+    /// Where it is shown.
+    pub fn placement(&self) -> Placement {
+        self.placement
+    }
+
+    /// Whether its steps are somebody's own.
+    pub fn is_story(&self) -> bool {
+        self.lesson.story.is_some()
+    }
+
+    /// Whether it is a system without a lesson or a story.
+    pub fn is_playground(&self) -> bool {
+        !self.is_in_course && !self.is_story()
+    }
+
+    /// Whether it is one of the course's own lessons, which have articles and keep progress.
+    pub fn is_course_lesson(&self) -> bool {
+        self.is_in_course && !self.is_story()
+    }
+
+    /// Its title.
+    pub fn title(&self) -> String {
+        match self.is_playground() {
+            true => format!("Playground: {}", self.lesson.title),
+            false => self.lesson.title.clone(),
+        }
+    }
+
+    /// The name of what follows the last step.
+    pub fn ending(&self) -> &'static str {
+        match self.extras.questions.is_empty() {
+            true => "Recap",
+            false => "Check yourself",
+        }
+    }
+
+    /// Whether it has a goal of this id.
+    pub fn has_goal(&self, id: &str) -> bool {
+        self.extras.goals.iter().any(|goal| goal == id)
+    }
+
+    pub(crate) fn is_incident(&self) -> bool {
+        self.extras.diagnosis.is_some()
+    }
+
+    pub(crate) fn has_sweep(&self, step: &str) -> bool {
+        self.extras.sweeps.iter().any(|id| id == step)
+    }
+
+    pub(crate) fn next_lesson(&self) -> Option<&'static str> {
+        self.next_lesson
+    }
+}

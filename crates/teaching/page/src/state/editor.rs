@@ -1,0 +1,47 @@
+//! Where the reader has opened the editor.
+
+#[derive(Debug, Default)]
+pub(crate) struct EditorState {
+    /// The step at which the reader opened the coding workspace, if it is not a coding step.
+    expanded_at: Option<usize>,
+    protocol: ProtocolEditor,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+enum ProtocolEditor {
+    #[default]
+    NeverOpened,
+    Open,
+    /// It stays on the page, hidden, so that it keeps its text and its history.
+    Closed,
+}
+
+impl EditorState {
+    pub fn is_expanded_at(&self, step: usize) -> bool {
+        self.expanded_at == Some(step)
+    }
+
+    pub fn expand_at(&mut self, step: usize) {
+        self.expanded_at = Some(step);
+    }
+
+    pub fn collapse(&mut self) {
+        self.expanded_at = None;
+    }
+
+    pub fn is_protocol_open(&self) -> bool {
+        self.protocol == ProtocolEditor::Open
+    }
+
+    pub fn has_opened_protocol(&self) -> bool {
+        self.protocol != ProtocolEditor::NeverOpened
+    }
+
+    pub fn open_protocol(&mut self) {
+        self.protocol = ProtocolEditor::Open;
+    }
+
+    pub fn close_protocol(&mut self) {
+        self.protocol = ProtocolEditor::Closed;
+    }
+}

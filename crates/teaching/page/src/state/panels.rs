@@ -1,0 +1,108 @@
+//! Which panel is open beneath the stage, and which dialog over the page.
+
+use crate::Effect;
+use crate::door::Door;
+
+/// A dialog over the page.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Modal {
+    /// What the lesson has taught, and the way on.
+    Recap,
+    /// The list of steps.
+    Steps,
+    /// How to share the run.
+    Share,
+    /// Saving and restoring a backup.
+    Backup,
+    /// What the keys do.
+    Help,
+    /// A metric against a parameter.
+    WhatIf,
+}
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct Panels {
+    open: Option<Door>,
+    /// What the device remembers as always open.
+    pinned: Option<Door>,
+    /// Whichever panel the reader opens becomes the pinned one.
+    is_pinning: bool,
+    is_exploring: bool,
+    modal: Option<Modal>,
+}
+
+impl Panels {
+    pub(crate) fn new(requested: Option<Door>, pinned: Option<Door>) -> Self {
+        Self {
+            open: requested.or(pinned),
+            pinned,
+            is_pinning: pinned.is_some(),
+            ..Self::default()
+        }
+    }
+
+    /// The open panel.
+    pub fn open(&self) -> Option<Door> {
+        self.open
+    }
+
+    /// Whether *Always keep this panel open* is ticked.
+    pub fn is_pinning(&self) -> bool {
+        self.is_pinning
+    }
+
+    /// Whether a search for faults is running, so that *Break it* must outlive being closed.
+    pub fn is_exploring(&self) -> bool {
+        self.is_exploring
+    }
+
+    /// The open dialog.
+    pub fn modal(&self) -> Option<Modal> {
+        self.modal
+    }
+
+    /// Whether a panel other than a text is open.
+    pub(crate) fn has_tools_open(&self) -> bool {
+        self.open.is_some_and(|door| !door.is_text())
+    }
+
+    pub(crate) fn leaves_sweep_in_view(&self) -> bool {
+        self.is_pinning || self.open.is_none_or(|door| door == Door::Why)
+    }
+
+    pub(crate) fn show(&mut self, door: Door) {
+        self.open = Some(door);
+    }
+
+    pub(crate) fn close(&mut self) {
+        self.open = None;
+    }
+
+    pub(crate) fn close_if(&mut self, is_unwanted: impl FnOnce(Door) -> bool) {
+        self.open.take_if(|door| is_unwanted(*door));
+    }
+
+    pub(crate) fn return_to_pinned(&mut self) {
+        self.open = self.pinned.filter(|_| self.is_pinning);
+    }
+
+    /// Pins the open panel, or unpins; returns what saves that.
+    pub(crate) fn set_pinning(&mut self, is_pinning: bool) -> Effect {
+        self.is_pinning = is_pinning;
+        self.pinned = self.open.filter(|door| is_pinning && door.can_be_pinned());
+        Effect::SavePinnedPanel(self.pinned)
+    }
+
+    pub(crate) fn set_exploring(&mut self, is_exploring: bool) {
+        self.is_exploring = is_exploring;
+        if !is_exploring {
+            // The panel comes back with what the search has found.
+            self.show(Door::Break);
+        }
+    }
+
+    pub(crate) fn set_modal(&mut self, modal: Option<Modal>) {
+        self.modal = modal;
+    }
+}

@@ -1,0 +1,127 @@
+//! What the stage shows: the mechanism, the results or both.
+
+use faultline_course::Session;
+use faultline_view::arrangement::Shown;
+
+use crate::playback::Playback;
+
+/// The reader's choices, and what else decides the view.
+#[derive(Debug, Default)]
+pub struct StageView {
+    has_room: bool,
+    /// The reader is watching the run rather than reading a step's result.
+    is_live: bool,
+    chosen: Option<Shown>,
+    pane: Option<usize>,
+}
+
+/// A press on the switch above the stage.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum ViewChoice {
+    /// Another view.
+    Show(Shown),
+    /// The mechanism of another pane.
+    Follow(usize),
+}
+
+impl StageView {
+    /// Whether the stage is large enough for both.
+    pub fn has_room(&self) -> bool {
+        self.has_room
+    }
+
+    /// The view.
+    pub fn shown(&self, playback: &Playback) -> Shown {
+        if !playback.view(0).has_results() {
+            return Shown::Mechanism;
+        }
+        let chosen = self
+            .chosen
+            .filter(|shown| self.has_room || *shown != Shown::Both);
+        let staging = || playback.session().staging();
+        chosen.unwrap_or_else(|| staging().shown(self.has_room, self.is_live))
+    }
+
+    /// The pane whose mechanism is shown.
+    pub fn followed(&self, session: &Session) -> usize {
+        let chosen = self.pane.filter(|pane| *pane < session.pane_count());
+        chosen.unwrap_or_else(|| session.followed_pane())
+    }
+
+    /// Returns whether that is news.
+    pub(crate) fn set_has_room(&mut self, has_room: bool) -> bool {
+        std::mem::replace(&mut self.has_room, has_room) != has_room
+    }
+
+    pub(crate) fn set_live(&mut self, is_live: bool) {
+        self.is_live = is_live;
+    }
+
+    pub(crate) fn choose(&mut self, choice: ViewChoice) {
+        match choice {
+            ViewChoice::Show(shown) => self.chosen = Some(shown),
+            ViewChoice::Follow(pane) => self.pane = Some(pane),
+        }
+    }
+
+    /// Goes on to the next view.
+    pub(crate) fn cycle(&mut self, playback: &Playback) {
+        self.chosen = Some(match self.shown(playback) {
+            Shown::Both => Shown::Mechanism,
+            Shown::Mechanism => Shown::Result,
+            Shown::Result if self.has_room => Shown::Both,
+            Shown::Result => Shown::Mechanism,
+        });
+    }
+
+    /// Makes sure that the mechanism is visible.
+    pub(crate) fn watch(&mut self) {
+        self.is_live = true;
+        self.chosen.take_if(|shown| *shown == Shown::Result);
+    }
+
+    /// A new step is shown as its author meant it.
+    pub(crate) fn begin_step(&mut self) {
+        *self = Self {
+            has_room: self.has_room,
+            ..Self::default()
+        };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_course::{Course, Run};
+
+    use super::*;
+
+    fn playback(system: &str) -> Playback {
+        let session = Session::open(&Course::default(), Run::of_system(system, 1)).unwrap();
+        Playback::new(session, 1.0)
+    }
+
+    #[test]
+    fn a_choice_holds_while_it_fits_and_until_the_next_step() {
+        let playback = playback("bully");
+        let mut view = StageView::default();
+        assert_eq!(view.shown(&playback), Shown::Result);
+        view.set_has_room(true);
+        let seen = [(); 3].map(|()| {
+            view.cycle(&playback);
+            view.shown(&playback)
+        });
+        assert_eq!(seen, [Shown::Mechanism, Shown::Result, Shown::Both]);
+
+        view.set_has_room(false);
+        view.watch();
+        assert_eq!(view.shown(&playback), Shown::Mechanism);
+        view.choose(ViewChoice::Follow(3));
+        assert_eq!(
+            view.followed(playback.session()),
+            0,
+            "there is no such pane"
+        );
+        view.begin_step();
+        assert_eq!(view.shown(&playback), Shown::Result);
+    }
+}

@@ -1,0 +1,51 @@
+//! Refusals, and announcements for screen readers.
+
+use std::fmt::Display;
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct Status {
+    refusal: Option<String>,
+    invalid_parameter: Option<(&'static str, String)>,
+    announcement: String,
+}
+
+impl Status {
+    /// Why what the reader wanted last was not done.
+    pub fn refusal(&self) -> Option<&str> {
+        self.refusal.as_deref()
+    }
+
+    /// The parameter that was given something that it does not allow, and why not.
+    pub fn invalid_parameter(&self) -> Option<(&'static str, &str)> {
+        let (name, why) = self.invalid_parameter.as_ref()?;
+        Some((name, why))
+    }
+
+    /// The text of the live region.
+    pub fn announcement(&self) -> &str {
+        &self.announcement
+    }
+
+    pub(crate) fn refuse(&mut self, why: impl Into<String>) {
+        self.refusal = Some(why.into());
+    }
+
+    pub(crate) fn clear_refusal(&mut self) {
+        self.refusal = None;
+    }
+
+    /// Shows an error as the refusal, or clears the last one.
+    pub(crate) fn report<T>(&mut self, outcome: Result<T, impl Display>) -> Option<T> {
+        self.refusal = outcome.as_ref().err().map(ToString::to_string);
+        outcome.ok()
+    }
+
+    pub(crate) fn set_invalid_parameter(&mut self, invalid: Option<(&'static str, String)>) {
+        self.invalid_parameter = invalid;
+    }
+
+    pub(crate) fn announce(&mut self, words: impl Into<String>) {
+        self.announcement = words.into();
+    }
+}

@@ -1,0 +1,237 @@
+//! Opening a lesson, and the loop that handles its messages. Each submodule handles one concern.
+
+pub(crate) mod address;
+mod editor;
+mod exercise;
+mod intent;
+mod panels;
+mod presenting;
+mod press;
+mod run;
+mod steps;
+mod time;
+
+use std::collections::VecDeque;
+
+use faultline_course::Address;
+use faultline_course::walkthrough::{Onward, Request, Walkthrough};
+
+use crate::activity::{ActivitySlot, Entry};
+use crate::door::Door;
+use crate::keys::Press;
+use crate::opening::Opening;
+use crate::playback::Playback;
+use crate::state::{Content, Fingerprints, LeadIn, Modal, Panels, Placement};
+use crate::{Effect, Environment, LessonState, Message, Notice, Timer};
+
+impl LessonState {
+    /// Opens a lesson.
+    pub fn open(opening: Opening, environment: Environment) -> (Self, Vec<Effect>) {
+        let Opening {
+            lesson,
+            extras,
+            mut session,
+            address,
+            fragment,
+            is_presenting,
+            ..
+        } = opening;
+        let named_step = Address::step_in(&fragment);
+        let is_unknown = |id: &str| {
+            extras.goals.iter().all(|goal| goal != id)
+                && lesson.steps.iter().all(|step| step.id != id)
+        };
+        let notice = named_step
+            .is_some_and(is_unknown)
+            .then_some(Effect::Notify(Notice::UnknownStep));
+
+        let known = environment.progress.of(&lesson.slug);
+        session.mark_done(known.done.iter().map(String::as_str));
+        let mut walkthrough = Walkthrough::default();
+        walkthrough.presenting = is_presenting;
+        walkthrough.set_option_order(extras.order.clone());
+        // Whoever has been through the lesson is asked again.
+        if known.done.len() + 1 < lesson.steps.len() && lesson.story.is_none() {
+            walkthrough.guesses = known.guesses;
+        }
+        if let Some(vote) = &opening.saved_vote {
+            walkthrough.resume_vote(&session, vote);
+        }
+
+        let has_code_panel = lesson.code.is_some() && !lesson.has_protocol;
+        let pinned = opening
+            .pinned_panel
+            .filter(|door| !is_presenting && (*door != Door::Code || has_code_panel));
+        let mut panels = Panels::new(opening.requested_panel, pinned);
+        let has_sweep = Address::sweep_in(&fragment).is_some();
+        panels.set_modal(has_sweep.then_some(Modal::WhatIf));
+
+        // A link opens on the moment that it was made of.
+        let is_link = address.has_codes();
+        let stands_still =
+            is_link || named_step.is_some() || has_sweep || environment.reduces_motion;
+        let placement = match &opening.guest {
+            Some(_) => Placement::Guest,
+            None if address.embeds() => Placement::Embedded,
+            None => Placement::Page,
+        };
+        let mut page = Self {
+            content: Content::new(
+                lesson,
+                extras,
+                opening.is_in_course,
+                opening.next_lesson,
+                placement,
+            ),
+            playback: Playback::new(session, lesson.speed),
+            walkthrough,
+            lead_in: if stands_still {
+                LeadIn::Over
+            } else {
+                LeadIn::Due
+            },
+            activity: ActivitySlot::default(),
+            panels,
+            stage_view: Default::default(),
+            selection: Default::default(),
+            status: Default::default(),
+            editor: Default::default(),
+            exercise: Default::default(),
+            search: Default::default(),
+            fingerprints: Fingerprints::new(opening.expected),
+            is_address_due: false,
+            environment,
+            inbox: VecDeque::new(),
+            effects: Vec::from_iter(notice),
+        };
+        if let Some(code) = Address::test_in(&fragment) {
+            page.emit(Effect::DecodeFeedback(code.to_owned()));
+        }
+        page.begin(if is_link { Entry::Link } else { Entry::Step });
+        if let Some(guest) = opening.guest {
+            page.hand_over_to(guest);
+        }
+        let effects = page.drain_inbox();
+        (page, effects)
+    }
+
+    fn begin(&mut self, entry: Entry) {
+        self.activity.enter(entry);
+        // A link may bring the solution.
+        let code = self.session().code().to_owned();
+        if code != self.lesson().opening.code {
+            self.note_program_seen(&code);
+        }
+        self.mark_stage_for_step();
+        self.check_fingerprints();
+        self.update_lead_in();
+        self.load_activity_if_wanted();
+    }
+
+    /// Handles a message and all that follows from it, and returns what the browser is to do.
+    pub fn update(&mut self, message: Message, environment: Environment) -> Vec<Effect> {
+        self.environment = environment;
+        self.inbox.push_back(message);
+        self.drain_inbox()
+    }
+
+    fn drain_inbox(&mut self) -> Vec<Effect> {
+        let (mut looks_different, mut has_news) = (false, false);
+        while let Some(message) = self.next_message() {
+            // The speaker view asks often enough for what merely plays.
+            let merely_plays = matches!(message, Message::Changed) && self.playback.is_playing();
+            looks_different |= self.dispatch(message);
+            if !merely_plays {
+                has_news = true;
+                self.check_fingerprints();
+            }
+        }
+        if has_news {
+            self.emit(Effect::UpdateSpeakerView);
+            self.emit(Effect::SaveVote(
+                self.walkthrough.saved_vote(self.session()),
+            ));
+        }
+        self.request_recording();
+        if looks_different {
+            self.emit(Effect::Redraw);
+        }
+        std::mem::take(&mut self.effects)
+    }
+
+    /// The page hears of its own changes to the run just as it hears of the workspace's.
+    fn next_message(&mut self) -> Option<Message> {
+        for _ in 0..self.playback.take_changes() {
+            self.inbox.push_back(Message::Changed);
+        }
+        self.inbox.pop_front()
+    }
+
+    /// Handles a message that no activity has taken; returns whether the page looks different.
+    pub(crate) fn handle(&mut self, message: Message) -> bool {
+        match message {
+            Message::Press(press) => self.press(press),
+            Message::Intent(intent) => self.intend(intent),
+            Message::SkipAhead => {
+                // On a busy device the step may have ended before its button was replaced, and the
+                // press must not take the next one.
+                if !matches!(self.walkthrough.onward(self.session()), Onward::Skip(_)) {
+                    return false;
+                }
+                self.press(Press::Onward);
+            }
+            Message::Answer(option) => self.answer(option),
+            Message::ChooseView(choice) => {
+                self.dismiss_popover();
+                self.stage_view.choose(choice);
+            }
+            Message::SetSpeed(index) => self.set_speed(index),
+            Message::SetParameter(name, text) => {
+                let why = self.set_parameter(name.to_owned(), text).err();
+                self.status
+                    .set_invalid_parameter(why.map(|why| (name, why)));
+            }
+            Message::SetSeed(seed) => _ = self.try_change(|session| session.set_seed(seed)),
+            Message::SetTargetPanes(panes) => self.selection.set_target(panes),
+            Message::TogglePanel(door) => self.toggle_panel(door),
+            Message::PinPanel(is_pinning) => self.pin_panel(is_pinning),
+            Message::ShowModal(modal) => self.show_modal(modal),
+            Message::Changed => self.follow_playback(),
+            Message::Timer(Timer::Address) => {
+                self.write_address();
+                return false;
+            }
+            Message::Resized { has_room } => return self.stage_view.set_has_room(has_room),
+            Message::FullScreenChanged => self.request_presenting(Request::ScreenChanged),
+            Message::SpeakerConnected => self.set_presenting(true),
+            Message::SpeakerPress(press) => self.press_from_speaker(press),
+            Message::Graded(code, feedback) => self.show_graded_test(code, *feedback),
+            // Every update ends by asking for the recording that it needs.
+            Message::RecorderLoaded => {}
+            // These mean something only to an activity.
+            Message::ActivityLoaded(_)
+            | Message::Goal(_)
+            | Message::Examine(_)
+            | Message::Timer(Timer::Goal) => {}
+        }
+        true
+    }
+
+    fn check_fingerprints(&mut self) {
+        if let Some(notice) = self.fingerprints.check(self.playback.session()) {
+            self.emit(Effect::Notify(notice));
+        }
+    }
+
+    fn request_recording(&mut self) {
+        if self.content.placement() == Placement::Guest {
+            return;
+        }
+        let session = self.session();
+        if session.needs_recording() || session.recorded_until() != session.end() {
+            self.emit(Effect::Record);
+        } else if self.activity.has_stage() && self.lesson().has_protocol {
+            self.emit(Effect::PrepareRecorder);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! Keeping the run in the address bar.
+
+use faultline_course::{Address, Session};
+
+use crate::state::Placement;
+use crate::{Effect, LessonState, Timer};
+
+/// Between two writings of the address; browsers refuse when it is written too often, and while
+/// time runs each costs a frame.
+const AFTER_MS: u32 = 700;
+const WHILE_PLAYING_MS: u32 = 9_000;
+
+/// The fragment, with its `#`, that holds the run as it is now.
+///
+/// # Errors
+/// Why there is none: the run is too large for a link.
+pub fn address_of(session: &Session) -> Result<String, String> {
+    let mut saved = session.saved();
+    // Without an unedited protocol in it, a reload follows a change to the lesson's file.
+    if saved.run.code == session.system().source() {
+        saved.run.code.clear();
+    }
+    Address::of_saved(&saved, false)
+        .map(|address| address.telling(session.lesson()).to_string())
+        .map_err(|error| error.to_string())
+}
+
+impl LessonState {
+    /// Has the address written now and then while time runs, and once it has rested for a while.
+    pub(super) fn schedule_address(&mut self) {
+        let is_playing = self.playback.is_playing();
+        if self.content.placement() != Placement::Page || is_playing && self.is_address_due {
+            return;
+        }
+        self.is_address_due = true;
+        let after_ms = if is_playing {
+            WHILE_PLAYING_MS
+        } else {
+            AFTER_MS
+        };
+        self.emit(Effect::StartTimer(Timer::Address, after_ms));
+    }
+
+    pub(super) fn write_address(&mut self) {
+        self.is_address_due = false;
+        // A run too large for a link keeps the address it had; Share says why.
+        let address = address_of(self.session()).ok();
+        // A grader's feedback stays in it, and so survives a reload.
+        let address = match self.exercise.graded(self.session()) {
+            // The stage runs a stand-in for the link's program.
+            Some(graded) if graded.has_error => None,
+            Some(graded) => address.map(|address| Address::with_test(&address, &graded.code)),
+            None => address,
+        };
+        self.emit(Effect::WriteAddress(address));
+    }
+}

@@ -1,0 +1,104 @@
+//! Where the editor stands: beside the stage, in the coding workspace, or behind *Code it*.
+
+use crate::door::Door;
+use crate::{Control, Effect, LessonState, Region};
+
+impl LessonState {
+    /// Whether the reader is here to write, so that the editor needs its full width.
+    pub fn is_coding(&self) -> bool {
+        let step = self.session().step_index();
+        self.lesson().is_coding_step(step)
+            || self.editor.is_expanded_at(step)
+            || self.shows_protocol()
+    }
+
+    /// Whether the editor is part of the scene, even if it is closed.
+    pub fn has_editor(&self) -> bool {
+        self.lesson().shows_program() || self.editor.has_opened_protocol() || self.is_coding()
+    }
+
+    /// A projector and a panel of tools both need the height that the workspace's tabs would take.
+    pub fn has_room_for_tabs(&self) -> bool {
+        !self.is_presenting() && !self.panels.has_tools_open()
+    }
+
+    /// Whether the page is laid out as the coding workspace.
+    pub fn shows_workspace(&self) -> bool {
+        self.is_coding() && self.has_room_for_tabs()
+    }
+
+    /// Whether the protocol's editor is open. Another panel takes its place until that closes.
+    pub fn shows_protocol(&self) -> bool {
+        self.editor.is_protocol_open() && !self.panels.has_tools_open()
+    }
+
+    /// What the *Code it* button says beneath its name; none where there is no such button.
+    pub fn code_door_caption(&self) -> Option<&'static str> {
+        let (lesson, session) = (self.lesson(), self.session());
+        if !lesson.has_protocol {
+            let has_door = lesson.code.is_some() && !lesson.shows_program();
+            return has_door.then_some("your own algorithm");
+        }
+        if lesson.is_coding_step(session.step_index()) {
+            return None;
+        }
+        let is_edited = session.code() != session.system().source()
+            && (self.content.is_playground() || session.has_edited_protocol());
+        Some(if is_edited {
+            "protocol.py, edited"
+        } else {
+            "protocol.py"
+        })
+    }
+
+    /// Whether the step is about the program's text, so that even a phone shows it.
+    pub fn is_about_program_text(&self) -> bool {
+        let (steps, step) = (&self.lesson().steps, self.session().step_index());
+        // A name such as "n1" may be in the program too, but it is marked on the stage.
+        let is_code =
+            |words: &String| words.contains(['(', '=']) && self.session().code().contains(words);
+        // It makes way for the stage again while the step's button plays.
+        let is_quoted = !self.walkthrough.is_playing() && steps[step].marks().iter().any(is_code);
+        is_quoted || step + 1 == steps.len()
+    }
+
+    /// Brings the editor into view, for an error or for the line that sent a message.
+    pub(super) fn show_code(&mut self) {
+        let (lesson, step) = (self.lesson(), self.session().step_index());
+        self.close_popover();
+        if lesson.has_protocol {
+            if !lesson.is_coding_step(step) {
+                self.editor.open_protocol();
+            }
+            self.panels.close();
+        } else if lesson.shows_program() {
+            self.editor.expand_at(step);
+            // In the workspace, the step's longer text covers the stage, and its description the tabs.
+            self.panels.close_if(Door::is_text);
+        } else {
+            self.panels.show(Door::Code);
+        }
+        self.emit(Effect::Reveal(Region::Editor));
+    }
+
+    pub(super) fn toggle_workspace(&mut self) {
+        let was_expanded = self.editor.is_expanded_at(self.session().step_index());
+        self.editor.collapse();
+        if !was_expanded {
+            self.show_code();
+        }
+    }
+
+    pub(super) fn toggle_protocol(&mut self) {
+        match self.shows_protocol() {
+            true => self.close_protocol(),
+            false => self.show_code(),
+        }
+    }
+
+    pub(super) fn close_protocol(&mut self) {
+        self.editor.close_protocol();
+        self.emit(Effect::Focus(Control::CodeDoor));
+        self.emit(Effect::Reveal(Region::Heading));
+    }
+}

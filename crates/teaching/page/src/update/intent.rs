@@ -1,0 +1,94 @@
+//! What the parts of the workspace ask for.
+
+use faultline_sim::Time;
+use faultline_view::Selection;
+
+use crate::activity::Entry;
+use crate::door::Door;
+use crate::intent::{Intent, Selected};
+use crate::{Effect, LessonState, Region};
+
+impl LessonState {
+    pub(super) fn intend(&mut self, intent: Intent) {
+        match intent {
+            Intent::Select(selected) => self.select(selected),
+            Intent::Offer(selected, anchor) => self.open_popover(selected, None, anchor),
+            Intent::Prompt(command, anchor) => {
+                self.open_popover(Selected::default(), Some(command), anchor);
+            }
+            Intent::Cut(is_partitioning) => {
+                self.playback.pause();
+                self.selection.set_partitioning(is_partitioning);
+                self.stage_view.watch();
+                self.emit(Effect::Reveal(Region::PartitionControls));
+            }
+
+            Intent::Inject(text) => self.inject(&text),
+            Intent::Place { at, text } => _ = self.place(at.map(Time::from_nanos), &text),
+            Intent::Edit { id, at, text } => {
+                let panes = self.selection.target_of_command(self.session(), id);
+                let at = Time::from_nanos(at);
+                self.try_change(|session| session.edit_in(panes, id, at, &text));
+            }
+            Intent::Remove(id) => {
+                let panes = self.selection.target_of_command(self.session(), id);
+                self.try_change(|session| session.remove_in(panes, id));
+            }
+            Intent::Set(name, value) => {
+                let outcome = self.set_parameter(name, value);
+                self.status.report(outcome);
+            }
+            Intent::Act(action) => self.act(&action),
+            Intent::Start(run) => self.start_scenario(&run),
+
+            Intent::Seek(at) => {
+                self.close_popover();
+                self.playback.seek(Time::from_nanos(at));
+            }
+            Intent::Until(check) => self.playback.search(self.search.look_for(check)),
+            Intent::Hold => self.playback.pause(),
+
+            Intent::Onward => self.go_onward(),
+            Intent::Step(step) => {
+                self.panels.set_modal(None);
+                self.go_to_step(step);
+            }
+            Intent::Puzzle(puzzle) => {
+                self.clear_stage();
+                self.activity.enter(Entry::Puzzle(puzzle));
+            }
+
+            Intent::Code(code) => self.run_program(&code),
+            Intent::Tested(tested) => self.note_tests(*tested),
+            Intent::Counterexample(run, heading) => self.show_failed_test(&run, heading),
+            Intent::StandIn => self.note_graded_error(),
+            Intent::Saw(code) => self.note_program_seen(&code),
+            Intent::CloseCode => self.close_protocol(),
+
+            Intent::Show(Door::Break) if self.selection.popover().is_some() => {
+                self.toggle_panel(Door::Break);
+            }
+            Intent::Show(Door::Code) => self.show_code(),
+            Intent::Show(door) => self.panels.show(door),
+            Intent::Exploring(is_exploring) => self.panels.set_exploring(is_exploring),
+            Intent::Refuse(why) => self.status.refuse(why),
+            Intent::Say(words) => self.status.announce(words),
+        }
+    }
+
+    fn select(&mut self, selected: Selected) {
+        if selected.what == Selection::None {
+            self.dismiss_popover();
+        } else {
+            self.close_popover();
+            // What is looked at closely stands still.
+            self.playback.pause();
+        }
+        let has_inspector = matches!(self.panels.open(), Some(Door::Break | Door::Inside(_)));
+        if matches!(selected.what, Selection::Mark(_)) && !has_inspector {
+            self.panels.show(Door::Break);
+        }
+        self.status.clear_refusal();
+        self.selection.select(selected);
+    }
+}

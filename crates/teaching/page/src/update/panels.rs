@@ -1,0 +1,80 @@
+//! Opening and closing panels, dialogs and the stage's menu.
+
+use faultline_view::display::Rect;
+
+use crate::door::Door;
+use crate::intent::Selected;
+use crate::state::Modal;
+use crate::{Control, Effect, LessonState, Region};
+
+impl LessonState {
+    pub(super) fn toggle_panel(&mut self, door: Door) {
+        if door == Door::Code && self.lesson().has_protocol {
+            return self.toggle_protocol();
+        }
+        // *Inspect*, in the stage's menu, never closes the panel.
+        let inspects = self.selection.popover().is_some() && door == Door::Break;
+        self.close_popover();
+        if self.panels.open() == Some(door) && !inspects {
+            self.panels.close();
+        } else {
+            self.panels.show(door);
+            if door == Door::Break {
+                self.stage_view.watch();
+            }
+            self.emit(Effect::Reveal(Region::Panel));
+        }
+        if self.panels.is_pinning() {
+            self.pin_panel(true);
+        }
+    }
+
+    pub(super) fn pin_panel(&mut self, is_pinning: bool) {
+        let save = self.panels.set_pinning(is_pinning);
+        self.emit(save);
+    }
+
+    /// *What if?* has the processor and the address bar while it is open.
+    pub(super) fn show_modal(&mut self, modal: Option<Modal>) {
+        if modal == Some(Modal::WhatIf) {
+            self.playback.pause();
+        } else if self.panels.modal() == Some(Modal::WhatIf) {
+            self.emit(Effect::RestoreAddress);
+        }
+        if self.environment.is_menu_open {
+            self.emit(Effect::LeaveMenu);
+        }
+        self.panels.set_modal(modal);
+    }
+
+    /// Pauses, and offers what can be done to what is selected, or asks for a text.
+    pub(super) fn open_popover(
+        &mut self,
+        selected: Selected,
+        prompt: Option<String>,
+        anchor: Rect,
+    ) {
+        self.selection
+            .open_popover(prompt, anchor, self.playback.playing_until());
+        self.playback.pause();
+        self.selection.select(selected);
+        self.status.clear_refusal();
+        self.emit(Effect::Focus(Control::FirstMenuItem));
+    }
+
+    /// Closes the stage's menu, if it is open, and leaves time paused.
+    pub fn close_popover(&mut self) {
+        if self.selection.take_popover().is_some() {
+            self.emit(Effect::RefocusStage);
+        }
+    }
+
+    /// Closes it, and lets time run as it did before.
+    pub(super) fn dismiss_popover(&mut self) {
+        let resume_until = self.selection.popover().and_then(|open| open.resume_until);
+        self.close_popover();
+        if let Some(until) = resume_until {
+            self.playback.play_until(until);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Teaching a class: presenter mode, the remote control, the speaker view and votes.
+
+use faultline_course::walkthrough::{Onward, Request};
+
+use crate::door::Door;
+use crate::keys::Press;
+use crate::{Control, Effect, LessonState};
+
+impl LessonState {
+    pub(super) fn request_presenting(&mut self, request: Request) {
+        let screens = self.environment.screens;
+        let is_presenting = screens.is_presenting_after(request, self.is_presenting());
+        if is_presenting && matches!(request, Request::Toggle) {
+            self.emit(Effect::EnterFullScreen);
+        }
+        self.set_presenting(is_presenting);
+    }
+
+    pub(super) fn set_presenting(&mut self, is_presenting: bool) {
+        if self.is_presenting() == is_presenting {
+            return;
+        }
+        self.walkthrough.presenting = is_presenting;
+        // That is for the speaker alone.
+        self.panels.close_if(|door| door == Door::Why);
+        self.emit(Effect::Present(is_presenting));
+        self.emit(Effect::Focus(Control::Page));
+    }
+
+    pub(super) fn press_from_speaker(&mut self, press: Press) {
+        match press {
+            // A browser gives the whole screen only for a key in the window itself.
+            Press::Present => self.set_presenting(true),
+            Press::Share | Press::Speaker => {}
+            // As a message, so that a goal hears of it first.
+            press => self.inbox.push_back(press.into()),
+        }
+    }
+
+    /// A remote control cannot write a program, so it runs an exercise's solution or passes it over.
+    pub(super) fn advance_by_remote(&mut self) {
+        let needs_program = self.is_presenting()
+            && self.is_exercise()
+            && self.walkthrough.onward(self.session()) == Onward::Take;
+        if !needs_program {
+            self.go_onward();
+        } else if self.offers_solution() {
+            self.demonstrate_solution();
+        } else {
+            self.go_to_step(self.session().step_index() + 1);
+        }
+    }
+
+    fn offers_solution(&self) -> bool {
+        self.is_presenting() && matches!(self.presenter_action(), Some((_, Press::Solve)))
+    }
+
+    pub(super) fn demonstrate_solution(&mut self) {
+        if !self.offers_solution() {
+            return;
+        }
+        let solution = self.session().solution().to_owned();
+        self.note_program_seen(&solution);
+        self.run_program(&solution);
+        self.walkthrough.demonstrate(self.playback.session());
+        self.finish_step_if_done();
+    }
+
+    /// Puts the current step's question to the room.
+    pub(super) fn begin_vote(&mut self) {
+        if self.walkthrough.begin_vote(self.playback.session()) {
+            self.panels.close();
+            self.status
+                .announce("Press an answer's number to count a hand, or type each total.");
+        }
+        self.emit(Effect::Focus(Control::Page));
+    }
+
+    pub(super) fn count_hand(&mut self, choice: usize, change: i32) {
+        let session = self.playback.session();
+        if let Some((words, hands)) = self.walkthrough.count(session, choice, change) {
+            self.status.announce(format!("{words}: {hands}"));
+            self.refocus_after_hand();
+        }
+    }
+
+    /// Enter is to show the answer, not to count once more.
+    pub(crate) fn refocus_after_hand(&mut self) {
+        if self.environment.has_letter_keys {
+            self.emit(Effect::Focus(Control::Page));
+        }
+    }
+
+    /// Sets a choice's count to one that was typed.
+    pub(super) fn set_hands(&mut self, choice: usize, hands: u16) {
+        let session = self.playback.session();
+        self.walkthrough.count(session, choice, i32::MIN);
+        self.walkthrough.count(session, choice, hands.into());
+    }
+}

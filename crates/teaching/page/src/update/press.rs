@@ -1,0 +1,153 @@
+//! What each hot-key, or the button for it, does.
+
+use faultline_course::walkthrough::Request;
+use faultline_course::{Address, Panes, Session};
+use faultline_sim::Time;
+
+use crate::activity::Entry;
+use crate::door::Door;
+use crate::intent::Intent;
+use crate::keys::Press;
+use crate::state::{LeadIn, Modal};
+use crate::{Control, Effect, LessonState, clock, faults};
+
+impl LessonState {
+    pub(super) fn press(&mut self, press: Press) {
+        let speed = clock::nearest_speed(self.playback.speed());
+        match press {
+            Press::Onward => self.go_onward(),
+            Press::Advance => self.advance_by_remote(),
+            Press::Backward => self.go_backward(),
+            Press::Again => self.restart_lesson(),
+            Press::NextLesson => {
+                if let Some(slug) = self.content.next_lesson() {
+                    self.emit(Effect::Navigate(Address::lesson(slug).to_string()));
+                }
+            }
+
+            Press::Play => self.play_or_pause(),
+            Press::SlowMotion => {
+                let is_on = self.playback.has_slow_motion();
+                self.playback.set_slow_motion(!is_on);
+            }
+            Press::Forward | Press::Back => {
+                self.playback.step(press == Press::Forward);
+                self.announce_stage();
+            }
+            Press::Start => {
+                self.playback.seek(Time::ZERO);
+                self.announce_stage();
+            }
+            Press::End => {
+                self.playback.seek(self.session().end());
+                self.announce_stage();
+            }
+            Press::Next => self.playback.search(self.search.look_for_notable()),
+            Press::Previous => {
+                self.playback.pause();
+                let event = self.playback.change(Session::back_to_notable);
+                self.status
+                    .announce(event.as_deref().unwrap_or("Start of the run"));
+            }
+            Press::Extend => {
+                if self.playback.change(Session::extend) {
+                    self.playback.play_to_end();
+                }
+            }
+            Press::Faster => self.set_speed(speed + 1),
+            Press::Slower => self.set_speed(speed.saturating_sub(1)),
+
+            Press::Undo => self.undo_or_redo(Session::undo, "Undone.", "Nothing to undo."),
+            Press::Redo => self.undo_or_redo(Session::redo, "Redone.", "Nothing to redo."),
+            Press::Compare => self.compare(),
+            Press::Keep(pane) => {
+                self.playback.pause();
+                self.try_change(|session| session.keep(pane));
+                // The button that was pressed is gone.
+                self.emit(Effect::Focus(Control::Compare));
+            }
+            Press::Toggle(node) => {
+                if let Some(command) = faults::crash_or_restart(self.session(), node) {
+                    self.inject(&command);
+                }
+            }
+            Press::Break | Press::Restart | Press::Hold | Press::Copy | Press::Join => {
+                let selected = self.selection.selected();
+                let intent = match faults::command_for(self.session(), selected, press) {
+                    Ok(text) => Intent::Place { at: None, text },
+                    Err(why) => Intent::Refuse(why),
+                };
+                // As a message, because an activity may forbid it.
+                self.inbox.push_back(intent.into());
+                self.dismiss_popover();
+            }
+
+            Press::View => {
+                self.dismiss_popover();
+                self.stage_view.cycle(&self.playback);
+            }
+            Press::Door(Door::Code) if self.lesson().code.is_none() => {}
+            Press::Door(Door::Code) if self.lesson().shows_program() => self.toggle_workspace(),
+            Press::Door(door) => self.toggle_panel(door),
+            Press::Words => self.toggle_panel(Door::Words),
+            Press::Share => self.show_modal(Some(Modal::Share)),
+            Press::Help => self.show_modal(Some(Modal::Help)),
+            Press::Theme => self.emit(Effect::NextTheme),
+            Press::Close => self.escape(),
+
+            Press::Present => self.request_presenting(Request::Toggle),
+            Press::Speaker => self.emit(Effect::OpenSpeakerView),
+            Press::Vote => self.begin_vote(),
+            Press::Hand(choice, change) => self.count_hand(choice, change),
+            Press::Hands(choice, hands) => self.set_hands(choice, hands),
+            Press::Solve => self.demonstrate_solution(),
+        }
+    }
+
+    /// Puts away the topmost thing.
+    fn escape(&mut self) {
+        if self.environment.is_menu_open {
+            self.emit(Effect::CloseMenu);
+        } else if self.selection.is_engaged() {
+            self.dismiss_popover();
+            self.selection.set_partitioning(false);
+            self.selection.deselect();
+        } else if self.lead_in == LeadIn::Playing {
+            self.playback
+                .seek(Time::from_nanos(self.lesson().opening.at));
+        } else if self.panels.open().is_some() {
+            self.panels.close();
+        } else if self.walkthrough.is_voting(self.session()) {
+            self.walkthrough.close_vote();
+        } else {
+            self.request_presenting(Request::Escape);
+        }
+    }
+
+    fn undo_or_redo(&mut self, change: fn(&mut Session) -> bool, done: &str, nothing: &str) {
+        // It might lead to the answer, and lose the hands.
+        if self.walkthrough.is_voting(self.session()) {
+            return;
+        }
+        let step = self.session().step_index();
+        let has_changed = self.playback.change(change);
+        self.walkthrough.stop();
+        if self.session().step_index() != step {
+            self.activity.enter(Entry::Link);
+        }
+        self.status
+            .announce(if has_changed { done } else { nothing });
+    }
+
+    fn compare(&mut self) {
+        self.playback.pause();
+        let last = self.session().pane_count() - 1;
+        let pane = self.selection.selected().pane.min(last);
+        self.try_change(|session| session.fork(pane));
+        // The next thing that a reader wants is to change something in one of them.
+        self.selection.set_target(Panes::Only(1));
+        self.status.announce(
+            "Comparing two runs. Your changes apply to the copy, and the original stays as it is.",
+        );
+    }
+}

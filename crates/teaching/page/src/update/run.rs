@@ -1,0 +1,96 @@
+//! The reader's own changes to the run: commands, parameters and scenarios.
+
+use faultline_course::{Action, Run, RunError, Session};
+use faultline_sim::Time;
+
+use crate::LessonState;
+
+impl LessonState {
+    /// Changes the run, or says why that is refused.
+    pub(super) fn try_change<T>(
+        &mut self,
+        change: impl FnOnce(&mut Session) -> Result<T, RunError>,
+    ) -> Option<T> {
+        self.status.report(self.playback.change(change))
+    }
+
+    /// Shows an error as a refusal, or clears the last one.
+    pub fn report(&mut self, outcome: Result<(), String>) {
+        self.status.report(outcome);
+    }
+
+    pub(super) fn set_parameter(&mut self, name: String, value: String) -> Result<(), String> {
+        self.walkthrough.intervene();
+        let panes = self.selection.target(self.session());
+        let change = |session: &mut Session| session.set_in(panes, &[(name, value)]);
+        match self.playback.change(change) {
+            Ok(_) => Ok(()),
+            Err(RunError::Command { at, text, .. }) => Err(format!(
+                "With that value, \u{201c}{text}\u{201d} at {at} could not happen. Remove it from \
+                 the timeline first."
+            )),
+            Err(error) => Err(error.to_string()),
+        }
+    }
+
+    /// Places a command at a time, or at the cursor; returns its id.
+    pub(super) fn place(&mut self, at: Option<Time>, text: &str) -> Option<u64> {
+        self.walkthrough.intervene();
+        let panes = self.selection.target(self.session());
+        let at = at.unwrap_or(self.session().now());
+        let id = self.try_change(|session| session.insert_in(panes, at, text));
+        self.announce_stage();
+        id
+    }
+
+    /// Places a command at the cursor, and plays on to show what comes of it. If it is refused, the
+    /// stage's menu stays open, with the text that was typed.
+    pub(super) fn inject(&mut self, text: &str) {
+        let Some(id) = self.place(None, text) else {
+            return;
+        };
+        let mut commands = self.session().commands().into_iter();
+        let placed = commands.find(|command| command.id == id);
+        if let Some(why) = placed.and_then(|command| command.refused) {
+            // A command that does nothing is no reason to leave the lesson's run.
+            self.playback.change(Session::take_back);
+            return self.status.refuse(format!("That had no effect: {why}."));
+        }
+        self.close_popover();
+        self.selection.deselect();
+        self.play_on();
+    }
+
+    /// Does what one of the lesson's buttons under *Break it* does, and plays that.
+    pub(super) fn act(&mut self, action: &Action) {
+        self.playback.pause();
+        let panes = self.selection.target(self.session());
+        if let Some(span) = self.try_change(|session| session.act_in(panes, action)) {
+            self.stage_view.watch();
+            self.playback.play_until(self.session().now() + span);
+        }
+    }
+
+    /// Starts a run of the playground from its beginning.
+    pub(super) fn start_scenario(&mut self, run: &Run) {
+        self.playback.pause();
+        self.close_popover();
+        self.status.set_invalid_parameter(None);
+        self.try_change(|session| {
+            if session.system().protocol.is_none() {
+                return session.go_to(run);
+            }
+            // An edited protocol is there to be tried on every scenario.
+            let code = session.code().to_owned();
+            let outcome = session.go_to(&Run {
+                code,
+                ..run.clone()
+            });
+            session.shorten();
+            outcome
+        });
+        if !self.environment.reduces_motion {
+            self.play_on();
+        }
+    }
+}

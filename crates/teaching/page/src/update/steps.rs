@@ -1,0 +1,177 @@
+//! How the lesson goes on: from the moment of one step to that of the next, and back.
+
+use faultline_course::walkthrough::{Arrival, Onward};
+use faultline_course::{RunError, Session, plain};
+use faultline_sim::Span;
+use faultline_storage::progress::LessonProgress;
+
+use crate::activity::Entry;
+use crate::state::{LeadIn, Modal};
+use crate::{Control, Effect, LessonState, Region};
+
+impl LessonState {
+    /// Does what the black button, or the key that leads on, means now.
+    pub(super) fn go_onward(&mut self) {
+        if self.content.is_playground() {
+            return;
+        }
+        if self.awaits_goal() {
+            self.lead_in = LeadIn::Over;
+            return self.walkthrough.close_vote();
+        }
+        match self.walkthrough.onward(self.session()) {
+            Onward::Return => self.go_to_step(self.session().step_index()),
+            // There is nowhere to skip to yet, and seeking would only leave the step paused.
+            Onward::Skip(until) if self.session().needs_recording() => {
+                self.playback.play_until(until);
+            }
+            Onward::Skip(until) => self.playback.seek(until),
+            Onward::CloseVote => self.walkthrough.close_vote(),
+            Onward::Continue => self.leave_exercise(),
+            Onward::End if self.content.is_story() => {
+                self.status.announce("That was the last step.");
+            }
+            Onward::End => self.panels.set_modal(Some(Modal::Recap)),
+            Onward::Ask => {
+                self.status.announce("Choose an answer first.");
+                self.emit(Effect::Focus(Control::Answers));
+            }
+            // The editor knows what is to be run.
+            Onward::Take if self.is_exercise() => self.emit(Effect::RunEditor),
+            Onward::Take => self.take_step(Session::take_step),
+        }
+    }
+
+    /// While a step plays, back is to its own beginning.
+    pub(super) fn go_backward(&mut self) {
+        let back = usize::from(!self.walkthrough.is_playing());
+        self.go_to_step(self.session().step_index().saturating_sub(back));
+    }
+
+    /// An answer was chosen: the run shows whether it is right.
+    pub(super) fn answer(&mut self, option: usize) {
+        self.walkthrough.answer(self.playback.session(), option);
+        self.save_progress();
+        self.take_step(Session::take_step);
+    }
+
+    /// Takes a step, and plays for as long as that says.
+    pub(crate) fn take_step(&mut self, take: impl FnOnce(&mut Session) -> Result<Span, RunError>) {
+        self.playback.pause();
+        self.clear_stage();
+        let step = self.session().current_step();
+        let speed = step.and_then(|step| step.action.speed);
+        self.playback
+            .set_speed(speed.unwrap_or(self.lesson().speed));
+        if let Some(span) = self.try_change(take) {
+            let until = self.walkthrough.play(self.playback.session(), span);
+            self.stage_view.set_live(true);
+            self.playback.play_until(until);
+            self.finish_step_if_done();
+        }
+    }
+
+    pub(super) fn finish_step_if_done(&mut self) {
+        if self.activity.has_stage() || self.awaits_goal() {
+            return;
+        }
+        if self.is_off_script() {
+            self.walkthrough.stop();
+        }
+        let is_busy = self.playback.is_playing()
+            || self.playback.is_searching()
+            || self.session().needs_recording();
+        if !is_busy && self.selection.popover().is_none() {
+            match self.walkthrough.arrive(self.playback.session_unseen()) {
+                Arrival::Waiting => {}
+                Arrival::Failed => self.stage_view.set_live(false),
+                Arrival::Done => self.begin_step(),
+            }
+        }
+        self.mark_stage_for_step();
+    }
+
+    /// The lesson has gone on to its next step.
+    pub(super) fn begin_step(&mut self) {
+        self.stage_view.begin_step();
+        self.activity.enter(Entry::Step);
+        self.save_progress();
+        self.announce_step();
+        if !self.awaits_goal() {
+            self.emit(Effect::Reveal(Region::MainButton));
+        }
+    }
+
+    /// Brings back the moment of a step, or of the last one.
+    pub(crate) fn go_to_step(&mut self, step: usize) {
+        self.playback.pause();
+        self.clear_stage();
+        self.stage_view.begin_step();
+        self.walkthrough.go_back();
+        self.activity.enter(Entry::Step);
+        self.editor.collapse();
+        let step = step.min(self.lesson().steps.len().saturating_sub(1));
+        self.try_change(|session| session.go_to_step(step));
+        self.announce_step();
+    }
+
+    pub(super) fn restart_lesson(&mut self) {
+        self.walkthrough.begin_again();
+        self.activity.enter(Entry::Step);
+        self.clear_stage();
+        self.stage_view.begin_step();
+        self.playback.pause();
+        self.try_change(Session::begin_again);
+        self.save_progress();
+    }
+
+    /// Takes the stage back from the lead-in, and from the reader's menu and selection.
+    pub(crate) fn clear_stage(&mut self) {
+        self.lead_in = LeadIn::Over;
+        self.close_popover();
+        self.selection.deselect();
+    }
+
+    /// Marks on the stage what the step names, and hides what it has yet to reveal.
+    pub(super) fn mark_stage_for_step(&mut self) {
+        let mut focus = self.session().focus();
+        if !self.is_narrated() {
+            focus.marks.clear();
+        }
+        // Whoever has edited the protocol needs to see all of its state.
+        if self.session().has_edited_protocol() {
+            focus.hidden.clear();
+        }
+        focus.hint = "Click a node or message. Drag to partition the network.";
+        self.playback.set_focus(focus);
+    }
+
+    fn announce_step(&mut self) {
+        let (steps, index) = (&self.lesson().steps, self.session().step_index());
+        let mut words = format!("Step {} of {}. ", index + 1, steps.len());
+        if self.walkthrough.shows_answer(self.session())
+            && let Some(before) = steps[..index].last()
+            && let Some(right) = before.right()
+        {
+            words += &format!("The answer was {right}. {} ", plain(&before.feedback));
+        }
+        if let Some(step) = steps.get(index) {
+            words += &plain(&step.say);
+        }
+        self.status.announce(words);
+    }
+
+    pub(super) fn save_progress(&mut self) {
+        if !self.content.is_course_lesson() {
+            return;
+        }
+        let steps = self.lesson().steps.iter().map(|step| &step.id);
+        let done = steps.filter(|id| self.session().is_done(id));
+        let progress = LessonProgress {
+            done: done.cloned().collect(),
+            guesses: self.walkthrough.guesses.clone(),
+            viewed: Vec::new(),
+        };
+        self.emit(Effect::SaveProgress(progress));
+    }
+}

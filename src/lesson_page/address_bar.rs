@@ -1,0 +1,54 @@
+//! The browser's address bar, which the page writes only while it shows what the page put there.
+
+use faultline_course::Address;
+
+use crate::app::dom;
+
+/// Set while the address lags behind the run, so that tests can wait for it.
+const IS_STALE: &str = "data-address-stale";
+
+pub struct AddressBar {
+    /// The fragment that the page opened with, or wrote last.
+    own: String,
+}
+
+impl AddressBar {
+    pub fn new() -> Self {
+        Self {
+            own: dom::fragment(),
+        }
+    }
+
+    /// The fragment to open with. A sweep in it belongs to *What if?* from now on.
+    pub fn take_opening(&mut self) -> String {
+        let opening = self.own.clone();
+        if Address::sweep_in(&opening).is_some() {
+            let parts = opening.split_inclusive(['?', '&']);
+            self.own = parts.filter(|part| !part.starts_with("sweep=")).collect();
+        }
+        opening
+    }
+
+    pub fn mark_stale(&self) {
+        dom::flag(IS_STALE, true);
+    }
+
+    pub fn write(&mut self, address: Option<&str>) {
+        // The reader may have followed a link whose `hashchange` has yet to arrive.
+        if let Some(address) = address.filter(|_| dom::fragment() == self.own) {
+            self.replace(address);
+        }
+        dom::flag(IS_STALE, false);
+    }
+
+    /// Takes it back from *What if?*.
+    pub fn restore(&mut self) {
+        self.replace(&format!("#{}", self.own.trim_end_matches(['?', '&'])));
+    }
+
+    fn replace(&mut self, address: &str) {
+        dom::replace_fragment(address);
+        // The browser may have escaped it, or refused.
+        self.own = dom::fragment();
+    }
+}

@@ -1,0 +1,199 @@
+//! Performing the state machine's effects in the browser.
+
+use faultline_course::Session;
+use faultline_page::goal::GoalMessage;
+use faultline_page::{Control, Effect, Message, Region, Timer, address_of};
+use gloo_timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Storage;
+use yew::Context;
+
+use super::tools::CodeTools;
+use super::{LessonPage, Msg, OpenLesson, goal, top};
+use crate::app::dom;
+use crate::app::part::Lazy as _;
+use crate::content::link;
+use crate::workspace::popover::FIRST_ITEM;
+use crate::workspace::{door, share};
+
+const VOTE_KEY: &str = "faultline.vote";
+const SPEAKER_VIEW_BLOCKED: &str =
+    "Your browser blocked the speaker view. Allow pop-ups for this page and try again.";
+
+/// Dropping one cancels it.
+#[derive(Default)]
+pub struct Timers {
+    address: Option<Timeout>,
+    goal: Option<Timeout>,
+}
+
+impl Timers {
+    fn set(&mut self, timer: Timer, timeout: Option<Timeout>) {
+        match timer {
+            Timer::Address => self.address = timeout,
+            Timer::Goal => self.goal = timeout,
+        }
+    }
+}
+
+impl LessonPage {
+    /// Returns whether the page is to be drawn again.
+    pub(super) fn perform_all(
+        &mut self,
+        ctx: &Context<Self>,
+        lesson: &OpenLesson,
+        effects: Vec<Effect>,
+    ) -> bool {
+        lesson.player.refresh();
+        let redraws = effects.contains(&Effect::Redraw);
+        for effect in effects {
+            self.perform(ctx, lesson, effect);
+        }
+        redraws
+    }
+
+    fn perform(&mut self, ctx: &Context<Self>, lesson: &OpenLesson, effect: Effect) {
+        let (site, page) = (&ctx.props().site, ctx.link().clone());
+        let data = lesson.state.borrow().lesson();
+        match effect {
+            Effect::Redraw => {}
+            Effect::Focus(control) => self.pending_focus = Some(control),
+            Effect::RefocusStage => dom::focus_from(
+                "#popover",
+                "#stages .pane:not([hidden]) .target[aria-pressed=true]",
+            ),
+            Effect::RefocusMainButton => dom::focus_from("#goal-card", "#go"),
+            Effect::Reveal(region) => reveal(region),
+            Effect::CloseMenu => top::close_menu(),
+            Effect::LeaveMenu => {
+                top::close_menu();
+                dom::focus("more-toggle");
+            }
+            Effect::Notify(notice) if notice.is_about_run() => {
+                site.on_run_notice.emit(notice.to_string());
+            }
+            Effect::Notify(notice) => site.on_notice.emit(notice.to_string()),
+
+            Effect::StartTimer(timer, after_ms) => {
+                let ring = move || page.send_message(Message::Timer(timer));
+                self.timers.set(timer, Some(Timeout::new(after_ms, ring)));
+                if timer == Timer::Address {
+                    self.address_bar.mark_stale();
+                }
+            }
+            Effect::StopTimer(timer) => self.timers.set(timer, None),
+            Effect::WriteAddress(address) => self.address_bar.write(address.as_deref()),
+            Effect::RestoreAddress => self.address_bar.restore(),
+            Effect::Navigate(address) => dom::go(&address),
+            Effect::CopyLink => {
+                let link = link_to(lesson.state.borrow().session());
+                spawn_local(async move {
+                    let is_copied = share::to_clipboard(&link).await;
+                    page.send_message(Message::Goal(GoalMessage::LinkCopied(is_copied)));
+                });
+            }
+
+            Effect::SaveProgress(progress) => site.on_progress.emit((&data.slug, progress)),
+            Effect::SavePinnedPanel(panel) => door::pin(panel),
+            Effect::SaveVote(vote) => save_vote(vote.as_deref()),
+
+            Effect::Record | Effect::PrepareRecorder => match self.code_tools {
+                Some(tools) => (tools.record)(&self.workspace(ctx, lesson)),
+                None if effect == Effect::Record => spawn_local(async move {
+                    page.send_message(Msg::CodeTools(CodeTools::load().await.ok()));
+                }),
+                None => {}
+            },
+            Effect::RunEditor => match self.code_tools {
+                Some(tools) => (tools.run)(),
+                // No program has had to be recorded yet.
+                None => spawn_local(async {
+                    if let Ok(tools) = CodeTools::load().await {
+                        (tools.run)();
+                    }
+                }),
+            },
+            Effect::LoadGoals => {
+                let has_goals = !lesson.state.borrow().content().extras().goals.is_empty();
+                let goals = goal::load_goals(has_goals.then_some(&data.slug));
+                spawn_local(async move { page.send_message(Msg::Activity(goals.await.ok())) });
+            }
+            Effect::LoadIncident => {
+                let console = goal::load_incident(&data.slug, page.callback(|()| Message::Changed));
+                spawn_local(async move { page.send_message(Msg::Activity(console.await.ok())) });
+            }
+            Effect::DecodeFeedback(code) => spawn_local(async move {
+                // Damaged feedback is left out, since the run is still worth seeing.
+                if let Ok(reader) = link::load().await
+                    && let Some(feedback) = (reader.feedback)(&code)
+                {
+                    page.send_message(Message::Graded(code, Box::new(feedback)));
+                }
+            }),
+
+            Effect::NextTheme => site.on_theme.emit(()),
+            Effect::Present(is_presenting) => site.on_project.emit(is_presenting),
+            Effect::EnterFullScreen => dom::enter_full_screen(),
+            Effect::OpenSpeakerView => match self.speaker.open() {
+                true => page.send_message(Message::SpeakerConnected),
+                false => site.on_notice.emit(SPEAKER_VIEW_BLOCKED.to_owned()),
+            },
+            Effect::UpdateSpeakerView => self.update_speaker_view(),
+        }
+    }
+}
+
+/// The id of a control's element.
+pub fn id_of(control: Control) -> &'static str {
+    match control {
+        Control::Page => "main",
+        Control::MainButton => "go",
+        Control::Answers => "answers",
+        Control::FirstOffer => "first-offer",
+        Control::FirstMenuItem => FIRST_ITEM,
+        Control::Compare => "compare",
+        Control::CodeDoor => "door-code",
+    }
+}
+
+fn reveal(region: Region) {
+    match region {
+        Region::Top => dom::window().scroll_to_with_x_and_y(0.0, 0.0),
+        Region::Header => dom::show_soon("#app > .top"),
+        Region::Heading => dom::show_soon(".lesson > .event"),
+        Region::Panel => dom::scroll_soon(".lesson > .event"),
+        Region::Stage => dom::show_soon("#stages"),
+        Region::Editor => dom::show_soon(".code-body"),
+        Region::PartitionControls => dom::reveal_soon("#drawer section:has(#divide)"),
+        Region::MainButton if dom::matches("(max-width: 719px)") => {
+            dom::show_soon(".go > :first-child");
+        }
+        Region::MainButton => {}
+        Region::Hint => dom::show_soon("#hint"),
+        Region::Verdict => dom::show_soon("#verdict"),
+        Region::Decision => dom::show_soon("#verdict, .offers"),
+    }
+}
+
+/// The whole address of the run on the stage.
+pub fn link_to(session: &Session) -> String {
+    dom::base_address() + &address_of(session).unwrap_or_default()
+}
+
+fn tab_storage() -> Option<Storage> {
+    dom::window().session_storage().ok().flatten()
+}
+
+/// The vote that was shown last in this tab.
+pub fn saved_vote() -> Option<String> {
+    tab_storage()?.get_item(VOTE_KEY).ok().flatten()
+}
+
+fn save_vote(vote: Option<&str>) {
+    if let Some(storage) = tab_storage() {
+        let _ = match vote {
+            Some(vote) => storage.set_item(VOTE_KEY, vote),
+            None => storage.remove_item(VOTE_KEY),
+        };
+    }
+}

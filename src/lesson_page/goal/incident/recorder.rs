@@ -1,0 +1,65 @@
+//! The worker that records an incident's benchmarks.
+
+use std::cell::Cell;
+use std::rc::Rc;
+use std::task::Poll;
+
+use faultline_course::{EngineReply, EngineRequest, Recorded, RecordingRequest};
+use faultline_page::incident::Recorder;
+use yew::Callback;
+
+use crate::workspace::code::wire::{Heard, Wire};
+
+pub struct WorkerRecorder {
+    wire: Option<Wire>,
+    reply: Rc<Cell<Option<Heard>>>,
+    wake: Callback<()>,
+}
+
+impl WorkerRecorder {
+    /// `wake` is called when a recording has ended.
+    pub fn new(wake: Callback<()>) -> Self {
+        Self {
+            wire: None,
+            reply: Rc::default(),
+            wake,
+        }
+    }
+
+    fn connect(&self) -> Option<Wire> {
+        let (reply, wake) = (Rc::clone(&self.reply), self.wake.clone());
+        Wire::new(move |heard| {
+            if matches!(heard, Heard::EngineReply(..) | Heard::Failed(_)) {
+                reply.set(Some(heard));
+                wake.emit(());
+            }
+        })
+    }
+}
+
+impl Recorder for WorkerRecorder {
+    fn start(&mut self, request: RecordingRequest) -> bool {
+        self.wire = self.wire.take().or_else(|| self.connect());
+        if let Some(wire) = &mut self.wire {
+            wire.send(&EngineRequest::Record(request));
+        }
+        self.wire.is_some()
+    }
+
+    fn poll(&mut self) -> Poll<Option<Recorded>> {
+        match self.reply.take() {
+            None => Poll::Pending,
+            Some(Heard::EngineReply(_, EngineReply::Recorded(Ok(recorded)))) => {
+                Poll::Ready(Some(recorded))
+            }
+            Some(_) => {
+                self.wire = None;
+                Poll::Ready(None)
+            }
+        }
+    }
+
+    fn finish(&mut self) {
+        self.wire = None;
+    }
+}

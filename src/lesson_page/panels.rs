@@ -1,0 +1,122 @@
+//! The frames of the panel beneath the stage, and of the dialog over the page.
+
+use faultline_page::Message;
+use faultline_page::state::Modal;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::tools::{DoorProps, ModalProps, Tools};
+use super::view::PageView;
+use crate::app::dialog::Dialog;
+use crate::app::el::el;
+use crate::app::part::Part;
+use crate::app::prose::Definitions;
+use crate::workspace::door::{Door, Tab};
+
+impl PageView<'_> {
+    /// What is open beneath the stage. *Break it* has a place of its own, in which a search outlives
+    /// the closing of the panel.
+    pub(super) fn drawers(&self) -> Html {
+        let drawer = |door: Option<Door>| door.map(|door| self.drawer(door)).unwrap_or_default();
+        let panels = self.state.panels();
+        let has_break = panels.is_exploring() || panels.open() == Some(Door::Break);
+        let other = panels.open().filter(|door| *door != Door::Break);
+        html! { <>{ drawer(has_break.then_some(Door::Break)) }{ drawer(other) }</> }
+    }
+
+    fn drawer(&self, door: Door) -> Html {
+        let (link, panels) = (self.link, self.state.panels());
+        let is_open = panels.open() == Some(door);
+        let tabs = matches!(door, Door::Inside(_)).then(|| {
+            let tab = |(tab, name, id): (Tab, &'static str, &'static str)| {
+                el("button")
+                    .class("tab")
+                    .id(id)
+                    .set("type", "button")
+                    .state("aria-pressed", door == Door::Inside(tab))
+                    .on_click(link.callback(move |_| Message::TogglePanel(Door::Inside(tab))))
+                    .text(name)
+            };
+            el("div").class("tabs").children(Tab::ALL.map(tab))
+        });
+        let pin = door.can_be_pinned().then(|| {
+            let on_change = link.callback(|event: Event| {
+                Message::PinPanel(event.target_unchecked_into::<HtmlInputElement>().checked())
+            });
+            let input = el("input")
+                .set("type", "checkbox")
+                .id("always")
+                .checked(panels.is_pinning())
+                .on_change(on_change);
+            let words = el("span").text("Always keep this panel open");
+            el("label").class("always").child(input).child(words)
+        });
+        let close = el("button")
+            .class("btn quiet close")
+            .id("close-door")
+            .set("type", "button")
+            .on_click(link.callback(move |_| Message::TogglePanel(door)))
+            .text("Close");
+        let props = DoorProps {
+            workspace: self.workspace.clone(),
+            lesson: self.lesson(),
+            step: self.state.session().step_index(),
+            door,
+            is_open,
+            to: self.state.selection().chosen_target(),
+            fault: self.invalid_parameter(),
+            found: self.state.search_outcome().to_owned().into(),
+            on_set: self.on_set_parameter(),
+            on_seed: link.callback(Message::SetSeed),
+        };
+        let content = Callback::from(move |tools: &'static Tools| (tools.door)(&props));
+        let head = el("div")
+            .class("drawer-head")
+            .child_some(tabs)
+            .child_some(pin)
+            .child(close);
+        el("section")
+            .set_some("class", is_open.then_some("drawer"))
+            .set_some("id", is_open.then_some("drawer"))
+            .flag("hidden", !is_open)
+            .set("tabindex", "-1")
+            .set("aria-label", "Open panel")
+            .child(if is_open {
+                head.into()
+            } else {
+                Html::default()
+            })
+            .child(html! { <Part<Tools> {content} /> })
+            .into()
+    }
+
+    pub(super) fn modal(&self, modal: Modal) -> Html {
+        let (id, title) = match modal {
+            Modal::Recap => ("recap-dialog", self.state.content().ending()),
+            Modal::Steps => ("steps-dialog", "Go to a step"),
+            Modal::Share => ("share-dialog", "Share this run"),
+            Modal::Backup => ("progress-dialog", "Back up or restore"),
+            Modal::Help => ("help-dialog", "Help"),
+            Modal::WhatIf => ("what-if-dialog", "What if?"),
+        };
+        let content = if modal == Modal::WhatIf {
+            self.what_if()
+        } else {
+            let props = ModalProps {
+                modal,
+                site: self.site.clone(),
+                workspace: self.workspace.clone(),
+                lesson: self.lesson(),
+                steps: self.state.step_list(),
+            };
+            let content = Callback::from(move |tools: &'static Tools| (tools.modal)(&props));
+            html! { <><Part<Tools> {content} />{ self.definitions() }</> }
+        };
+        let on_close = self.link.callback(|()| Message::ShowModal(None));
+        html! { <Dialog {id} {title} {content} {on_close} /> }
+    }
+
+    pub(super) fn definitions(&self) -> Html {
+        html! { <Definitions lesson={self.lesson()} /> }
+    }
+}

@@ -1,0 +1,82 @@
+//! What every part of the page's markup is drawn from.
+
+use faultline_page::activity::Activity;
+use faultline_page::{LessonState, Message};
+use yew::html::Scope;
+use yew::prelude::*;
+
+use super::LessonPage;
+use crate::app::Site;
+use crate::content::LessonRef;
+use crate::workspace::intent::Workspace;
+use crate::workspace::keys::Press;
+
+/// One drawing of the page. It only reads the state; its controls send messages.
+pub struct PageView<'a> {
+    pub state: &'a LessonState,
+    pub workspace: Workspace,
+    pub site: &'a Site,
+    pub link: &'a Scope<LessonPage>,
+    /// For its handles on the DOM, and its parts that have loaded.
+    pub(super) component: &'a LessonPage,
+}
+
+impl<'a> PageView<'a> {
+    pub fn new(
+        component: &'a LessonPage,
+        ctx: &'a Context<LessonPage>,
+        state: &'a LessonState,
+        workspace: Workspace,
+    ) -> Self {
+        Self {
+            state,
+            workspace,
+            site: &ctx.props().site,
+            link: ctx.link(),
+            component,
+        }
+    }
+
+    pub fn lesson(&self) -> LessonRef {
+        LessonRef(self.state.lesson())
+    }
+
+    /// A click that does what a hot-key does.
+    pub fn presses(&self, press: Press) -> Callback<MouseEvent> {
+        self.link.callback(move |_| Message::Press(press))
+    }
+
+    /// The parameter that was given something that it does not allow, and why not.
+    pub fn invalid_parameter(&self) -> Option<(&'static str, AttrValue)> {
+        let (name, why) = self.state.status().invalid_parameter()?;
+        Some((name, why.to_owned().into()))
+    }
+
+    pub fn on_set_parameter(&self) -> Callback<(&'static str, String)> {
+        self.link
+            .callback(|(name, text)| Message::SetParameter(name, text))
+    }
+}
+
+/// An activity with its markup, which load together.
+pub struct LoadedActivity {
+    pub activity: Box<dyn Activity>,
+    pub draw: DrawActivity,
+}
+
+/// It gives none while the activity leaves the page as it is.
+pub type DrawActivity = fn(&PageView) -> Option<Screen>;
+
+/// An activity's parts of the page.
+#[derive(Default)]
+pub struct Screen {
+    pub class: &'static str,
+    /// A header in place of the lesson's.
+    pub top: Option<Html>,
+    pub heading: Html,
+    pub card: Html,
+    pub sentence: Html,
+    pub menu: Html,
+    /// Marks on the timeline, and what takes the place of the doors.
+    pub strip: Option<(Html, Html)>,
+}

@@ -1,0 +1,67 @@
+//! The switch between the stage's views, and between the runs whose cluster it can show.
+
+use faultline_page::Message;
+use faultline_page::playback::HasPlayback as _;
+use faultline_page::state::ViewChoice;
+use faultline_view::arrangement::Shown;
+
+use super::view::PageView;
+use crate::app::el::{El, button_of, el};
+use crate::workspace::compare::title;
+
+impl PageView<'_> {
+    pub(super) fn view_switch(&self) -> El {
+        let (stage, playback) = (self.state.stage_view(), self.state.playback());
+        let (session, shown) = (playback.session(), stage.shown(playback));
+        let button = |id: String, words: String, choice: ViewChoice, is_on: bool| {
+            button_of("", words)
+                .id(id)
+                .state("aria-pressed", is_on)
+                .on_click(self.link.callback(move |_| Message::ChooseView(choice)))
+        };
+        let views = [
+            (Shown::Mechanism, "Cluster"),
+            (Shown::Result, "Results"),
+            (Shown::Both, "Both"),
+        ];
+        let views = views.into_iter().take(2 + usize::from(stage.has_room()));
+        let views = views.map(|(view, words)| {
+            let id = format!("show-{}", name(view));
+            button(id, words.to_owned(), ViewChoice::Show(view), view == shown)
+        });
+        let panes = (0..session.pane_count()).map(|pane| {
+            let (words, is_on) = (title(session, pane), pane == stage.followed(session));
+            button(
+                format!("follow-{pane}"),
+                words.to_string(),
+                ViewChoice::Follow(pane),
+                is_on,
+            )
+        });
+        let group = |class, label| {
+            el("div")
+                .class(class)
+                .set("role", "group")
+                .set("aria-label", label)
+        };
+        let has_panes = session.pane_count() > 1 && shown != Shown::Result;
+        el("div")
+            .class("view-switch")
+            .child_some(has_panes.then(|| group("runs", "Run to show").children(panes)))
+            .child_some(
+                playback
+                    .view(0)
+                    .has_results()
+                    .then(|| group("views", "Stage view").children(views)),
+            )
+    }
+}
+
+/// How the style sheet names a view.
+pub fn name(shown: Shown) -> &'static str {
+    match shown {
+        Shown::Both => "both",
+        Shown::Mechanism => "mechanism",
+        Shown::Result => "result",
+    }
+}

@@ -1,0 +1,67 @@
+//! The time's element and the slider, written at display rate.
+
+use faultline_page::clock;
+use faultline_page::playback::Playback;
+use faultline_sim::Time;
+use web_sys::{Element, HtmlInputElement};
+
+/// So many places of the slider of time are told apart: more than a wide one has pixels.
+const SLIDER_PLACES: f64 = 2_000.0;
+
+pub struct ClockFace {
+    time: Element,
+    scrub: HtmlInputElement,
+    /// Where the slider stands.
+    place: u32,
+    shown_second: u64,
+}
+
+impl ClockFace {
+    pub fn new(time: Element, scrub: HtmlInputElement) -> Self {
+        Self {
+            time,
+            scrub,
+            place: u32::MAX,
+            shown_second: u64::MAX,
+        }
+    }
+
+    pub fn is(&self, time: &Element, scrub: &HtmlInputElement) -> bool {
+        self.time == *time && self.scrub == *scrub
+    }
+
+    /// Shows the time; the slider, too, as soon as anybody could see that it has moved, and where
+    /// time has come to rest.
+    pub fn show(&mut self, playback: &Playback) {
+        let session = playback.session();
+        let [now, beginning, end] =
+            [session.now(), session.beginning(), session.end()].map(Time::as_nanos);
+        // A reader who is typing another time is not disturbed.
+        if !self.time.matches(":focus").unwrap_or(false) {
+            // In slow motion or a short run, tenths of a second would seem to stand still.
+            let write = if playback.needs_milliseconds() || end - beginning < 1_000_000_000 {
+                clock::milliseconds
+            } else {
+                clock::seconds
+            };
+            self.time.set_text_content(Some(&write(now)));
+        }
+        let part = now.saturating_sub(beginning) as f64 / (end - beginning).max(1) as f64;
+        let place = (part * SLIDER_PLACES) as u32;
+        if playback.is_busy() && self.place == place {
+            return;
+        }
+        self.place = place;
+        self.scrub.set_value_as_number((now / 1_000_000) as f64);
+        let filled = format!("{:.2}%", part * 100.0);
+        let _ = self.scrub.style().set_property("--filled", &filled);
+        // Spoken time changes by the second: a screen reader would stumble over every frame.
+        let second = now / 1_000_000_000;
+        if second != self.shown_second || now == end {
+            self.shown_second = second;
+            let _ = self
+                .scrub
+                .set_attribute("aria-valuetext", &clock::spoken(now));
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! A picture beside the stage, such as the diagram or the log, painted in the player's frames.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use super::Player;
+use crate::app::dom;
+
+/// It takes at most this share of the time while the run plays, so a crowded one is painted in
+/// every third or fourth frame. It never rests for longer than so many milliseconds.
+const TIME_SHARE: f64 = 0.06;
+const REST_MAX_MS: f64 = 200.0;
+
+/// The picture is painted for as long as this is kept.
+pub struct SidePicture {
+    pub(super) player: Player,
+    pub(super) slot: Rc<Slot>,
+}
+
+/// What such a picture is to do in a frame.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum FrameTask {
+    /// Take in what has happened: it is little in each frame, and much after a rest.
+    Follow,
+    /// That, and paint it.
+    Paint,
+}
+
+pub(super) struct Slot {
+    work: RefCell<Box<dyn FnMut(FrameTask) -> bool>>,
+    /// Somebody asked for it, or it has not taken in all that there is.
+    pub dirty: Cell<bool>,
+    pub visible: Cell<bool>,
+    /// When it was painted last, how long that took, and how long it rests then; milliseconds.
+    painted_ms: Cell<f64>,
+    took_ms: Cell<f64>,
+    rest_ms: Cell<f64>,
+}
+
+impl SidePicture {
+    /// Paints it in the next frame, whether or not the stage has something new.
+    pub fn repaint(&self) {
+        self.slot.dirty.set(true);
+        self.player.0.borrow_mut().request();
+    }
+
+    /// It came on screen or left it.
+    pub fn set_visible(&self, visible: bool) {
+        self.slot.visible.set(visible);
+        self.player.0.borrow_mut().request();
+    }
+}
+
+impl Slot {
+    pub fn new(work: Box<dyn FnMut(FrameTask) -> bool>) -> Self {
+        Self {
+            work: RefCell::new(work),
+            dirty: Cell::new(true),
+            visible: Cell::new(true),
+            painted_ms: Cell::new(0.0),
+            took_ms: Cell::new(0.0),
+            rest_ms: Cell::new(0.0),
+        }
+    }
+
+    /// Whether it is to be painted whatever the stage does.
+    pub fn is_asked_for(&self) -> bool {
+        self.visible.get() && self.dirty.get()
+    }
+
+    /// Whether it took so long lately that others have their turn.
+    pub fn is_resting(&self, now_ms: f64) -> bool {
+        now_ms - self.painted_ms.get() < self.rest_ms.get()
+    }
+
+    /// Takes in what has happened, and rests.
+    pub fn follow(&self) {
+        self.work.borrow_mut()(FrameTask::Follow);
+    }
+
+    pub fn paint_now(&self, now_ms: f64, late_ms: f64) {
+        let begun_ms = dom::clock_ms();
+        let again = self.work.borrow_mut()(FrameTask::Paint);
+        self.painted_ms.set(now_ms);
+        // What goes on in the next frame is one picture with this.
+        let before_ms = if self.dirty.replace(again) {
+            self.took_ms.get()
+        } else {
+            0.0
+        };
+        let took_ms = before_ms + dom::clock_ms() - begun_ms;
+        self.took_ms.set(took_ms);
+        let rest_ms = (took_ms.max(late_ms) / TIME_SHARE).min(REST_MAX_MS);
+        self.rest_ms.set(rest_ms);
+    }
+}

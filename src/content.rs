@@ -8,6 +8,7 @@ use std::pin::Pin;
 use std::sync::OnceLock;
 
 use faultline_course::{Address, Course, Lesson, Run, RunError, SavedRun, Session};
+use faultline_page::link::{LinkContents, expectation};
 use faultline_page::opening::{Extras, first_run};
 use faultline_systems::{SystemInfo, Values};
 use futures_util::future::join3;
@@ -179,15 +180,15 @@ pub async fn open(
     address: &Address,
 ) -> Result<(Whole, Session, Vec<SavedRun>), OpenError> {
     let ((lesson, extras), system, reader) = load(lesson, address).await?;
-    let held = reader
+    let contents = reader
         .map(|reader| (reader.read)(address, lesson.0))
         .transpose();
-    let link::Held {
+    let LinkContents {
         story,
         run,
         is_older,
         mut expected,
-    } = held.map_err(RunError::Limit)?.unwrap_or_default();
+    } = contents.map_err(RunError::Limit)?.unwrap_or_default();
     let (lesson, extras) = match story {
         Some((story, order)) => (
             LessonRef::leak(story),
@@ -213,13 +214,7 @@ pub async fn open(
     }
     dom::yield_to_browser().await;
     warm_up(&session).await;
-    if fingerprint.is_some() || is_older {
-        // As the session spells it, so that the session recognises it later.
-        expected.push(SavedRun {
-            run: session.run(),
-            fingerprint,
-        });
-    }
+    expected.extend(expectation(&session, fingerprint, is_older));
     Ok(((lesson, extras), session, expected))
 }
 

@@ -3,17 +3,14 @@
 use std::cell::RefCell;
 use std::pin::Pin;
 
-use faultline_course::option_order::OptionOrder;
 use faultline_course::suite::Feedback;
-use faultline_course::{Address, Lesson, LinkError, Run, RunError, SavedRun, playground};
+use faultline_course::{Address, Lesson, LinkError, Run, RunError, playground};
+use faultline_page::link::LinkContents;
 use faultline_systems::code::CodeSpec;
 use faultline_systems::{Playground, Scenario, SystemInfo};
 
 use super::{Unloaded, fetch, systems};
 use crate::lazy::lazy;
-
-/// The first version of links and run files that has fingerprints.
-pub const FINGERPRINTS_SINCE: u8 = 3;
 
 thread_local! {
     /// The address that an older file was last opened at. Its code is of the current version.
@@ -25,28 +22,10 @@ pub fn note_converted(address: &Address) {
     CONVERTED.set(Some(address.clone()));
 }
 
-/// Whether the code of a run or story is from a release that saved no fingerprints.
-pub fn predates_fingerprints(code: &str) -> bool {
-    let version = code.split_once('.').map(|(digits, _)| digits.parse::<u8>());
-    matches!(version, Some(Ok(version)) if version < FINGERPRINTS_SINCE)
-}
-
-/// What an address holds.
-#[derive(Default)]
-pub struct Held {
-    /// A story, to be shown instead of the lesson.
-    pub story: Option<(Lesson, OptionOrder)>,
-    pub run: Option<SavedRun>,
-    /// Whether the run is from a release that saved no fingerprints.
-    pub is_older: bool,
-    /// The story's runs that have a fingerprint, or all if it is from such a release.
-    pub expected: Vec<SavedRun>,
-}
-
 type Loading = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, Unloaded>>>>;
 
 pub struct Reader {
-    pub read: fn(&Address, &Lesson) -> Result<Held, LinkError>,
+    pub read: fn(&Address, &Lesson) -> Result<LinkContents, LinkError>,
     pub feedback: fn(&str) -> Option<Feedback>,
     pub first_run: fn(&Address) -> Result<Run, RunError>,
     pub with_programs: fn(&'static SystemInfo) -> Loading,
@@ -90,32 +69,10 @@ async fn with_programs(system: &'static SystemInfo) -> Result<&'static SystemInf
     })))
 }
 
-fn read(address: &Address, lesson: &Lesson) -> Result<Held, LinkError> {
-    let mut run = address.saved(&|slug| (slug == lesson.slug).then(|| lesson.opening.clone()))?;
-    if let Some(saved) = &mut run {
-        // A bare system's run names no lesson, and the session finds its frame by that name.
-        saved.run.lesson.clone_from(&lesson.slug);
-    }
-    let steps = address.saved_story()?.unwrap_or_default().steps.into_iter();
-    let [is_older_run, is_older_story] = match address {
-        Address::Lesson { code, story, .. } => {
-            [code, story].map(|code| code.as_deref().is_some_and(predates_fingerprints))
-        }
-        _ => [false; 2],
-    };
-    let story = address.story(lesson)?.map(|mut story| {
-        let order = OptionOrder::arrange(&mut story);
-        (story, order)
-    });
-    Ok(Held {
-        story,
-        run,
-        is_older: is_older_run || CONVERTED.with_borrow(|last| last.as_ref() == Some(address)),
-        expected: steps
-            .filter(|step| step.fingerprint.is_some() || is_older_story)
-            .map(SavedRun::from)
-            .collect(),
-    })
+fn read(address: &Address, lesson: &Lesson) -> Result<LinkContents, LinkError> {
+    let mut contents = faultline_page::link::read(address, lesson)?;
+    contents.is_older |= CONVERTED.with_borrow(|last| last.as_ref() == Some(address));
+    Ok(contents)
 }
 
 /// The run in an address, or else the first one of its story.

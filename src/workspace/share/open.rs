@@ -6,6 +6,7 @@ use std::error::Error;
 use faultline_course::export::MAX_FILE_BYTES;
 use faultline_course::format::text::decode;
 use faultline_course::{Address, SavedRun, link_in};
+use faultline_page::link::{FINGERPRINTS_SINCE, predates_fingerprints};
 use js_sys::{JSON, Reflect, Uint8Array};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
@@ -13,7 +14,7 @@ use yew::Callback;
 
 use crate::app::dom;
 use crate::content::course;
-use crate::content::link::{FINGERPRINTS_SINCE, note_converted, predates_fingerprints};
+use crate::content::link::note_converted;
 use crate::lesson_page::node_test;
 
 /// How much of a file is searched for the signs of a history.

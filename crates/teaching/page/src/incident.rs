@@ -34,6 +34,26 @@ pub enum Responder {
     Room,
 }
 
+impl Responder {
+    /// The name of their row among the scores.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Learner => "You",
+            Self::Link => "From the link",
+            Self::Room => "The room",
+        }
+    }
+
+    /// The title of their timeline in the post-mortem.
+    pub fn timeline_title(self) -> &'static str {
+        match self {
+            Self::Learner => "Your timeline",
+            Self::Link => "The timeline from the link",
+            Self::Room => "The room\u{2019}s timeline",
+        }
+    }
+}
+
 /// See the [module](self).
 pub struct IncidentConsole {
     goals: LessonGoals,

@@ -21,6 +21,7 @@ pub mod goal;
 pub mod incident;
 pub mod intent;
 pub mod keys;
+pub mod link;
 mod message;
 pub mod narration;
 pub mod opening;

@@ -2,7 +2,7 @@
 
 use faultline_course::goal::{Board, Kind, Offer};
 use faultline_course::html::unbroken;
-use faultline_page::goal::{ActiveGoal, Author};
+use faultline_page::goal::ActiveGoal;
 use yew::prelude::*;
 
 use super::screen::ConsoleView;
@@ -34,11 +34,7 @@ impl ConsoleView<'_> {
                     .map(|dial| dials::view(dial, &on_move)),
             ),
             Kind::Break if act.board().verdict.is_some() => {
-                let name = match act.author() {
-                    Author::Learner => "You",
-                    Author::Link => "From the link",
-                    Author::Solution => "This attempt",
-                };
+                let name = act.author().name();
                 self.scores(self.shift.map(|shift| (name, shift.score())))
             }
             _ => self.cards(act, &on_move),

@@ -1,29 +1,13 @@
 //! Looking back: the table of scores, and the post-mortem.
 
 use faultline_course::incident::{Entry, EntryKind, Score};
-use faultline_page::incident::{Benchmark, Responder};
+use faultline_page::incident::Benchmark;
 use faultline_sim::Time;
 
 use super::evidence::moment;
 use super::screen::ConsoleView;
 use crate::app::el::{El, el};
 use crate::app::prose;
-
-fn name_of(responder: Responder) -> &'static str {
-    match responder {
-        Responder::Learner => "You",
-        Responder::Link => "From the link",
-        Responder::Room => "The room",
-    }
-}
-
-fn timeline_title(responder: Responder) -> &'static str {
-    match responder {
-        Responder::Learner => "Your timeline",
-        Responder::Link => "The timeline from the link",
-        Responder::Room => "The room\u{2019}s timeline",
-    }
-}
 
 impl ConsoleView<'_> {
     /// A named score beside the learner's best and the benchmarks.
@@ -65,7 +49,7 @@ impl ConsoleView<'_> {
         let real = &self.incident.post_mortem;
         let own = self.console.reviewed(self.page.state);
         let (title, timeline) = match (own, self.console.benchmarks().last()) {
-            (Some((who, report)), _) => (timeline_title(who).to_owned(), report.timeline.clone()),
+            (Some((who, report)), _) => (who.timeline_title().to_owned(), report.timeline.clone()),
             (None, Some((name, Benchmark::Known(shift)))) => {
                 (format!("{name}, in our model"), shift.timeline(Time::MAX))
             }
@@ -88,7 +72,7 @@ impl ConsoleView<'_> {
                 .child(el("ol").class("moments").children(moments))
         };
         let notes = el("div")
-            .child(self.scores(own.map(|(who, report)| (name_of(who), report.score))))
+            .child(self.scores(own.map(|(who, report)| (who.name(), report.score))))
             .child(el("div").class("prose").child(prose::blocks(&real.notes())));
         el("section")
             .id("post-mortem")

@@ -39,6 +39,17 @@ pub enum Author {
     Solution,
 }
 
+impl Author {
+    /// The name of the attempt's row among an incident's scores.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Learner => "You",
+            Self::Link => "From the link",
+            Self::Solution => "This attempt",
+        }
+    }
+}
+
 /// A goal that is being played.
 pub struct ActiveGoal {
     goal: Rc<Goal>,

@@ -1,0 +1,71 @@
+//! Reading the run or story in an address. The published site loads [`read`] on demand.
+
+use faultline_course::option_order::OptionOrder;
+use faultline_course::{Address, Lesson, LinkError, SavedRun, Session};
+
+/// The first version of links and run files that has fingerprints.
+pub const FINGERPRINTS_SINCE: u8 = 3;
+
+/// Whether the code of a run or story is from a release that saved no fingerprints.
+pub fn predates_fingerprints(code: &str) -> bool {
+    let version = code.split_once('.').map(|(digits, _)| digits.parse::<u8>());
+    matches!(version, Some(Ok(version)) if version < FINGERPRINTS_SINCE)
+}
+
+/// What an address holds.
+#[derive(Default)]
+pub struct LinkContents {
+    /// A story, to be shown instead of the lesson.
+    pub story: Option<(Lesson, OptionOrder)>,
+    /// The run to open.
+    pub run: Option<SavedRun>,
+    /// Whether the run is from a release that saved no fingerprints.
+    pub is_older: bool,
+    /// The story's runs that have a fingerprint, or all if it is from such a release.
+    pub expected: Vec<SavedRun>,
+}
+
+/// Decodes an address of a lesson.
+///
+/// # Errors
+/// The link is damaged, or too large.
+pub fn read(address: &Address, lesson: &Lesson) -> Result<LinkContents, LinkError> {
+    let mut run = address.saved(&|slug| (slug == lesson.slug).then(|| lesson.opening.clone()))?;
+    if let Some(saved) = &mut run {
+        // A bare system's run names no lesson, and the session finds its frame by that name.
+        saved.run.lesson.clone_from(&lesson.slug);
+    }
+    let steps = address.saved_story()?.unwrap_or_default().steps.into_iter();
+    let [is_older_run, is_older_story] = match address {
+        Address::Lesson { code, story, .. } => {
+            [code, story].map(|code| code.as_deref().is_some_and(predates_fingerprints))
+        }
+        _ => [false; 2],
+    };
+    let story = address.story(lesson)?.map(|mut story| {
+        let order = OptionOrder::arrange(&mut story);
+        (story, order)
+    });
+    Ok(LinkContents {
+        story,
+        run,
+        is_older: is_older_run,
+        expected: steps
+            .filter(|step| step.fingerprint.is_some() || is_older_story)
+            .map(SavedRun::from)
+            .collect(),
+    })
+}
+
+/// What a link's run is to be checked against, now that a session has opened it.
+pub fn expectation(
+    session: &Session,
+    fingerprint: Option<u64>,
+    is_older: bool,
+) -> Option<SavedRun> {
+    (fingerprint.is_some() || is_older).then(|| SavedRun {
+        // As the session spells it, so that the session recognises it later.
+        run: session.run(),
+        fingerprint,
+    })
+}

@@ -1,0 +1,158 @@
+//! Playing goals, and what is kept of them.
+
+use faultline_page::goal::{Author, GoalMessage};
+use faultline_page::intent::Intent;
+use faultline_page::playback::HasPlayback as _;
+use faultline_page::{Control, Effect, Notice};
+use faultline_storage::results::GoalResult;
+
+use crate::support::{DIALS, ROUTING, STALE_READ, Tab, assert_says};
+
+fn marks(tab: &Tab) -> Vec<&'static str> {
+    let lines = tab.goal().board().checklist.iter();
+    lines.map(|line| line.mark.name()).collect()
+}
+
+fn result(tab: &Tab) -> Option<GoalResult> {
+    tab.device.result("06-quorums", "in-both")
+}
+
+#[test]
+fn a_stale_read_is_caused_at_the_second_attempt_and_kept() {
+    let mut tab = Tab::open(STALE_READ);
+    assert_says(tab.goal().coaching(&tab.state).unwrap(), "Time waits");
+    assert_eq!(marks(&tab), ["met", "open", "open"]);
+    assert!(tab.click("Alice.2").goal().menu().is_some());
+    tab.choose("hold Alice.2").rest();
+    assert_says(tab.announcement(), "Moves made: 1.");
+    assert_says(tab.finish_goal(), "Not yet. You kept v1 on node");
+    assert_eq!(marks(&tab), ["met", "met", "missed"]);
+    assert_eq!(result(&tab), None);
+
+    tab.send(GoalMessage::Hint);
+    assert_eq!(tab.goal().hint().unwrap().0, "Hint 1 of 3: ");
+    tab.press("z").rest().press("z").rest();
+    assert_eq!(tab.goal().board().moves, 0);
+    tab.click("Alice.3").press("Delete");
+    assert_says(tab.finish_goal(), "Solved in 1 move.");
+    assert_says(tab.announcement(), "Solved in 1 move.");
+    assert!(matches!(
+        result(&tab),
+        Some(GoalResult::Solved { moves: 1, .. })
+    ));
+    assert!(tab.reload().goal().board().is_won());
+
+    let afresh = tab.visit(STALE_READ);
+    assert_eq!(afresh.goal().coaching(&afresh.state), None);
+    let saved = afresh.goal().saved_solution(&afresh.state).unwrap();
+    assert_says(tab.visit(saved).verdict(), "Solved in 1 move.");
+}
+
+#[test]
+fn a_new_verdict_cannot_be_dismissed_unread() {
+    let mut tab = Tab::open(STALE_READ);
+    tab.choose("drop Alice.3").rest().press("Enter");
+    tab.wait_until(|tab| tab.goal().board().is_won())
+        .press("Enter");
+    assert!(tab.goal().is_main_button_idle(&tab.state));
+    assert!(!tab.rest().press("Enter").state.activity().has_stage());
+    assert_eq!(tab.state.playback().clickable(), None);
+}
+
+#[test]
+fn quorums_are_tuned() {
+    let mut tab = Tab::open(DIALS);
+    tab.choose("r=3");
+    assert_says(tab.finish_goal(), "Not yet: 1 of 3 runs failed.");
+    assert_says(tab.goal().caption(&tab.state), "node 3 crashes");
+    assert_eq!(marks(&tab), ["met", "missed"]);
+    tab.choose("r=2").choose("w=2");
+    assert_says(tab.finish_goal(), "Solved: 3 of 3 runs passed.");
+}
+
+#[test]
+fn requests_are_routed_by_clicking_servers() {
+    let mut tab = Tab::open(ROUTING);
+    let first = tab.moment();
+    assert_eq!(
+        tab.press("End ArrowRight").rest().moment(),
+        first,
+        "it looks ahead"
+    );
+    assert_eq!(tab.press("Enter").focus(), Some(Control::FirstOffer));
+    assert_says(tab.choose("answer 3").rest().verdict(), "Not quite.");
+    tab.press("z").rest();
+    for server in ["2", "2", "1", "1", "2"] {
+        assert_says(tab.click(server).rest().verdict(), "Right.");
+        tab.press("Enter").rest();
+    }
+    assert_says(tab.verdict(), "Solved: 5 of 5 right.");
+    assert_eq!(tab.press("Enter").rest().step(), 4);
+}
+
+#[test]
+fn a_shown_solution_stays_shown_after_undo_and_a_reload() {
+    let mut tab = Tab::open(STALE_READ);
+    tab.press("d").wait(200);
+    assert_says(
+        tab.goal().demonstration(&tab.state).unwrap(),
+        "Showing a solution.",
+    );
+    assert_says(tab.rest().verdict(), "That is one solution.");
+    assert_eq!(tab.goal().board().moves, 1);
+    assert_eq!(tab.press("z").rest().verdict(), "");
+
+    let mut tab = tab.reload();
+    assert_says(tab.finish_goal(), "That is one solution.");
+    assert_eq!(result(&tab), Some(GoalResult::Shown));
+    tab.send(GoalMessage::Restart).rest();
+    assert_eq!(tab.goal().author(), Author::Learner);
+}
+
+#[test]
+fn a_goal_is_skipped_or_left_for_another_step() {
+    let mut tab = Tab::open("#/09-bully?step=pings");
+    assert_eq!(tab.send(GoalMessage::Skip).rest().step(), 4);
+    assert_eq!(
+        tab.device.result("09-bully", "pings"),
+        Some(GoalResult::Skipped)
+    );
+
+    let mut tab = Tab::open(STALE_READ);
+    tab.press("d").send(Intent::Step(0)).rest();
+    assert!(!tab.state.activity().has_stage() && tab.step() == 1);
+}
+
+#[test]
+fn a_puzzle_is_solved_and_leads_back_to_the_run_that_it_interrupted() {
+    let mut tab = Tab::open("#/06-quorums");
+    let (before, puzzle) = (tab.moment(), tab.state.lesson().puzzles[0].clone());
+    tab.send(Intent::Puzzle(Box::new(puzzle))).rest();
+    for (at_ms, key) in [(7_000, "Delete"), (7_500, "o")] {
+        tab.seek(at_ms).click("1").press(key).rest();
+    }
+    assert_says(tab.finish_goal(), "Solved in 2 moves.");
+    assert_eq!(tab.device.puzzles.borrow().len(), 1);
+    assert_eq!(tab.button(), "Back to the lesson");
+    assert_eq!(tab.press("Enter").rest().moment(), before);
+}
+
+#[test]
+fn goals_load_only_once_the_reader_sets_out_and_get_another_chance() {
+    let mut tab = Tab::open("#/06-quorums");
+    assert!(!tab.effects.contains(&Effect::LoadGoals));
+    assert!(tab.press("Enter").effects.contains(&Effect::LoadGoals));
+
+    let mut tab = Tab::just_opened(STALE_READ);
+    assert_eq!(tab.button(), "Your turn\u{2026}");
+    tab.is_offline = true;
+    assert_eq!(tab.rest().notices(), [Notice::GoalsUnloaded]);
+    tab.is_offline = false;
+    assert!(
+        tab.send(Intent::Step(2))
+            .rest()
+            .state
+            .activity()
+            .has_stage()
+    );
+}

@@ -1,0 +1,101 @@
+//! Being on call.
+
+use faultline_page::goal::Author;
+use faultline_page::incident::{Benchmark, EvidenceTab, Responder};
+use faultline_page::{Effect, address_of};
+
+use crate::support::{Tab, assert_says};
+
+const INCIDENT: &str = "#/91-table-errors";
+
+fn at(step: &str) -> String {
+    format!("{INCIDENT}?step={step}")
+}
+
+#[test]
+fn the_first_step_needs_no_console_and_withholds_the_panels() {
+    let mut tab = Tab::open(INCIDENT);
+    assert!(tab.state.activity().is_briefing());
+    assert!(!tab.effects.contains(&Effect::LoadIncident));
+    tab.press("1");
+    assert!(tab.effects.contains(&Effect::LoadIncident));
+    assert_eq!(tab.rest().press("l").state.panels().open(), None);
+    assert!(!tab.state.activity().is_briefing());
+}
+
+#[test]
+fn a_console_that_does_not_load_gives_nothing_away() {
+    let mut tab = Tab::just_opened(&at("diagnose"));
+    assert!(tab.state.awaits_console());
+    tab.is_offline = true;
+    assert!(tab.wait(100).state.lacks_console());
+    assert_eq!(tab.notices(), []);
+}
+
+#[test]
+fn the_cause_is_found_and_until_then_the_steps_keep_it() {
+    let mut tab = Tab::open(&at("diagnose"));
+    let last = tab.state.step_list().entries.pop().unwrap();
+    assert_eq!(last.title, "After the diagnosis");
+
+    let node = tab.session().lab(0).node_names()[1].to_string();
+    tab.click(&node);
+    let (console, tabs) = (tab.console(), tab.console().tabs(&tab.state, false));
+    assert_eq!(console.evidence().tab_among(&tabs), EvidenceTab::Nodes);
+    assert_eq!(console.evidence().node(), Some(1));
+
+    let wrong = tab.goal().board().offers[0].command.clone();
+    assert_says(
+        tab.choose(&wrong).rest().verdict(),
+        "The evidence rules that out.",
+    );
+    assert_says(
+        tab.choose("answer retries").rest().verdict(),
+        "found in 2 tries",
+    );
+}
+
+#[test]
+fn a_response_is_scored_beside_the_benchmarks_and_kept_for_the_post_mortem() {
+    let mut tab = Tab::open(&at("respond"));
+    tab.choose("reboot Ops").rest().press("z").rest();
+    for command in ["suspend Ops", "grow Ops", "allow Ops"] {
+        tab.choose(command).rest();
+    }
+    assert!(tab.press("End").rest().goal().board().is_won());
+    let score = tab.console().shift().unwrap().score();
+    let [(_, Benchmark::Known(idle)), (_, Benchmark::Known(remedy))] = tab.console().benchmarks()
+    else {
+        panic!("the benchmarks are not known");
+    };
+    assert_eq!(idle.score().recovery, None);
+    assert_eq!(remedy.score().failed, score.failed);
+
+    let mut later = tab.visit(&at("post-mortem"));
+    let (responder, report) = later.console().reviewed(&later.state).unwrap();
+    assert_eq!((responder, report.score), (Responder::Learner, score));
+    let timeline: String = report.timeline.iter().map(|one| &*one.says).collect();
+    assert!(timeline.contains("Switch checks on") && !timeline.contains("Restart"));
+    later.press("f");
+    assert!(
+        later.console().reviewed(&later.state).is_none(),
+        "a room sees it"
+    );
+}
+
+#[test]
+fn a_linked_response_becomes_the_learners_only_when_they_play_it() {
+    let mut theirs = Tab::open(&at("respond"));
+    theirs.press("End").rest();
+    let mut tab = Tab::open(&address_of(theirs.session()).unwrap());
+    assert_eq!(tab.goal().author(), Author::Link);
+    assert_eq!(tab.goal().author().name(), "From the link");
+    assert!(tab.goal().board().verdict.is_some());
+    assert!(tab.console().best(&tab.state).is_none());
+
+    tab.press("Enter").rest().press("End").rest();
+    assert_eq!(tab.goal().author().name(), "You");
+    let later = tab.visit(&at("post-mortem"));
+    let (responder, _) = later.console().reviewed(&later.state).unwrap();
+    assert_eq!(responder.timeline_title(), "Your timeline");
+}

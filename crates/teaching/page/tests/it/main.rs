@@ -1,0 +1,12 @@
+//! The lesson page's logic, on the real lessons. [`support::Tab`] stands in for the browser.
+
+mod address;
+mod exercises;
+mod faults;
+mod goals;
+mod incidents;
+mod panels;
+mod presenting;
+mod steps;
+mod support;
+mod time;

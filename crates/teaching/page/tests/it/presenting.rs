@@ -1,0 +1,109 @@
+//! Presenter mode, the remote control, votes and the speaker view.
+
+use faultline_page::keys::Press;
+use faultline_page::{Effect, Message};
+
+use crate::support::{DIALS, EXERCISE, QUESTION, ROUTING, SHARDING, STALE_READ, Tab, assert_says};
+
+fn hands(tab: &Tab) -> Vec<u32> {
+    let (vote, _) = tab.state.walkthrough().shown_vote(tab.session()).unwrap();
+    vote.choices.iter().map(|(_, hands)| *hands).collect()
+}
+
+#[test]
+fn two_keys_lead_through_the_lesson() {
+    let mut tab = Tab::present(SHARDING);
+    for effect in [Effect::EnterFullScreen, Effect::Present(true)] {
+        assert!(tab.effects.contains(&effect), "{effect:?}");
+    }
+    // Pressed again, what plays is over at once.
+    assert_eq!(tab.press("PageDown PageDown").rest().step(), 2);
+    assert_eq!(tab.press("PageUp").rest().step(), 1);
+}
+
+#[test]
+fn leaving_full_screen_ends_it_unless_there_is_a_speaker_view() {
+    for has_speaker in [true, false] {
+        let mut tab = Tab::present(SHARDING);
+        tab.environment.screens.has_speaker = has_speaker;
+        tab.send(Message::FullScreenChanged);
+        assert_eq!(tab.state.is_presenting(), has_speaker);
+    }
+}
+
+#[test]
+fn a_remote_gets_past_goals_and_exercises_and_earns_nothing() {
+    for address in [STALE_READ, DIALS, ROUTING, EXERCISE] {
+        let mut tab = Tab::present(address);
+        let (step, id) = (tab.step(), tab.session().step_id().to_owned());
+        for _ in 0..200 {
+            if tab.step() == step {
+                tab.press("PageDown").wait(300);
+            }
+        }
+        assert_eq!(tab.step(), step + 1, "{address}");
+        assert_eq!(tab.device.result(&tab.state.lesson().slug, &id), None);
+    }
+}
+
+#[test]
+fn hands_are_counted_and_typed_and_survive_a_reload_and_undo() {
+    let mut tab = Tab::present("#/17-agreement");
+    tab.go_on().press("a 1 2 2 2 3 4");
+    assert_eq!(hands(&tab), [1, 3, 1]);
+    tab.send(Press::Hands(1, 120)).send(Press::Hand(2, -1));
+    assert_eq!(hands(tab.press("z")), [1, 120, 0]);
+    assert_eq!(tab.step(), 2);
+    assert_eq!(tab.button(), "Show the answer");
+    assert_eq!(hands(&tab.reload()), [1, 120, 0]);
+}
+
+#[test]
+fn a_votes_result_has_only_its_question_and_a_goal_waits_for_it() {
+    let mut tab = Tab::present("#/10-breaker?step=open");
+    tab.press("a PageDown").send(Message::SkipAhead).rest();
+    assert!(tab.state.walkthrough().shows_bars(tab.session()));
+    let question = "If the probe fails, how many more failures will reopen the breaker?";
+    assert_eq!(tab.text(), question);
+    assert_eq!(tab.heading(), "The result of the vote");
+    assert!(!tab.state.activity().has_stage());
+    tab.press("PageDown").rest();
+    assert!(tab.state.activity().has_stage());
+    assert!(tab.state.walkthrough().shown_vote(tab.session()).is_none());
+}
+
+#[test]
+fn a_room_votes_on_a_goals_decision_and_the_top_answer_is_played() {
+    let mut tab = Tab::present(ROUTING);
+    tab.press("a 1 2 2");
+    assert_eq!(tab.button(), "Play the top answer");
+    assert_says(tab.press("PageDown").rest().verdict(), "Right.");
+    assert!(!tab.state.is_voting());
+
+    let mut tab = Tab::present(STALE_READ);
+    assert_eq!(tab.press("a").refusal(), "Votes cannot be counted here.");
+}
+
+#[test]
+fn the_speaker_drives_and_alone_knows_the_answer() {
+    let mut tab = Tab::open(QUESTION);
+    assert!(tab.press("r").effects.contains(&Effect::OpenSpeakerView));
+    assert!(tab.send(Message::SpeakerConnected).state.is_presenting());
+    let notes = tab.state.cue(false).now;
+    assert_eq!(notes.options[notes.answer], "Three");
+    assert_eq!(tab.preface(), "");
+
+    tab.effects.clear();
+    for _ in 0..2 {
+        tab.send(Message::SpeakerPress(Press::Advance));
+    }
+    assert_says(tab.rest().preface(), "The answer was “Three”.");
+    assert!(tab.effects.contains(&Effect::UpdateSpeakerView));
+    assert_eq!(tab.state.cue(false).place.0, 2);
+
+    tab.send(Message::SpeakerPress(Press::Toggle(0)));
+    assert_says(
+        tab.state.cue(false).status.unwrap(),
+        "You have changed the run",
+    );
+}

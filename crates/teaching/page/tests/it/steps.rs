@@ -1,0 +1,171 @@
+//! Going through a lesson's steps.
+
+use std::collections::BTreeSet;
+use std::env;
+use std::rc::Rc;
+
+use faultline_course::story::{Story, StoryStep};
+use faultline_course::{Address, Run};
+use faultline_page::intent::Intent;
+use faultline_page::keys::Press;
+use faultline_page::narration::MainButton;
+use faultline_page::state::Modal;
+use faultline_page::{Control, Effect, Message, Notice};
+
+use crate::support::{BULLY, COURSE, QUESTION, SHARDING, Tab, assert_says, opening};
+
+/// The first lesson of each system, with the protocols in Python as one; all in a full sweep.
+fn sample() -> Vec<&'static str> {
+    let (mut systems, is_full) = (BTreeSet::new(), env::var_os("FAULTLINE_SWEEP").is_some());
+    let lessons = COURSE.lessons.iter().filter(|lesson| {
+        systems.insert((!lesson.has_protocol).then_some(&lesson.opening.system)) || is_full
+    });
+    lessons.map(|lesson| lesson.slug.as_str()).collect()
+}
+
+#[test]
+fn every_lesson_leads_to_its_end_under_a_new_heading_at_each_step() {
+    for slug in sample() {
+        let mut tab = Tab::open(&format!("#/{slug}"));
+        let last = tab.state.lesson().steps.len();
+        let mut headings = Vec::new();
+        while tab.step() < last {
+            headings.push(match tab.state.activity().has_stage() {
+                true => tab.goal().goal().title.clone(),
+                false => tab.heading(),
+            });
+            tab.go_on();
+        }
+        let repeats = headings.windows(2).any(|pair| pair[0] == pair[1]);
+        let disowns = |heading: &String| heading.starts_with("Your program in the lesson");
+        assert!(
+            !repeats && !headings.iter().any(disowns),
+            "{slug}: {headings:?}"
+        );
+        assert_eq!(headings.len() + 1, last, "{slug}: {headings:?}");
+        tab.press("Enter");
+        assert_eq!(tab.state.panels().modal(), Some(Modal::Recap), "{slug}");
+    }
+}
+
+#[test]
+fn a_wrong_answer_goes_on_as_well_and_is_corrected() {
+    let mut tab = Tab::open("#/05-sharding?step=modulo-cost");
+    assert_eq!(tab.metric("modulo", "keys_moved"), "0");
+    tab.go_on();
+    assert_eq!(tab.metric("modulo", "keys_moved"), "746");
+
+    tab.press("Enter");
+    assert_eq!(tab.announcement(), "Choose an answer first.");
+    assert_eq!(tab.focus(), Some(Control::Answers));
+    tab.send(Message::Answer(0));
+    assert_says(tab.heading(), "to find the answer");
+    assert_eq!(tab.button(), "Skip ahead");
+    tab.send(Message::SkipAhead).rest();
+    assert_says(tab.preface(), "Not quite: the answer was “80%”.");
+    assert_says(tab.preface(), "one key in five");
+    assert_says(tab.announcement(), "The answer was 80%.");
+    assert!(tab.metric("modulo", "moved_percent").starts_with('8'));
+}
+
+#[test]
+fn a_double_click_takes_one_step_and_a_late_skip_takes_none() {
+    let mut tab = Tab::open("#/05-sharding?step=four");
+    tab.go_on().press("PageUp").rest();
+    let before = tab.step();
+    assert_eq!(tab.button(), "See it again");
+    tab.press("Enter Enter").rest();
+    assert_eq!(tab.step(), before + 1);
+
+    let mut tab = Tab::open("#/05-sharding?step=modulo-cost");
+    let before = tab.moment();
+    tab.send(Message::SkipAhead).rest();
+    assert_eq!(tab.moment(), before);
+}
+
+#[test]
+fn progress_and_answers_are_kept_until_the_lesson_is_restarted() {
+    let mut tab = Tab::open(QUESTION);
+    tab.go_on();
+    assert!(
+        tab.device
+            .progress
+            .borrow()
+            .of("17-agreement")
+            .is_done("written")
+    );
+
+    let mut tab = tab.visit(QUESTION);
+    assert_eq!(tab.button(), "See it again");
+    tab.send(Press::Again).rest().go_on();
+    assert!(matches!(tab.narration().button, MainButton::Answers(_)));
+}
+
+#[test]
+fn a_lesson_plays_into_its_first_step_and_leaves_the_address_alone() {
+    let mut tab = Tab::just_opened(BULLY);
+    assert!(tab.is_playing() && tab.state.is_leading_in());
+    assert_eq!(tab.heading(), tab.state.lesson().subtitle);
+    tab.wait(300);
+    assert!(
+        !tab.effects
+            .iter()
+            .any(|one| matches!(one, Effect::StartTimer(..)))
+    );
+    tab.rest();
+    assert_eq!((tab.time().as_str(), tab.step()), ("11.0 s", 1));
+    assert_ne!(tab.heading(), tab.state.lesson().subtitle);
+
+    let mut skipped = Tab::just_opened(BULLY);
+    skipped.press("Escape").rest();
+    assert_eq!(skipped.moment(), tab.moment());
+}
+
+#[test]
+fn it_stands_still_for_less_motion_and_at_a_named_step() {
+    let device = Rc::default();
+    assert!(!Tab::start(opening(BULLY, &device), device, true).is_playing());
+    assert!(!Tab::just_opened("#/09-bully?step=silence").is_playing());
+
+    let tab = Tab::open("#/09-bully?step=nowhere");
+    assert_eq!((tab.notices(), tab.step()), (vec![Notice::UnknownStep], 1));
+}
+
+#[test]
+fn the_list_of_steps_gives_no_answer_away() {
+    let mut tab = Tab::open(SHARDING);
+    let title = |tab: &Tab| tab.state.step_list().entries.swap_remove(8).title;
+    assert_eq!(title(&tab), "After the question in step 8");
+
+    tab.send(Message::ShowModal(Some(Modal::Steps)));
+    tab.send(Intent::Step(7)).rest();
+    assert_eq!((tab.step(), tab.state.panels().modal()), (8, None));
+    tab.go_on().send(Intent::Step(0)).rest();
+    assert_eq!(title(&tab), tab.state.lesson().steps[8].event);
+}
+
+#[test]
+fn a_story_keeps_no_progress_and_ends_by_starting_again() {
+    let opening = &COURSE.lesson("09-bully").unwrap().opening;
+    let step = |at_ms: u64, say: &str| StoryStep {
+        say: say.to_owned(),
+        moment: Run {
+            at: at_ms * 1_000_000,
+            ..opening.clone()
+        },
+        ..StoryStep::default()
+    };
+    let story = Story {
+        title: "A quiet day".to_owned(),
+        steps: vec![step(1_000, "All is calm."), step(2_000, "It has lasted.")],
+    };
+    let address = Address::of_story("09-bully", &story, false).unwrap();
+    let mut tab = Tab::open(&address.to_string());
+    assert_eq!(tab.text(), "All is calm.");
+    tab.go_on();
+    assert_eq!(tab.narration().button, MainButton::StartAgain);
+    assert_says(&tab.address, "&story=");
+    tab.press("Enter");
+    assert_eq!(tab.announcement(), "That was the last step.");
+    assert_eq!(tab.device.progress.borrow().lessons().count(), 0);
+}

@@ -1,0 +1,133 @@
+//! The course, the Python engine, and a device's storage in memory.
+
+mod tab;
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+use std::task::Poll;
+
+use faultline_course::author::Files;
+use faultline_course::{Course, Engine as _, Recorded, RecordingRequest, Session, compile};
+use faultline_page::door::Door;
+use faultline_page::goal::Records;
+use faultline_page::incident::Recorder;
+use faultline_storage::progress::{LessonProgress, Progress};
+use faultline_storage::results::{self, GoalResult, Results};
+use faultline_storage::{Full, Store};
+
+pub use tab::{Tab, assert_says, opening};
+
+pub const SHARDING: &str = "#/05-sharding";
+pub const BULLY: &str = "#/09-bully";
+/// A question with three options, of which the second is right.
+pub const QUESTION: &str = "#/17-agreement?step=written";
+/// A goal of each kind that the lessons have: breaking, tuning and deciding.
+pub const STALE_READ: &str = "#/06-quorums?step=in-both";
+pub const DIALS: &str = "#/06-quorums?step=dials";
+pub const ROUTING: &str = "#/03-balancing?step=overloaded";
+pub const EXERCISE: &str = "#/31-echo?step=empty";
+
+pub static FILES: LazyLock<Files> =
+    LazyLock::new(|| faultline_lessons::read_folder(&checkout().join("lessons")).unwrap());
+pub static COURSE: LazyLock<Course> = LazyLock::new(|| compile(&FILES).unwrap());
+
+fn checkout() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
+}
+
+/// A file that an earlier release wrote.
+pub fn pinned(file: &str) -> String {
+    fs::read_to_string(checkout().join("tests/compat").join(file)).unwrap()
+}
+
+pub fn record(request: &RecordingRequest) -> Recorded {
+    faultline_tapes::engine().record(request).unwrap()
+}
+
+/// What outlasts a page.
+#[derive(Default)]
+pub struct Device {
+    storage: RefCell<BTreeMap<String, String>>,
+    pub progress: RefCell<Progress>,
+    pub pinned_panel: Cell<Option<Door>>,
+    pub vote: RefCell<Option<String>>,
+    /// The number of commands in each solved puzzle.
+    pub puzzles: RefCell<Vec<usize>>,
+}
+
+impl Device {
+    pub fn add_progress(&self, slug: &str, mut news: LessonProgress) {
+        let mut progress = self.progress.borrow_mut();
+        news.merge(progress.of(slug));
+        progress.set(slug, news);
+    }
+
+    pub fn result(&self, slug: &str, goal: &str) -> Option<GoalResult> {
+        let results = Results::parse(&self.get(&results::key(slug))?).unwrap();
+        results.goal(goal).cloned()
+    }
+}
+
+impl Store for Device {
+    fn keys(&self) -> Vec<String> {
+        self.storage.borrow().keys().cloned().collect()
+    }
+
+    fn get(&self, key: &str) -> Option<String> {
+        self.storage.borrow().get(key).cloned()
+    }
+
+    fn set(&self, key: &str, text: &str) -> Result<(), Full> {
+        let mut storage = self.storage.borrow_mut();
+        storage.insert(key.to_owned(), text.to_owned());
+        Ok(())
+    }
+
+    fn remove(&self, key: &str) {
+        self.storage.borrow_mut().remove(key);
+    }
+}
+
+impl Records for Device {
+    fn store(&self) -> &dyn Store {
+        self
+    }
+
+    fn report(&self, saved: Result<(), Full>) {
+        saved.unwrap();
+    }
+
+    fn solution(&self, slug: &str, goal: &str) -> Option<String> {
+        self.result(slug, goal)?.link().map(str::to_owned)
+    }
+
+    fn save_result(&self, slug: &str, goal: &str, result: GoalResult) {
+        let mut news = Results::default();
+        news.note_goal(goal, result);
+        news.save(self, slug).unwrap();
+    }
+
+    fn save_puzzle(&self, session: &Session) {
+        self.puzzles.borrow_mut().push(session.command_count());
+    }
+}
+
+/// Has its recording by the time it is next asked.
+#[derive(Default)]
+pub struct InstantRecorder(Option<Recorded>);
+
+impl Recorder for InstantRecorder {
+    fn start(&mut self, request: RecordingRequest) -> bool {
+        self.0 = Some(record(&request));
+        true
+    }
+
+    fn poll(&mut self) -> Poll<Option<Recorded>> {
+        Poll::Ready(self.0.take())
+    }
+
+    fn finish(&mut self) {}
+}

@@ -1,0 +1,484 @@
+//! A browser tab without a DOM: it opens an address, performs the effects and supplies the frames.
+//!
+//! Downloads, recordings, timers and playback advance only in [`Tab::wait`] and [`Tab::rest`], so a
+//! test decides what has happened by the time of its next key.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use faultline_course::author::{arrange_options, goals_of, incident_of, questions_of, sweeps_of};
+use faultline_course::handout::closing_questions;
+use faultline_course::suite::Feedback;
+use faultline_course::{Address, Course, Lesson, Readings, SavedRun, Session, plain, playground};
+use faultline_page::activity::Activity;
+use faultline_page::goal::{ActiveGoal, GoalMessage, LessonGoals};
+use faultline_page::incident::IncidentConsole;
+use faultline_page::intent::{Intent, Selected};
+use faultline_page::keys::{self, Press};
+use faultline_page::link::{self, LinkContents};
+use faultline_page::narration::{MainButton, Narration, Preface, Text};
+use faultline_page::opening::{Extras, Opening, first_run};
+use faultline_page::playback::{HasPlayback as _, Tick};
+use faultline_page::{Control, Effect, Environment, LessonState, Message, Notice, Timer, clock};
+use faultline_view::Selection;
+use faultline_view::display::Rect;
+
+use super::{COURSE, Device, FILES, InstantRecorder, record};
+
+const FRAME_MS: u32 = 100;
+/// More than anything in a lesson plays for.
+const FRAMES_MAX: usize = 20_000;
+
+pub struct Tab {
+    pub state: LessonState,
+    pub device: Rc<Device>,
+    pub environment: Environment,
+    /// What the address bar shows.
+    pub address: String,
+    /// Every effect since the page opened, or since a test cleared them.
+    pub effects: Vec<Effect>,
+    /// While this is set, goals and incidents fail to load.
+    pub is_offline: bool,
+    /// The effects that take a while.
+    pending: VecDeque<Effect>,
+    /// When each running timer is due.
+    timers: Vec<(Timer, u32)>,
+    now_ms: u32,
+}
+
+/// What the page's loader makes of an address.
+pub fn opening(text: &str, device: &Device) -> Opening {
+    let address = Address::parse(text).unwrap();
+    let Address::Lesson { slug, .. } = &address else {
+        panic!("{text} is no lesson");
+    };
+    let systems = COURSE.systems();
+    let system = |name: &str| *systems.iter().find(|one| one.name == name).unwrap();
+    let (mut lesson, mut extras) = match COURSE.lesson(slug) {
+        Some(lesson) => compiled(lesson),
+        None => {
+            let run = address.run().unwrap();
+            let run = run.unwrap_or_else(|| playground::opening(system(slug)));
+            let lesson = Lesson::standalone(&run, system(&run.system));
+            (lesson, Extras::default())
+        }
+    };
+    let LinkContents {
+        story,
+        run,
+        is_older,
+        mut expected,
+    } = link::read(&address, &lesson).unwrap();
+    if let Some((story, order)) = story {
+        lesson = story;
+        extras = Extras {
+            order,
+            ..Extras::default()
+        };
+    }
+    let fragment = text.trim_start_matches('#').to_owned();
+    let SavedRun { run, fingerprint } =
+        run.unwrap_or_else(|| first_run(&lesson, &extras.goals, &fragment).into());
+    let (system, only) = (system(&run.system), Course::of(lesson.clone()));
+    let mut session = Session::open_among(&[system], &only, run).unwrap();
+    while !session.settle(u64::MAX).reached {}
+    expected.extend(link::expectation(&session, fingerprint, is_older));
+    let mut following = COURSE.syllabus().skip_while(|one| one.slug != *slug);
+    Opening {
+        is_in_course: following.next().is_some(),
+        next_lesson: following.next().map(|next| next.slug.as_str()),
+        lesson: Box::leak(Box::new(lesson)),
+        extras,
+        session,
+        expected,
+        address,
+        fragment,
+        is_presenting: false,
+        pinned_panel: device.pinned_panel.get(),
+        requested_panel: None,
+        saved_vote: device.vote.borrow().clone(),
+        guest: None,
+    }
+}
+
+fn compiled(lesson: &Lesson) -> (Lesson, Extras) {
+    let mut shown = lesson.clone();
+    let (goals, sweeps) = (goals_of(&FILES, lesson), sweeps_of(&FILES, lesson));
+    let extras = Extras {
+        order: arrange_options(&FILES, &mut shown),
+        goals: goals.into_iter().map(|goal| goal.id).collect(),
+        questions: closing_questions(&questions_of(&FILES, lesson), false),
+        sweeps: sweeps.into_iter().map(|sweep| sweep.step).collect(),
+        diagnosis: incident_of(&FILES, lesson).map(|incident| incident.diagnosis),
+    };
+    (shown, extras)
+}
+
+/// Opening a page.
+impl Tab {
+    /// Opens an address on a new device, and waits until the page rests.
+    pub fn open(address: &str) -> Self {
+        Self::open_on(Rc::default(), address)
+    }
+
+    /// The same, in presenter mode.
+    pub fn present(address: &str) -> Self {
+        let mut tab = Self::open(address);
+        tab.press("f");
+        tab
+    }
+
+    /// Opens another address on the same device.
+    pub fn visit(&self, address: &str) -> Self {
+        Self::open_on(Rc::clone(&self.device), address)
+    }
+
+    /// Waits until the address is written, and opens that.
+    pub fn reload(&mut self) -> Self {
+        self.rest();
+        self.visit(&self.address)
+    }
+
+    fn open_on(device: Rc<Device>, address: &str) -> Self {
+        let mut tab = Self::start(opening(address, &device), device, false);
+        tab.rest();
+        tab
+    }
+
+    /// Opens an address, and lets no time pass.
+    pub fn just_opened(address: &str) -> Self {
+        let device = Rc::default();
+        Self::start(opening(address, &device), device, false)
+    }
+
+    pub fn start(opening: Opening, device: Rc<Device>, reduces_motion: bool) -> Self {
+        let environment = Environment {
+            has_letter_keys: true,
+            reduces_motion,
+            progress: Rc::new(device.progress.borrow().clone()),
+            ..Environment::default()
+        };
+        let address = format!("#{}", opening.fragment);
+        let (state, effects) = LessonState::open(opening, environment.clone());
+        let mut tab = Self {
+            state,
+            device,
+            environment,
+            address,
+            effects: Vec::new(),
+            is_offline: false,
+            pending: VecDeque::new(),
+            timers: Vec::new(),
+            now_ms: 0,
+        };
+        tab.perform(effects);
+        tab
+    }
+}
+
+/// Being the browser.
+impl Tab {
+    pub fn send(&mut self, message: impl Into<Message>) -> &mut Self {
+        self.environment.progress = Rc::new(self.device.progress.borrow().clone());
+        let effects = self.state.update(message.into(), self.environment.clone());
+        self.perform(effects);
+        self
+    }
+
+    fn perform(&mut self, effects: Vec<Effect>) {
+        for effect in effects {
+            self.effects.push(effect.clone());
+            match effect {
+                Effect::StartTimer(timer, after_ms) => {
+                    self.timers.retain(|(other, _)| *other != timer);
+                    self.timers.push((timer, self.now_ms + after_ms));
+                }
+                Effect::StopTimer(timer) => self.timers.retain(|(other, _)| *other != timer),
+                Effect::WriteAddress(Some(address)) => self.address = address,
+                Effect::SaveProgress(news) => {
+                    self.device.add_progress(&self.state.lesson().slug, news);
+                }
+                Effect::SavePinnedPanel(door) => self.device.pinned_panel.set(door),
+                Effect::SaveVote(vote) => *self.device.vote.borrow_mut() = vote,
+                Effect::Record
+                | Effect::LoadGoals
+                | Effect::LoadIncident
+                | Effect::DecodeFeedback(_) => self.pending.push_back(effect),
+                _ => {}
+            }
+        }
+    }
+
+    fn complete(&mut self, effect: Effect) {
+        match effect {
+            Effect::Record => {
+                if let Some(request) = self.session().wanted_recording() {
+                    let (playback, recorded) = (self.state.playback_mut(), record(&request));
+                    playback.change(|session| session.play(recorded)).unwrap();
+                    playback.take_changes();
+                    self.send(Message::Changed);
+                }
+            }
+            Effect::DecodeFeedback(code) => {
+                let feedback = Feedback::from_link(&code).unwrap();
+                self.send(Message::Graded(code, Box::new(feedback)));
+            }
+            download => {
+                let activity = (!self.is_offline).then(|| self.download(&download));
+                self.send(Message::ActivityLoaded(activity));
+            }
+        }
+    }
+
+    fn download(&self, effect: &Effect) -> Box<dyn Activity> {
+        let lesson = COURSE.lesson(&self.state.lesson().slug).unwrap();
+        let goals = LessonGoals::new(goals_of(&FILES, lesson), self.device.clone());
+        if *effect == Effect::LoadGoals {
+            return Box::new(goals);
+        }
+        let incident = incident_of(&FILES, lesson).unwrap();
+        let recorder = Box::new(InstantRecorder::default());
+        Box::new(IncidentConsole::new(
+            &lesson.slug,
+            incident,
+            goals,
+            recorder,
+        ))
+    }
+
+    fn frame(&mut self) {
+        self.now_ms += FRAME_MS;
+        for effect in std::mem::take(&mut self.pending) {
+            self.complete(effect);
+        }
+        if let Some(due) = self.timers.iter().position(|(_, at)| *at <= self.now_ms) {
+            let (timer, _) = self.timers.remove(due);
+            self.send(Message::Timer(timer));
+        }
+        if self.state.playback().is_busy() && !self.session().needs_recording() {
+            let tick = Tick {
+                now_ms: self.now_ms.into(),
+                watched_pane: None,
+                is_stepped: false,
+            };
+            self.state.playback_mut().advance(tick, || 0.0);
+            self.send(Message::Changed);
+        }
+    }
+
+    /// Lets so much real time pass.
+    pub fn wait(&mut self, ms: u32) -> &mut Self {
+        for _ in 0..ms.div_ceil(FRAME_MS) {
+            self.frame();
+        }
+        self
+    }
+
+    /// Lets time pass until something holds.
+    pub fn wait_until(&mut self, holds: impl Fn(&Self) -> bool) -> &mut Self {
+        for _ in 0..FRAMES_MAX {
+            if holds(self) {
+                return self;
+            }
+            self.frame();
+        }
+        panic!(
+            "gave up waiting at {}, under {:?}",
+            self.time(),
+            self.heading()
+        );
+    }
+
+    /// Waits until nothing loads, plays or waits for a timer.
+    pub fn rest(&mut self) -> &mut Self {
+        self.wait_until(|tab| {
+            tab.pending.is_empty() && tab.timers.is_empty() && !tab.state.playback().is_busy()
+        })
+    }
+}
+
+/// Being the reader.
+impl Tab {
+    /// Presses keys, by the names that browsers give them, with spaces between.
+    pub fn press(&mut self, names: &str) -> &mut Self {
+        for name in names.split(' ') {
+            let hand = keys::hand(&format!("Digit{name}"), false);
+            let hand = hand.filter(|_| self.state.is_voting());
+            self.send(hand.or(keys::meaning(name)).unwrap());
+        }
+        self
+    }
+
+    /// Clicks a node or a message on the stage. Only a message's name has a full stop.
+    pub fn click(&mut self, name: &str) -> &mut Self {
+        let what = match name.contains('.') {
+            true => Selection::Message(name.to_owned().into()),
+            false => Selection::Node(name.to_owned().into()),
+        };
+        self.send(Intent::Offer(Selected { pane: 0, what }, Rect::default()))
+    }
+
+    /// Chooses a command on the stage, or a goal's move.
+    pub fn choose(&mut self, command: &str) -> &mut Self {
+        self.send(Intent::Inject(command.to_owned()))
+    }
+
+    pub fn seek(&mut self, ms: u64) -> &mut Self {
+        self.send(Intent::Seek(ms * 1_000_000))
+            .wait_until(|tab| !tab.state.playback().is_busy())
+    }
+
+    /// Gets to the next step the quickest way: it skips a goal, gives the first answer, has a
+    /// presenter run an exercise's solution, and skips whatever plays.
+    pub fn go_on(&mut self) -> &mut Self {
+        let step = self.step();
+        let is_exercise = self.session().current_step().unwrap().by_code;
+        if self.state.activity().has_stage() {
+            self.send(GoalMessage::Skip);
+        } else if is_exercise {
+            self.press("f d f");
+        } else if matches!(self.narration().button, MainButton::Answers(_)) {
+            self.send(Message::Answer(0));
+        } else {
+            self.press("Enter");
+        }
+        self.wait_until(|tab| !tab.session().needs_recording());
+        self.send(Message::SkipAhead).rest();
+        assert!(self.step() > step, "step {step} leads nowhere");
+        self
+    }
+
+    /// Presses the black button until the goal has a verdict, and returns that.
+    pub fn finish_goal(&mut self) -> String {
+        for _ in 0..40 {
+            if self.rest().goal().board().verdict.is_some() {
+                return self.verdict();
+            }
+            self.send(Press::Onward);
+        }
+        panic!("the attempt does not end");
+    }
+}
+
+/// Reading the page.
+impl Tab {
+    pub fn session(&self) -> &Session {
+        self.state.session()
+    }
+
+    /// Counted from 1, as the page shows it.
+    pub fn step(&self) -> usize {
+        self.session().step_index() + 1
+    }
+
+    pub fn time(&self) -> String {
+        clock::seconds(self.session().now().as_nanos())
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.state.playback().is_playing()
+    }
+
+    /// The run at its cursor.
+    pub fn moment(&self) -> (u64, u64) {
+        (
+            self.session().now().as_nanos(),
+            self.session().fingerprint(),
+        )
+    }
+
+    pub fn metric(&self, pane: &str, name: &str) -> String {
+        let session = self.session();
+        let mut panes = 0..session.pane_count();
+        let pane = panes.find(|one| session.pane_id(*one) == pane).unwrap();
+        let found = Readings::of(session.lab(pane)).find(name);
+        found.unwrap().to_string()
+    }
+
+    /// The commands on the timeline, without their times.
+    pub fn commands(&self) -> String {
+        let texts = self.session().commands().into_iter().map(|one| one.text);
+        texts.collect::<Vec<_>>().join("; ")
+    }
+
+    pub fn heading(&self) -> String {
+        self.state.heading()
+    }
+
+    pub fn narration(&self) -> Narration<'_> {
+        self.state.narration().unwrap()
+    }
+
+    pub fn text(&self) -> String {
+        match self.narration().text {
+            Text::Step(step) => plain(&step.say),
+            Text::Question(question) => plain(&question),
+            Text::OffScript(words) => words.to_owned(),
+        }
+    }
+
+    /// What stands above the text; empty if nothing does.
+    pub fn preface(&self) -> String {
+        match self.narration().preface {
+            Some(Preface::Answer(feedback)) => feedback.verdict + &plain(feedback.explanation),
+            Some(Preface::Mismatch(words)) => words.to_owned(),
+            Some(Preface::GradedTest(test)) => format!("{} {}", test.expected, test.found),
+            None => String::new(),
+        }
+    }
+
+    pub fn button(&self) -> String {
+        match self.state.activity().has_stage() {
+            true => self.goal().main_button(&self.state),
+            false => self.narration().button.label().to_owned(),
+        }
+    }
+
+    pub fn refusal(&self) -> &str {
+        self.state.status().refusal().unwrap_or_default()
+    }
+
+    pub fn announcement(&self) -> &str {
+        self.state.status().announcement()
+    }
+
+    /// What was given the focus last.
+    pub fn focus(&self) -> Option<Control> {
+        self.effects.iter().rev().find_map(|effect| match effect {
+            Effect::Focus(control) => Some(*control),
+            _ => None,
+        })
+    }
+
+    pub fn notices(&self) -> Vec<Notice> {
+        let notice = |effect: &Effect| match effect {
+            Effect::Notify(notice) => Some(*notice),
+            _ => None,
+        };
+        self.effects.iter().filter_map(notice).collect()
+    }
+
+    pub fn console(&self) -> &IncidentConsole {
+        self.state.activity().get().expect("there is no console")
+    }
+
+    pub fn goal(&self) -> &ActiveGoal {
+        let goals = self.state.activity().get::<LessonGoals>();
+        let active = goals.map_or_else(|| self.console().active(), LessonGoals::active);
+        active.expect("no goal has the stage")
+    }
+
+    /// The goal's verdict, or its feedback on a decision; empty if it has neither.
+    pub fn verdict(&self) -> String {
+        let outcome = self.goal().outcome();
+        let words = outcome.map(|(heading, verdict)| format!("{heading} {}", verdict.reason));
+        words.unwrap_or_default()
+    }
+}
+
+/// Fails unless a text has these words in it.
+#[track_caller]
+pub fn assert_says(text: impl AsRef<str>, words: &str) {
+    let text = text.as_ref().replace('\u{a0}', " ");
+    assert!(text.contains(words), "{text:?} does not say {words:?}");
+}

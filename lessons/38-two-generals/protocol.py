@@ -273,7 +273,7 @@ def attack_together(cluster: Cluster) -> None:
 def accuracy(cluster: Cluster) -> None:
     """The server is not suspected before it crashes."""
     crashes = cluster.events("crash", by="Server")
-    assert crashes or not cluster.events("suspect"), (
+    assert crashes or not suspicions(cluster), (
         "Monitor has suspected a live server."
     )
 
@@ -325,19 +325,20 @@ def attackers(cluster: Cluster) -> int:
 @metric
 def suspicions(cluster: Cluster) -> int:
     """How often Monitor has suspected the server."""
-    return len(cluster.events("suspect"))
+    return cluster.count("suspect")
 
 
 @metric
-def ballots(cluster: Cluster) -> int:
+@fold(int)
+def ballots(highest: int, new: NewEvents) -> int:
     """The highest ballot that has begun."""
-    return max((e.ballot for e in cluster.events("enter")), default=0)
+    return max([highest, *(e.ballot for e in new.events("enter"))])
 
 
 @metric
 def deciders(cluster: Cluster) -> int:
     """How many of P, Q and R have decided."""
-    return len(cluster.events("decide", by=Member))
+    return cluster.count("decide", by=Member)
 
 
 # Pictures and narration.
@@ -395,11 +396,18 @@ def style(cluster: Cluster, msg: Event) -> Style:
     return Style(f"{msg.type} {msg.ballot}", ballot_colour(msg.ballot))
 
 
+@fold(dict)
+def arrival_times(times: dict[Event, float], new: NewEvents, kind: str) -> None:
+    """When each message of a kind arrived, by its send."""
+    for e in new.received(kind):
+        times[e.cause] = e.time
+
+
 def draw_messages(cluster: Cluster, lines: Timeline, kind: str) -> None:
-    arrivals = {e.cause.index: e.time for e in cluster.received(kind)}
-    for e in cluster.sent(kind)[-30:]:
+    arrivals = arrival_times(cluster, kind)
+    for e in cluster.sent(kind, last=30):
         text = messenger_name(e.number) if kind == "messenger" else ""
-        end = arrivals.get(e.index)
+        end = arrivals.get(e)
         if end is None and cluster[e.dest].status == "paused":
             continue  # It is waiting at its receiver, and must not look lost.
         lines.arrow(e.src, e.time, e.dest, end, COLOURS[e.src], text=text)
@@ -427,7 +435,7 @@ def valley_picture(cluster: Cluster) -> list[object]:
 
 def detector_picture(cluster: Cluster) -> list[object]:
     lines = Timeline(["Server", "Monitor"], 8, title="What Monitor hears")
-    for e, end in periods(cluster.events("trust", "suspect")):
+    for e, end in periods(cluster.events("trust", "suspect", last=40)):
         colour = "green" if e.kind == "trust" else "orange"
         lines.span("Monitor", e.time, end, f"{e.kind}s", colour)
     draw_messages(cluster, lines, "heartbeat")
@@ -439,8 +447,8 @@ def ballot_picture(cluster: Cluster) -> list[object]:
         Member.names, 12, title="Ballots and their accept messages"
     )
     for name in Member.names:
-        changes = cluster.events("enter", "decide", "crash", by=name)
-        for e, end in periods(changes[-25:]):
+        changes = cluster.events("enter", "decide", "crash", by=name, last=25)
+        for e, end in periods(changes):
             if e.kind == "decide":
                 lines.span(name, e.time, end, e.value, "green")
             elif e.kind == "enter":
@@ -502,8 +510,9 @@ def summary(cluster: Cluster) -> list[object]:
         return [Figure(count, "timeout" if count == 1 else "timeouts"), chart]
     ballot = max(1, ballots(cluster))
     chart.line("Timeout", time_allowed(ballot))
-    if delays := [e.time - e.cause.time for e in cluster.received("prepare")]:
-        chart.limit("Time needed", round(3 * min(delays[-2:]), 2))
+    prepares = cluster.received("prepare", last=2)
+    if delays := [e.time - e.cause.time for e in prepares]:
+        chart.limit("Time needed", round(3 * min(delays), 2))
     if decisions := cluster.events("decide"):
         return [Figure("Decided", f"in ballot {decisions[0].ballot}"), chart]
     return [Figure("Undecided", f"in ballot {ballot}"), chart]

@@ -1,5 +1,6 @@
 """Two replicas keep the write with the latest timestamp, by fallible clocks."""
 
+from itertools import islice
 from time import monotonic
 
 from faultline import *
@@ -151,15 +152,54 @@ class Client(Node):
         return Look(name="Client C", timer=False)
 
 
-def writes(cluster: Cluster) -> dict[int, tuple[float, float, Event]]:
-    """Each acknowledged write, with the true times of its arrival and reply."""
-    arrivals = [e for e in cluster.received("write") if e.src == "C"]
-    start = {(e.node, e.x): e.time for e in reversed(arrivals)}
-    return {
-        e.x: (start[e.node, e.x], e.time, e)
-        for e in cluster.sent("write_ok")
-        if is_stamped(e) and (e.node, e.x) in start
-    }
+class Writes:
+    """What has become of the client's writes, each known by its value x."""
+
+    def __init__(self) -> None:
+        # Each acknowledged write, with the true times of its arrival and reply.
+        self.done: dict[int, tuple[float, float, Event]] = {}
+        self.lost: dict[int, int] = {}  # The earlier write that each lost to.
+        self.last_lost = 0
+        self.misdated: set[int] = set()
+        self.longest_wait = 0
+        self.arrivals: dict[tuple[str, int], float] = {}
+        self.replies: dict[tuple[str, int], Event] = {}
+        self.winners: dict[int, list[int]] = {}
+
+    def pair(self, node: str, x: int) -> None:
+        """Matches a write's arrival with its reply, if there are both."""
+        if (node, x) not in self.arrivals or (node, x) not in self.replies:
+            return
+        start, reply = self.arrivals[node, x], self.replies[node, x]
+        self.done[x] = start, reply.time, reply
+        self.longest_wait = max(reply.time - start, self.longest_wait)
+        self.misdated.discard(x)
+        if not start <= reply.ts <= reply.time:
+            self.misdated.add(x)
+        self.check_order(x)
+
+    def check_order(self, x: int) -> None:
+        """Notes a write that lost to one acknowledged before it arrived."""
+        for winner in self.winners.get(x, []):
+            is_known = x in self.done and winner in self.done
+            if is_known and self.done[winner][1] < self.done[x][0]:
+                self.lost[x] = winner
+                self.last_lost = max(self.last_lost, x)
+
+
+@fold(Writes)
+def writes(known: Writes, new: NewEvents) -> None:
+    for e in new.received("write"):
+        if e.src == "C":
+            known.arrivals.setdefault((e.node, e.x), e.time)
+            known.pair(e.node, e.x)
+    for e in new.sent("write_ok"):
+        if is_stamped(e):
+            known.replies[e.node, e.x] = e
+            known.pair(e.node, e.x)
+    for e in new.events("discard"):
+        known.winners.setdefault(e.x, []).append(e.winner)
+        known.check_order(e.x)
 
 
 def is_stamped(reply: Event) -> bool:
@@ -169,18 +209,20 @@ def is_stamped(reply: Event) -> bool:
     return reply.dest == "C" and type(x) is int and type(ts) in (int, float)
 
 
-def lost(cluster: Cluster) -> dict[int, int]:
-    """Each write that lost to an earlier one, with that winner."""
-    done = writes(cluster)
-    both = [e for e in cluster.events("discard") if {e.x, e.winner} <= {*done}]
-    return {e.x: e.winner for e in both if done[e.winner][1] < done[e.x][0]}
+@fold(lambda: None)
+def top_write(top: Event | None, new: NewEvents) -> Event | None:
+    """The acknowledgement with the highest timestamp."""
+    for e in new.sent("write_ok"):
+        if is_stamped(e) and (not top or (e.ts, e.x) > (top.ts, top.x)):
+            top = e
+    return top
 
 
 @invariant(survives="offset latency crash pause partition loss duplicate slow")
 def later_write_wins(cluster: Cluster) -> None:
     """A write never loses to one that was acknowledged before it arrived."""
-    for x, winner in lost(cluster).items():
-        node = writes(cluster)[x][2].node
+    for x, winner in writes(cluster).lost.items():
+        node = writes(cluster).done[x][2].node
         raise AssertionError(
             f"{node}'s write x = {x} lost to the earlier write x = {winner}."
         )
@@ -189,7 +231,7 @@ def later_write_wins(cluster: Cluster) -> None:
 @invariant(survives="offset latency crash pause partition loss duplicate slow")
 def ntp_bound(cluster: Cluster) -> None:
     """NTP's estimate errs by at most half the round trip."""
-    for e in cluster.events("ntp")[-2:]:
+    for e in cluster.events("ntp", last=2):
         excess = abs(e.now - e.time) - e.delay / 2
         assert excess < 1e-6, f"{e.node}'s error is over half the round trip."
 
@@ -197,11 +239,10 @@ def ntp_bound(cluster: Cluster) -> None:
 @eventually(within=12, survives="latency crash pause partition loss")
 def replicas_converge(cluster: Cluster) -> None:
     """Once writes stop, both replicas hold the one with the top timestamp."""
-    replies = cluster.sent("write_ok")
+    replies = cluster.sent("write_ok", last=1)
     if not replies or replies[-1].time == cluster.now:
         return  # Each write restarts the deadline.
-    stamped = [e for e in replies if is_stamped(e)]
-    if last := max(stamped, key=lambda e: (e.ts, e.x), default=None):
+    if last := top_write(cluster):
         for node in cluster.running(Replica):
             assert node.disk.get("x") == [last.ts, last.x], (
                 f"{node.id} does not hold x = {last.x}, "
@@ -210,26 +251,28 @@ def replicas_converge(cluster: Cluster) -> None:
 
 
 @metric
-def acknowledged(cluster: Cluster) -> int:
+@fold(int)
+def acknowledged(count: int, new: NewEvents) -> int:
     """How many writes have been acknowledged."""
-    return len(cluster.sent("write_ok"))
+    return count + len(new.sent("write_ok"))
 
 
 @metric
 def misdated(cluster: Cluster) -> int:
     """Writes whose timestamp is not a true time between arrival and reply."""
-    return sum(not t0 <= e.ts <= t1 for t0, t1, e in writes(cluster).values())
+    return len(writes(cluster).misdated)
 
 
 @metric(unit="s")
 def longest_wait(cluster: Cluster) -> float:
     """The longest time that a replica took to acknowledge a write."""
-    return max((t1 - t0 for t0, t1, _ in writes(cluster).values()), default=0)
+    return writes(cluster).longest_wait
 
 
 def stamps(cluster: Cluster) -> Timeline:
-    recent = list(writes(cluster).items())[-14:]
-    gone = lost(cluster)
+    newest_first = reversed(writes(cluster).done.items())
+    recent = list(islice(newest_first, 14))[::-1]
+    gone = writes(cluster).lost
     # Leave room for a stamp that lies a few seconds in the future.
     left = max([0, *(end - 10 for _, (_, end, _) in recent)])
     title = "When each write arrived, and its timestamp"
@@ -249,17 +292,19 @@ def stamps(cluster: Cluster) -> Timeline:
 def exchanges(cluster: Cluster) -> list:
     lane = {"A": "Replica A", "T": "Server T", "B": "Replica B"}
     lines = Timeline(lane.values(), title="Asking T for the time (arrows)")
-    for e in cluster.received("time", "time_ok")[-40:]:
+    for e in cluster.received("time", "time_ok", last=40, recent=10):
         lines.arrow(lane[e.src], e.cause.time, lane[e.dest], e.time)
-    gone = lost(cluster)
-    for x, (start, end, e) in writes(cluster).items():
+    done, gone = writes(cluster).done, writes(cluster).lost
+    replies = filter(is_stamped, cluster.sent("write_ok", recent=10))
+    for x in dict.fromkeys(e.x for e in replies if e.x in done):
+        start, end, e = done[x]
         if end - start > 1:  # The mark would cover a shorter wait.
             lines.span(lane[e.node], start, end, "waits", solid=False)
         look = (f"x = {x} lost", "bad") if x in gone else (f"x = {x}", "blue")
         lines.mark(lane[e.node], end, *look)
     rows = [
         [e.node, *e.t, f"{abs(e.now - e.time):.1f} s"]
-        for e in cluster.events("ntp")[-2:]
+        for e in cluster.events("ntp", last=2)
     ]
     headings = ["Replica", "t1", "t2", "t3", "t4", "Error"]
     caption = "The request is timed from t1 to t2, the reply from t3 to t4."
@@ -268,11 +313,12 @@ def exchanges(cluster: Cluster) -> list:
 
 @results
 def summary(cluster: Cluster) -> list[object]:
-    done = len(writes(cluster))
-    gone = lost(cluster)
+    known = writes(cluster)
+    done, gone = len(known.done), known.lost
     note = ""
     if gone:
-        note = f"x = {max(gone)} lost to the older x = {gone[max(gone)]}"
+        x = known.last_lost
+        note = f"x = {x} lost to the older x = {gone[x]}"
     elif wait := longest_wait(cluster):
         note = f"Longest commit wait: {wait:.1f} s"
     share = f"{len(gone)} of {done}" if done else 0
@@ -282,28 +328,35 @@ def summary(cluster: Cluster) -> list[object]:
     return [figure, stamps(cluster)]
 
 
+@fold(dict)
+def stampers(replicas: dict[int, str], new: NewEvents) -> None:
+    """The replica that each value was sent to."""
+    for e in new.sent("write", by=Client):
+        replicas[e.x] = e.dest
+
+
 def stored_value(cluster: Cluster, replica: NodeView) -> Tile:
     """A replica's value, in the colour of the clock that stamped it."""
     if "x" not in replica.disk:
         return Tile("nothing", solid=False)
     ts, x = replica.disk["x"]
-    stampers = {e.x: e.dest for e in cluster.sent("write", by=Client)}
-    return Tile(f"{x} @ {ts:.1f}", COLOURS.get(stampers.get(x)))
+    return Tile(f"{x} @ {ts:.1f}", COLOURS.get(stampers(cluster).get(x)))
 
 
-def discarded_value(cluster: Cluster, name: str) -> Tile:
+@fold(lambda: Tile("nothing", solid=False))
+def discarded_value(tile: Tile, new: NewEvents, name: str) -> Tile:
     """The write that a replica threw away last."""
-    for e in reversed(cluster.events("discard", by=name)):
+    for e in new.events("discard", by=name):
         if e.x > e.winner:
-            return Tile(f"x = {e.x}", "bad", note="newer", sign="cross")
-        if 0 < e.x < e.winner:
-            return Tile(f"x = {e.x}", note="older")
-    return Tile("nothing", solid=False)
+            tile = Tile(f"x = {e.x}", "bad", note="newer", sign="cross")
+        elif 0 < e.x < e.winner:
+            tile = Tile(f"x = {e.x}", note="older")
+    return tile
 
 
 def estimate(cluster: Cluster, name: str) -> Gauge | None:
     """Where a replica's latest exchange put the time, beside the truth."""
-    exchanges = cluster.events("ntp", by=name)
+    exchanges = cluster.events("ntp", by=name, last=1)
     if not exchanges:
         return None
     error = exchanges[-1].now - exchanges[-1].time
@@ -378,7 +431,7 @@ def story(cluster: Cluster, e: Event) -> str | None:
 @checker
 def true_timestamps(cluster: Cluster) -> None:
     """A timestamp is a true time between a write's arrival and its reply."""
-    for x, (start, end, e) in writes(cluster).items():
+    for x, (start, end, e) in writes(cluster).done.items():
         if not start <= e.ts <= end:
             why = f"already acknowledged it at {end:.2f} s"
             if e.ts < start:
@@ -393,7 +446,7 @@ def true_timestamps(cluster: Cluster) -> None:
 @checker
 def all_acknowledged(cluster: Cluster, settle: float = 0) -> None:
     """Every write is acknowledged, or those `settle` s after the last fault."""
-    done = writes(cluster)
+    done = writes(cluster).done
     since = cluster.last_fault + settle if settle else 0
     for e in cluster.sent("write", by=Client):
         if e.time >= since and e.x not in done:
@@ -424,7 +477,7 @@ def overlap(cluster: Cluster, node: str, since: float, now: float) -> float:
 @checker
 def short_waits(cluster: Cluster, memory: float) -> None:
     """A write waits little longer than the recent exchanges make necessary."""
-    for x, (start, end, e) in writes(cluster).items():
+    for x, (start, end, e) in writes(cluster).done.items():
         faults = [f.time for f in cluster.faults() if f.node == e.node]
         since = max([start - memory, *(t for t in faults if t <= end)])
         width = overlap(cluster, e.node, since, start)

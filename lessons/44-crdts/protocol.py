@@ -1,6 +1,7 @@
 """Three replicas of a shopping cart accept edits, gossip and merge."""
 
 import random
+from collections import deque
 from itertools import combinations
 
 from faultline import *
@@ -115,34 +116,56 @@ class Replica(Node):
         )
 
 
-def judge(cluster: Cluster, view: Event) -> Event:
-    """Notes which edits had reached a replica, and which items they leave."""
-    before = cluster.happened_before
-    view.edits = [edit for edit in cluster.events("edit") if before(edit, view)]
-    last = {(edit.node, edit.op, edit.item): edit for edit in view.edits}
-    adds = {edit for edit in last.values() if edit.op == "add"}
-    for edit in set(last.values()) - adds:
-        adds -= {a for a in adds if a.item == edit.item and before(a, edit)}
-    view.due = {add.item: add for add in last.values() if add in adds}
-    view.judge = judge
-    return view
+class View:
+    """A replica's latest report of its cart, and what it knew by then."""
+
+    def __init__(self) -> None:
+        self.report: Event | None = None
+        # The edits that have yet to reach it, in a queue for each author.
+        self.unseen: dict[str, deque[Event]] = {}
+        # The last that has reached it, for each author, operation and item.
+        self.last: dict[tuple[str, str, str], Event | None] = {}
+        # The items that those edits leave in the cart, each with its add.
+        self.due: dict[str, Event] = {}
 
 
-def views(cluster: Cluster) -> list[Event]:
-    """Each replica's latest report of its cart."""
-    reports = [cluster.events("cart", by=name) for name in Replica.names]
-    latest = [own[-1] for own in reports if own]
-    return [v if is_judged(v) else judge(cluster, v) for v in latest]
+@fold(View)
+def view_of(view: View, new: NewEvents, name: str) -> None:
+    before = new.cluster.happened_before
+    for edit in new.events("edit"):
+        view.unseen.setdefault(edit.node, deque()).append(edit)
+        view.last.setdefault((edit.node, edit.op, edit.item), None)
+    for report in new.events("cart", by=name):
+        view.report = report
+        for queue in view.unseen.values():
+            while queue and before(queue[0], report):
+                edit = queue.popleft()
+                view.last[edit.node, edit.op, edit.item] = edit
+        seen = [edit for edit in view.last.values() if edit]
+        adds = [edit for edit in seen if edit.op == "add"]
+        for edit in seen:
+            if edit.op != "add":
+                adds = [
+                    add
+                    for add in adds
+                    if not (add.item == edit.item and before(add, edit))
+                ]
+        view.due = {add.item: add for add in adds}
 
 
-def is_judged(view: Event) -> bool:
-    # A program can record a field of any name, but none that holds a function.
-    return getattr(view, "judge", None) is judge
+def views(cluster: Cluster) -> dict[Event, View]:
+    """Each replica's latest report, with what it knew by then."""
+    known = [view_of(cluster, name) for name in Replica.names]
+    return {view.report: view for view in known if view.report}
 
 
-def removal(cluster: Cluster, view: Event, item: str) -> str:
+def removal(cluster: Cluster, report: Event, item: str) -> str:
     """Says why an item should not be in a cart."""
-    edits = [edit for edit in view.edits if edit.item == item]
+    edits = [
+        edit
+        for edit in cluster.events("edit")
+        if edit.item == item and cluster.happened_before(edit, report)
+    ]
     for add in reversed([edit for edit in edits if edit.op == "add"]):
         for edit in edits:
             if edit.op == "remove" and cluster.happened_before(add, edit):
@@ -153,23 +176,24 @@ def removal(cluster: Cluster, view: Event, item: str) -> str:
 @invariant(survives="crash partition pause loss latency duplicate slow clock")
 def convergence(cluster: Cluster) -> None:
     """Replicas that have received the same edits have the same cart."""
-    for a, b in combinations(views(cluster), 2):
-        agree = a.items == b.items or a.edits != b.edits
+    known = views(cluster)
+    for a, b in combinations(known, 2):
+        agree = a.items == b.items or known[a].last != known[b].last
         assert agree, f"{a.node} and {b.node} differ after the same edits."
 
 
 @invariant(survives="crash partition pause loss latency duplicate slow clock")
 def observed_remove(cluster: Cluster) -> None:
     """An item is in a cart if and only if an add of it has not been undone."""
-    for view in views(cluster):
-        for item in view.items:
+    for cart, view in views(cluster).items():
+        for item in cart.items:
             assert item in view.due, (
-                f"At {view.time:.1f} s, {view.node} has the {item} that "
-                f"{removal(cluster, view, item)}."
+                f"At {cart.time:.1f} s, {cart.node} has the {item} that "
+                f"{removal(cluster, cart, item)}."
             )
         for item, add in view.due.items():
-            assert item in view.items, (
-                f"At {view.time:.1f} s, {view.node} lacks the {item} that "
+            assert item in cart.items, (
+                f"At {cart.time:.1f} s, {cart.node} lacks the {item} that "
                 f"{add.node} added at {add.time:.1f} s."
             )
 
@@ -177,13 +201,13 @@ def observed_remove(cluster: Cluster) -> None:
 @eventually(within=10, survives="crash partition pause loss latency duplicate")
 def carts_agree(cluster: Cluster) -> None:
     """Once the edits stop, the running replicas end up with the same cart."""
-    edits = cluster.events("edit")
-    gossip = cluster.sent("gossip")
+    edits = cluster.events("edit", last=1)
+    gossip = cluster.sent("gossip", last=1)
     if edits and gossip and edits[-1].index > gossip[-1].index:
         return  # The wait starts again with the next round of gossip.
     faults = {fault.node: fault.kind for fault in cluster.faults()}
     up = [name for name in Replica.names if faults.get(name) != "crash"]
-    held = {view.node: view.items for view in views(cluster)}
+    held = {cart.node: cart.items for cart in views(cluster)}
     for a, b in combinations(up, 2):
         agree = held.get(a, []) == held.get(b, [])
         assert agree, f"{a} and {b} still have different carts."
@@ -192,19 +216,19 @@ def carts_agree(cluster: Cluster) -> None:
 @metric
 def carts(cluster: Cluster) -> int:
     """How many different carts the replicas hold."""
-    return len({tuple(view.items) for view in views(cluster)})
+    return len({tuple(cart.items) for cart in views(cluster)})
 
 
 @metric
 def edits(cluster: Cluster) -> int:
     """How many edits the replicas have accepted."""
-    return len(cluster.events("edit"))
+    return cluster.count("edit")
 
 
 @metric
 def state_size(cluster: Cluster) -> int:
     """The characters of state in the latest gossip message."""
-    latest = cluster.sent("gossip")[-1:]
+    latest = cluster.sent("gossip", last=1)
     return sum(len(str(getattr(msg, "state", ""))) for msg in latest)
 
 
@@ -230,24 +254,24 @@ def item_chart(copies: list[list[str]]) -> Chart:
 
 def harm(cluster: Cluster) -> str:
     """What a shopper would complain about, if anything."""
-    for view in views(cluster):
-        for item in sorted({*view.items} ^ {*view.due}):
-            if item in view.items:
-                return f"Someone removed {item}, yet {view.node} has it"
-            return f"Replica {view.node} has lost the added {item}"
-    refused = len(cluster.events("refusal"))
+    for cart, view in views(cluster).items():
+        for item in sorted({*cart.items} ^ {*view.due}):
+            if item in cart.items:
+                return f"Someone removed {item}, yet {cart.node} has it"
+            return f"Replica {cart.node} has lost the added {item}"
+    refused = cluster.count("refusal")
     return f"Edits refused: {refused}" if refused else ""
 
 
 @results
 def summary(cluster: Cluster) -> list[object]:
-    held = {view.node: view.items for view in views(cluster)}
+    held = {cart.node: cart.items for cart in views(cluster)}
     copies = [held.get(name, []) for name in Replica.names]
     note = harm(cluster)
     verb = "agree" if all(cart == copies[0] for cart in copies) else "differ"
     figure = Figure(f"Carts {verb}", "", "bad" if note else None, note)
     if note and verb == "agree":
-        fault = "Refusals" if cluster.events("refusal") else "Wrong"
+        fault = "Refusals" if cluster.count("refusal") else "Wrong"
         figure = Figure(fault, "although the carts agree", "bad", note)
     # A stream of edits is too dense to follow one by one.
     return [figure, item_chart(copies) if RATE else edit_timeline(cluster)]
@@ -262,9 +286,8 @@ def tag_table(cluster: Cluster) -> Table:
         live = [
             Tile(tag, COLOURS.get(tags[tag], "sky")) for tag in in_cart_order
         ]
-        dead = [
-            Tile(tag, sign="cross") for tag in node.disk.get("tombstones", [])
-        ]
+        dead = list(node.disk.get("tombstones", []))
+        dead[-4:] = [Tile(tag, sign="cross") for tag in dead[-4:]]
         counts = node.disk.get("version", {}).items()
         version = " ".join(f"{name}:{count}" for name, count in counts)
         rows.append([node.id, Slots(live, 3), Slots(dead, 4), version])
@@ -274,13 +297,13 @@ def tag_table(cluster: Cluster) -> Table:
 
 def edit_table(cluster: Cluster) -> Table:
     """Which of the latest edits have reached each replica."""
-    seen = {view.node: view.edits for view in views(cluster)}
+    carts = {cart.node: cart for cart in views(cluster)}
     rows = []
     for name in Replica.names:
         tiles = []
-        for edit in cluster.events("edit")[-4:]:
+        for edit in cluster.events("edit", last=4):
             text = ("+" if edit.op == "add" else "−") + edit.item
-            if edit in seen.get(name, []):
+            if name in carts and cluster.happened_before(edit, carts[name]):
                 tiles.append(Tile(text, COLOURS.get(edit.item, "sky")))
             else:
                 tiles.append(Tile(text, solid=False))
@@ -308,12 +331,12 @@ def style(cluster: Cluster, msg: Event) -> Style | None:
 def story(cluster: Cluster, e: Event) -> str | None:
     match e.kind:
         # A command has the same kind, but is not part of the history.
-        case "edit" if e in cluster.events("edit"):
+        case "edit" if e in cluster.events("edit", recent=0):
             return f"Replica {e.node} {e.op}s {e.item}."
         case "refusal":
             return f"Replica {e.node} cannot reach A, and refuses an edit."
         case "cart" if cluster.history[e.index - 1].kind == "receive":
-            earlier = cluster.events("cart", by=e.node)[-2:-1]
+            earlier = cluster.events("cart", by=e.node, last=2)[:-1]
             if e.items != (earlier[0].items if earlier else []):
                 items = ", ".join(e.items) or "nothing"
                 return f"After a merge, {e.node}'s cart holds {items}."

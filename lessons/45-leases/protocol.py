@@ -163,16 +163,25 @@ class Store(Node):
         return True
 
     def show(self) -> Look:
-        entries = self.disk.get("file", [])
-        file = [Chip(entry, COLOURS[entry[0]]) for entry in entries]
+        file = list(self.disk.get("file", []))
+        file[-3:] = [Chip(entry, COLOURS[entry[0]]) for entry in file[-3:]]
         return Look(file=Slots(file, size=3), fence=self.disk.get("fence"))
+
+
+@fold(dict)
+def accepted_entries(entries: dict[str, str], new: NewEvents) -> None:
+    """What the writes have added to the file, in order and without repeats."""
+    for e in new.events("write", by=Store):
+        entries[repr(e.entry)] = e.entry
 
 
 @invariant(survives="pause latency clock crash partition loss duplicate offset")
 def no_stale_write(cluster: Cluster) -> None:
     """Storage never accepts an older token, and never loses an update."""
-    writes = cluster.events("write", by=Store)
     file = cluster["Store"].disk.get("file")
+    # While no entry is missing, only the newest write is left to check.
+    is_complete = file == list(accepted_entries(cluster).values())
+    writes = cluster.events("write", by=Store, last=2 if is_complete else None)
     for old, new in zip(writes, writes[1:], strict=False):
         assert new.token >= old.token, f"{new.entry} overwrote {old.entry}."
         assert old.entry in (file or []), (
@@ -185,9 +194,10 @@ def no_stale_write(cluster: Cluster) -> None:
 )
 def work_continues(cluster: Cluster) -> tuple[int, str]:
     """The clients keep updating the file."""
-    writes = cluster.events("write", by=Store)
+    writes = cluster.events("write", by=Store, last=1)
     since = f"{writes[-1].time:.1f} s" if writes else "the start"
-    return len(writes), f"Store has had no update from A or B since {since}."
+    count = cluster.count("write", by=Store)
+    return count, f"Store has had no update from A or B since {since}."
 
 
 @metric
@@ -197,17 +207,22 @@ def updates(cluster: Cluster) -> int:
 
 
 @metric
-def rejected(cluster: Cluster) -> int:
+@fold(int)
+def rejected(count: int, new: NewEvents) -> int:
     """Requests that storage has fenced off."""
-    return len(cluster.sent("reject", by=Store))
+    return count + len(new.sent("reject", by=Store))
+
+
+@fold(set)
+def release_times(times: set[float], new: NewEvents) -> None:
+    times.update(e.time for e in new.received("release"))
 
 
 def ending(cluster: Cluster, free: Event) -> str:
     """Why a lease ended."""
     if any(e.index == free.index for e in cluster.commands("free")):
         return "revoked"
-    releases = [e.time for e in cluster.received("release")]
-    return "released" if free.time in releases else "expired"
+    return "released" if free.time in release_times(cluster) else "expired"
 
 
 def timeline(cluster: Cluster, file: list[str]) -> Timeline:
@@ -216,22 +231,22 @@ def timeline(cluster: Cluster, file: list[str]) -> Timeline:
         caption += f" The lock expires after {LEASE:g} s unless renewed."
     lanes = ["Client A", "Client B", "File"]
     lines = Timeline(lanes, 16, title="Turns with the lock", caption=caption)
-    changes = cluster.events("lease", "free", by=Lock)
+    changes = cluster.events("lease", "free", by=Lock, last=30)
     for e, end in zip(changes, [*changes[1:], None], strict=False):
         if e.kind == "lease":
             is_over = end and end.kind == "free"
             text = ending(cluster, end) if is_over else "holds it"
             span = f"Client {e.holder}", e.time, end and end.time
             lines.span(*span, text, COLOURS[e.holder])
-    for e in cluster.received("write", by=Store):
+    for e in cluster.received("write", by=Store, recent=16):
         lane = f"Client {e.src}"
         lines.arrow(lane, e.cause.time, "File", e.time, COLOURS[e.src])
-    for e in cluster.events("write", by=Store):
+    for e in cluster.events("write", by=Store, recent=16):
         if e.entry in file:
             lines.mark("File", e.time, "saved", COLOURS[e.entry[0]])
         else:
             lines.mark("File", e.time, "erased", "bad")
-    for e in cluster.sent("reject"):
+    for e in cluster.sent("reject", recent=16):
         lines.mark("File", e.time, "rejected", "bad", solid=False)
     return lines
 
@@ -239,7 +254,7 @@ def timeline(cluster: Cluster, file: list[str]) -> Timeline:
 @results
 def summary(cluster: Cluster) -> list[object]:
     file = cluster["Store"].disk.get("file", [])
-    written = len({e.entry for e in cluster.events("write", by=Store)})
+    written = len(accepted_entries(cluster))
     share = f"{len(file)} of {written}" if written else 0
     colour = "bad" if len(file) < written else None
     figure = Figure(share, "writes kept in the file", colour)
@@ -292,7 +307,7 @@ def story(cluster: Cluster, e: Event) -> str | None:
         case "free" if e in cluster.commands("free"):
             return "Lock is told to revoke the lease."
         case "free":
-            earlier = cluster.events("lease", "free")[-2:-1]
+            earlier = cluster.events("lease", "free", last=2)[:-1]
             if earlier and earlier[0].kind == "lease":
                 return f"{earlier[0].holder}'s lease ends; the lock is free."
         case "write" if e.node == "Store":

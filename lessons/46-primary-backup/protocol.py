@@ -180,14 +180,14 @@ class ViewService(Node):
         return Look(colour="purple", view=self.disk["view"])
 
 
-def operations(cluster: Cluster) -> list[dict]:
-    """The clients' reads and writes, in check_linearizable's form."""
-    ops = {}
-    for e in cluster.events("invoke", "ok", by=Client):
-        op = ops.setdefault((e.op, e.n), {"op": e.op, "start": e.time})
-        end = e.time if e.kind == "ok" else None  # It may never end.
-        op.update(node=e.node, value=e.value, end=end)
-    return list(ops.values())
+@fold(RegisterHistory)
+def history(x: RegisterHistory, new: NewEvents) -> None:
+    """The clients' reads and writes. One that timed out never ends."""
+    for e in new.events("invoke", "ok", by=Client):
+        if e.kind == "invoke":
+            x.begin((e.op, e.n), e.op, e.time, e.value, node=e.node)
+        else:
+            x.end((e.op, e.n), e.time, e.value)
 
 
 def explain(cluster: Cluster, read: dict) -> str:
@@ -196,7 +196,7 @@ def explain(cluster: Cluster, read: dict) -> str:
     end = read["end"]
     server = [m.src for m in cluster.received(by="Reader") if m.time <= end][-1]
     text = f"Reader read x = {value!r} from {server} at {end:.2f} s"
-    ops = operations(cluster)
+    ops = history(cluster).operations
     if value not in [None, *(op["value"] for op in ops if op["op"] == "write")]:
         return f"{text}, but nobody had written that"
     earlier = [op for op in ops if op["end"] and op["end"] <= read["start"]]
@@ -217,7 +217,7 @@ def explain(cluster: Cluster, read: dict) -> str:
 @invariant(survives="partition crash pause loss duplicate latency clock offset")
 def linearizable(cluster: Cluster) -> None:
     """Every read returns the latest write, as if there were only one server."""
-    bad = check_linearizable(operations(cluster))
+    bad = history(cluster).unexplained
     assert not bad, f"Not linearizable: {explain(cluster, bad)}."
 
 
@@ -237,7 +237,7 @@ def requests_succeed(cluster: Cluster) -> None:
     if not AUTO:
         return
     for client in Client.names:
-        for last in cluster.events("ok", "timeout", by=client)[-1:]:
+        for last in cluster.events("ok", "timeout", by=client, last=1):
             assert last.kind == "ok", (
                 f"{client}'s latest request timed out at {last.time:.1f} s."
             )
@@ -246,7 +246,7 @@ def requests_succeed(cluster: Cluster) -> None:
 @metric
 def timeouts(cluster: Cluster) -> int:
     """Requests that got no answer in time."""
-    return len(cluster.events("timeout", by=Client))
+    return cluster.count("timeout", by=Client)
 
 
 def roles(cluster: Cluster, server: str) -> list[tuple[float, str]]:
@@ -266,7 +266,7 @@ def roles(cluster: Cluster, server: str) -> list[tuple[float, str]]:
     return changes
 
 
-def timeline(cluster: Cluster, ops: list[dict], bad: list[dict]) -> Timeline:
+def timeline(cluster: Cluster, lost: list[dict]) -> Timeline:
     lanes = ["Writer", "Server A", "Server B", "Reader"]
     title = "What each server claims and answers"
     caption = "Arrows are replies. A request with no reply times out."
@@ -278,51 +278,74 @@ def timeline(cluster: Cluster, ops: list[dict], bad: list[dict]) -> Timeline:
             colour = "green" if role == "primary" else "grey"
             lines.span(lane, start, end, role, colour, role != "crashed")
             end = start
-    for m in cluster.received(by=Client)[-30:]:
+    for m in cluster.received(by=Client, last=30):
         if m.src in Server.names:
             lines.arrow(f"Server {m.src}", m.cause.time, m.dest, m.time)
-    answered = [op for op in ops if op["end"]]
-    for op in answered[-30:]:
+    for op in history(cluster).answered[-30:]:
         text = "x unset" if op["value"] is None else f"x={op['value']}"
-        if is_bad := op in bad:
+        if is_bad := op.get("is_stale") or op in lost:
             text += " lost" if op["op"] == "write" else " stale"
         lines.mark(op["node"], op["end"], text, "bad" if is_bad else "blue")
-    for e in cluster.events("timeout", by=Client):
+    for e in cluster.events("timeout", by=Client, recent=10):
         lines.mark(e.node, e.time, "timeout", "grey", solid=False)
     return lines
 
 
-def stale_reads(reads: list[dict], writes: list[dict]) -> list[dict]:
-    """Reads of a value that had been overwritten before they began."""
-    replaced = {}
-    current = {"None": 0}
-    for write in writes:
-        for value in [v for v, end in current.items() if end <= write["start"]]:
-            replaced[value] = write["end"]
-            del current[value]
-        current[str(write["value"])] = write["end"]
-    return [r for r in reads if replaced.get(str(r["value"]), 1e9) < r["start"]]
+class Answers:
+    """The acknowledged writes, and the reads that missed one."""
+
+    def __init__(self) -> None:
+        self.writes: list[dict] = []
+        self.by_value: dict[str, list[dict]] = {}
+        self.reads = 0
+        self.stale = 0
+        self.current = {"None": 0}  # When each live value was acknowledged.
+        self.replaced: dict[str, float] = {}  # When each was overwritten.
+
+    def add_write(self, write: dict) -> None:
+        self.writes.append(write)
+        self.by_value.setdefault(str(write["value"]), []).append(write)
+        for value, end in list(self.current.items()):
+            if end <= write["start"]:
+                self.replaced[value] = write["end"]
+                del self.current[value]
+        self.current[str(write["value"])] = write["end"]
+
+    def add_read(self, read: dict) -> None:
+        """A read is stale if its value was overwritten before it began."""
+        self.reads += 1
+        if self.replaced.get(str(read["value"]), 1e9) < read["start"]:
+            read["is_stale"] = True
+            self.stale += 1
+
+
+@fold(Answers)
+def answers(seen: Answers, new: NewEvents) -> None:
+    for op in history(new.cluster).answered[len(seen.writes) + seen.reads :]:
+        if op["op"] == "write":
+            seen.add_write(op)
+        else:
+            seen.add_read(op)
 
 
 @results
 def summary(cluster: Cluster) -> list[object]:
     primary = cluster["Views"].disk.get("primary", FIRST_VIEW["primary"])
     log = cluster[primary].disk.get("log", [])
-    ops = operations(cluster)
-    done = [op for op in ops if op["op"] == "write" and op["end"]]
-    lost = [op for op in done if op["value"] not in log]
+    seen = answers(cluster)
+    missing = set(seen.by_value).difference(map(str, log))
+    lost = [write for value in missing for write in seen.by_value[value]]
     note = f"Yet the write x = {log[-1]} has reached {primary}" if log else ""
     figure = Figure(0, "writes acknowledged so far", note=note)
-    if done:
+    if done := seen.writes:
         share = f"{len(lost)} of {len(done)}"
         note = f"The latest took {done[-1]['end'] - done[-1]['start']:.1f} s"
         colour = "bad" if lost else None
         figure = Figure(share, "acknowledged writes lost", colour, note)
-    reads = [op for op in ops if op["op"] == "read" and op["end"]]
-    if (stale := stale_reads(reads, done)) and not lost:
-        share = f"{len(stale)} of {len(reads)}"
+    if seen.stale and not lost:
+        share = f"{seen.stale} of {seen.reads}"
         figure = Figure(share, "reads got an old value", "bad")
-    return [figure, timeline(cluster, ops, lost + stale)]
+    return [figure, timeline(cluster, lost)]
 
 
 @stage
@@ -330,8 +353,8 @@ def logs(cluster: Cluster) -> list[object]:
     """Each write has a column, so that a missing copy shows as a gap."""
     view = FIRST_VIEW | cluster["Views"].disk
     primary = view["primary"]
-    writes = [e.value for e in cluster.events("invoke", by="Writer")[-4:]]
-    acknowledged = [e.value for e in cluster.events("ok", by="Writer")]
+    writes = [e.value for e in cluster.events("invoke", by="Writer", last=4)]
+    acknowledged = [e.value for e in cluster.events("ok", by="Writer", last=16)]
     rows = []
     for server in cluster.all(Server):
         entries = []
@@ -385,6 +408,13 @@ def style(cluster: Cluster, msg: Event) -> Style | None:
     return None
 
 
+@fold(dict)
+def announcements(first: dict[int, Event], new: NewEvents) -> None:
+    """The first message about each view."""
+    for msg in new.sent("view"):
+        first.setdefault(getattr(msg, "view", None), msg)
+
+
 @narration
 def story(cluster: Cluster, e: Event) -> str | None:
     match e.type if e.kind == "send" else e.kind:
@@ -399,7 +429,7 @@ def story(cluster: Cluster, e: Event) -> str | None:
         case "timeout":
             return f"{e.node}'s request times out."
         case "view" if e.view > 1:
-            if e is next(m for m in cluster.sent("view") if m.view == e.view):
+            if e is announcements(cluster)[e.view]:
                 backup = f"{e.backup} as" if e.backup else "no"
                 roles = f"{e.primary} as primary and {backup} backup"
                 return f"View {e.view} begins, with {roles}."
@@ -412,7 +442,7 @@ def story(cluster: Cluster, e: Event) -> str | None:
 def requests(cluster: Cluster) -> list[tuple[Event, dict]]:
     """Each request that a client sent, with its operation."""
     sent = cluster.sent("read", "write", by=Client)
-    return list(zip(sent, operations(cluster), strict=True))
+    return list(zip(sent, history(cluster).operations, strict=True))
 
 
 def expect_response(cluster: Cluster, request: Event, op: dict) -> None:

@@ -136,26 +136,43 @@ class Proposer(Node):
         )
 
 
+class Tally:
+    """The acceptors' votes so far."""
+
+    def __init__(self) -> None:
+        self.voters: dict[tuple[int, str], set[str]] = {}  # By ballot, value.
+        self.most: dict[str, int] = {}  # A value's most votes in one ballot.
+        self.chosen: dict[str, int] = {}
+
+
+@fold(Tally)
+def count_votes(tally: Tally, new: NewEvents) -> None:
+    for vote in new.sent("accepted", by=Acceptor):
+        value = str(vote.value)
+        voters = tally.voters.setdefault((vote.ballot, value), set())
+        voters.add(vote.src)
+        tally.most[value] = max(tally.most.get(value, 0), len(voters))
+        if len(voters) == 2:  # Two of the three.
+            tally.chosen.setdefault(value, vote.ballot)
+
+
 def chosen(cluster: Cluster) -> dict[str, int]:
     """Each value that a majority accepted in one ballot, with that ballot."""
-    voters = {}
-    values = {}
-    for vote in cluster.sent("accepted", by=Acceptor):
-        ballot = vote.ballot
-        value = str(vote.value)
-        voters.setdefault((ballot, value), set()).add(vote.src)
-        if len(voters[ballot, value]) == 2:  # Two of the three.
-            values.setdefault(value, ballot)
-    return values
+    return count_votes(cluster).chosen
 
 
-def ballot_starts(cluster: Cluster, proposer: str) -> list[Event]:
+@fold(dict)
+def ballot_starts(first: dict[str, Event], new: NewEvents, who: str) -> None:
     """The first prepare message of each of a proposer's ballots."""
-    first = {}
-    for msg in cluster.sent("prepare", by=proposer):
+    for msg in new.sent("prepare", by=who):
         if msg.dest in Acceptor.names and hasattr(msg, "ballot"):
             first.setdefault(str(msg.ballot), msg)
-    return list(first.values())
+
+
+@fold(set)
+def proposed(values: set[str], new: NewEvents) -> None:
+    """The wishes of the proposers that have started a ballot."""
+    values.update(WISHES[msg.src] for msg in new.sent("prepare"))
 
 
 def describe_choice(cluster: Cluster, value: str) -> str:
@@ -172,7 +189,8 @@ def describe_progress(cluster: Cluster, proposer: str) -> str:
     starts = ballot_starts(cluster, proposer)
     if not starts:
         return f"{proposer} has started no ballot"
-    return f"{proposer} last started a ballot at {starts[-1].time:.1f} s"
+    last = next(reversed(starts.values()))
+    return f"{proposer} last started a ballot at {last.time:.1f} s"
 
 
 @invariant(survives="crash pause partition latency loss duplicate")
@@ -188,9 +206,9 @@ def one_value(cluster: Cluster) -> None:
 @invariant(survives="crash pause partition latency loss duplicate")
 def proposed_value(cluster: Cluster) -> None:
     """Only a value that was proposed is chosen."""
-    proposed = {WISHES[msg.src] for msg in cluster.sent("prepare")}
+    wishes = proposed(cluster)
     for value in chosen(cluster):
-        assert value in proposed, (
+        assert value in wishes, (
             f"The acceptors chose {describe_choice(cluster, value)}, "
             "but no proposer that wants it has started a ballot."
         )
@@ -212,7 +230,7 @@ def decided_value(cluster: Cluster) -> None:
 @eventually(within=30, survives="crash pause partition latency loss duplicate")
 def value_chosen(cluster: Cluster) -> None:
     """Once the proposers have started, a value is chosen."""
-    if AUTO or cluster.sent("prepare"):
+    if AUTO or cluster.sent("prepare", last=1):
         assert chosen(cluster), (
             f"No value has been chosen: {describe_progress(cluster, 'P')}, "
             f"and {describe_progress(cluster, 'Q')}."
@@ -233,12 +251,8 @@ def ballots_by_q(cluster: Cluster) -> int:
 
 def vote_chart(cluster: Cluster) -> Chart:
     chart = Chart("Most votes in any one ballot")
-    voters = {}
-    for vote in cluster.sent("accepted", by=Acceptor):
-        voters.setdefault((vote.ballot, str(vote.value)), set()).add(vote.src)
     for value, colour in COLOURS.items():
-        counts = [len(who) for (_, v), who in voters.items() if v == value]
-        chart.line(value, max(counts, default=0), colour)
+        chart.line(value, count_votes(cluster).most.get(value, 0), colour)
     chart.limit("Majority", MAJORITY)
     return chart
 
@@ -246,14 +260,14 @@ def vote_chart(cluster: Cluster) -> Chart:
 @results
 def ballots(cluster: Cluster) -> list[object]:
     def count(reply: str, n: int) -> int:
-        replies = cluster.sent(reply, by=Acceptor)[-40:]
+        replies = cluster.sent(reply, by=Acceptor, last=40)
         return len({m.src for m in replies if m.ballot == n})
 
     values = chosen(cluster)
     rows = []
     note = ""
-    owners = {m.ballot: m.src for m in cluster.sent("prepare")[-18:]}
-    proposals = {m.ballot: m.value for m in cluster.sent("accept")[-40:]}
+    owners = {m.ballot: m.src for m in cluster.sent("prepare", last=18)}
+    proposals = {m.ballot: m.value for m in cluster.sent("accept", last=40)}
     for n, owner in sorted(owners.items()):
         value = proposals.get(n)
         votes = count("accepted", n)
@@ -280,7 +294,7 @@ def ballots(cluster: Cluster) -> list[object]:
 def answers(cluster: Cluster) -> dict[tuple[int, str], Event]:
     """What each acceptor has said in each recent ballot. A vote stands."""
     found = {}
-    for reply in cluster.sent(by=Acceptor)[-24:]:
+    for reply in cluster.sent(by=Acceptor, last=24):
         request = cluster.history[reply.index - 1]
         key = (getattr(request, "ballot", None), reply.src)
         if key not in found or found[key].type != "accepted":
@@ -308,7 +322,7 @@ def ballot_row(replies: list[Event | None]) -> list[Tile]:
 def votes(cluster: Cluster) -> list[object]:
     """The answers in the latest ballots, above what each disk holds now."""
     said = answers(cluster)
-    started = {msg.ballot for msg in cluster.sent("prepare")[-12:]}
+    started = {msg.ballot for msg in cluster.sent("prepare", last=12)}
     rows = []
     for ballot in sorted(started)[-3:]:
         replies = [said.get((ballot, name)) for name in Acceptor.names]
@@ -362,7 +376,7 @@ def story(cluster: Cluster, e: Event) -> str | None:
             why = f"it has promised ballot {e.promised}"
             return f"Acceptor {e.node} rejects {e.dest}: {why}."
         case "accepted":
-            votes = cluster.sent("accepted")[:-1]
+            votes = cluster.sent("accepted", last=40)[:-1]
             others = {vote.src for vote in votes if vote.ballot == e.ballot}
             if len(others) == MAJORITY - 1 and e.node not in others:
                 return f"A majority accepts {e.value} in ballot {e.ballot}."
@@ -415,7 +429,7 @@ def obeys_promises(cluster: Cluster) -> None:
 @checker
 def q_stays_quiet(cluster: Cluster) -> None:
     """Q starts no ballot."""
-    for msg in ballot_starts(cluster, "Q"):
+    for msg in ballot_starts(cluster, "Q").values():
         raise Violation(
             f"Q started ballot {msg.ballot} at {msg.time:.1f} s, "
             "although P was alive.",
@@ -424,7 +438,7 @@ def q_stays_quiet(cluster: Cluster) -> None:
 
 
 def require_quiet(cluster: Cluster, since: float, within: float) -> None:
-    for msg in ballot_starts(cluster, "Q"):
+    for msg in ballot_starts(cluster, "Q").values():
         if msg.time > since + within:
             raise Violation(
                 f"Q started ballot {msg.ballot} at {msg.time:.1f} s, although "

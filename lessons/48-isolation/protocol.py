@@ -152,7 +152,57 @@ def transactions(cluster: Cluster) -> dict[str, dict]:
     return history
 
 
+class SerialOrder:
+    """An order that explains the committed transactions, built as they end."""
+
+    def __init__(self) -> None:
+        self.is_valid = True
+        self.order: list[dict] = []
+        self.writers = dict.fromkeys(INITIAL, "")  # Of each row, at the end.
+        self.asked: dict[str, dict] = {}  # All that have asked to commit.
+        self.unplaced: dict[str, dict] = {}
+
+    def place(self, txn: dict) -> bool:
+        """Inserts a transaction as late as its reads allow, if it can."""
+        read_from = {key: version[2] for key, version in txn["reads"].items()}
+        # One whose write it read has committed, even if its doctor is unaware.
+        for name in list(self.unplaced):
+            is_source = name in self.unplaced and name in read_from.values()
+            if is_source and not self.place(self.unplaced.pop(name)):
+                return False
+        writers, position = dict(self.writers), len(self.order)
+        while any(writers[key] != read_from[key] for key in read_from):
+            position -= 1
+            if position < 0:
+                return False
+            later = self.order[position]
+            if any(key in later["reads"] for key in txn["writes"]):
+                return False
+            for key in later["writes"]:  # A doctor reads what it overwrites.
+                writers[key] = later["reads"][key][2]
+        self.order.insert(position, txn)
+        self.writers.update(dict.fromkeys(txn["writes"], txn["name"]))
+        return True
+
+
+@fold(SerialOrder)
+def serial_order(serial: SerialOrder, new: NewEvents) -> None:
+    for msg in new.sent("commit", by=Doctor):
+        name = msg.txn["name"]
+        if name not in serial.asked:
+            serial.asked[name] = serial.unplaced[name] = msg.txn
+    for e in new.events("committed", "aborted", by=Doctor):
+        txn = serial.unplaced.pop(e.name, None)
+        if e.kind == "aborted" and not txn:  # Another has read its write.
+            serial.is_valid = False
+        elif e.kind == "committed" and txn and serial.is_valid:
+            serial.is_valid = serial.place(txn)
+
+
 def anomaly(cluster: Cluster) -> Anomaly | None:
+    """Searches the whole history only if the running order has failed."""
+    if serial_order(cluster).is_valid:
+        return None
     return check_isolation(transactions(cluster).values(), "serializable")
 
 
@@ -166,8 +216,8 @@ def serializable(cluster: Cluster) -> None:
 @eventually(within=15, survives="crash partition pause loss latency duplicate")
 def a_transaction_ends(cluster: Cluster) -> None:
     """While transactions are running, one of them commits or is aborted."""
-    ends = cluster.events("committed", "aborted", by=Doctor)
-    requests = cluster.sent(by=Doctor)
+    ends = cluster.events("committed", "aborted", by=Doctor, last=1)
+    requests = cluster.sent(by=Doctor, last=1)
     if ends and ends[-1].index > requests[-1].index:
         return  # The wait starts again with the next request.
     for doctor in cluster.running(Doctor):
@@ -178,13 +228,13 @@ def a_transaction_ends(cluster: Cluster) -> None:
 @metric
 def commits(cluster: Cluster) -> int:
     """How many transactions have committed."""
-    return len(cluster.events("committed", by=Doctor))
+    return cluster.count("committed", by=Doctor)
 
 
 @metric
 def aborts(cluster: Cluster) -> int:
     """How many transactions have been aborted."""
-    return len(cluster.events("aborted", by=Doctor))
+    return cluster.count("aborted", by=Doctor)
 
 
 def effect(txn: dict) -> str:
@@ -195,23 +245,31 @@ def effect(txn: dict) -> str:
     return "reads rota"
 
 
-def clashes(committed: dict[str, dict]) -> dict[str, Figure]:
+class Clashes:
     """Writers that read the same versions, and so missed each other's write."""
-    first = {}
-    found = {}
-    for name, txn in committed.items():
+
+    def __init__(self) -> None:
+        self.first: dict[str, str] = {}  # The first writer with these reads.
+        self.found: dict[str, Figure] = {}
+
+
+@fold(Clashes)
+def clashes(known: Clashes, new: NewEvents) -> None:
+    asked = serial_order(new.cluster).asked
+    for e in new.events("committed", by=Doctor):
+        txn = asked[e.name]
         if not txn["writes"]:
             continue
-        rival = first.setdefault(str(txn["reads"]), name)
-        if rival != name:
+        rival = known.first.setdefault(str(txn["reads"]), e.name)
+        if rival != e.name:
             words = "Write skew", "each left, relying on the other"
-            if new := txn["writes"].get("patients"):
-                words = "Lost update", f"both read {new - 1} and wrote {new}"
-            found[rival] = found[name] = Figure(*words, "bad")
-    return found
+            if n := txn["writes"].get("patients"):
+                words = "Lost update", f"both read {n - 1} and wrote {n}"
+            known.found[rival] = known.found[e.name] = Figure(*words, "bad")
 
 
-def timeline(cluster: Cluster, committed: dict, clashing: dict) -> Timeline:
+def timeline(cluster: Cluster, clashing: dict) -> Timeline:
+    asked = serial_order(cluster).asked
     caption = (
         "The doctors share a patient count and an on-call rota. Blue: "
         "committed. Orange: missed the other's write. Dashed: running."
@@ -220,7 +278,10 @@ def timeline(cluster: Cluster, committed: dict, clashing: dict) -> Timeline:
     later = {}
     lines = Timeline(Doctor.names, title=title, caption=caption)
     kinds = "begin", "committed", "aborted", "crash"
-    for e in reversed(cluster.events(*kinds, by=Doctor)):
+    events = []
+    for doctor in Doctor.names:
+        events += cluster.events(*kinds, by=doctor, last=22)
+    for e in sorted(events, key=lambda event: event.index, reverse=True):
         end = later.get(e.node)
         later[e.node] = e
         if e.kind != "begin":
@@ -228,7 +289,7 @@ def timeline(cluster: Cluster, committed: dict, clashing: dict) -> Timeline:
         span = e.node, e.time, end and end.time
         if end and end.kind == "committed":
             colour = "bad" if end.name in clashing else "sky"
-            lines.span(*span, effect(committed[end.name]), colour)
+            lines.span(*span, effect(asked[end.name]), colour)
         elif end:
             lines.span(*span, end.kind, "grey")
         else:
@@ -238,17 +299,15 @@ def timeline(cluster: Cluster, committed: dict, clashing: dict) -> Timeline:
 
 @results
 def summary(cluster: Cluster) -> list[object]:
-    asked = {m.txn["name"]: m.txn for m in cluster.sent("commit", by=Doctor)}
-    ends = cluster.events("committed", by=Doctor)
-    committed = {e.name: asked[e.name] for e in ends}
-    clashing = clashes(committed)
+    clashing = clashes(cluster).found
     share = f"{aborts(cluster)} of {aborts(cluster) + commits(cluster)}"
-    figure = Figure(share if ends else aborts(cluster), "transactions aborted")
+    count = share if commits(cluster) else aborts(cluster)
+    figure = Figure(count, "transactions aborted")
     if clashing:
-        figure = list(clashing.values())[-1]
+        figure = next(reversed(clashing.values()))
     elif found := anomaly(cluster):
         figure = Figure(found.name.capitalize(), "", "bad")
-    return [figure, timeline(cluster, committed, clashing)]
+    return [figure, timeline(cluster, clashing)]
 
 
 def use(doctor: NodeView, key: str) -> Tile | str:
@@ -270,9 +329,10 @@ def use(doctor: NodeView, key: str) -> Tile | str:
 def versions(cluster: Cluster) -> list[object]:
     rows = []
     for key in INITIAL:
-        tiles = [
+        tiles = list(cluster["DB"].disk.get(key, []))
+        tiles[-3:] = [
             Tile(f"v{commit}: {value}", COLOURS.get(writer[:1], "grey"))
-            for commit, value, writer in cluster["DB"].disk.get(key, [])
+            for commit, value, writer in tiles[-3:]
         ]
         uses = [use(doctor, key) for doctor in cluster.all(Doctor)]
         rows.append([key, Slots(tiles, size=3), *uses])

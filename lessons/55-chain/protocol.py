@@ -334,38 +334,37 @@ class Reader(Client):
 # Properties.
 
 
-def operations(cluster: Cluster) -> list[dict]:
+@fold(RegisterHistory)
+def history(x: RegisterHistory, new: NewEvents) -> None:
     """The clients' requests. One that got no answer has no end."""
-    ops = []
-    for client, kind in (("Writer", "write"), ("Reader", "read")):
-        by_number: dict[int, dict] = {}
-        for e in cluster.events("invoke", "ok", by=client):
-            if e.kind == "ok":
-                by_number[e.number].update(value=e.value, end=e.time)
-                continue
-            by_number[e.number] = {
-                "op": kind,
-                "server": e.server,
-                "value": e.number if kind == "write" else None,
-                "start": e.time,
-                "end": None,
-            }
-            ops.append(by_number[e.number])
-    return ops
+    for e in new.events("invoke", "ok"):
+        name = e.node, getattr(e, "number", None)
+        match e.kind, e.node:
+            case "invoke", "Writer":
+                x.begin(name, "write", e.time, e.number, server=e.server)
+            case "invoke", "Reader":
+                x.begin(name, "read", e.time, server=e.server)
+            case "ok", "Writer" | "Reader":
+                x.end(name, e.time, e.value)
+
+
+def operations(cluster: Cluster) -> list[dict]:
+    """The writes, and then the reads."""
+    ops = history(cluster).operations
+    return sorted(ops, key=lambda op: op["op"] == "read")
 
 
 @invariant(survives="crash pause partition loss duplicate latency")
 def linearizable(cluster: Cluster) -> None:
     """Every read returns the latest write, as if there were only one server."""
-    ops = operations(cluster)
-    if bad := check_linearizable(ops):
+    if bad := history(cluster).unexplained:
         value = bad["value"]
         answer = "that x is unset" if value is None else f"x = {value}"
         text = f"{bad['server']} answered {answer}"
         seen = [
             op["value"]
-            for op in ops
-            if op["end"] and op["end"] <= bad["start"] and op["value"]
+            for op in history(cluster).answered
+            if op["end"] <= bad["start"] and op["value"]
         ]
         if seen and max(seen) != value:
             raise AssertionError(f"{text} after x = {max(seen)} was seen.")
@@ -396,29 +395,43 @@ def prefixes(cluster: Cluster) -> None:
 def requests_succeed(cluster: Cluster) -> None:
     """A client that keeps sending requests gets a response."""
     for client in ("Writer", "Reader") if AUTO else ():
-        for last in cluster.events("ok", "timeout", by=client)[-1:]:
+        for last in cluster.events("ok", "timeout", by=client, last=1):
             assert last.kind == "ok", f"{client}'s requests keep timing out."
+
+
+@fold(dict)
+def write_starts(times: dict[int, float], new: NewEvents) -> None:
+    for e in new.events("invoke", by=Writer):
+        times[e.number] = e.time
+
+
+@fold(lambda: None)
+def newest_write(newest: Event | None, new: NewEvents) -> Event | None:
+    """The acknowledgement with the highest number."""
+    for e in new.events("ok", by=Writer):
+        if not newest or e.number > newest.number:
+            newest = e
+    return newest
 
 
 @metric(unit="s")
 def write_latency(cluster: Cluster) -> float:
     """How long the newest acknowledged write took."""
-    for op in reversed(operations(cluster)):
-        if op["op"] == "write" and op["end"]:
-            return round(op["end"] - op["start"], 3)
+    if ok := newest_write(cluster):
+        return round(ok.time - write_starts(cluster)[ok.number], 3)
     return 0
 
 
 @metric
 def writes(cluster: Cluster) -> int:
     """Writes that were acknowledged."""
-    return len(cluster.events("ok", by=Writer))
+    return cluster.count("ok", by=Writer)
 
 
 @metric
 def timeouts(cluster: Cluster) -> int:
     """Requests that got no answer in time."""
-    return len(cluster.events("timeout"))
+    return cluster.count("timeout")
 
 
 @metric
@@ -428,7 +441,7 @@ def chain_length(cluster: Cluster) -> int:
 
 
 def true_chain(cluster: Cluster) -> list[str]:
-    views = cluster.events("new_view", by=ViewService)
+    views = cluster.events("new_view", by=ViewService, last=1)
     return views[-1].chain if views else Server.names
 
 
@@ -471,10 +484,10 @@ def server_look(server: Server) -> Look:
         role = "Tail" if server.is_tail() else "Middle"
     else:
         role = "Alone" if server.is_tail() else "Head"
-    entries = [
-        Chip(value, "blue", solid=seq not in server.pending())
-        for seq, value in enumerate(server.disk["log"], start=1)
-    ]
+    entries = list(server.disk["log"])
+    for seq in range(1, len(entries) + 1)[-4:]:
+        is_stored = seq not in server.pending()
+        entries[seq - 1] = Chip(entries[seq - 1], "blue", solid=is_stored)
     rows = {"log": Slots(entries, size=4)}
     if FENCE:
         rows["lease"] = Countdown(server.lease_until, LEASE, "purple")
@@ -527,21 +540,19 @@ def summary(cluster: Cluster) -> list[object]:
         title="The path of each request",
         caption="Each arrow is one hop. Acks are left out.",
     )
-    for m in cluster.received("write", "update", "write_ok", "state")[-24:]:
+    for m in cluster.received("write", "update", "write_ok", "state", last=24):
         lines.arrow(m.src, m.cause.time, m.dest, m.time, "blue")
-    for m in cluster.received("read", "read_ok", "ask", "ask_ok")[-16:]:
+    for m in cluster.received("read", "read_ok", "ask", "ask_ok", last=16):
         lines.arrow(m.src, m.cause.time, m.dest, m.time, "green")
-    ops = operations(cluster)
-    bad = check_linearizable(ops)
-    for op in ops:
+    for op in history(cluster).answered[-24:]:
         text = f"x={op['value']}" if op["value"] else "unset"
-        if op == bad:
+        if op is history(cluster).unexplained:
             lines.mark("Reader", op["end"], f"{text} stale", "bad")
-        elif op["end"] and op["op"] == "read":
+        elif op["op"] == "read":
             lines.mark("Reader", op["end"], text, "green")
-        elif op["end"]:
+        else:
             lines.mark("Writer", op["end"], text, "blue")
-    for e in cluster.events("timeout"):
+    for e in cluster.events("timeout", recent=6):
         lines.mark(e.node, e.time, "timeout", "grey", solid=False)
     if seconds := write_latency(cluster):
         return [Figure(f"{seconds:.1f} s", "for the latest write"), lines]

@@ -202,13 +202,21 @@ class Writer(Node):
 # Properties and metrics.
 
 
+@fold(list)
+def deleted_prices(prices: list[int], new: NewEvents) -> None:
+    """The updates whose delete has reached the cache."""
+    for delete in new.received("delete"):
+        if delete.price not in prices:
+            prices.append(delete.price)
+
+
 @invariant(survives="crash pause partition latency loss duplicate")
 def no_stale_set(cluster: Cluster) -> None:
     """After an update's delete, the cache never holds an older price."""
     cached = cached_price(cluster)
-    for delete in cluster.received("delete"):
-        assert not cached or cached >= delete.price, (
-            f"Cache stored ${cached} after the delete for ${delete.price}."
+    for price in deleted_prices(cluster):
+        assert not cached or cached >= price, (
+            f"Cache stored ${cached} after the delete for ${price}."
         )
 
 
@@ -220,12 +228,13 @@ def staleness_ends(cluster: Cluster) -> None:
 
 
 @metric
-def stale_hits(cluster: Cluster) -> int:
+@fold(int)
+def stale_hits(count: int, new: NewEvents) -> int:
     """Hits that returned an older price than the database had by then."""
-    updates = cluster.events("store", by=Database)
-    return sum(
+    updates = new.cluster.events("store", by=Database)
+    return count + sum(
         any(e.index < hit.index and e.price > hit.price for e in updates)
-        for hit in cluster.sent("hit")
+        for hit in new.sent("hit")
     )
 
 
@@ -238,7 +247,7 @@ def cached_price(cluster: Cluster) -> int:
 @metric
 def refused_fills(cluster: Cluster) -> int:
     """Fills that arrived without a valid lease."""
-    return len(cluster.events("refuse"))
+    return cluster.count("refuse")
 
 
 # Pictures and narration.
@@ -297,7 +306,7 @@ def two_copies(cluster: Cluster) -> list[object]:
 
 def draw_prices(cluster: Cluster, lines: Timeline) -> None:
     for node, kinds in ("Cache", ["store", "crash"]), ("DB", ["store"]):
-        changes = cluster.events(*kinds, by=node)
+        changes = cluster.events(*kinds, by=node, last=30)
         for e, end in zip(changes, [*changes[1:], None], strict=False):
             if price := getattr(e, "price", None):
                 until = end and end.time
@@ -310,24 +319,46 @@ def draw_news(lines: Timeline, start: Event, end: Event, text: str) -> None:
     lines.arrow("DB", start.time, "Cache", end.time, colour, text=text)
 
 
+@fold(dict)
+def answers(sends: dict[int, Event], new: NewEvents) -> None:
+    """The sending of each of DB's answers, by the index of its arrival."""
+    for e in new.received("read_ok"):
+        sends[e.index] = e.cause
+
+
 def draw_fills(cluster: Cluster, lines: Timeline) -> None:
-    answers = {e.index: e.cause for e in cluster.received("read_ok")}
-    for fill in cluster.received("fill"):
+    for fill in cluster.received("fill", recent=8):
         # Reader sends a fill in the event after DB's answer arrives.
-        if answer := answers.get(fill.cause.index - 1):
+        if answer := answers(cluster).get(fill.cause.index - 1):
             draw_news(lines, answer, fill, "fill")
-    for e in cluster.events("refuse"):
+    for e in cluster.events("refuse", recent=8):
         lines.mark("Cache", e.time, "refused", "bad", solid=False)
+
+
+class Evictions:
+    def __init__(self) -> None:
+        self.cached: int | None = None
+        # What the cache held as each delete arrived.
+        self.prices: dict[Event, int | None] = {}
+
+
+@fold(Evictions)
+def evictions(known: Evictions, new: NewEvents) -> None:
+    events = new.events("store", by=Cache) + new.received("delete")
+    for e in sorted(events, key=lambda event: event.index):
+        if e.kind == "store":
+            known.cached = e.price
+        else:
+            known.prices[e] = known.cached
 
 
 def draw_deletes(cluster: Cluster, lines: Timeline) -> None:
     updates = {e.price: e for e in cluster.events("store", by=Database)[::-1]}
-    entries = cluster.events("store", by=Cache)
-    for delete in cluster.received("delete"):
+    for delete in cluster.received("delete", recent=8):
         start = (
             delete.cause if delete.src == "DB" else updates.get(delete.price)
         )
-        held = [e.price for e in entries if e.index < delete.index][-1]
+        held = evictions(cluster).prices[delete]
         if start and start.index < delete.index:
             draw_news(lines, start, delete, "delete" if held else "")
         if not held:
@@ -354,10 +385,16 @@ def outcome(order: list[str]) -> str:
     return "stale" if read < update else "fresh"
 
 
+@fold(list)
+def first_race(steps: list[str], new: NewEvents) -> None:
+    """The order in which the four steps first arrived."""
+    for e in new.received(*READER_STEPS, *WRITER_STEPS):
+        if e.type not in steps:
+            steps.append(e.type)
+
+
 @results
 def orders(cluster: Cluster) -> list[object]:
-    arrivals = cluster.received(*READER_STEPS, *WRITER_STEPS)
-    first_race = list(dict.fromkeys(e.type for e in arrivals))
     rows, stale = [], 0
     for order in interleavings(READER_STEPS, WRITER_STEPS):
         steps = [
@@ -366,7 +403,7 @@ def orders(cluster: Cluster) -> list[object]:
         ]
         left = outcome(order)
         stale += left == "stale"
-        label = f"{left} ←" if order == first_race else left
+        label = f"{left} ←" if order == first_race(cluster) else left
         rows.append([steps, Text(label, "bad" if left == "stale" else None)])
     caption = "Assumes that no message is lost. ← marks this run."
     return [

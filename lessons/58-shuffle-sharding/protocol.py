@@ -160,7 +160,7 @@ def poison_contained(cluster: Cluster) -> None:
 )
 def service_continues(cluster: Cluster) -> tuple[int, str]:
     """Requests keep being served."""
-    return len(cluster.events("served")), "No worker is answering."
+    return cluster.count("served"), "No worker is answering."
 
 
 @metric
@@ -175,10 +175,15 @@ def on_last_worker(cluster: Cluster) -> int:
     return list(workers_left(workers_down(cluster)).values()).count(1)
 
 
+@fold(set)
+def failed_customers(customers: set[int], new: NewEvents) -> None:
+    customers.update(e.customer for e in new.events("failed"))
+
+
 @metric
 def customers_failed(cluster: Cluster) -> int:
     """Customers who have had a request fail on every attempt."""
-    return len({e.customer for e in cluster.events("failed")})
+    return len(failed_customers(cluster))
 
 
 # Pictures and narration.

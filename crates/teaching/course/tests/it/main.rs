@@ -26,6 +26,7 @@ mod playground;
 mod program_results;
 mod protocol_long_runs;
 mod protocol_pictures;
+mod protocol_queries;
 mod questions;
 mod recording;
 mod response;

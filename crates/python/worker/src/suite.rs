@@ -3,8 +3,9 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_course::suite::{Options, Suite, Testing};
+use faultline_curriculum::suite::{Options, Suite};
 use faultline_script::{Limits, Python};
+use faultline_suites::Testing;
 use faultline_systems::registry;
 use js_sys::{Date, Function};
 use wasm_bindgen::prelude::*;

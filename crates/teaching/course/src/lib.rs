@@ -1,5 +1,8 @@
 //! The course: lesson folders, their checks, and the run with its link.
 //!
+//! This crate only re-exports. The code is in the crates beside it, which are internal: their paths
+//! may change in any release, and so may anything that their documentation hides.
+//!
 //! - [`lesson`] and [`run`] are plain data: what a page shows, and what a user did.
 //! - [`console`] is a terminal for a run.
 //! - [`designs`] compares what a learner has built.
@@ -28,45 +31,161 @@
 //! - [`author`] (feature `author`) reads lesson folders, says what is wrong with them, and plays
 //!   them through.
 
-pub mod address;
+/// The page's addresses.
+pub mod address {
+    pub use faultline_sharing::{Address, AddressError};
+}
+
+/// Lesson folders: reading them, saying what is wrong with them, playing them through.
 #[cfg(feature = "stories")]
-pub mod author;
-pub mod check;
-pub mod console;
-pub mod early_end;
-pub mod export;
-pub mod figure;
-pub mod glossary;
-pub mod goal;
-pub mod handout;
-pub mod html;
-pub mod incident;
-pub mod lesson;
-pub mod option_order;
-pub mod outline;
-pub mod pacing;
-pub mod playground;
-pub mod puzzle;
-pub mod question;
-pub mod ranking;
-pub mod samples;
-pub mod search;
-pub mod session;
-pub mod staging;
-pub mod statistics;
-pub mod story;
-pub mod suite;
-pub mod sweep;
-pub mod thumbnail;
-pub mod walkthrough;
-pub mod words;
+pub mod author {
+    pub use faultline_compiler::{
+        Selection, arrange_options, compile, lint, lint_watching, migrate, questions_of, screens,
+        still, sweeps_of, title_problem,
+    };
+    #[cfg(feature = "author")]
+    pub use faultline_compiler::{goals_of, incident_of, incidents_about};
+    pub use faultline_parser::{Diagnostic, Files, MAX_FILE_BYTES, MAX_STEPS_PER_LESSON};
+    pub use faultline_sharing::MAX_ARCHIVE_BYTES;
+}
+
+/// Whether a condition holds over a pane at its cursor.
+pub mod check {
+    pub use faultline_curriculum::{Found, Readings};
+}
+
+/// Telling the reader of a chart, table or export that a run ended early.
+pub mod early_end {
+    pub use faultline_session::early_end::warning;
+    pub use faultline_sweeps::{EarlyEnds, Unfinished};
+}
+
+/// A run as a file: for other programs, for other people, for another day.
+///
+/// ```
+/// use faultline_course::export::{Export, Format};
+/// use faultline_course::{Course, Run, Session};
+/// let run = Run { at: 2_000_000_000, ..Run::of_system("sharding", 1) };
+/// let session = Session::open(&Course::default(), run)?;
+/// let mut export = Export::new(&session, 0, Format::JsonLines)?;
+/// let mut file = String::new();
+/// while !export.step(1_000, &mut file)?.done {
+///     // Here a page lets the browser draw, and shows how far it is.
+/// }
+/// assert!(file.starts_with("{\"id\":1,"));
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+pub mod export {
+    pub use faultline_exports::{
+        Export, ExportError, Format, HistoryLine, MAX_CELLS, MAX_CLOCK_CELLS, MAX_FILE_BYTES,
+        MAX_LOG_ENTRIES, MAX_ROWS, Progress, RunFileError, TransactionRecord, TransactionsLine,
+        csv_line, millis, table,
+    };
+    pub use faultline_run::format::progress_file::{
+        LessonSteps, MAX_PROGRESS_BYTES, ProgressFileError, progress_file, read_progress_file,
+    };
+}
+
+/// Goals: a starting run, the moves allowed and a condition; see `docs/goals.md`.
+pub mod goal {
+    pub use faultline_attempts::{Headless, Input, Play, PlayError};
+    pub use faultline_goals::{
+        Board, Chart, Dial, Goal, Kind, Line, MAX_MOVES, Mark, Offer, Subject, Verdict, moves_text,
+    };
+}
+
+/// Prose and stages as HTML, with every text escaped.
+pub mod html {
+    pub use faultline_exports::html::{
+        blocks, definitions, document, inlines, mechanism, sentence, stage, unbroken,
+    };
+}
+
+/// Incidents: lessons in which the learner is on call; see `docs/goals.md`.
+pub mod incident {
+    pub use faultline_curriculum::Link;
+    pub use faultline_incidents::{
+        Clock, Entry, EntryKind, Health, Incident, Level, LogLine, PostMortem, Reading, Report,
+        Score, Shift, benchmarks,
+    };
+}
+
+/// A lesson as plain data: what the page shows and checks.
+pub mod lesson {
+    pub use faultline_curriculum::{
+        Block, Check, Code, Comparison, Course, Example, Inline, Lesson, MAX_OPTION, MAX_OPTIONS,
+        MAX_SENTENCE, MAX_TITLE, Step, Track, plain,
+    };
+    pub use faultline_run::Action;
+}
+
+/// Puzzles: something that must hold is to be broken, with as few faults as can be.
+pub mod puzzle {
+    pub use faultline_attempts::{Puzzles, Tried};
+    pub use faultline_curriculum::puzzle::{Attempt, Puzzle};
+}
+
+/// The numbers of a run over time, for charts and tables.
+pub mod samples {
+    pub use faultline_session::samples::{Column, Number, Row, Samples, Table};
+}
+
+/// A run being looked at: what the page and the command line both hold.
+pub mod session {
+    pub use faultline_run::{RunError, SETTLE_EVENTS};
+    pub use faultline_session::{
+        CheckStatus, Difference, MAX_END, MAX_UNDO, Script, Search, SearchGoal, SearchResult,
+        Session, is_protocol,
+    };
+}
+
+/// A story: somebody's own steps through runs of a lesson's system.
+pub mod story {
+    pub use faultline_sharing::{MAX_NOTE, MAX_STORY_STEPS, Story, StoryStep};
+}
+
+/// Test suites: an exercise's specification and the runs that test it; see `docs/tests.md`.
+pub mod suite {
+    pub use faultline_curriculum::specimen::{Role, Specimen};
+    pub use faultline_curriculum::suite::{
+        Commands, Event, Failure, Feedback, Harmless, Kind, Options, Report, Requirement, Row,
+        SEARCH, Scenario, Search, Suite, Value, Variant, Verdict,
+    };
+    pub use faultline_suites::{Case, Testing};
+}
+
+/// Many runs at once: one run over many seeds, or a metric against a parameter.
+///
+/// ```
+/// use faultline_course::Run;
+/// use faultline_course::sweep::{Curves, Plan};
+///
+/// let system = faultline_systems::find("sharding").unwrap();
+/// let run = Run { at: 2_000_000_000, ..Run::of_system("sharding", 1) };
+/// let plan = Plan::new(system, run, ("virtual_nodes", "1,200"), "load_max_over_mean")?;
+/// let curves = Curves::compute(plan, None)?;
+/// assert!(curves.point(0, 1).unwrap().mean < curves.point(0, 0).unwrap().mean);
+/// # Ok::<(), faultline_course::sweep::SweepError>(())
+/// ```
+pub mod sweep {
+    pub use faultline_sweeps::{
+        Curves, Field, Form, Metric, Numbers, Plan, SeedResult, StepSweep, Stop, Sweep, SweepError,
+        is_metric, metrics, numbers, perform,
+    };
+}
 
 pub use address::*;
 #[cfg(feature = "stories")]
 pub use author::{Diagnostic, compile, lint, still};
 pub use check::{Found, Readings};
+pub use faultline_curriculum::{
+    glossary, option_order, outline, question, staging, thumbnail, words,
+};
 pub use faultline_input::nearest;
+pub use faultline_reader::{console, figure, handout, pacing, search, walkthrough};
 pub use faultline_run::{SavedRun, designs, explore, format, link, recording, run};
+pub use faultline_session::playground;
+pub use faultline_sweeps::{ranking, statistics};
 pub use lesson::*;
 pub use link::*;
 pub use recording::*;

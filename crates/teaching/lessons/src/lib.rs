@@ -9,8 +9,8 @@ mod thumbnail;
 use std::fmt::Display;
 use std::path::Path;
 
-use faultline_course::author::Files;
-use faultline_course::format::text;
+use faultline_parser::Files;
+use faultline_run::format::text;
 
 use disk::{Disk, Entry, FileSystem};
 pub use page_files::{page_files, page_files_of};

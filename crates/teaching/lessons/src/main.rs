@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs};
 
-use faultline_course::compile;
+use faultline_compiler::compile;
 use faultline_lessons::{page_files, playgrounds, read_folder};
 
 fn main() -> ExitCode {

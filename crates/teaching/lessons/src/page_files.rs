@@ -22,12 +22,13 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::author::{
-    Files, Selection, arrange_options, goals_of, incident_of, questions_of, sweeps_of,
+use faultline_compiler::{
+    Selection, arrange_options, goals_of, incident_of, questions_of, sweeps_of,
 };
-use faultline_course::handout::closing_questions;
-use faultline_course::search::Corpus;
-use faultline_course::{Course, Lesson, plain};
+use faultline_curriculum::{Course, Lesson, plain};
+use faultline_parser::Files;
+use faultline_reader::handout::closing_questions;
+use faultline_reader::search::Corpus;
 
 use crate::{Playgrounds, thumbnail};
 

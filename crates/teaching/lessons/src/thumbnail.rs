@@ -1,8 +1,9 @@
 //! A lesson's picture on the home page.
 
-use faultline_course::author::Files;
-use faultline_course::thumbnail::{FILE, Thumbnail};
-use faultline_course::{Course, Lesson, still};
+use faultline_compiler::still;
+use faultline_curriculum::thumbnail::{FILE, Thumbnail};
+use faultline_curriculum::{Course, Lesson};
+use faultline_parser::Files;
 use faultline_view::display::{DisplayList, Point, Size};
 use faultline_view::mechanism::{self, Focus};
 

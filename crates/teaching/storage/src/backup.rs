@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::Course;
-use faultline_course::export::{LessonSteps, progress_file, read_progress_file};
+use faultline_curriculum::Course;
+use faultline_run::format::progress_file::{LessonSteps, progress_file, read_progress_file};
 use faultline_runtime::text::shortened;
 use serde::Deserialize;
 use serde_json::error::Category;

@@ -7,8 +7,8 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use faultline_course::designs::{Design, Designs};
-use faultline_course::puzzle::{Puzzles, Tried};
+use faultline_attempts::{Puzzles, Tried};
+use faultline_run::designs::{Design, Designs};
 
 use crate::{Full, PREFIX, Store, history};
 

@@ -1,9 +1,9 @@
 //! Adds a value from a backup, or a recovered one, to what the store holds.
 
-use faultline_course::Course;
-use faultline_course::designs::{Design, Designs};
-use faultline_course::puzzle::Puzzles;
-use faultline_course::story::Story;
+use faultline_attempts::Puzzles;
+use faultline_curriculum::Course;
+use faultline_run::designs::{Design, Designs};
+use faultline_sharing::Story;
 
 use crate::history::{self, Version};
 use crate::progress::Progress;

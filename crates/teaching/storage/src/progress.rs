@@ -8,7 +8,7 @@ mod first_course;
 
 use std::fmt;
 
-use faultline_course::{Course, Lesson};
+use faultline_curriculum::{Course, Lesson};
 
 /// The name under which progress is kept.
 pub const KEY: &str = "faultline.progress";
@@ -292,7 +292,7 @@ mod tests {
 
     #[test]
     fn a_finished_lesson_stays_finished_when_it_gains_steps() {
-        let step = |id: &str| faultline_course::Step {
+        let step = |id: &str| faultline_curriculum::Step {
             id: id.to_owned(),
             ..Default::default()
         };

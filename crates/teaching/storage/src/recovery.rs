@@ -1,6 +1,6 @@
 //! Values that could not be read wait under `<key>.unreadable` for a release that can read them.
 
-use faultline_course::Course;
+use faultline_curriculum::Course;
 
 use crate::merge::{Merged, merge};
 use crate::progress::{self, Progress};

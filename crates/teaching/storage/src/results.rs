@@ -6,8 +6,10 @@
 use std::cmp::Reverse;
 use std::fmt;
 
-use faultline_course::puzzle::Puzzles;
-use faultline_course::{Address, Course, Run};
+use faultline_attempts::Puzzles;
+use faultline_curriculum::Course;
+use faultline_run::Run;
+use faultline_sharing::Address;
 
 use crate::recovery::set_aside;
 use crate::{Full, Store, history, incidents, shown};

@@ -1,6 +1,6 @@
 //! A learner's results across a course: what is solved, and what deserves another try.
 
-use faultline_course::outline::{GoalOutline, LessonOutline, Outline};
+use faultline_curriculum::outline::{GoalOutline, LessonOutline, Outline};
 
 use crate::results::{GoalResult, Results};
 

@@ -6,7 +6,7 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
-use faultline_course::Session;
+use faultline_session::Session;
 
 use crate::results::{self, GoalResult, Results};
 use crate::{Full, Store, history};

@@ -1,12 +1,13 @@
 //! A lesson's steps as the parts of an essay. Nothing is simulated here.
 
-use faultline_course::author::{
-    Files, arrange_options, goals_of, incident_of, incidents_about, questions_of, sweeps_of,
+use faultline_compiler::{
+    arrange_options, goals_of, incident_of, incidents_about, questions_of, sweeps_of,
 };
-use faultline_course::goal::Goal;
-use faultline_course::incident::Link;
-use faultline_course::sweep::StepSweep;
-use faultline_course::{Block, Inline, Lesson, Run, Step, plain};
+use faultline_curriculum::{Block, Inline, Lesson, Link, Step, plain};
+use faultline_goals::Goal;
+use faultline_parser::Files;
+use faultline_run::Run;
+use faultline_sweeps::StepSweep;
 use faultline_systems::text::capitalised;
 
 use crate::parts::{Listing, Part, Prediction, Scene, Sweep, Task};

@@ -2,12 +2,15 @@
 
 use std::error::Error;
 
-use faultline_course::author::screens::views;
-use faultline_course::figure::{Figure, Width, shapes};
-use faultline_course::goal::{Board, Goal, Headless, Kind, Subject};
-use faultline_course::sweep::Curves;
-use faultline_course::{Course, Engine, Lesson, Run, Session};
+use faultline_attempts::Headless;
+use faultline_compiler::screens::views;
+use faultline_curriculum::{Course, Lesson};
+use faultline_goals::{Board, Goal, Kind, Subject};
+use faultline_reader::figure::{Figure, Width, shapes};
+use faultline_run::{Engine, Run};
+use faultline_session::Session;
 use faultline_sim::{Span, Time};
+use faultline_sweeps::Curves;
 use faultline_systems::text::listed;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;

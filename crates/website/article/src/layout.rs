@@ -1,6 +1,6 @@
 //! How much room a figure's pictures get.
 
-use faultline_course::figure::{Figure, Width};
+use faultline_reader::figure::{Figure, Width};
 use faultline_view::display::{DisplayList, Geometry, Size, Weight};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;

@@ -16,10 +16,11 @@ mod slider;
 mod text;
 mod wording;
 
-use faultline_course::author::{Files, Selection, incidents_about};
-use faultline_course::goal::Goal;
-use faultline_course::question::Question;
-use faultline_course::{Diagnostic, Lesson};
+use faultline_compiler::{Selection, incidents_about};
+use faultline_curriculum::Lesson;
+use faultline_curriculum::question::Question;
+use faultline_goals::Goal;
+use faultline_parser::{Diagnostic, Files};
 
 pub use page::Edition;
 use parts::Part;

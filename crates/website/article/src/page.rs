@@ -7,7 +7,8 @@ mod figure;
 mod paths;
 mod prose;
 
-use faultline_course::{Course, Lesson, html};
+use faultline_curriculum::{Course, Lesson};
+use faultline_exports::html;
 use faultline_view::svg::escaped;
 
 pub(crate) use chart::chart;

@@ -1,9 +1,10 @@
 //! What an article is made of.
 
-use faultline_course::figure::Figure;
-use faultline_course::goal::Goal;
-use faultline_course::sweep::Plan;
-use faultline_course::{Block, Inline, Run};
+use faultline_curriculum::{Block, Inline};
+use faultline_goals::Goal;
+use faultline_reader::figure::Figure;
+use faultline_run::Run;
+use faultline_sweeps::Plan;
 use faultline_view::display::Size;
 
 use crate::plan::StepPlan;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline_course::author::Files;
-use faultline_course::nearest::did_you_mean;
-use faultline_course::{Diagnostic, Lesson};
+use faultline_curriculum::Lesson;
+use faultline_input::nearest::did_you_mean;
+use faultline_parser::{Diagnostic, Files};
 use faultline_sim::Time;
 use faultline_systems::text::shortened;
 use serde::{Deserialize, Deserializer, de};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_course::{Inline, plain};
+use faultline_curriculum::{Inline, plain};
 
 /// Words whose full stop ends no sentence.
 const ABBREVIATIONS: [&str; 5] = ["e.g.", "i.e.", "vs.", "cf.", "al."];

@@ -1,9 +1,11 @@
 //! The values that a figure's slider offers.
 
-use faultline_course::author::screens::views;
-use faultline_course::figure::Figure;
-use faultline_course::nearest::did_you_mean;
-use faultline_course::{Course, Lesson, Panes, Run, Session};
+use faultline_compiler::screens::views;
+use faultline_curriculum::{Course, Lesson};
+use faultline_input::nearest::did_you_mean;
+use faultline_reader::figure::Figure;
+use faultline_run::{Panes, Run};
+use faultline_session::Session;
 use faultline_systems::text::capitalised;
 use faultline_systems::{ParamKind, ParamSpec, Value};
 use faultline_view::chart::number;

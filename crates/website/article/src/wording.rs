@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_course::{Block, Inline, plain};
+use faultline_curriculum::{Block, Inline, plain};
 
 use crate::plan::{Plan, Text};
 use crate::{directions, sentences};

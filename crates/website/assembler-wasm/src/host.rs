@@ -4,8 +4,8 @@ use std::io;
 use std::path::Path;
 
 use faultline_assembler::tape;
-use faultline_course::{Engine, EngineReply, ProgramError, Recorded, RecordingRequest};
 use faultline_lessons::disk::{Disk, Entry};
+use faultline_run::{Engine, EngineReply, ProgramError, Recorded, RecordingRequest};
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 

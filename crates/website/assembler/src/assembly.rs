@@ -3,9 +3,10 @@
 use std::sync::OnceLock;
 
 use faultline_article::Edition;
-use faultline_course::author::Selection;
-use faultline_course::{Course, Lesson, RunError, Runner};
+use faultline_compiler::Selection;
+use faultline_curriculum::{Course, Lesson};
 use faultline_lessons::{Playgrounds, page_files_of, playgrounds};
+use faultline_run::{RunError, Runner};
 
 use crate::maker::{Made, Maker, Recorder};
 use crate::solutions::{self, Verdicts, Withheld};

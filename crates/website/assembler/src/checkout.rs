@@ -11,7 +11,7 @@
 
 use std::path::Path;
 
-use faultline_course::author::Selection;
+use faultline_compiler::Selection;
 use faultline_lessons::disk::Disk;
 use faultline_lessons::read_folder_on;
 

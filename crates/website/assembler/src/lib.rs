@@ -4,7 +4,7 @@
 //!
 //! An [`Assembly`] has the compiled lessons at once. Tapes and articles take minutes for a whole
 //! course, so a [`Maker`] makes each when it is first asked for, and keeps it in a [`Cache`].
-//! Python is reached only through [`Engine`](faultline_course::Engine), so the same code runs in
+//! Python is reached only through [`Engine`](faultline_run::Engine), so the same code runs in
 //! `faultline serve` and `faultline site`, and as WebAssembly for `cargo xtask serve`.
 
 mod assembly;

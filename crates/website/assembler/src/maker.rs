@@ -1,8 +1,9 @@
 //! Makes tapes and articles, unless they are in the cache.
 
 use faultline_article::{Article, Edition, Solutions, sources_of};
-use faultline_course::author::Files;
-use faultline_course::{Engine, Lesson, ProgramError, Recorded, RecordingRequest};
+use faultline_curriculum::Lesson;
+use faultline_parser::Files;
+use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
 
 use crate::cache::{self, Cache};
 use crate::solutions::Originals;

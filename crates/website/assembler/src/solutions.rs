@@ -9,8 +9,9 @@ mod goals;
 
 use std::collections::BTreeMap;
 
-use faultline_course::{Block, Course, Inline, Lesson, Runner};
+use faultline_curriculum::{Block, Course, Inline, Lesson};
 use faultline_lessons::Playgrounds;
+use faultline_run::Runner;
 
 use exercise::Exercise;
 pub use exercise::Verdicts;

@@ -4,7 +4,7 @@
 //! A tape is one reply, in Postcard's format and compressed with zlib. `static/code/worker.js` looks
 //! each request up in the index before it turns to the engine.
 
-use faultline_course::{EngineReply, EngineRequest, Recorded, RecordingRequest};
+use faultline_run::{EngineReply, EngineRequest, Recorded, RecordingRequest};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 use sha2::{Digest as _, Sha256};

@@ -2,7 +2,9 @@
 //!
 //! No request depends on the answer to an earlier one, so they are all known without the engine.
 
-use faultline_course::{Course, Lesson, RecordingRequest, RunError, Session, Step, playground};
+use faultline_curriculum::{Course, Lesson, Step};
+use faultline_run::{RecordingRequest, RunError};
+use faultline_session::{Session, playground};
 
 /// A run for which the site has a tape.
 pub struct Wanted {

@@ -1,4 +1,4 @@
-// An exercise's test suite and its results, as crates/teaching/course/src/suite* writes them.
+// An exercise's test suite and its results, as crates/teaching/curriculum/src/suite* writes them.
 
 /** @typedef {"passed" | "undecided" | "failed"} Verdict */
 /** @typedef {"error" | "safety" | "liveness" | "efficiency" | "goal"} Kind */

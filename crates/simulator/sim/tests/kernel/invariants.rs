@@ -79,7 +79,7 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 12] = [
+const CRATES: [&str; 23] = [
     "checkers/input",
     "protocols/consensus",
     "protocols/load",
@@ -90,7 +90,18 @@ const CRATES: [&str; 12] = [
     "simulator/runtime",
     "simulator/sim",
     "simulator/view",
-    "teaching/course",
+    "teaching/attempts",
+    "teaching/compiler",
+    "teaching/curriculum",
+    "teaching/exports",
+    "teaching/goals",
+    "teaching/incidents",
+    "teaching/parser",
+    "teaching/reader",
+    "teaching/session",
+    "teaching/sharing",
+    "teaching/suites",
+    "teaching/sweeps",
     "tester/wasi",
 ];
 

@@ -1,6 +1,6 @@
 //! An article's parts as HTML.
 
-use faultline_course::Address;
+use faultline_sharing::Address;
 use faultline_view::svg::escaped;
 
 use super::{ROOT, figure, prose};

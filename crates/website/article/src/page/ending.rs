@@ -1,6 +1,6 @@
 //! What follows the essay: the recap, the terms, the questions and further reading.
 
-use faultline_course::Lesson;
+use faultline_curriculum::Lesson;
 
 use super::{body, prose};
 use crate::compose::without_turn;

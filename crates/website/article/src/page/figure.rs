@@ -1,6 +1,7 @@
 //! A figure of a run: its stills, and the controls that `static/article/figure.js` brings to life.
 
-use faultline_course::{Address, Lesson};
+use faultline_curriculum::Lesson;
+use faultline_sharing::Address;
 use faultline_view::display::Size;
 use faultline_view::svg::escaped;
 use serde_json::json;

@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use faultline_course::suite::{Options, Suite, Testing, Verdict};
-use faultline_course::{Course, Lesson, Runner};
+use faultline_curriculum::suite::{Options, Suite, Verdict};
+use faultline_curriculum::{Course, Lesson};
+use faultline_run::Runner;
+use faultline_suites::Testing;
 
 /// A copy has at least this share of the lines that the solution adds to the starting program,
 const ADDED_SHARE: f64 = 0.9;

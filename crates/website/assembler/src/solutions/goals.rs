@@ -1,7 +1,7 @@
 //! Goals without their solutions, for which the page offers no *Show me*.
 
-use faultline_course::Course;
-use faultline_course::author::{Selection, goals_of};
+use faultline_compiler::{Selection, goals_of};
+use faultline_curriculum::Course;
 
 use super::Withheld;
 

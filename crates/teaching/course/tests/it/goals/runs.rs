@@ -1,7 +1,7 @@
 //! Attempts that arrive as runs, which anybody can have edited.
 
 use faultline_course::goal::{Input, PlayError};
-use faultline_course::{MAX_TIME_NS, Panes, Run, TimedCommand};
+use faultline_course::{MAX_TIME_NS, Panes, Run, Session, TimedCommand};
 
 use super::Fixture;
 use crate::tiny::pairs;
@@ -94,6 +94,27 @@ fn a_puzzle_accepts_faults_that_no_menu_offers_and_those_after_its_end() {
     let (fixture, id) = (Fixture::new(), "puzzle-one-leader");
     let run = with(&fixture, id, &[(0, "cut 3>2"), (9_000, "heal")]);
     assert!(fixture.grade(id, &run).unwrap().is_won());
+}
+
+#[test]
+fn a_puzzle_and_its_goal_agree_on_every_attempt() {
+    let (fixture, id) = (Fixture::new(), "puzzle-one-leader");
+    let puzzle = &fixture.course.lesson("01-leader").unwrap().puzzles[0];
+    let solved = with(&fixture, id, &[(0, "cut 3>2"), (9_000, "heal")]);
+    for (run, expected) in [
+        (solved.clone(), Some(true)),
+        (with(&fixture, id, &[]), Some(false)),
+        (with(&fixture, id, &[(0, "pause 1")]), None),
+        (Run { seed: 9, ..solved }, None),
+    ] {
+        let by_goal = fixture.grade(id, &run).ok().map(|board| board.is_won());
+        // Released code may pass any pointer to a session.
+        let mut session = Box::new(Session::open(&fixture.course, run).unwrap());
+        session.seek(fixture.goal(id).until, u64::MAX);
+        let attempt = puzzle.attempt(&session).filter(|one| one.refused.is_none());
+        let by_puzzle = attempt.map(|one| one.broken.is_some());
+        assert_eq!([by_goal, by_puzzle], [expected; 2]);
+    }
 }
 
 #[test]

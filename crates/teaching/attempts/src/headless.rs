@@ -1,0 +1,165 @@
+//! Playing a goal without a page: for lint, `faultline goal` and `faultline grade`.
+
+use std::rc::Rc;
+
+use faultline_curriculum::Course;
+use faultline_goals::{Board, Goal, Kind, moves_in};
+use faultline_run::{Engine, ProgramError, Run};
+use faultline_session::Session;
+
+use crate::play::{Input, Play};
+
+/// Why an attempt has no verdict.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+#[non_exhaustive]
+pub enum PlayError {
+    /// It breaks the goal's rules.
+    #[error("{0}")]
+    Foul(String),
+    /// The lesson's own program failed, which is not the learner's doing.
+    #[error("the lesson's program fails at {0}")]
+    Program(Box<ProgramError>),
+}
+
+fn foul(why: impl ToString) -> PlayError {
+    PlayError::Foul(why.to_string())
+}
+
+/// An attempt in which time passes at once.
+pub struct Headless<'a> {
+    session: Session,
+    play: Play,
+    engine: Option<&'a dyn Engine>,
+}
+
+impl<'a> Headless<'a> {
+    /// Takes up the attempt in a run, such as the goal's own start. The run's program is never
+    /// executed: the goal's takes its place.
+    ///
+    /// # Errors
+    /// The run is not an attempt at this goal, or breaks its rules.
+    pub fn open(
+        course: &Course,
+        goal: &Goal,
+        run: &Run,
+        engine: Option<&'a dyn Engine>,
+    ) -> Result<Self, PlayError> {
+        if run.system != goal.start.system {
+            return Err(foul("its system differs from the goal's"));
+        }
+        // No time passes until the run is known to have the goal's parameters.
+        let run = Run {
+            code: goal.start.code.clone(),
+            at: 0,
+            steps: 0,
+            ..run.clone()
+        };
+        let mut session = Session::open(course, run).map_err(foul)?;
+        let play = Play::new(Rc::new(goal.clone()), &mut session).map_err(foul)?;
+        let mut attempt = Self {
+            session,
+            play,
+            engine,
+        };
+        match attempt.settle() {
+            Err(why @ PlayError::Program(_)) => return Err(attempt.first_foul().unwrap_or(why)),
+            settled => settled?,
+        }
+        attempt
+            .session
+            .seek(attempt.session.now().max(goal.begins()), u64::MAX);
+        Ok(attempt)
+    }
+
+    /// The run at the cursor.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// The state machine.
+    pub fn play(&self) -> &Play {
+        &self.play
+    }
+
+    /// How the attempt stands.
+    pub fn board(&self) -> Board {
+        self.play.board(&self.session)
+    }
+
+    /// Does what a learner would.
+    ///
+    /// # Errors
+    /// Why that is not possible. The attempt is then as it was.
+    pub fn act(&mut self, input: &Input) -> Result<Board, PlayError> {
+        let acted = self.play.act(&mut self.session, input).map_err(foul);
+        let acted = acted.and_then(|()| self.settle());
+        if matches!(acted, Err(PlayError::Program(_))) {
+            self.play
+                .act(&mut self.session, &Input::Undo)
+                .map_err(foul)?;
+        }
+        acted.and(self.settle()).map(|()| self.board())
+    }
+
+    /// Follows a script and lets the attempt end, calling back wherever time waits. The board has
+    /// no verdict if decisions are left.
+    ///
+    /// # Errors
+    /// The first line that is not possible.
+    pub fn finish(
+        &mut self,
+        script: &[String],
+        watch: &mut dyn FnMut(&Self),
+    ) -> Result<Board, PlayError> {
+        self.play.follow(script);
+        while self.play.is_following() {
+            watch(self);
+            self.play.advance_script(&mut self.session).map_err(foul)?;
+            self.settle()?;
+        }
+        Ok(self.board())
+    }
+
+    /// An expression's value at the cursor.
+    ///
+    /// # Errors
+    /// What is wrong with the expression.
+    #[cfg(feature = "python")]
+    pub fn evaluate(&self, expression: &str) -> Result<String, String> {
+        faultline_goals::translate::evaluate(&self.session, &self.play.goal().start, expression)
+    }
+
+    /// Makes the moves again one by one, since the program may have failed on a forbidden one.
+    fn first_foul(mut self) -> Option<PlayError> {
+        let (goal, mut script) = (self.play.goal(), Vec::new());
+        for one in moves_in(&self.session, &goal.start).ok()? {
+            if goal.kind() == Kind::Break {
+                script.push(format!("at {}ns", one.at.as_nanos()));
+            }
+            script.push(one.text);
+        }
+        self.act(&Input::Restart).ok()?;
+        self.session
+            .seek(self.session.now().max(self.session.beginning()), u64::MAX);
+        self.finish(&script, &mut |_| {}).err()
+    }
+
+    fn settle(&mut self) -> Result<(), PlayError> {
+        while self.play.is_busy(&self.session) {
+            if let Some(request) = self.session.wanted_recording() {
+                let engine = self
+                    .engine
+                    .ok_or_else(|| foul("it needs the Python engine"))?;
+                let recorded = engine
+                    .record(&request)
+                    .map_err(|why| PlayError::Program(Box::new(why)))?;
+                self.session.play(recorded).map_err(foul)?;
+            }
+            self.play.update(&mut self.session).map_err(foul)?;
+        }
+        if let Some(destination) = self.play.take_destination() {
+            self.session.seek(destination, u64::MAX);
+        }
+        Ok(())
+    }
+}

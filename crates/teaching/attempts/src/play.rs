@@ -1,0 +1,261 @@
+//! A goal being played: a state machine over a [`Session`].
+//!
+//! Its driver gives it the learner's inputs, has the session recorded when that is needed, calls
+//! [`Play::update`] while it [is busy](Play::is_busy), and lets time run as it is told.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use faultline_goals::game::{Game, go_to};
+use faultline_goals::moves::is_same;
+use faultline_goals::script::{WAIT, is_move, time_in};
+use faultline_goals::{Board, Goal, Kind, Offer, moves_in};
+use faultline_run::{Run, TimedCommand};
+use faultline_session::Session;
+use faultline_sim::Time;
+use faultline_systems::text::readable;
+
+use crate::suggestion::suggestion;
+
+/// What the learner does.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Input {
+    /// Makes a move, a choice or a setting, by its command.
+    Move(String),
+    /// Presses the button that leads on.
+    Onward,
+    /// Takes back the last move or wait.
+    Undo,
+    /// Begins a new attempt.
+    Restart,
+}
+
+/// An attempt at a goal, from its first move to its verdict.
+pub struct Play {
+    goal: Rc<Goal>,
+    game: Box<dyn Game>,
+    /// The run that the game knows, without its cursor.
+    judged: Option<Run>,
+    /// It knows only the first part of that run, which is [streamed](Session::stream).
+    is_provisional: bool,
+    /// What Undo goes back to.
+    history: Vec<Run>,
+    destination: Option<Time>,
+    /// What is left of the script that is being followed.
+    script: Option<VecDeque<String>>,
+}
+
+fn without_cursor(session: &Session) -> Run {
+    Run {
+        at: 0,
+        ..session.edits()
+    }
+}
+
+impl Play {
+    /// Takes up the attempt that a session holds, and [confines](Session::confine) the session to it.
+    ///
+    /// # Errors
+    /// How the session's run differs from any that the goal could lead to.
+    pub fn new(goal: Rc<Goal>, session: &mut Session) -> Result<Self, String> {
+        let game = goal.game(session)?;
+        session.confine(Some(goal.period().into_inner()));
+        Ok(Self {
+            goal,
+            game,
+            judged: None,
+            is_provisional: false,
+            history: Vec::new(),
+            destination: None,
+            script: None,
+        })
+    }
+
+    /// What is being played.
+    pub fn goal(&self) -> &Rc<Goal> {
+        &self.goal
+    }
+
+    /// Whether it has yet to judge the session's run. Give it no input until it has.
+    pub fn is_busy(&self, session: &Session) -> bool {
+        self.game.is_busy()
+            || session.needs_recording()
+            || self.is_provisional && session.recorded_until() >= self.goal.until
+            || self.judged != Some(without_cursor(session))
+    }
+
+    /// Judges the session's run, once that is recorded.
+    ///
+    /// # Errors
+    /// The rule that the run breaks. The last input is taken back, or else the attempt begins again.
+    pub fn update(&mut self, session: &mut Session) -> Result<(), String> {
+        if session.needs_recording() {
+            return Ok(());
+        }
+        self.judged = Some(without_cursor(session));
+        self.is_provisional = session.recorded_until() < self.goal.until;
+        match self.game.judge(session) {
+            Ok(destination) => {
+                self.destination = destination;
+                Ok(())
+            }
+            Err(why) => {
+                self.script = None;
+                let (before, refused) = (self.history.pop(), self.judged.take());
+                self.return_to(session, before)?;
+                // A faulty goal can refuse its own start, which must not be judged for ever.
+                self.judged = refused.filter(|run| *run == without_cursor(session));
+                Err(why)
+            }
+        }
+    }
+
+    /// The time to which the session should now be played; once.
+    pub fn take_destination(&mut self) -> Option<Time> {
+        self.destination.take()
+    }
+
+    /// How the attempt stands at the session's cursor.
+    pub fn board(&self, session: &Session) -> Board {
+        self.game.board(session)
+    }
+
+    /// Does what the learner asks, which ends any script.
+    ///
+    /// # Errors
+    /// Why that is not possible.
+    pub fn act(&mut self, session: &mut Session, input: &Input) -> Result<(), String> {
+        self.script = None;
+        self.apply(session, input)
+    }
+
+    fn apply(&mut self, session: &mut Session, input: &Input) -> Result<(), String> {
+        let before = session.edits();
+        match input {
+            Input::Move(command) => {
+                self.judged = None;
+                self.game.make(session, command)?;
+                self.history.push(before);
+            }
+            Input::Onward => {
+                self.destination = self.game.onward(session)?;
+                if self.goal.kind() == Kind::Break && self.destination > Some(session.now()) {
+                    self.history.push(before);
+                }
+            }
+            Input::Undo => {
+                let before = self
+                    .history
+                    .pop()
+                    .or_else(|| self.before_last_move(session));
+                self.return_to(session, before)?;
+            }
+            Input::Restart => {
+                self.history.clear();
+                self.return_to(session, None)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether Undo would do something.
+    pub fn can_undo(&self, session: &Session) -> bool {
+        !self.history.is_empty() || self.before_last_move(session).is_some()
+    }
+
+    /// An attempt from a link has no history, so Undo goes by its timeline.
+    fn before_last_move(&self, session: &Session) -> Option<Run> {
+        let mut moves = moves_in(session, &self.goal.start).ok()?;
+        let last = moves.pop()?;
+        match self.goal.kind() {
+            Kind::Break | Kind::Diagnose => {}
+            Kind::Decide => moves.retain(|one| one.at < last.at),
+            // Settings are not on the timeline.
+            _ => return None,
+        }
+        let mut run = Run {
+            at: last.at.as_nanos(),
+            ..self.goal.start.clone()
+        };
+        for one in moves {
+            run.place(TimedCommand::new(one.at.as_nanos(), one.text));
+        }
+        Some(run)
+    }
+
+    /// Goes back to a run, or else to the start.
+    fn return_to(&mut self, session: &mut Session, run: Option<Run>) -> Result<(), String> {
+        self.game.forget();
+        (self.judged, self.destination) = (None, None);
+        go_to(session, run.as_ref().unwrap_or(&self.goal.start))
+    }
+
+    /// Sets a script for [`Play::advance_script`]: `wait`, `at TIME` and the commands of moves.
+    pub fn follow(&mut self, script: &[String]) {
+        self.script = Some(script.iter().cloned().collect());
+    }
+
+    /// Abandons the script.
+    pub fn stop_following(&mut self) {
+        self.script = None;
+    }
+
+    /// Whether a script is being followed.
+    pub fn is_following(&self) -> bool {
+        self.script.is_some()
+    }
+
+    /// The command on the script's next line, if that is a move.
+    pub fn next_move(&self) -> Option<&str> {
+        let line = self.script.as_ref()?.front()?;
+        is_move(line).then_some(line)
+    }
+
+    /// The same as one of the board's offers, if it is one.
+    pub fn next_offer<'a>(&self, session: &Session, board: &'a Board) -> Option<&'a Offer> {
+        let lab = session.lab(0);
+        let command = lab.normal_form(self.next_move()?).ok()?;
+        board
+            .offers
+            .iter()
+            .find(|offer| is_same(lab, &offer.command, &command))
+    }
+
+    /// Does the script's next line. After the last, it leads on until the attempt is over.
+    ///
+    /// # Errors
+    /// Why that line is not possible, which ends the script.
+    pub fn advance_script(&mut self, session: &mut Session) -> Result<(), String> {
+        let Some(mut script) = self.script.take() else {
+            return Ok(());
+        };
+        let board = self.board(session);
+        let leads_on = board.button.is_some();
+        let line = match self.goal.kind() {
+            Kind::Decide if leads_on => None,
+            _ => script.pop_front(),
+        };
+        match line.as_deref() {
+            None if !leads_on => return Ok(()),
+            None | Some(WAIT) => self.apply(session, &Input::Onward)?,
+            Some(line) => match time_in(line) {
+                Some(at) if (session.now()..=self.goal.until).contains(&at) => {
+                    self.destination = Some(at)
+                }
+                Some(at) => {
+                    return Err(format!(
+                        "{at} is not between {} and {}",
+                        readable(session.now()),
+                        self.goal.until
+                    ));
+                }
+                None => self
+                    .apply(session, &Input::Move(line.to_owned()))
+                    .map_err(|why| why + &suggestion(line, &board))?,
+            },
+        }
+        self.script = Some(script);
+        Ok(())
+    }
+}

@@ -1,0 +1,126 @@
+//! The puzzles that a learner has tried, each with their best run.
+
+use faultline_curriculum::puzzle::Puzzle;
+use faultline_run::Run;
+use faultline_run::format::storage;
+use faultline_session::Session;
+use faultline_sim::FaultKind;
+use faultline_systems::{SystemInfo, Values};
+use serde::{Deserialize, Serialize};
+
+/// A puzzle with what a learner has done.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Tried {
+    /// The puzzle.
+    pub puzzle: Puzzle,
+    /// Whether the learner has begun since the answer was shown.
+    pub begun: bool,
+    /// The run that broke it with the fewest faults.
+    pub best: Option<Run>,
+}
+
+/// The puzzles of a lesson, as the device keeps them.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Puzzles(pub Vec<Tried>);
+
+impl Puzzles {
+    /// Reads what [`Puzzles::to_text`] wrote.
+    pub fn from_text(text: &str) -> Option<Self> {
+        let kind = |name: &String| {
+            FaultKind::KNOWN
+                .iter()
+                .copied()
+                .find(|kind| kind.name() == name)
+        };
+        let tried = |stored: storage::Tried| {
+            Some(Tried {
+                puzzle: Puzzle {
+                    property: stored.puzzle.property,
+                    faults: stored
+                        .puzzle
+                        .faults
+                        .iter()
+                        .map(kind)
+                        .collect::<Option<_>>()?,
+                    par: stored.puzzle.par.into(),
+                },
+                begun: stored.begun,
+                best: stored.best.map(Run::from),
+            })
+        };
+        let all: Option<_> = storage::read(text)?.into_iter().map(tried).collect();
+        all.map(Self)
+    }
+
+    /// As the device keeps it.
+    pub fn to_text(&self) -> String {
+        storage::write(self.0.iter().cloned().map(|tried| {
+            storage::Tried {
+                version: storage::Version,
+                puzzle: storage::Puzzle {
+                    property: tried.puzzle.property,
+                    faults: tried
+                        .puzzle
+                        .faults
+                        .iter()
+                        .map(|kind| kind.name().to_owned())
+                        .collect(),
+                    par: tried.puzzle.par.into(),
+                },
+                begun: tried.begun,
+                best: tried.best.map(Into::into),
+            }
+        }))
+    }
+
+    /// Adds a puzzle on a system; of two on the same run and property the one with fewer faults stays.
+    pub fn add(&mut self, mut puzzle: Puzzle, info: &SystemInfo) {
+        if let Ok(values) = Values::parse(info.params, &puzzle.par.params) {
+            puzzle.par.params = values.differences();
+        }
+        let tried = Tried {
+            puzzle,
+            ..Tried::default()
+        };
+        self.merge(Self(vec![tried]));
+    }
+
+    /// Takes in others, each with the lower par and the better best.
+    pub fn merge(&mut self, others: Self) {
+        let task = |puzzle: &Puzzle| {
+            (
+                puzzle.property.clone(),
+                puzzle.faults.clone(),
+                puzzle.start(),
+            )
+        };
+        for other in others.0 {
+            let wanted = task(&other.puzzle);
+            let Some(known) = self.0.iter_mut().find(|one| task(&one.puzzle) == wanted) else {
+                self.0.push(other);
+                continue;
+            };
+            if other.puzzle.par() < known.puzzle.par() {
+                known.puzzle = other.puzzle;
+            }
+            let both = known.best.take().into_iter().chain(other.best);
+            known.best = both.min_by_key(Run::fault_count);
+        }
+    }
+
+    /// Keeps a session's run where it is the learner's best; whether it is that anywhere.
+    pub fn keep(&mut self, session: &Session) -> bool {
+        let mut is_best = false;
+        for Tried { puzzle, best, .. } in self.0.iter_mut().filter(|one| one.begun) {
+            let Some(attempt) = puzzle.attempt(session) else {
+                continue;
+            };
+            let before = best.as_ref().map(Run::fault_count);
+            let is_good = attempt.refused.is_none() && attempt.broken.is_some();
+            if is_good && before.is_none_or(|before| attempt.faults < before) {
+                (*best, is_best) = (Some(session.run()), true);
+            }
+        }
+        is_best
+    }
+}

@@ -1,0 +1,44 @@
+//! What a script's line probably meant, when a goal refuses it.
+
+use faultline_goals::{Board, Offer};
+use faultline_systems::commands::ANSWER;
+use faultline_systems::text::listed;
+
+/// The most moves that a message names.
+const MOVES_MAX: usize = 6;
+
+/// The end of the refusal of a line, from its semicolon; empty if there is nothing to suggest.
+pub(crate) fn suggestion(line: &str, board: &Board) -> String {
+    let stops = board.dials.iter().flat_map(|dial| &dial.stops);
+    let offers: Vec<_> = board.offers.iter().chain(stops).collect();
+    // A shell splits a move that has no quotes around it.
+    let begun = offers.iter().find(|offer| {
+        let verb = offer.command.split_once(' ').map(|(verb, _)| verb);
+        verb == Some(line)
+    });
+    let example = begun.map(|offer| &*offer.command);
+    if let Some(example) = example.or((line == "at").then_some("at 2s")) {
+        return format!("; write the whole move in quotes, as in \"{example}\"");
+    }
+    let quoted = |is_meant: &dyn Fn(&Offer) -> bool| -> Vec<String> {
+        let meant = offers.iter().filter(|offer| is_meant(offer));
+        meant.map(|offer| format!("{:?}", offer.command)).collect()
+    };
+    let mut meant = quoted(&|offer| {
+        let (_, value) = offer.command.split_once([' ', '=']).unwrap_or_default();
+        let names = [value, offer.label.as_str()];
+        offer.command != line && names.iter().any(|name| name.eq_ignore_ascii_case(line))
+    });
+    if meant.is_empty() && !is_answer(line) {
+        meant = quoted(&|offer| is_answer(&offer.command));
+    }
+    match meant.len() {
+        0 => String::new(),
+        1..=MOVES_MAX => format!("; use {}", listed(&meant, "or")),
+        _ => format!("; use a move such as {}", meant[0]),
+    }
+}
+
+fn is_answer(command: &str) -> bool {
+    command.split(' ').next() == Some(ANSWER)
+}

@@ -1,0 +1,118 @@
+//! `course.toml`: the course's title, the built-in lessons that it includes, and its tracks.
+
+use faultline_curriculum::{Track, text_problem};
+use faultline_input::nearest::did_you_mean;
+use faultline_parser::folder::COURSE_FILE;
+use faultline_parser::manifest::{self, Text};
+use faultline_parser::{Diagnostics, Files, Source};
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::Selection;
+
+/// Characters of a course's title.
+const MAX_TITLE: usize = 60;
+/// Characters of a course's description.
+const MAX_DESCRIPTION: usize = 300;
+
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CourseFile {
+    pub title: Option<Text>,
+    pub description: Option<Text>,
+    #[serde(default)]
+    pub include: Vec<Text>,
+    #[serde(default)]
+    pub featured: Vec<Text>,
+    #[serde(default)]
+    pub optional: Vec<Text>,
+    #[serde(default)]
+    tracks: Vec<Spanned<Track>>,
+    /// The tracks of earlier releases, which other courses may still name.
+    #[serde(default)]
+    pub former_tracks: Vec<Track>,
+}
+
+impl CourseFile {
+    /// The file among these. It is empty if it is missing or malformed, which [`check`] reports.
+    pub fn of(files: &Files) -> Self {
+        let text = files.get(COURSE_FILE);
+        text.and_then(|text| toml::from_str(text).ok())
+            .unwrap_or_default()
+    }
+
+    pub fn tracks(&self) -> impl Iterator<Item = &Track> {
+        self.tracks.iter().map(Spanned::get_ref)
+    }
+}
+
+/// Why a text cannot be a course's title; none if it can.
+pub fn title_problem(title: &str) -> Option<String> {
+    text_problem(title, MAX_TITLE)
+}
+
+/// Checks a course's own file, and returns its tracks, each with where it stands in the file.
+pub(crate) fn check(selection: &Selection, diagnostics: &mut Diagnostics) -> Vec<(Track, usize)> {
+    let Some(text) = selection.files.get(COURSE_FILE) else {
+        if !selection.base.contains_key(COURSE_FILE) {
+            diagnostics.add_file(COURSE_FILE, "this file is missing; it lists the tracks");
+        }
+        return Vec::new();
+    };
+    let source = Source {
+        path: COURSE_FILE,
+        text,
+    };
+    let file: CourseFile = manifest::read(&source, diagnostics).unwrap_or_default();
+    for (name, text, most) in [
+        ("title", &file.title, MAX_TITLE),
+        ("description", &file.description, MAX_DESCRIPTION),
+    ] {
+        if let Some(text) = text
+            && let Some(problem) = text_problem(text.get_ref(), most)
+        {
+            diagnostics.add(&source, text.span(), format!("the {name} {problem}"));
+        }
+    }
+    for name in &file.include {
+        if let Err(problem) = selection.built_in(name.get_ref()) {
+            diagnostics.add(&source, name.span(), problem);
+        }
+    }
+    let known = selection.known();
+    for list in [&file.featured, &file.optional] {
+        for (index, name) in list.iter().enumerate() {
+            let slug = name.get_ref();
+            if !known.contains(&**slug) {
+                let hint = did_you_mean(slug, known.iter().copied());
+                diagnostics.add(
+                    &source,
+                    name.span(),
+                    format!("{slug:?} is not a lesson{hint}"),
+                );
+            } else if list[..index].contains(name) {
+                diagnostics.add(&source, name.span(), format!("{slug:?} is listed twice"));
+            }
+        }
+    }
+    let mut tracks: Vec<(Track, usize)> = Vec::new();
+    for track in file.tracks {
+        let span = track.span();
+        let track = track.into_inner();
+        if tracks.iter().any(|(other, _)| other.id == track.id) {
+            let message = format!("duplicate track {:?}", track.id);
+            diagnostics.add(&source, span.clone(), message);
+        }
+        for (name, text, most) in [
+            ("id", &track.id, 40),
+            ("title", &track.title, 60),
+            ("summary", &track.summary, 200),
+        ] {
+            if let Some(problem) = text_problem(text, most) {
+                diagnostics.add(&source, span.clone(), format!("a track's {name} {problem}"));
+            }
+        }
+        tracks.push((track, span.start));
+    }
+    tracks
+}

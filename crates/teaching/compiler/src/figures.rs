@@ -1,0 +1,297 @@
+//! Checks the numbers in a step's text against the run.
+
+use faultline_curriculum::{Block, Found, Readings, Step, plain};
+use faultline_parser::Diagnostics;
+use faultline_parser::manifest::FigureEntry;
+use faultline_run::{Action, Run};
+use faultline_session::Session;
+use faultline_sim::Span;
+use faultline_view::sentences;
+
+use crate::draft::Draft;
+use crate::screens;
+
+/// A number as it is written.
+#[derive(Clone, Debug, PartialEq)]
+struct Number {
+    text: String,
+    value: f64,
+    /// How far its last digit allows the true value to be.
+    tolerance: f64,
+    /// What follows it.
+    unit: Unit,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Unit {
+    None,
+    Percent,
+    Seconds,
+    Milliseconds,
+}
+
+impl Number {
+    fn rounds(&self, exact: f64) -> bool {
+        (self.value - exact).abs() <= self.tolerance * (1.0 + 1e-9)
+    }
+
+    /// Whether it quotes another number, perhaps rounded or in another unit of time.
+    fn quotes(&self, other: &Number) -> bool {
+        match (self.unit, other.unit) {
+            (Unit::Seconds, Unit::Milliseconds) => self.rounds(other.value / 1e3),
+            (Unit::Milliseconds, Unit::Seconds) => self.rounds(other.value * 1e3),
+            (own, its) => (own == its || its == Unit::None) && self.rounds(other.value),
+        }
+    }
+
+    /// Whether it states a metric's value. Metrics count time in milliseconds, and a share may be
+    /// a fraction.
+    fn states(&self, metric: f64) -> bool {
+        match self.unit {
+            Unit::Seconds => self.rounds(metric / 1e3) || self.rounds(metric),
+            Unit::Percent => self.rounds(metric) || self.rounds(metric * 100.0),
+            Unit::None | Unit::Milliseconds => self.rounds(metric),
+        }
+    }
+}
+
+/// The numbers of a text. Digits within a name, as in "p95", "2PC" or "SHA-256", are none.
+fn numbers(text: &str) -> Vec<Number> {
+    let (mut found, mut rest) = (Vec::new(), text);
+    while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
+        let before = rest[..start].strip_suffix('-').unwrap_or(&rest[..start]);
+        let is_in_name = before.ends_with(|c: char| c.is_alphabetic() || c == '_');
+        let from = &rest[start..];
+        let length = from.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',');
+        let digits = from[..length.unwrap_or(from.len())].trim_end_matches(['.', ',']);
+        rest = &from[digits.len()..];
+        if is_in_name || rest.starts_with(char::is_uppercase) {
+            continue;
+        }
+        let word = rest.trim_start();
+        let unit = match word.split(|c: char| !c.is_alphabetic()).next() {
+            _ if word.starts_with('%') => Unit::Percent,
+            Some("s" | "second" | "seconds") => Unit::Seconds,
+            Some("ms" | "millisecond" | "milliseconds") => Unit::Milliseconds,
+            _ => Unit::None,
+        };
+        // "1,000" is one number, and "1,2" is two.
+        let is_grouped = digits.split(',').skip(1).all(|group| {
+            group
+                .split('.')
+                .next()
+                .is_some_and(|whole| whole.len() == 3)
+        });
+        let parts = match is_grouped {
+            true => vec![digits],
+            false => digits.split(',').collect(),
+        };
+        found.extend(parts.into_iter().filter_map(|text| {
+            let decimals = text.split_once('.').map_or(0, |(_, rest)| rest.len());
+            Some(Number {
+                text: text.to_owned(),
+                value: text.replace(',', "").parse().ok()?,
+                tolerance: (0..decimals).fold(0.5, |half, _| half / 10.0),
+                unit,
+            })
+        }));
+    }
+    found
+}
+
+/// What a step's chart gives its text to refer to.
+pub(crate) struct Charted {
+    pub step: usize,
+    /// What it may highlight.
+    pub labels: Vec<String>,
+    /// Texts whose numbers it may quote.
+    pub sources: Vec<String>,
+}
+
+/// Follows a lesson from step to step, since a step may look back at the one before.
+#[derive(Default)]
+pub(crate) struct FigureCheck {
+    before: Vec<Number>,
+}
+
+impl FigureCheck {
+    /// Checks the declared figures of the step that a session is at and, in a lesson of format 3,
+    /// that every other number in its text has a source.
+    pub fn step(
+        &mut self,
+        draft: &Draft,
+        session: &Session,
+        chart: Option<&Charted>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let index = session.step_index();
+        let entry = &draft.manifest.steps.get_ref()[index];
+        let text = text_at(&draft.lesson.steps, index);
+        let mut known = sources(session, &draft.lesson.steps[index]);
+        known.extend(
+            chart
+                .iter()
+                .flat_map(|chart| &chart.sources)
+                .flat_map(|text| numbers(text)),
+        );
+        for figure in &entry.figures {
+            if let Some(problem) = problem(figure, &text, session) {
+                diagnostics.add(&draft.toml, figure.says.span(), problem);
+            }
+            known.extend(numbers(figure.says.get_ref()));
+        }
+        for constant in &entry.constants {
+            if !text.contains(constant.get_ref()) {
+                diagnostics.add(&draft.toml, constant.span(), NOT_IN_TEXT);
+            }
+            known.extend(numbers(constant.get_ref()));
+        }
+        let has_source = |number: &Number| {
+            let mut sources = known.iter().chain(&self.before);
+            sources.any(|source| number.quotes(source))
+        };
+        for number in numbers(&text) {
+            if draft.manifest.is_strict() && !has_source(&number) {
+                let message = format!(
+                    "the number {} in this step's text is neither on the stage nor in the run's \
+                     set-up; list it under `figures` or `constants`",
+                    number.text
+                );
+                diagnostics.add(&draft.toml, entry.id.span(), message);
+            }
+        }
+        self.before = known;
+    }
+}
+
+const NOT_IN_TEXT: &str = "this step's text does not contain these words";
+
+/// The number in a figure's words.
+fn stated(says: &str, text: &str) -> Result<Number, &'static str> {
+    match &numbers(says)[..] {
+        _ if !text.contains(says) => Err(NOT_IN_TEXT),
+        [number] => Ok(number.clone()),
+        _ => Err("a figure's words must contain exactly one number, in digits"),
+    }
+}
+
+/// What is wrong with words that state a point of a sweep, in the chart's unit or the metric's.
+pub(crate) fn misquotation(says: &str, text: &str, [shown, metric]: [f64; 2]) -> Option<String> {
+    match stated(says, text) {
+        Ok(number) if number.rounds(shown) || number.states(metric) => None,
+        Ok(_) => Some(format!(
+            "the text says {says:?}, but the sweep gives {shown}"
+        )),
+        Err(problem) => Some(problem.to_owned()),
+    }
+}
+
+/// What is wrong with a declared figure.
+fn problem(figure: &FigureEntry, text: &str, session: &Session) -> Option<String> {
+    let says = figure.says.get_ref();
+    let number = match stated(says, text) {
+        Ok(number) => number,
+        Err(problem) => return Some(problem.to_owned()),
+    };
+    let pane = match &figure.pane {
+        Some(id) => (0..session.pane_count()).find(|pane| session.pane_id(*pane) == id),
+        None => Some(0),
+    };
+    let Some(pane) = pane else {
+        return Some("there is no such pane at this step".to_owned());
+    };
+    match Readings::of(session.lab(pane)).find(&figure.metric) {
+        Some(Found::Number(found)) if number.states(found) => None,
+        Some(found) => Some(format!("the text says {says:?}, but the run gives {found}")),
+        None => Some(format!("there is no {:?} at this step", figure.metric)),
+    }
+}
+
+/// All that a reader sees of the text at a step, which includes the feedback on the step before.
+pub(crate) fn text_at(steps: &[Step], index: usize) -> String {
+    let step = &steps[index];
+    let feedback = steps[..index].last().map(|before| plain(&before.feedback));
+    let mut parts = vec![
+        step.event.clone(),
+        feedback.unwrap_or_default(),
+        plain(&step.say),
+    ];
+    parts.extend(step.why.iter().map(Block::plain));
+    parts.join("\n")
+}
+
+/// The numbers on the stage, in the run's set-up, and in what the step's button will do.
+fn sources(session: &Session, step: &Step) -> Vec<Number> {
+    let mut texts = screens::mechanism_texts(session);
+    for (pane, view) in screens::views(session).iter().enumerate() {
+        texts.extend(sentences::headline(view));
+        texts.extend(sentences::panel(&view.stage.clone().into()));
+        let values = session.lab(pane).values();
+        let params = session.system().params.iter();
+        texts.extend(params.filter_map(|spec| Some(values.get(spec.name)?.to_string())));
+        texts.extend(
+            session
+                .lab(pane)
+                .node_names()
+                .iter()
+                .take(9)
+                .map(ToString::to_string),
+        );
+    }
+    texts.extend(set_up(&session.run()));
+    let Action {
+        run,
+        set,
+        commands,
+        play,
+        code,
+        ..
+    } = &step.action;
+    texts.extend(run.iter().flat_map(set_up));
+    texts.extend(set.iter().map(|(_, value)| value.clone()));
+    texts.extend(commands.iter().chain([play, code]).cloned());
+    texts.extend(step.checks.iter().map(|check| check.says.clone()));
+    texts.iter().flat_map(|text| numbers(text)).collect()
+}
+
+fn set_up(run: &Run) -> Vec<String> {
+    let time = |nanos| Span::from_nanos(nanos).to_string();
+    let mut texts = vec![time(run.at), run.code.clone()];
+    let own = run.panes.iter().flat_map(|pane| &pane.set);
+    texts.extend(run.params.iter().chain(own).map(|(_, value)| value.clone()));
+    for command in &run.commands {
+        texts.extend([time(command.at), command.text.clone()]);
+    }
+    texts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_read_with_their_units_and_not_from_names() {
+        let text = "Nodes 1,2 sent 1,000.5 in 2.50 s, 74.6% by 9ms. p95, 2PC, key_7 and SHA-256 cost $17,000.";
+        let read: Vec<_> = numbers(text)
+            .iter()
+            .map(|one| (one.value, one.unit))
+            .collect();
+        let expected = [
+            (1.0, Unit::None),
+            (2.0, Unit::None),
+            (1000.5, Unit::None),
+            (2.5, Unit::Seconds),
+            (74.6, Unit::Percent),
+            (9.0, Unit::Milliseconds),
+            (17000.0, Unit::None),
+        ];
+        assert_eq!(read, expected);
+    }
+
+    #[test]
+    fn a_quotation_may_round_and_convert_but_not_differ() {
+        let quotes = |own, other| numbers(own)[0].quotes(&numbers(other)[0]);
+        assert!(quotes("75%", "74.6%") && quotes("1.3 s", "1250ms") && quotes("500 ms", "0.5s"));
+        assert!(!quotes("74%", "74.6%") && !quotes("74.6%", "75%") && !quotes("5 s", "5%"));
+    }
+}

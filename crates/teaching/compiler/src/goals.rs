@@ -1,0 +1,99 @@
+//! `goals.toml`: reading a lesson's goals.
+
+mod file;
+pub(crate) mod incident;
+mod proof;
+mod reader;
+mod terms;
+
+pub(crate) use proof::prove;
+
+use std::ops::Range;
+
+use faultline_curriculum::Lesson;
+use faultline_goals::Goal;
+use faultline_parser::folder::{GOALS, INCIDENT};
+use faultline_parser::{Diagnostics, Files, Source};
+use faultline_sim::Time;
+use faultline_systems::Values;
+
+use reader::Reader;
+
+/// The most goals of a lesson.
+const MAX_GOALS: usize = 20;
+
+/// What is wrong, and where in the file.
+type Problem = (Range<usize>, String);
+
+/// A goal with the place of its id in the file; none for a puzzle that the file does not mention.
+type Located = (Goal, Option<Range<usize>>);
+
+/// The goals of a lesson that was compiled from these files: those of its steps in order, and then
+/// its challenges.
+pub fn goals_of(files: &Files, lesson: &Lesson) -> Vec<Goal> {
+    let goals = read(files, lesson, &mut Diagnostics::default());
+    goals.into_iter().map(|(goal, _)| goal).collect()
+}
+
+fn source<'a>(files: &'a Files, lesson: &Lesson) -> Option<Source<'a>> {
+    let (path, text) = files.get_key_value(&format!("{}/{GOALS}", lesson.slug))?;
+    Some(Source { path, text })
+}
+
+pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<Located> {
+    let system = faultline_systems::find(&lesson.opening.system);
+    // A story has the slug of the lesson on which it is told, but steps of its own.
+    let Some(system) = system.filter(|_| lesson.story.is_none()) else {
+        return Vec::new();
+    };
+    let end = lesson.duration.parse().unwrap_or(Time::ZERO);
+    let puzzles = lesson.puzzles.iter().map(|puzzle| {
+        let lab = (system.start)(&Values::defaults(system.params), puzzle.par.seed);
+        Goal::of_puzzle(puzzle, &lab, end, lesson.speed)
+    });
+    let mut puzzles: Vec<Goal> = puzzles.collect();
+    let mut goals: Vec<Located> = Vec::new();
+    if let Some(source) = source(files, lesson) {
+        let entries =
+            file::parse(source.text).map_err(|error| diagnostics.add_toml_error(&source, &error));
+        let is_incident = files.contains_key(&format!("{}/{INCIDENT}", lesson.slug));
+        for (entry, terms) in entries.unwrap_or_default() {
+            let place = entry.id.span();
+            let goal = match Reader::new(lesson, system, &entry).goal(&terms, &mut puzzles) {
+                Ok(goal) if is_incident => {
+                    incident::adapt(goal, system).map_err(|why| (place.clone(), why))
+                }
+                other => other,
+            };
+            match goal {
+                Ok(goal) if goals.iter().any(|(other, _)| other.id == goal.id) => {
+                    diagnostics.add(&source, place, format!("duplicate goal {:?}", goal.id));
+                }
+                Ok(_) if goals.len() == MAX_GOALS => {
+                    diagnostics.add(
+                        &source,
+                        place,
+                        format!("a lesson may have at most {MAX_GOALS} goals"),
+                    );
+                }
+                Ok(goal) => goals.push((goal, Some(place))),
+                Err((span, message)) => diagnostics.add(&source, span, message),
+            }
+        }
+    }
+    for (index, mut puzzle) in puzzles.into_iter().enumerate() {
+        if goals.iter().any(|(other, _)| other.id == puzzle.id) {
+            puzzle.id = format!("{}-{}", puzzle.id, index + 1);
+            puzzle.start.step.clone_from(&puzzle.id);
+        }
+        goals.push((puzzle, None));
+    }
+    goals.sort_by_key(|(goal, _)| {
+        lesson
+            .steps
+            .iter()
+            .position(|step| step.id == goal.id)
+            .unwrap_or(usize::MAX)
+    });
+    goals
+}

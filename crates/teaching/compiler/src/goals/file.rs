@@ -1,0 +1,222 @@
+//! The layout of `goals.toml`. Unknown names are refused.
+
+use std::collections::BTreeMap;
+
+use faultline_goals::deciding::Choice;
+use faultline_goals::moves::Verb;
+use faultline_parser::manifest::{CommandEntry, RunEntry, Scalar, Settings, Text};
+use faultline_view::arrangement::Shown;
+use serde::Deserialize;
+use toml::Spanned;
+use toml::de::{DeTable, DeValue, Deserializer, Error};
+
+/// The fields of [`Entry`]. The others depend on the goal's kind.
+const COMMON: [&str; 15] = [
+    "id", "kind", "puzzle", "title", "task", "run", "until", "speed", "view", "hide", "rules",
+    "hints", "won", "lost", "let",
+];
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    #[serde(default)]
+    goals: Vec<Entry>,
+}
+
+/// Which terms an entry has. It is not the goal's own `Kind`, which no other crate can match in full.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Kind {
+    Break,
+    Tune,
+    Decide,
+    Diagnose,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Entry {
+    pub id: Text,
+    kind: Kind,
+    pub puzzle: Option<Text>,
+    pub title: Option<Text>,
+    pub task: Option<Text>,
+    pub run: Option<RunEntry>,
+    pub until: Option<Text>,
+    pub speed: Option<Spanned<f64>>,
+    pub view: Option<Shown>,
+    #[serde(default)]
+    pub hide: Vec<String>,
+    #[serde(default)]
+    pub rules: Vec<Text>,
+    pub hints: Vec<Text>,
+    pub won: Text,
+    #[serde(default)]
+    pub lost: Vec<Lost>,
+    #[serde(default, rename = "let")]
+    pub names: BTreeMap<String, Text>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Lost {
+    #[serde(rename = "if")]
+    pub condition: Option<Text>,
+    pub say: Text,
+}
+
+pub(super) enum TermsEntry {
+    Break(Break),
+    Tune(Tune),
+    Decide(Decide),
+    Diagnose(Diagnose),
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Break {
+    pub moves: Vec<Spanned<Move>>,
+    pub max_moves: Option<usize>,
+    pub checklist: Vec<Item>,
+    pub ends: Option<Text>,
+    pub button: Option<Text>,
+    pub stops: Vec<Stop>,
+    pub stop_every: Option<Text>,
+    pub stop_on: Option<Text>,
+    pub solution: Vec<String>,
+    pub near_misses: Vec<Vec<String>>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Move {
+    #[serde(rename = "do")]
+    pub verbs: Vec<Verb>,
+    pub command: Option<String>,
+    pub label: Option<Text>,
+    pub detail: Option<Text>,
+    pub nodes: Vec<String>,
+    pub messages: Option<Text>,
+    #[serde(rename = "if")]
+    pub condition: Option<Text>,
+    pub limit: Option<usize>,
+    pub advance: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Item {
+    pub says: Text,
+    pub shows: Option<Text>,
+    pub end: Option<Text>,
+    pub once: Option<Text>,
+    pub then: Option<Text>,
+    pub always: Option<Text>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Stop {
+    pub at: Text,
+    pub button: Text,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Tune {
+    pub settings: Vec<Setting>,
+    #[serde(default)]
+    pub seeds: Vec<u64>,
+    #[serde(default)]
+    pub scenarios: Vec<Scenario>,
+    pub checklist: Vec<Item>,
+    pub ends: Option<Text>,
+    pub chart: Option<Chart>,
+    pub solution: Settings,
+    pub near_misses: Vec<Settings>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Setting {
+    pub param: Text,
+    pub label: Text,
+    pub values: Vec<Spanned<Scalar>>,
+    pub labels: Option<Vec<Text>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Scenario {
+    pub name: Text,
+    #[serde(default)]
+    pub params: Settings,
+    #[serde(default)]
+    pub timeline: Vec<CommandEntry>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Chart {
+    pub value: Text,
+    pub label: Text,
+    pub at_most: Option<f64>,
+    pub at_least: Option<f64>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Decide {
+    pub decision: Text,
+    pub rounds: usize,
+    #[serde(default)]
+    pub mistakes: usize,
+    pub ask: Text,
+    pub choices: Vec<Spanned<Choice>>,
+    pub answer: Text,
+    pub accept: Option<Text>,
+    pub because: Text,
+    pub command: Option<Text>,
+    pub show: Option<Text>,
+    pub solution: Vec<String>,
+    pub near_misses: Vec<Vec<String>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Diagnose {
+    pub causes: Vec<Cause>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Cause {
+    pub value: Text,
+    pub label: Text,
+    pub detail: Option<Text>,
+    pub refuted: Option<Text>,
+}
+
+/// Reads each goal in two parts, because serde's `flatten` would lose the places of errors.
+pub(super) fn parse(text: &str) -> Result<Vec<(Entry, TermsEntry)>, Error> {
+    let root = DeTable::parse(text)?;
+    let file = File::deserialize(Deserializer::from(root.clone()))?;
+    let tables = match root.get_ref().get("goals").map(Spanned::get_ref) {
+        Some(DeValue::Array(tables)) => &tables[..],
+        _ => &[],
+    };
+    let whole = |(entry, table): (Entry, &Spanned<DeValue>)| {
+        let mut rest = table.get_ref().as_table().cloned().unwrap_or_default();
+        for name in COMMON {
+            rest.remove(name);
+        }
+        let rest = Deserializer::from(Spanned::new(table.span(), rest));
+        let terms = match entry.kind {
+            Kind::Break => TermsEntry::Break(Deserialize::deserialize(rest)?),
+            Kind::Tune => TermsEntry::Tune(Deserialize::deserialize(rest)?),
+            Kind::Diagnose => TermsEntry::Diagnose(Deserialize::deserialize(rest)?),
+            Kind::Decide => TermsEntry::Decide(Deserialize::deserialize(rest)?),
+        };
+        Ok((entry, terms))
+    };
+    file.goals.into_iter().zip(tables).map(whole).collect()
+}

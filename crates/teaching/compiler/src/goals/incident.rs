@@ -1,0 +1,88 @@
+//! `incident.toml`: reading what makes a lesson an incident.
+
+mod file;
+mod proof;
+mod reader;
+mod response;
+mod values;
+
+pub(super) use proof::prove;
+pub(super) use response::adapt;
+
+use faultline_curriculum::{Lesson, Link};
+use faultline_incidents::Incident;
+use faultline_input::nearest::did_you_mean;
+use faultline_parser::folder::INCIDENT;
+use faultline_parser::{Diagnostics, Files, Source};
+
+use super::goals_of;
+use crate::Selection;
+use file::File;
+
+/// The incident of a lesson that was compiled from these files, if it is one.
+pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
+    let (_, file) = parse(files, &lesson.slug, &mut Diagnostics::default())?;
+    reader::read(files, &file, lesson, &goals_of(files, lesson)).ok()
+}
+
+/// The incidents whose post-mortems link to a lesson.
+pub fn incidents_about(files: &Files, slug: &str) -> Vec<Link> {
+    let is_about = |incident: &&str| {
+        parse(files, incident, &mut Diagnostics::default()).is_some_and(|(_, file)| {
+            file.post_mortem
+                .lessons
+                .iter()
+                .any(|one| one.get_ref() == slug)
+        })
+    };
+    files
+        .keys()
+        .filter_map(|path| path.strip_suffix(INCIDENT)?.strip_suffix('/'))
+        .filter(is_about)
+        .filter_map(|incident| link_to(files, incident))
+        .collect()
+}
+
+/// None if the course leaves that lesson out.
+fn link_to(files: &Files, slug: &str) -> Option<Link> {
+    let manifest: toml::Table = toml::from_str(files.get(&format!("{slug}/lesson.toml"))?).ok()?;
+    let title = manifest.get("title")?.as_str()?;
+    Some(Link::new(slug.to_owned(), title.to_owned()))
+}
+
+fn parse<'a>(
+    files: &'a Files,
+    slug: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<(Source<'a>, File)> {
+    let (path, text) = files.get_key_value(&format!("{slug}/{INCIDENT}"))?;
+    let source = Source { path, text };
+    let file = toml::from_str(text).map_err(|error| diagnostics.add_toml_error(&source, &error));
+    Some((source, file.ok()?))
+}
+
+/// Reports what is wrong with the file, without playing anything.
+pub(crate) fn check(selection: &Selection, lesson: &Lesson, diagnostics: &mut Diagnostics) {
+    let files = selection.files();
+    let Some((source, file)) = parse(files, &lesson.slug, diagnostics) else {
+        return;
+    };
+    // A goal with a mistake would be reported again, as a missing act.
+    if !diagnostics.any_in(&lesson.slug)
+        && let Err((span, message)) = reader::read(files, &file, lesson, &goals_of(files, lesson))
+    {
+        diagnostics.add(&source, span, message);
+    }
+    let known = selection.known();
+    for place in &file.post_mortem.lessons {
+        let slug = place.get_ref().as_str();
+        if !known.contains(slug) {
+            let hint = did_you_mean(slug, known.iter().copied());
+            diagnostics.add(
+                &source,
+                place.span(),
+                format!("there is no lesson {slug:?}{hint}"),
+            );
+        }
+    }
+}

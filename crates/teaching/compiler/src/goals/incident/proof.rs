@@ -1,0 +1,207 @@
+//! Proving an incident by playing it: the alert fires, nothing names the cause too soon, and the
+//! remedy brings a recovery.
+
+use faultline_attempts::Headless;
+use faultline_curriculum::words::{has_phrase, stems};
+use faultline_curriculum::{Block, Course, Lesson, plain};
+use faultline_goals::Goal;
+use faultline_incidents::{Health, Incident, Shift};
+use faultline_parser::{Diagnostics, Files};
+use faultline_run::{Engine, TimedCommand};
+use faultline_session::Session;
+
+use super::file::File;
+use super::reader::{self, general};
+use super::values::Audit;
+use crate::goals::reader::problem;
+use crate::goals::{Problem, goals_of};
+
+/// More cards than this leave no room for the charts.
+const MAX_CARDS: usize = 8;
+
+pub fn prove(
+    files: &Files,
+    course: &Course,
+    lesson: &Lesson,
+    engine: Option<&dyn Engine>,
+    diagnostics: &mut Diagnostics,
+) {
+    let Some((source, file)) = super::parse(files, &lesson.slug, diagnostics) else {
+        return;
+    };
+    let goals = goals_of(files, lesson);
+    let (Ok(incident), Ok([diagnosis, response, redesign])) = (
+        reader::read(files, &file, lesson, &goals),
+        reader::acts(&goals),
+    ) else {
+        return;
+    };
+    let mut proof = Proof {
+        file: &file,
+        incident: &incident,
+        lesson,
+        problems: Vec::new(),
+    };
+    // A goal that cannot be played has been reported as such.
+    let open = |goal: &Goal| Headless::open(course, goal, &goal.start, engine);
+    if let Ok(attempt) = open(diagnosis) {
+        proof.evidence(&attempt);
+    }
+    if let Ok(mut attempt) = open(response) {
+        let mut audit = Audit::new(&file, &incident);
+        audit.watch(attempt.session());
+        proof.remedy(&mut attempt, response);
+        audit.watch(attempt.session());
+        if let Some(session) = every_action(course, &incident, response, engine) {
+            audit.watch(&session);
+        }
+        proof.problems.extend(audit.problems());
+    }
+    proof.continuity(diagnosis, response);
+    for act in [response, redesign] {
+        if act.start.commands != diagnosis.start.commands {
+            proof.problems.push(general(format!("the goal {:?} must replay the same trigger, but its timeline differs from the diagnosis's", act.id)));
+        }
+    }
+    for (span, message) in proof.problems {
+        diagnostics.add(&source, span, message);
+    }
+}
+
+/// A run that takes every action in turn, which costs one recording rather than one for each. It
+/// ignores the cards' conditions, so a program that fails on it is not at fault.
+fn every_action(
+    course: &Course,
+    incident: &Incident,
+    response: &Goal,
+    engine: Option<&dyn Engine>,
+) -> Option<Session> {
+    let mut run = response.start.clone();
+    let period = response.until.since(response.begins()).as_nanos();
+    let gap = period.checked_div(incident.actions.len() as u64)?;
+    for (index, (command, _)) in (0..).zip(&incident.actions) {
+        run.place(TimedCommand::new(response.start.at + index * gap, command));
+    }
+    let mut session = Session::open(course, run).ok()?;
+    while let Some(request) = session.wanted_recording() {
+        session.play(engine?.record(&request).ok()?).ok()?;
+    }
+    Some(session)
+}
+
+struct Proof<'a> {
+    file: &'a File,
+    incident: &'a Incident,
+    lesson: &'a Lesson,
+    problems: Vec<Problem>,
+}
+
+impl Proof<'_> {
+    /// The learner must respond to the very outage that they have diagnosed.
+    fn continuity(&mut self, diagnosis: &Goal, response: &Goal) {
+        let mut refuse = |why: &str| {
+            let message = format!("in lesson.toml, the step {:?} {why}", response.id);
+            self.problems.push(general(message));
+        };
+        let (begins, takeover) = (response.begins(), diagnosis.begins());
+        if begins < takeover {
+            refuse(&format!(
+                "begins at {begins}, before the diagnosis at {takeover}"
+            ));
+        }
+        if response.start.seed != diagnosis.start.seed {
+            refuse("must have the same seed as the diagnosis");
+        }
+        if response.start.params != diagnosis.start.params {
+            refuse("must have the same parameters as the diagnosis");
+        }
+    }
+
+    fn evidence(&mut self, attempt: &Headless) {
+        let (session, takeover) = (attempt.session(), self.incident.takeover);
+        let shift = self.incident.observe(session);
+        if shift.health(takeover).0 != Health::Firing {
+            let message =
+                format!("the alert is not firing at {takeover}, when the learner takes over");
+            self.problems.push(problem(&self.file.alert.when, message));
+        }
+        for name in self.file.nodes.iter().flat_map(|entry| &entry.names) {
+            if session.lab(0).inspect(name.get_ref()).is_none() {
+                self.problems.push(problem(
+                    name,
+                    format!("there is no node {:?}", name.get_ref()),
+                ));
+            }
+        }
+        for (place, text) in self.early_texts(&shift) {
+            for word in &self.file.spoilers {
+                if has_phrase(&stems(&text), &stems(word.get_ref())) {
+                    let message = format!("{:?} gives the cause away in {place}", word.get_ref());
+                    self.problems.push(problem(word, message));
+                }
+            }
+        }
+    }
+
+    /// What the learner is told before naming the cause, and where.
+    fn early_texts(&self, shift: &Shift) -> Vec<(String, String)> {
+        let Self {
+            lesson, incident, ..
+        } = self;
+        let mut texts = Vec::new();
+        let mut add = |place: &str, text: &str| texts.push((place.to_owned(), text.to_owned()));
+        add("the folder's name", &lesson.slug);
+        add("the title", &lesson.title);
+        add("the subtitle", &lesson.subtitle);
+        add("the promise", &lesson.promise);
+        add("teaches", &lesson.teaches.join(" "));
+        add("the alert", &incident.alert);
+        add("the alert", shift.health(incident.takeover).1);
+        for block in &lesson.intro {
+            match block {
+                Block::Code(text) => add("the introduction", text),
+                _ => add("the introduction", &block.plain()),
+            }
+        }
+        for entry in shift.timeline(incident.takeover) {
+            add("an event that is not secret", &entry.says);
+        }
+        for step in &lesson.steps {
+            add(
+                &format!("the step {:?}", step.id),
+                &format!("{} {}", step.event, plain(&step.say)),
+            );
+            if step.id == incident.diagnosis {
+                break;
+            }
+        }
+        texts
+    }
+
+    fn remedy(&mut self, attempt: &mut Headless, response: &Goal) {
+        let idle = self.incident.observe(attempt.session());
+        let mut cards = 0;
+        let played = attempt.finish(&response.solution, &mut |now| {
+            cards = cards.max(now.board().offers.len())
+        });
+        if played.is_err() {
+            return;
+        }
+        if cards > MAX_CARDS {
+            self.problems.push(general(format!(
+                "{cards} actions are on offer at once; at most {MAX_CARDS} fit"
+            )));
+        }
+        let remedied = self.incident.observe(attempt.session());
+        self.problems.extend(remedied.flaw().map(general));
+        let message = match (remedied.score().recovery, idle.score().recovery) {
+            (None, _) => "the service is not healthy at the end of the solution",
+            (Some(with), Some(without)) if without <= with => {
+                "the service recovers just as soon if the learner does nothing"
+            }
+            _ => return,
+        };
+        self.problems
+            .push(problem(&self.file.score.healthy, message));
+    }
+}

@@ -1,0 +1,293 @@
+//! Making an incident of its file and its lesson's goals.
+
+use std::ops::{Range, RangeInclusive};
+
+use faultline_curriculum::{Lesson, Link};
+use faultline_goals::expr::{Expr, Template};
+use faultline_goals::translate::Translator;
+use faultline_goals::{Goal, Kind, Terms};
+use faultline_incidents::dashboard::{Panel, Series};
+use faultline_incidents::{Clock, Event, Incident, MAX_SAMPLES, PostMortem, Runbook};
+use faultline_parser::Files;
+use faultline_parser::manifest::Text;
+use faultline_sim::{Span, Time};
+use faultline_systems::SystemInfo;
+use faultline_view::Tone;
+
+use super::file::{self, File};
+use super::link_to;
+use crate::goals::Problem;
+use crate::goals::reader::{MAX_LINE, definitions, plain, problem, time};
+
+/// Characters of a label, of a title and of a few sentences.
+const MAX_LABEL: usize = 24;
+const MAX_TITLE: usize = 60;
+const MAX_NOTE: usize = 300;
+/// The palette's series, named as in a protocol.
+const COLOURS: [&str; 7] = ["blue", "green", "orange", "purple", "sky", "olive", "grey"];
+
+/// A problem of the incident as a whole.
+pub fn general(message: impl ToString) -> Problem {
+    (0..0, message.to_string())
+}
+
+/// The diagnosis, the response and the redesign.
+pub fn acts(goals: &[Goal]) -> Result<[&Goal; 3], Problem> {
+    let acts: Vec<_> = goals.iter().filter(|goal| !goal.is_challenge()).collect();
+    <[&Goal; 3]>::try_from(acts)
+        .ok()
+        .filter(|acts| acts.map(Goal::kind) == [Kind::Diagnose, Kind::Break, Kind::Tune])
+        .ok_or_else(|| {
+            general("an incident's steps need three goals, in this order: diagnose, break and tune")
+        })
+}
+
+pub fn read(
+    files: &Files,
+    file: &File,
+    lesson: &Lesson,
+    goals: &[Goal],
+) -> Result<Incident, Problem> {
+    let [diagnosis, response, _] = acts(goals)?;
+    if lesson.steps.iter().any(|step| step.by_code) {
+        return Err(general("an incident cannot have a programming step"));
+    }
+    let system = faultline_systems::find(&lesson.opening.system)
+        .ok_or_else(|| general("its system is unknown"))?;
+    let reader = Reader { file, system };
+    let file::Clock { starts, scale } = &file.clock;
+    Ok(Incident {
+        diagnosis: diagnosis.id.clone(),
+        response: response.id.clone(),
+        takeover: diagnosis.begins(),
+        clock: Clock::new(starts.get_ref(), scale.unwrap_or(1))
+            .map_err(|why| problem(starts, why))?,
+        alert: plain(&file.alert.title, MAX_TITLE)?,
+        every: interval(file.every.as_ref(), lesson)?,
+        fires: reader.expression(&file.alert.when)?,
+        status: reader.template(&file.alert.says, &[])?,
+        failed: reader.expression(&file.score.failed)?,
+        lost: reader.expression(&file.score.lost)?,
+        healthy: reader.expression(&file.score.healthy)?,
+        charts: each(0..0, "charts", &file.charts, 1..=6, |one| reader.chart(one))?,
+        events: each(0..0, "events", &file.events, 0..=20, |one| {
+            reader.event(one)
+        })?,
+        nodes: each(0..0, "entries under nodes", &file.nodes, 0..=20, |one| {
+            reader.runbook(one)
+        })?,
+        actions: actions(response).map_err(|why| {
+            general(format!(
+                "in the goal {:?} of goals.toml, {why}",
+                response.id
+            ))
+        })?,
+        post_mortem: post_mortem(files, &file.post_mortem)?,
+    })
+}
+
+/// Reads a list of limited length.
+fn each<A, B>(
+    place: Range<usize>,
+    what: &str,
+    entries: &[A],
+    allowed: RangeInclusive<usize>,
+    read: impl Fn(&A) -> Result<B, Problem>,
+) -> Result<Vec<B>, Problem> {
+    if !allowed.contains(&entries.len()) {
+        let (least, most) = allowed.into_inner();
+        return Err((
+            place,
+            format!(
+                "there must be {least} to {most} {what}, not {}",
+                entries.len()
+            ),
+        ));
+    }
+    entries.iter().map(read).collect()
+}
+
+fn interval(every: Option<&Text>, lesson: &Lesson) -> Result<Span, Problem> {
+    let Some(text) = every else {
+        return Ok(Span::from_secs(1));
+    };
+    let (every, end) = (time(text)?, lesson.duration.parse().unwrap_or(Time::ZERO));
+    match every.as_nanos() * MAX_SAMPLES < end.as_nanos() {
+        true => Err(problem(
+            text,
+            format!("the run would be sampled more than {MAX_SAMPLES} times"),
+        )),
+        false => Ok(every.since(Time::ZERO)),
+    }
+}
+
+fn actions(response: &Goal) -> Result<Vec<(String, String)>, &'static str> {
+    let terms = match &response.terms {
+        Terms::Break(terms) if !terms.checklist.is_watchful() && terms.stop_on.is_none() => terms,
+        _ => {
+            return Err(
+                "scores must cover the same period, so use only end items, and neither ends nor stop_on",
+            );
+        }
+    };
+    let mut actions: Vec<(String, String)> = Vec::new();
+    for rule in &terms.rules {
+        let (command, label) = rule
+            .button()
+            .ok_or("every move must be a card: a command and a label, without nodes")?;
+        if actions
+            .iter()
+            .any(|other| other.0 == command && other.1 != label)
+        {
+            return Err("moves with the same command must have the same label");
+        }
+        actions.push((command.to_owned(), label.to_owned()));
+    }
+    Ok(actions)
+}
+
+fn post_mortem(files: &Files, entry: &file::PostMortem) -> Result<PostMortem, Problem> {
+    let file::PostMortem {
+        source,
+        timeline,
+        simplified,
+        invented,
+        ..
+    } = entry;
+    let url = plain(&source.url, MAX_NOTE)?;
+    if url
+        .strip_prefix("https://")
+        .is_none_or(|rest| rest.is_empty() || rest.contains(' '))
+    {
+        return Err(problem(
+            &source.url,
+            "the source must be an https:// address",
+        ));
+    }
+    let note = |text: &Text| plain(text, MAX_NOTE);
+    Ok(PostMortem {
+        modelled_on: plain(&entry.modelled_on, MAX_LINE)?,
+        source: Link::new(url, plain(&source.title, MAX_LINE)?),
+        timeline: each(
+            timeline.span(),
+            "entries",
+            timeline.get_ref(),
+            2..=10,
+            |one| Ok((plain(&one.at, MAX_LABEL)?, note(&one.says)?)),
+        )?,
+        simplified: each(
+            simplified.span(),
+            "simplifications",
+            simplified.get_ref(),
+            1..=6,
+            note,
+        )?,
+        invented: each(
+            invented.last().map_or(0..0, Text::span),
+            "inventions",
+            invented,
+            0..=6,
+            note,
+        )?,
+        lessons: entry
+            .lessons
+            .iter()
+            .filter_map(|slug| link_to(files, slug.get_ref()))
+            .collect(),
+    })
+}
+
+fn tone(colour: &Text) -> Result<Tone, Problem> {
+    match COLOURS.iter().position(|name| name == colour.get_ref()) {
+        Some(member) => Ok(Tone::Series(member as u8)),
+        None if colour.get_ref() == "bad" => Ok(Tone::Bad),
+        None => Err(problem(
+            colour,
+            format!("a colour must be {} or bad", COLOURS.join(", ")),
+        )),
+    }
+}
+
+/// Reads the parts that have expressions.
+struct Reader<'a> {
+    file: &'a File,
+    system: &'a SystemInfo,
+}
+
+impl Reader<'_> {
+    fn expression(&self, text: &Text) -> Result<Expr, Problem> {
+        Translator::new(self.system, definitions(&self.file.r#let), &[])
+            .expression(text.get_ref())
+            .map_err(|why| problem(text, why))
+    }
+
+    fn template(&self, text: &Text, variables: &[&str]) -> Result<Template, Problem> {
+        Translator::new(self.system, definitions(&self.file.r#let), variables)
+            .template(&plain(text, MAX_NOTE)?)
+            .map_err(|why| problem(text, why))
+    }
+
+    fn chart(&self, entry: &file::Chart) -> Result<Panel, Problem> {
+        let label = |text: &Text| plain(text, MAX_LABEL);
+        let series = |line: &file::Line| {
+            Ok(Series {
+                label: label(&line.label)?,
+                value: self.expression(&line.value)?,
+                tone: line.colour.as_ref().map_or(Ok(Tone::Ink), tone)?,
+                style: line.style,
+            })
+        };
+        let unit = entry
+            .unit
+            .as_ref()
+            .filter(|unit| !unit.get_ref().is_empty());
+        Ok(Panel {
+            tab: entry.tab.as_ref().map(label).transpose()?,
+            title: plain(&entry.title, MAX_TITLE)?,
+            unit: unit.map_or(Ok(String::new()), label)?,
+            series: each(entry.title.span(), "lines", &entry.lines, 1..=5, series)?,
+        })
+    }
+
+    fn event(&self, entry: &file::Event) -> Result<Event, Problem> {
+        Ok(Event {
+            when: self.expression(&entry.when)?,
+            says: self.template(&entry.says, &[])?,
+            is_bad: entry.bad,
+            is_secret: entry.secret,
+            shade: match &entry.shade {
+                Some(shade) => Some((
+                    plain(&shade.label, MAX_LABEL)?,
+                    self.expression(&shade.until)?,
+                )),
+                None => None,
+            },
+        })
+    }
+
+    fn runbook(&self, entry: &file::Nodes) -> Result<Runbook, Problem> {
+        let count = entry.labels.len();
+        if count != 0 && count != entry.names.len() {
+            return Err(problem(
+                &entry.labels[0],
+                "there must be one label for each name",
+            ));
+        }
+        Ok(Runbook {
+            labels: entry
+                .labels
+                .iter()
+                .map(|label| plain(label, MAX_LABEL))
+                .collect::<Result<_, _>>()?,
+            names: entry
+                .names
+                .iter()
+                .map(|name| name.get_ref().clone())
+                .collect(),
+            about: plain(&entry.about, MAX_NOTE)?,
+            facts: each(entry.about.span(), "facts", &entry.facts, 0..=5, |fact| {
+                self.template(fact, &["target"])
+            })?,
+        })
+    }
+}

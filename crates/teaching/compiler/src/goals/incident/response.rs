@@ -1,0 +1,43 @@
+//! What sets an incident's response apart from other `break` goals.
+
+use std::slice;
+
+use faultline_goals::{Goal, Terms};
+use faultline_run::error::listed;
+use faultline_systems::{SystemInfo, Values};
+
+/// Lets each action play out, and spells the solution as the cards do, so that the page can find
+/// the reference remedy without playing it. Any other goal is left alone.
+pub fn adapt(mut goal: Goal, system: &SystemInfo) -> Result<Goal, String> {
+    let is_act = !goal.is_challenge();
+    let terms = match &mut goal.terms {
+        Terms::Break(terms) if is_act && terms.stop_on.is_none() => terms,
+        _ => return Ok(goal),
+    };
+    terms.plays_out = true;
+    let cards: Vec<String> = terms
+        .rules
+        .iter()
+        .filter_map(|rule| Some(rule.button()?.0.to_owned()))
+        .collect();
+    let respell = |line: &String| {
+        if goal.run_of(slice::from_ref(line)).is_some() {
+            return Ok(line.clone());
+        }
+        let lab = (system.start)(&Values::defaults(system.params), goal.start.seed);
+        let meant = lab.normal_form(line);
+        let card = cards
+            .iter()
+            .find(|card| meant.is_ok() && lab.normal_form(card) == meant);
+        card.cloned().ok_or_else(|| {
+            let allowed = listed(cards.iter().map(String::as_str));
+            format!("the solution's {line:?} is not the command of a card; allowed: {allowed}")
+        })
+    };
+    goal.solution = goal
+        .solution
+        .iter()
+        .map(respell)
+        .collect::<Result<_, _>>()?;
+    Ok(goal)
+}

@@ -1,0 +1,179 @@
+//! Proving a goal by playing it: its solution wins, and the lazy and the mistaken attempts lose.
+
+use std::cell::RefCell;
+
+use faultline_attempts::Headless;
+use faultline_curriculum::{Course, Lesson};
+use faultline_goals::{Goal, Kind, Terms, Verdict};
+use faultline_parser::{Diagnostics, Files};
+use faultline_run::error::listed;
+use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
+use faultline_sim::Span;
+use faultline_systems::number;
+
+/// The page judges an attempt after every move, so its run must be short; shorter still if every
+/// instant is looked at.
+const MAX_EVENTS: u64 = 100_000;
+const MAX_WATCHED_EVENTS: u64 = 20_000;
+
+pub(crate) fn prove(
+    files: &Files,
+    course: &Course,
+    lesson: &Lesson,
+    engine: Option<&dyn Engine>,
+    diagnostics: &mut Diagnostics,
+) {
+    let Some(source) = super::source(files, lesson) else {
+        return;
+    };
+    let engine = engine.map(|engine| Remembering(engine, RefCell::default()));
+    let engine = engine.as_ref().map(|engine| engine as &dyn Engine);
+    for (goal, place) in super::read(files, lesson, &mut Diagnostics::default()) {
+        if let Some(place) = place.filter(|_| engine.is_some() || goal.start.code.is_empty()) {
+            for message in problems(course, &goal, engine) {
+                diagnostics.add(&source, place.clone(), message);
+            }
+        }
+    }
+    if engine.is_some() || lesson.opening.code.is_empty() {
+        super::incident::prove(files, course, lesson, engine, diagnostics);
+    }
+}
+
+fn problems(course: &Course, goal: &Goal, engine: Option<&dyn Engine>) -> Vec<String> {
+    let problem =
+        |name: &str, script: &[String], wins: bool| match play(course, goal, script, engine) {
+            Ok(verdict) if verdict.is_won == wins => None,
+            Ok(verdict) if wins => Some(format!("{name} loses: {}", verdict.reason)),
+            Ok(_) => Some(format!("{name} wins, but must lose")),
+            Err(why) => Some(format!("{name} cannot be played: {why}")),
+        };
+    match problem("the solution", &goal.solution, true) {
+        Some(message) => vec![message],
+        None => losers(goal)
+            .iter()
+            .filter_map(|(name, script)| problem(name, script, false))
+            .collect(),
+    }
+}
+
+/// The attempts that must lose, each with its name.
+fn losers(goal: &Goal) -> Vec<(String, Vec<String>)> {
+    let near_miss = |script: &Vec<String>| (format!("the near miss {script:?}"), script.clone());
+    let mut losers: Vec<_> = goal.near_misses.iter().map(near_miss).collect();
+    if let Terms::Diagnose(_) = goal.terms {
+        return losers;
+    }
+    if let Terms::Decide(terms) = &goal.terms {
+        for choice in &terms.choices {
+            losers.push((
+                format!("always answering {:?}", choice.value),
+                vec![choice.command(); terms.rounds],
+            ));
+        }
+        return losers;
+    }
+    losers.push(("doing nothing".to_owned(), Vec::new()));
+    if let Terms::Tune(terms) = &goal.terms {
+        let is_amount = |(value, _): &(String, String)| {
+            number::read(value).is_some() || value.parse::<Span>().is_ok()
+        };
+        for setting in terms
+            .settings
+            .iter()
+            .filter(|one| one.values.len() > 2 && one.values.iter().all(is_amount))
+        {
+            for end in [0, setting.values.len() - 1].map(|index| setting.command(index)) {
+                losers.push((
+                    format!("pushing the setting to its end, {end},"),
+                    [&goal.solution[..], &[end]].concat(),
+                ));
+            }
+        }
+    }
+    losers
+}
+
+fn play(
+    course: &Course,
+    goal: &Goal,
+    script: &[String],
+    engine: Option<&dyn Engine>,
+) -> Result<Verdict, String> {
+    let mut attempt =
+        Headless::open(course, goal, &goal.start, engine).map_err(|why| why.to_string())?;
+    let mut flaw = None;
+    let board = attempt.finish(script, &mut |attempt| {
+        flaw = flaw.take().or_else(|| attempt.board().flaw)
+    });
+    let board = board.map_err(|why| why.to_string())?;
+    let lab = attempt.session().lab(0);
+    let (is_watched, nodes): (_, Vec<&String>) = match &goal.terms {
+        Terms::Break(terms) => (
+            terms.checklist.is_watchful(),
+            terms.rules.iter().flat_map(|rule| &rule.nodes).collect(),
+        ),
+        Terms::Tune(terms) => (terms.checklist.is_watchful(), Vec::new()),
+        Terms::Diagnose(_) => (false, Vec::new()),
+        Terms::Decide(terms) => (
+            true,
+            terms
+                .choices
+                .iter()
+                .flat_map(|choice| &choice.node)
+                .collect(),
+        ),
+    };
+    let most = if is_watched {
+        MAX_WATCHED_EVENTS
+    } else {
+        MAX_EVENTS
+    };
+    if lab.last_entry() > most {
+        return Err(format!(
+            "its run has {} events; at most {most} are allowed",
+            lab.last_entry()
+        ));
+    }
+    if script == goal.solution {
+        let (names, parts) = (lab.node_names(), lab.view().mechanism.parts());
+        if let Some(node) = nodes.iter().find(|node| lab.inspect(node).is_none()) {
+            return Err(format!(
+                "there is no node {node:?}; allowed: {}",
+                listed(names.iter().map(|name| &**name))
+            ));
+        }
+        if let Some(part) = goal
+            .hide
+            .iter()
+            .find(|part| !parts.contains(&part.as_str()))
+        {
+            return Err(format!(
+                "the mechanism has no part {part:?}; allowed: {}",
+                listed(parts.iter().copied())
+            ));
+        }
+    }
+    match flaw {
+        Some(flaw) => Err(flaw),
+        None => board
+            .verdict
+            .or(board.feedback.filter(|_| goal.kind() == Kind::Diagnose))
+            .ok_or_else(|| "it leaves decisions open".to_owned()),
+    }
+}
+
+/// Attempts share their beginnings, so most of their runs have been recorded before.
+struct Remembering<'a>(&'a dyn Engine, RefCell<Vec<(RecordingRequest, Recorded)>>);
+
+impl Engine for Remembering<'_> {
+    fn record(&self, request: &RecordingRequest) -> Result<Recorded, ProgramError> {
+        let mut known = self.1.borrow_mut();
+        if let Some((_, recorded)) = known.iter().find(|(other, _)| other == request) {
+            return Ok(recorded.clone());
+        }
+        let recorded = self.0.record(request)?;
+        known.push((request.clone(), recorded.clone()));
+        Ok(recorded)
+    }
+}

@@ -1,0 +1,321 @@
+//! Making a goal of its entry: what all kinds have in common.
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use faultline_curriculum::{Lesson, text_problem};
+use faultline_goals::Goal;
+use faultline_goals::expr::{Expr, Template};
+use faultline_goals::translate::Translator;
+use faultline_parser::folder;
+use faultline_parser::manifest::Text;
+use faultline_parser::rules::SPEED;
+use faultline_run::{MAX_NAME_BYTES, Run, is_name};
+use faultline_session::MAX_END;
+use faultline_sim::Time;
+use faultline_systems::SystemInfo;
+use faultline_view::arrangement::Shown;
+use toml::Spanned;
+
+use super::Problem;
+use super::file::{Entry, TermsEntry};
+
+/// Characters of a paragraph, and of a line such as a title or a rule.
+const MAX_PARAGRAPH: usize = 600;
+pub(super) const MAX_LINE: usize = 120;
+
+pub(super) struct Reader<'a> {
+    lesson: &'a Lesson,
+    pub system: &'static SystemInfo,
+    entry: &'a Entry,
+}
+
+pub(super) fn problem<T>(place: &Spanned<T>, message: impl ToString) -> Problem {
+    (place.span(), message.to_string())
+}
+
+pub(super) fn plain(text: &Text, most: usize) -> Result<String, Problem> {
+    match text_problem(text.get_ref(), most) {
+        Some(why) => Err(problem(text, format!("this text {why}"))),
+        None => Ok(text.get_ref().clone()),
+    }
+}
+
+pub(super) fn time(text: &Text) -> Result<Time, Problem> {
+    match text.get_ref().parse() {
+        Ok(time) if time <= MAX_END => Ok(time),
+        Ok(_) => Err(problem(text, format!("a time may be at most {MAX_END}"))),
+        Err(why) => Err(problem(text, why)),
+    }
+}
+
+impl<'a> Reader<'a> {
+    pub fn new(lesson: &'a Lesson, system: &'static SystemInfo, entry: &'a Entry) -> Self {
+        Self {
+            lesson,
+            system,
+            entry,
+        }
+    }
+
+    /// The goal. If it stands for one of the puzzles, that is taken out.
+    pub fn goal(&self, terms: &TermsEntry, puzzles: &mut Vec<Goal>) -> Result<Goal, Problem> {
+        let (entry, id) = (self.entry, self.entry.id.get_ref());
+        self.require(
+            is_name(id) && (1..=MAX_NAME_BYTES).contains(&id.len()),
+            "an id must be a short name made of a-z 0-9 - _",
+        )?;
+        let puzzle = self.take_puzzle(puzzles)?;
+        let (title, task, start) = match self.lesson.steps.iter().position(|step| step.id == *id) {
+            Some(index) => (
+                self.lesson.steps[index].event.clone(),
+                None,
+                self.start_of_step(index)?,
+            ),
+            None => self.challenge(puzzle.as_ref())?,
+        };
+        self.require(start.panes.len() <= 1, "a goal's run must have one pane")?;
+        let looks_back = matches!(terms, TermsEntry::Diagnose(_));
+        self.require(
+            !looks_back || entry.until.is_none() && entry.lost.is_empty(),
+            "a diagnose goal has neither until nor lost",
+        )?;
+        let until = entry
+            .until
+            .as_ref()
+            .map(time)
+            .transpose()?
+            .or(puzzle.as_ref().map(|puzzle| puzzle.until));
+        let until = until
+            .filter(|until| until.as_nanos() > start.at)
+            .or(looks_back.then_some(Time::from_nanos(start.at)))
+            .ok_or_else(|| {
+                problem(
+                    &entry.id,
+                    format!(
+                        "a goal needs an until after its start at {}",
+                        Time::from_nanos(start.at)
+                    ),
+                )
+            })?;
+        let is_within =
+            task.is_some() || self.lesson.duration.parse().is_ok_and(|end| until <= end);
+        self.require(is_within, "until must be within the lesson's duration")?;
+        let speed = entry
+            .speed
+            .as_ref()
+            .map_or(self.lesson.speed, |speed| *speed.get_ref());
+        self.require(
+            (SPEED.0..=SPEED.1).contains(&speed),
+            &format!("speed must be from {} to {}", SPEED.0, SPEED.1),
+        )?;
+        self.require(
+            entry.view != Some(Shown::Both),
+            "view must be \"mechanism\" or \"result\"",
+        )?;
+        self.count("rules", entry.rules.len(), 0..=3)?;
+        self.count("hints", entry.hints.len(), 1..=4)?;
+        let (variables, own): (&[&str], _) = match terms {
+            TermsEntry::Break(own) => (
+                &[],
+                self.breaking(own, Time::from_nanos(start.at)..until, puzzle.as_ref())?,
+            ),
+            _ if puzzle.is_some() => {
+                return Err(problem(
+                    &entry.id,
+                    "only a break goal can stand for a puzzle",
+                ));
+            }
+            TermsEntry::Diagnose(own) => (&[], self.diagnosing(own)?),
+            TermsEntry::Tune(own) => (&["scenario"], self.tuning(own, &start)?),
+            TermsEntry::Decide(own) => (&["right", "wrong"], self.deciding(own, &start)?),
+        };
+        self.require(!own.solution.is_empty(), "a goal needs a solution")?;
+        self.count("near_misses", own.near_misses.len(), 1..=12)?;
+        let texts = |texts: &[Text], most| {
+            texts
+                .iter()
+                .map(|text| plain(text, most))
+                .collect::<Result<_, _>>()
+        };
+        Ok(Goal {
+            id: id.clone(),
+            title,
+            task,
+            puzzle: puzzle.and_then(|puzzle| puzzle.puzzle),
+            start: Run {
+                step: id.clone(),
+                ..start
+            },
+            until,
+            speed,
+            view: entry.view.unwrap_or(Shown::Mechanism),
+            hide: entry.hide.clone(),
+            rules: texts(&entry.rules, MAX_LINE)?,
+            hints: texts(&entry.hints, MAX_PARAGRAPH)?,
+            solution: own.solution,
+            near_misses: own.near_misses,
+            won: self.template(&entry.won, variables)?,
+            lost: match looks_back {
+                true => Vec::new(),
+                false => self.lost(variables)?,
+            },
+            terms: own.terms,
+        })
+    }
+
+    fn take_puzzle(&self, puzzles: &mut Vec<Goal>) -> Result<Option<Goal>, Problem> {
+        let Some(property) = &self.entry.puzzle else {
+            return Ok(None);
+        };
+        match puzzles
+            .iter()
+            .position(|one| one.puzzle.as_ref() == Some(property.get_ref()))
+        {
+            Some(index) => Ok(Some(puzzles.remove(index))),
+            None => Err(problem(
+                property,
+                "lesson.toml has no puzzle left with this property",
+            )),
+        }
+    }
+
+    fn start_of_step(&self, index: usize) -> Result<Run, Problem> {
+        let (
+            Entry {
+                title,
+                task,
+                run,
+                puzzle,
+                ..
+            },
+            steps,
+        ) = (self.entry, &self.lesson.steps);
+        self.require(
+            title.is_none() && task.is_none() && run.is_none() && puzzle.is_none(),
+            "the goal of a step takes its title, task and run from that step",
+        )?;
+        self.require(
+            !steps[index].action.label.is_empty(),
+            "a goal's step must have a button",
+        )?;
+        self.require(
+            steps[..=index].iter().all(|step| !step.by_code),
+            "a goal's step must come before the programming steps",
+        )?;
+        Ok(self.lesson.moment(index))
+    }
+
+    /// A challenge's title, task and starting run.
+    fn challenge(&self, puzzle: Option<&Goal>) -> Result<(String, Option<String>, Run), Problem> {
+        let entry = self.entry;
+        let incomplete = || {
+            problem(
+                &entry.id,
+                "lesson.toml has no such step, so this goal needs a title, a task, and either a run or a puzzle",
+            )
+        };
+        let (title, task) = entry
+            .title
+            .as_ref()
+            .zip(entry.task.as_ref())
+            .ok_or_else(incomplete)?;
+        let start = match (&entry.run, puzzle) {
+            (Some(run), None) => {
+                for at in run
+                    .timeline
+                    .iter()
+                    .map(|command| &command.at)
+                    .chain(&run.at)
+                {
+                    time(at)?;
+                }
+                let mut run = folder::run(run, &self.lesson.opening);
+                run.commands.sort_by_key(|command| command.at);
+                run
+            }
+            (None, Some(puzzle)) => puzzle.start.clone(),
+            _ => return Err(incomplete()),
+        };
+        Ok((
+            plain(title, MAX_LINE)?,
+            Some(plain(task, MAX_PARAGRAPH)?),
+            start,
+        ))
+    }
+
+    fn lost(&self, variables: &[&str]) -> Result<Vec<(Expr, Template)>, Problem> {
+        let lost = &self.entry.lost;
+        self.require(
+            !lost.is_empty(),
+            "this goal needs lost, to say why an attempt has failed",
+        )?;
+        let general = lost.iter().position(|one| one.condition.is_none());
+        self.require(
+            general.is_some_and(|index| index + 1 == lost.len()),
+            "every entry of lost needs an if, except the last",
+        )?;
+        lost.iter()
+            .map(|one| {
+                let condition = self.optional(one.condition.as_ref(), variables)?;
+                Ok((
+                    condition.unwrap_or(Expr::TRUE),
+                    self.template(&one.say, variables)?,
+                ))
+            })
+            .collect()
+    }
+
+    pub fn require(&self, holds: bool, message: &str) -> Result<(), Problem> {
+        holds
+            .then_some(())
+            .ok_or_else(|| problem(&self.entry.id, message))
+    }
+
+    pub fn count(
+        &self,
+        what: &str,
+        count: usize,
+        allowed: RangeInclusive<usize>,
+    ) -> Result<(), Problem> {
+        let message = format!(
+            "this goal needs {} to {} {what}, not {count}",
+            allowed.start(),
+            allowed.end()
+        );
+        self.require(allowed.contains(&count), &message)
+    }
+
+    pub fn expression(&self, text: &Text, variables: &[&str]) -> Result<Expr, Problem> {
+        let mut translator =
+            Translator::new(self.system, definitions(&self.entry.names), variables);
+        translator
+            .expression(text.get_ref())
+            .map_err(|why| problem(text, why))
+    }
+
+    pub fn optional(
+        &self,
+        text: Option<&Text>,
+        variables: &[&str],
+    ) -> Result<Option<Expr>, Problem> {
+        text.map(|text| self.expression(text, variables))
+            .transpose()
+    }
+
+    pub fn template(&self, text: &Text, variables: &[&str]) -> Result<Template, Problem> {
+        let mut translator =
+            Translator::new(self.system, definitions(&self.entry.names), variables);
+        translator
+            .template(&plain(text, MAX_PARAGRAPH)?)
+            .map_err(|why| problem(text, why))
+    }
+}
+
+/// A file's `let`, as expressions are translated with it.
+pub(super) fn definitions(names: &BTreeMap<String, Text>) -> BTreeMap<&str, &str> {
+    let names = names.iter();
+    names
+        .map(|(name, text)| (name.as_str(), text.get_ref().as_str()))
+        .collect()
+}

@@ -1,0 +1,246 @@
+//! The lesson compiler: makes a course of lesson folders, and lints it by playing it through.
+//!
+//! A lesson is a folder `NN-slug` with `lesson.toml` (everything a machine acts on) and
+//! `lesson.md` (everything a person reads); `course.toml` beside the folders names the tracks,
+//! and `glossary.toml` defines the terms.
+//! The caller reads the files and hands them over as a map from path to text, so that this crate
+//! needs no file system.
+//!
+//! Goals, incidents and protocols need the feature `python`, and are left out without it.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+mod course_file;
+mod draft;
+mod figures;
+mod glossary;
+#[cfg(feature = "python")]
+mod goals;
+pub mod migrate;
+mod options;
+#[cfg(feature = "python")]
+mod outline;
+mod play;
+mod protocol;
+mod questions;
+pub mod screens;
+mod selection;
+mod still;
+mod suites;
+mod sweeps;
+mod syllabus;
+
+use faultline_curriculum::Course;
+use faultline_parser::{Diagnostic, Diagnostics, Files, folder, manifest, prose, rules};
+use faultline_run::Engine;
+use faultline_session::Session;
+
+use draft::Draft;
+use glossary::Glossary;
+use protocol::Checks;
+
+pub use course_file::title_problem;
+#[cfg(feature = "python")]
+pub use goals::{
+    goals_of,
+    incident::{incident_of, incidents_about},
+};
+pub use options::arrange_options;
+pub use questions::questions_of;
+pub use selection::Selection;
+pub use still::still;
+pub use sweeps::sweeps_of;
+
+/// Reads a lessons folder.
+///
+/// # Errors
+/// Everything that is wrong with it, by file, line and column, except what shows only when the
+/// lessons are played: [`lint`] finds that too.
+pub fn compile(files: &Files) -> Result<Course, Vec<Diagnostic>> {
+    Selection::new(files.clone(), Files::new()).compile()
+}
+
+/// Everything that is wrong with a lessons folder: what [`compile`] refuses, and lessons whose
+/// steps, done one after the other, do not do what they promise.
+/// Lessons with code are played by an engine, if there is one: the starter must fail where the
+/// learner is to write something, and the solution must do it.
+pub fn lint(files: &Files, engine: Option<&dyn Engine>) -> Vec<Diagnostic> {
+    lint_watching(files, engine, &mut |_| {})
+}
+
+/// [`lint`], calling back with the session at the moment of every step that it plays.
+pub fn lint_watching(
+    files: &Files,
+    engine: Option<&dyn Engine>,
+    watch: &mut dyn FnMut(&Session),
+) -> Vec<Diagnostic> {
+    let selection = Selection::new(files.clone(), Files::new());
+    lint_lessons(&selection, &|_| true, engine, watch)
+}
+
+impl Selection {
+    /// Reads the course.
+    ///
+    /// # Errors
+    /// As [`compile`].
+    pub fn compile(&self) -> Result<Course, Vec<Diagnostic>> {
+        let mut diagnostics = Diagnostics::default();
+        let (course, ..) = read(self, &mut diagnostics);
+        let diagnostics = diagnostics.sorted();
+        if diagnostics.is_empty() {
+            Ok(course)
+        } else {
+            Err(diagnostics)
+        }
+    }
+
+    /// The glossary's search keywords, each with the name of its term.
+    pub fn keywords(&self) -> Vec<(String, String)> {
+        Glossary::read(self, &mut Diagnostics::default()).keywords
+    }
+
+    /// As [`lint`], but plays only the lessons whose slugs are wanted.
+    pub fn lint(
+        &self,
+        is_wanted: &dyn Fn(&str) -> bool,
+        engine: Option<&dyn Engine>,
+    ) -> Vec<Diagnostic> {
+        self.lint_watching(is_wanted, engine, &mut |_| {})
+    }
+
+    /// As [`lint_watching`], but plays only the lessons whose slugs are wanted.
+    #[doc(hidden)]
+    pub fn lint_watching(
+        &self,
+        is_wanted: &dyn Fn(&str) -> bool,
+        engine: Option<&dyn Engine>,
+        watch: &mut dyn FnMut(&Session),
+    ) -> Vec<Diagnostic> {
+        lint_lessons(self, is_wanted, engine, watch)
+    }
+}
+
+fn lint_lessons(
+    selection: &Selection,
+    is_wanted: &dyn Fn(&str) -> bool,
+    engine: Option<&dyn Engine>,
+    watch: &mut dyn FnMut(&Session),
+) -> Vec<Diagnostic> {
+    let mut diagnostics = Diagnostics::default();
+    let (course, drafts, glossary) = read(selection, &mut diagnostics);
+    for draft in drafts.iter().filter(|draft| is_wanted(&draft.lesson.slug)) {
+        // One that cannot be opened is faulted already.
+        if !diagnostics.any_in(&draft.lesson.slug) {
+            let charts = sweeps::prove(&selection.files, &draft.lesson, engine, &mut diagnostics);
+            play::play(&course, draft, &charts, engine, watch, &mut diagnostics);
+            #[cfg(feature = "python")]
+            goals::prove(
+                &selection.files,
+                &course,
+                &draft.lesson,
+                engine,
+                &mut diagnostics,
+            );
+            if let Some(runner) = engine.and_then(Engine::runner) {
+                for suite in draft.lesson.suites.iter() {
+                    suites::try_out(&draft.lesson, suite, runner, &mut diagnostics);
+                }
+            }
+        }
+        if draft.manifest.is_strict() {
+            glossary.check_teaches(draft, &mut diagnostics);
+            rules::check_feedback(
+                &draft.manifest,
+                &draft.lesson,
+                &draft.toml,
+                &mut diagnostics,
+            );
+        }
+    }
+    diagnostics.sorted()
+}
+
+/// Reads what can be read.
+fn read<'a>(
+    selection: &'a Selection,
+    diagnostics: &mut Diagnostics,
+) -> (Course, Vec<Draft<'a>>, Glossary) {
+    let files = &selection.files;
+    let folders = folder::sort_out(files, diagnostics);
+    let own_tracks = course_file::check(selection, diagnostics);
+    let mut tracks = selection.tracks();
+    let former_tracks = selection.former_tracks();
+    let slugs = selection.known();
+    let mut glossary = Glossary::read(selection, diagnostics);
+    let (mut drafts, mut protocols) = (Vec::new(), Vec::new());
+    for folder in &folders {
+        let manifest = manifest::read(&folder.toml, diagnostics);
+        if manifest.is_none() && migrate::is_old(folder.toml.text) {
+            continue;
+        }
+        let prose = prose::read(&folder.md, &slugs, diagnostics);
+        let Some(manifest) = manifest else {
+            continue;
+        };
+        if !protocol::install(folder, &manifest, &mut protocols, diagnostics) {
+            continue;
+        }
+        let system = faultline_systems::find(manifest.system.get_ref());
+        let liveness = system.map(Checks::of).unwrap_or_default().liveness;
+        rules::check_manifest(&manifest, &tracks, &liveness, &folder.toml, diagnostics);
+        rules::check_alone(&manifest, folder, diagnostics);
+        rules::check_code(&manifest, folder, diagnostics);
+        rules::check_steps_match(&manifest, &folder.toml, &prose, &folder.md, diagnostics);
+        let mut lesson = folder::assemble(folder, &manifest, prose);
+        if lesson.duration.is_empty()
+            && let Some(info) = faultline_systems::find(&lesson.opening.system)
+        {
+            lesson.duration = info.duration.to_string();
+        }
+        // Several lessons may use one protocol, whose file is in the first of them.
+        if let Some(protocol) =
+            faultline_systems::find(&lesson.opening.system).and_then(|system| system.protocol)
+        {
+            lesson.has_protocol = true;
+            let pars = lesson.puzzles.iter_mut().map(|puzzle| &mut puzzle.par);
+            let runs = [&mut lesson.opening]
+                .into_iter()
+                .chain(&mut lesson.reference);
+            for run in runs.chain(pars) {
+                run.code.clone_from(&protocol.source);
+            }
+            lesson.code.get_or_insert_default();
+        }
+        lesson.suites = suites::read(folder, &lesson, diagnostics).into();
+        #[cfg(feature = "python")]
+        goals::read(files, &lesson, diagnostics);
+        #[cfg(feature = "python")]
+        goals::incident::check(selection, &lesson, diagnostics);
+        questions::read(files, &lesson, diagnostics);
+        sweeps::check(files, &lesson, diagnostics);
+        glossary.link(&mut lesson);
+        selection.unlink_omitted(&mut lesson);
+        syllabus::assign_track(&mut lesson, &own_tracks, &former_tracks, selection);
+        drafts.push(Draft {
+            lesson,
+            manifest,
+            toml: folder.toml,
+            md: folder.md,
+            wrong_programs: folder.wrong_programs(),
+        });
+    }
+    let lessons: Vec<_> = drafts.iter().map(|draft| draft.lesson.clone()).collect();
+    tracks.retain_mut(|track| {
+        (track.order).retain(|slug| lessons.iter().any(|lesson| lesson.slug == *slug));
+        lessons.iter().any(|lesson| lesson.track == track.id)
+    });
+    let mut course = Course {
+        tracks,
+        lessons,
+        glossary: glossary.terms.clone(),
+    };
+    syllabus::check_numbers(&folders, selection, diagnostics);
+    syllabus::check_order(files, &own_tracks, &slugs, diagnostics);
+    syllabus::check_prerequisites(&mut course, &drafts, selection, diagnostics);
+    (course, drafts, glossary)
+}

@@ -1,0 +1,20 @@
+//! What `lesson.toml` says about the order of a question's options.
+
+use faultline_curriculum::Lesson;
+use faultline_curriculum::option_order::OptionOrder;
+use faultline_parser::Files;
+use faultline_parser::manifest::Manifest;
+
+/// [Arranges](OptionOrder::arrange) the options of a lesson that was compiled from these files,
+/// respecting each step's `shuffle`.
+pub fn arrange_options(files: &Files, lesson: &mut Lesson) -> OptionOrder {
+    // A story has the slug of the lesson on which it is told, but steps of its own.
+    let text = files.get(&format!("{}/lesson.toml", lesson.slug));
+    let text = text.filter(|_| lesson.story.is_none());
+    let manifest = text.and_then(|text| toml::from_str::<Manifest>(text).ok());
+    let steps = manifest.map_or_else(Vec::new, |manifest| manifest.steps.into_inner());
+    OptionOrder::arrange_with(lesson, &|id| {
+        let step = steps.iter().find(|step| step.id.get_ref() == id)?;
+        step.shuffle
+    })
+}

@@ -1,0 +1,42 @@
+//! Making a course's outline.
+
+use faultline_curriculum::outline::{GoalOutline, LessonOutline, Outline};
+use faultline_curriculum::{Course, Lesson};
+use faultline_goals::Goal;
+use faultline_parser::folder::COURSE_FILE;
+use faultline_systems::text::capitalised;
+
+use crate::course_file::CourseFile;
+use crate::{Selection, goals_of, incidents_about, questions_of};
+
+impl Selection {
+    /// The outline of the course that was compiled from this selection.
+    pub fn outline(&self, course: &Course) -> Outline {
+        // A lesson that an instructor has picked may be homework, so it does not stay optional.
+        let is_built_in = !self.files.contains_key(COURSE_FILE) && self.slugs() == self.known();
+        let file = CourseFile::of(if is_built_in { &self.base } else { &self.files });
+        let lesson = |lesson: &Lesson| {
+            let goals = goals_of(&self.files, lesson).into_iter();
+            let questions = questions_of(&self.files, lesson).into_iter();
+            let is_optional = (file.optional.iter()).any(|slug| *slug.get_ref() == lesson.slug);
+            LessonOutline::new(
+                lesson,
+                is_optional,
+                goals.map(goal).collect(),
+                questions.map(|question| question.id).collect(),
+                incidents_about(&self.files, &lesson.slug),
+            )
+        };
+        let featured = (file.featured.iter())
+            .map(|slug| slug.get_ref().clone())
+            .filter(|slug| course.lesson(slug).is_some());
+        Outline::new(featured.collect(), course.syllabus().map(lesson).collect())
+    }
+}
+
+fn goal(goal: Goal) -> GoalOutline {
+    let heading = goal.title.trim_end_matches('.');
+    let task = heading.strip_prefix("Your turn: ");
+    let title = task.map_or_else(|| heading.to_owned(), capitalised);
+    GoalOutline::new(goal.id, title, goal.puzzle)
+}

@@ -1,0 +1,339 @@
+//! Playing a lesson through: whether its steps do what they promise, and whether the stage shows
+//! what their sentences name.
+
+use faultline_curriculum::puzzle::{Attempt, Puzzle};
+use faultline_curriculum::{Course, Lesson};
+use faultline_parser::Diagnostics;
+use faultline_parser::manifest::{StepEntry, Text};
+use faultline_run::error::listed;
+use faultline_run::format::text::normalize;
+use faultline_run::{Engine, Panes, Recorded, RecordingRequest, Run, RunError};
+use faultline_session::Session;
+use faultline_sim::Span;
+use faultline_view::picture::says;
+use toml::Spanned;
+
+use crate::draft::Draft;
+use crate::figures::{Charted, FigureCheck};
+use crate::screens;
+
+/// Events one button may take; a browser takes seconds for that many.
+const MAX_EVENTS: u64 = 20_000_000;
+
+/// Takes the steps in order. What a step checks must not hold before its button is pressed, and
+/// must hold once that has played; and its sentence must name what the stage says.
+///
+/// A step that is done by code is done by the solution, and neither by the program before nor by
+/// any of the wrong ones that the lesson brings.
+pub(crate) fn play(
+    course: &Course,
+    draft: &Draft,
+    charts: &[Charted],
+    engine: Option<&dyn Engine>,
+    watch: &mut dyn FnMut(&Session),
+    diagnostics: &mut Diagnostics,
+) {
+    let Lesson {
+        steps,
+        failures,
+        puzzles,
+        ..
+    } = &draft.lesson;
+    let mut actions = steps.iter().map(|step| &step.action).chain(failures);
+    let has_code = !draft.lesson.opening.code.is_empty() || actions.any(|one| !one.code.is_empty());
+    if has_code && engine.is_none() {
+        // Whoever builds the page has no engine; the lint has one.
+        return;
+    }
+    let mut rehearsal = Rehearsal {
+        draft,
+        engine,
+        diagnostics,
+        recordings: Vec::new(),
+    };
+    let Some(mut session) = rehearsal.open(course) else {
+        return;
+    };
+    let mut figures = FigureCheck::default();
+    for (index, step) in draft.manifest.steps.get_ref().iter().enumerate() {
+        let chart = charts.iter().find(|chart| chart.step == index);
+        rehearsal.names_what_is_there(&session, index, chart);
+        rehearsal.stages_what_is_there(&session, step);
+        figures.step(draft, &session, chart, rehearsal.diagnostics);
+        watch(&session);
+        if !rehearsal.step(&mut session, step) {
+            // What follows would be faulted for this step's sake.
+            return;
+        }
+        session.finish_step();
+    }
+    for (entry, puzzle) in draft.manifest.puzzles.iter().zip(puzzles) {
+        rehearsal.puzzle(course, &entry.property, puzzle);
+    }
+    for (entry, action) in draft.manifest.failures.iter().zip(failures) {
+        let Some(mut session) = rehearsal.open(course) else {
+            return;
+        };
+        let acted = session.act_in(Panes::All, action);
+        rehearsal.go_on(&mut session, &entry.button, acted);
+    }
+}
+
+/// Takes a lesson's steps as a learner would, and notes where they break its promises.
+struct Rehearsal<'a, 'd, 'f> {
+    draft: &'a Draft<'d>,
+    engine: Option<&'a dyn Engine>,
+    diagnostics: &'f mut Diagnostics,
+    /// Steps and failures often return to a run that has been recorded.
+    recordings: Vec<(RecordingRequest, Recorded)>,
+}
+
+impl Rehearsal<'_, '_, '_> {
+    fn at<T>(&mut self, place: &Spanned<T>, message: String) {
+        self.diagnostics
+            .add(&self.draft.toml, place.span(), message);
+    }
+
+    fn open(&mut self, course: &Course) -> Option<Session> {
+        let place = &self.draft.manifest.system;
+        match Session::open(course, self.draft.lesson.opening.clone()) {
+            Ok(mut session) if session.is_settled() => {
+                self.record(&mut session, place).then_some(session)
+            }
+            Ok(_) => {
+                let message = "the opening takes too many events: open at an earlier time, or make the run \
+                     smaller";
+                self.at(place, message.to_owned());
+                None
+            }
+            Err(error) => {
+                self.at(place, format!("fails to open: {error}"));
+                None
+            }
+        }
+    }
+
+    /// Faults words that a sentence marks and that stand nowhere on the stage.
+    fn names_what_is_there(&mut self, session: &Session, index: usize, chart: Option<&Charted>) {
+        let views: Vec<_> = (0..session.pane_count())
+            .map(|pane| session.view(pane))
+            .collect();
+        let mechanism = screens::mechanism_texts(session);
+        let is_said = |words: &str| {
+            if let Some(chart) = chart {
+                return chart
+                    .labels
+                    .iter()
+                    .any(|label| label.eq_ignore_ascii_case(words));
+            }
+            views.iter().any(|view| says(view, words))
+                || mechanism
+                    .iter()
+                    .any(|text| text.eq_ignore_ascii_case(words))
+        };
+        let step = &self.draft.lesson.steps[index];
+        for words in step.marks() {
+            // A program stands on the stage's side, and is marked there.
+            if !is_said(&words) && !session.code().contains(&words) {
+                let message = format!(
+                    "the narration of {:?} highlights {words:?}, which is not on the stage at \
+                     that point",
+                    step.id
+                );
+                self.diagnostics.add_file(self.draft.md.path, message);
+            }
+        }
+    }
+
+    /// Faults stage directions that name a pane or a part of the mechanism that does not exist.
+    fn stages_what_is_there(&mut self, session: &Session, step: &StepEntry) {
+        let panes = || (0..session.pane_count()).map(|pane| session.pane_id(pane));
+        if let Some(follow) = &step.follow
+            && !panes().any(|id| id == follow.get_ref())
+        {
+            let allowed = listed(panes());
+            self.at(follow, format!("there is no such pane; allowed: {allowed}"));
+        }
+        for part in &step.reveal {
+            let parts = session.view(session.followed_pane()).mechanism.parts();
+            if !parts.contains(&part.get_ref().as_str()) {
+                let allowed = match parts {
+                    [] => "none".to_owned(),
+                    _ => listed(parts.iter().copied()),
+                };
+                let message = format!("the mechanism has no such part; allowed: {allowed}");
+                self.at(part, message);
+            }
+        }
+    }
+
+    /// Plays one step; false if it does not work.
+    fn step(&mut self, session: &mut Session, step: &StepEntry) -> bool {
+        let mut good = true;
+        if step.by_code {
+            let mut suites = self.draft.lesson.suites.iter();
+            let has_suite = suites.any(|suite| suite.step == *step.id.get_ref());
+            good = has_suite || self.refuses_wrong(session, step);
+            good &= self.write(session, step);
+        } else {
+            for (check, status) in step.checks.iter().zip(session.check_status()) {
+                if status.holds && !check.already {
+                    good = false;
+                    let message = format!(
+                        "this check passes before the step's button is pressed{}: check \
+                         something that the button changes, or set already = true",
+                        found(status.found.as_ref())
+                    );
+                    self.at(&check.metric, message);
+                }
+            }
+        }
+        if !self.press(session, step) {
+            return false;
+        }
+        for (check, status) in step.checks.iter().zip(session.check_status()) {
+            if !status.holds {
+                good = false;
+                let message = format!(
+                    "this check fails after the step's button has played{}",
+                    found(status.found.as_ref())
+                );
+                self.at(&check.metric, message);
+            }
+        }
+        good
+    }
+
+    /// Presses a step's button and plays for as long as it says; false if that is not possible.
+    fn press(&mut self, session: &mut Session, step: &StepEntry) -> bool {
+        let taken = session.take_step();
+        self.go_on(session, &step.id, taken)
+    }
+
+    /// Plays on after a button was pressed; false if that is not possible.
+    fn go_on<T>(
+        &mut self,
+        session: &mut Session,
+        place: &Spanned<T>,
+        acted: Result<Span, RunError>,
+    ) -> bool {
+        let span = match acted {
+            Ok(span) => span,
+            Err(error) => {
+                self.at(place, format!("this button does not work: {error}"));
+                return false;
+            }
+        };
+        if !self.record(session, place) {
+            return false;
+        }
+        let to = session.now() + span;
+        if span > Span::ZERO && to > session.end() {
+            let message = format!("plays to {to}, past the lesson's end at {}", session.end());
+            self.at(place, message);
+            return false;
+        }
+        if !session.is_settled() || !session.seek(to, MAX_EVENTS).reached {
+            self.at(place, format!("takes more than {MAX_EVENTS} events"));
+            return false;
+        }
+        true
+    }
+
+    /// Plays a puzzle: nothing breaks by itself, and the best that is known breaks it.
+    fn puzzle(&mut self, course: &Course, place: &Text, puzzle: &Puzzle) {
+        for (run, breaks) in [(puzzle.start(), false), (puzzle.par.clone(), true)] {
+            let message = match attempt(course, run, puzzle) {
+                Err(error) => format!("fails to run: {error}"),
+                Ok(Some(Attempt {
+                    refused: Some(text),
+                    ..
+                })) => format!("{text:?} is not one of the allowed faults"),
+                Ok(Some(attempt)) if attempt.broken.is_some() == breaks => continue,
+                Ok(_) if breaks => {
+                    "the faults on the timeline do not violate this property".to_owned()
+                }
+                Ok(_) => "this property is violated without any faults".to_owned(),
+            };
+            return self.at(place, message);
+        }
+    }
+
+    /// Has the program asked what it was not asked yet; false if it fails.
+    fn record<T>(&mut self, session: &mut Session, place: &Spanned<T>) -> bool {
+        let Some(recording) = session.wanted_recording() else {
+            return true;
+        };
+        let Some(engine) = self.engine else {
+            return false;
+        };
+        let known = self.recordings.iter().find(|(run, _)| *run == recording);
+        let recorded = match known {
+            Some((_, recorded)) => Ok(recorded.clone()),
+            None => (engine.record(&recording))
+                .inspect(|recorded| self.recordings.push((recording, recorded.clone()))),
+        };
+        let played = match recorded {
+            Ok(recorded) => session.play(recorded).map_err(|error| error.to_string()),
+            Err(fault) => Err(format!("its program fails at {fault}")),
+        };
+        if let Err(why) = played {
+            self.at(place, why);
+            return false;
+        }
+        true
+    }
+
+    /// Writes the solution; false if it cannot be run.
+    fn write(&mut self, session: &mut Session, step: &StepEntry) -> bool {
+        let lesson = &self.draft.lesson;
+        let solution =
+            lesson.solution(lesson.steps.iter().find(|one| one.id == *step.id.get_ref()));
+        let written = session.set_code(solution);
+        if let Err(error) = &written {
+            self.at(&step.id, format!("the solution cannot be run: {error}"));
+        }
+        written.is_ok()
+    }
+
+    /// Tries the program that is there, and the wrong ones; false if one does the step.
+    fn refuses_wrong(&mut self, session: &mut Session, step: &StepEntry) -> bool {
+        let before = (self.draft.toml.path, session.code().to_owned());
+        let wrong = self.draft.wrong_programs.iter();
+        let wrong = wrong.map(|program| (program.path, normalize(program.text)));
+        let mut good = true;
+        for (path, text) in std::iter::once(before).chain(wrong) {
+            if session.set_code(&text).is_err() || !self.press(session, step) {
+                self.diagnostics.add_file(path, "this program does not run");
+                return false;
+            }
+            if session.step_holds() {
+                good = false;
+                let id = step.id.get_ref();
+                let message = match path == self.draft.toml.path {
+                    true => {
+                        format!("{id:?} passes before any code is written: add stricter checks")
+                    }
+                    false => format!("this wrong program passes step {id:?}: add stricter checks"),
+                };
+                self.diagnostics.add_file(path, message);
+            }
+        }
+        good
+    }
+}
+
+/// How a run stands at its end.
+fn attempt(course: &Course, run: Run, puzzle: &Puzzle) -> Result<Option<Attempt>, RunError> {
+    let mut session = Session::open(course, run)?;
+    let end = session.end();
+    session.seek(end, MAX_EVENTS);
+    Ok(puzzle.attempt(&session))
+}
+
+fn found(found: Option<&faultline_curriculum::Found>) -> String {
+    match found {
+        Some(found) => format!(" (found: {found})"),
+        None => " (no such value exists at that point)".to_owned(),
+    }
+}

@@ -1,0 +1,267 @@
+//! Paints a step's stage at the sizes that the page gives it, to find text that does not fit.
+
+use faultline_attempts::Headless;
+use faultline_curriculum::Course;
+use faultline_goals::Goal;
+use faultline_run::Engine;
+use faultline_session::Session;
+use faultline_sim::Time;
+use faultline_systems::text::readable;
+use faultline_view::arrangement::{Arrangement, NARROW, Shown, has_room_for_both};
+use faultline_view::display::{DisplayList, Geometry, Rect, Size};
+use faultline_view::paint::paint_untitled;
+use faultline_view::picture::{Stage, legend};
+use faultline_view::{View, legibility, mechanism};
+
+/// How many earlier moments of a step's run are painted, as playing shows them.
+const MOMENTS: u64 = 5;
+
+/// The least stage that the page has on a screen, in the units of its pictures. A browser test
+/// holds the page to these sizes.
+#[derive(Clone, Copy, Debug)]
+pub struct Screen {
+    /// For messages and file names.
+    pub name: &'static str,
+    /// The stage's width, and its width beside a program.
+    pub widths: (f32, f32),
+    /// The stage's height.
+    pub height: f32,
+    /// How much more than the results the mechanism is magnified.
+    pub magnified: f32,
+    /// The stage's width and height in the coding workspace, where they differ.
+    pub workspace: Option<(f32, f32)>,
+}
+
+const fn screen(name: &'static str, widths: (f32, f32), height: f32, magnified: f32) -> Screen {
+    Screen {
+        name,
+        widths,
+        height,
+        magnified,
+        workspace: None,
+    }
+}
+
+/// Windows of 1366x680, 390x750 and 1920x1080, and presenter mode at 1280x720. On a phone, an open
+/// panel takes nothing from the stage; in presenter mode, the stage is drawn smaller beside it.
+pub const SCREENS: [Screen; 6] = [
+    screen("laptop", (1278.0, 800.0), 390.0, 1.0).with_workspace(570.0, 280.0),
+    screen("laptop-panel", (1278.0, 800.0), 280.0, 1.0).with_workspace(570.0, 280.0),
+    screen("phone", (358.0, 358.0), 340.0, 1.0),
+    screen("desktop", (1640.0, 1040.0), 660.0, 1.0).with_workspace(730.0, 420.0),
+    screen("desktop-panel", (1640.0, 1040.0), 280.0, 1.0).with_workspace(730.0, 280.0),
+    screen("presenter", (794.0, 560.0), 270.0, 1.13),
+];
+
+/// One painted canvas of a stage.
+pub struct Canvas {
+    /// "mechanism", or the id of the pane whose result it is.
+    pub name: String,
+    /// Where it stands on the stage.
+    pub rect: Rect,
+    /// Its size in its own units.
+    pub size: Size,
+    /// What is on it.
+    pub list: DisplayList,
+}
+
+impl Screen {
+    const fn with_workspace(mut self, width: f32, height: f32) -> Self {
+        self.workspace = Some((width, height));
+        self
+    }
+
+    fn workspace_of(&self, session: &Session) -> Option<Size> {
+        let is_coding = session.lesson()?.is_coding_step(session.step_index());
+        let (width, height) = self.workspace.filter(|_| is_coding)?;
+        Some(Size::new(width, height))
+    }
+
+    /// The stage of a session's current step on this screen.
+    pub fn stage(&self, session: &Session) -> Size {
+        if let Some(size) = self.workspace_of(session) {
+            return size;
+        }
+        let is_written = session
+            .lesson()
+            .is_some_and(|lesson| lesson.shows_program());
+        let width = if is_written {
+            self.widths.1
+        } else {
+            self.widths.0
+        };
+        Size::new(width, self.height)
+    }
+
+    /// What the current step shows at rest, then the rest of what a reader can switch to.
+    pub fn choices(&self, session: &Session) -> Vec<Shown> {
+        if !session.view(0).has_results() {
+            return vec![Shown::Mechanism];
+        }
+        let has_room = has_room_for_both(self.stage(session));
+        match session.staging().shown(has_room, false) {
+            Shown::Both => vec![Shown::Both, Shown::Mechanism, Shown::Result],
+            Shown::Mechanism => vec![Shown::Mechanism, Shown::Result],
+            Shown::Result => vec![Shown::Result, Shown::Mechanism],
+        }
+    }
+
+    /// Paints the legend beneath the stage, if a view has one.
+    fn legend(&self, session: &Session, view: &View) -> Option<Canvas> {
+        let is_phone = self.widths.0 < NARROW;
+        let workspace = self.workspace_of(session);
+        let width = workspace.map_or(self.widths.0, |stage| stage.width);
+        let size = Size::new(width, if is_phone { 38.0 } else { 22.0 });
+        let mut list = DisplayList::new();
+        paint_untitled(&legend(view)?, size, &mut list);
+        // A picture that is too low for its only row leaves it out without a report.
+        if list.shapes().is_empty() {
+            list.omit("the legend");
+        }
+        Some(Canvas {
+            name: "legend".to_owned(),
+            rect: Rect::new(0.0, self.height, size.width, size.height),
+            size,
+            list,
+        })
+    }
+
+    /// Paints the views of a session's panes.
+    pub fn paint(&self, session: &Session, views: &[View], shown: Shown) -> Vec<Canvas> {
+        let stacked = session.lesson().is_some_and(|lesson| lesson.stacked);
+        let places = Arrangement::new(self.stage(session), shown, views.len(), stacked);
+        let focus = session.focus();
+        let canvas = |name: &str, rect: Rect, magnified: f32| Canvas {
+            name: name.to_owned(),
+            rect,
+            size: Size::new(rect.width / magnified, rect.height / magnified),
+            list: DisplayList::new(),
+        };
+        let results = places.results.iter().enumerate();
+        let results = results.map(|(pane, rect)| canvas(session.pane_id(pane), *rect, 1.0));
+        let mut canvases: Vec<Canvas> = results.collect();
+        let sizes = canvases.iter().map(|canvas| canvas.size);
+        let stage = Stage::new(views.iter().zip(sizes), &focus.marks);
+        stage.paint(canvases.iter_mut().map(|canvas| &mut canvas.list));
+        if let Some(rect) = places.mechanism {
+            let mut canvas = canvas("mechanism", rect, self.magnified);
+            let view = &views[session.followed_pane()];
+            mechanism::paint(view, canvas.size, &focus, &mut canvas.list);
+            canvases.insert(0, canvas);
+        }
+        canvases
+    }
+}
+
+/// The views of all panes at the cursor.
+pub fn views(session: &Session) -> Vec<View> {
+    (0..session.pane_count())
+        .map(|pane| session.view(pane))
+        .collect()
+}
+
+/// Every text of the mechanism at the cursor, on a laptop.
+pub(crate) fn mechanism_texts(session: &Session) -> Vec<String> {
+    let (view, mut list) = (session.view(session.followed_pane()), DisplayList::new());
+    mechanism::paint(
+        &view,
+        SCREENS[0].stage(session),
+        &session.focus(),
+        &mut list,
+    );
+    let texts = list
+        .shapes()
+        .iter()
+        .filter_map(|shape| match &shape.geometry {
+            Geometry::Text(text) => Some(list.str(text.content).to_owned()),
+            _ => None,
+        });
+    texts.collect()
+}
+
+/// The followed pane at a few moments before the cursor, each with a message in flight if one is
+/// sent soon enough.
+pub fn earlier_views(session: &Session) -> Vec<(Time, View)> {
+    let mut lab = session.lab(session.followed_pane()).clone();
+    let end = session.now();
+    let moment = |index: u64| {
+        lab.seek(Time::from_nanos(end.as_nanos() / MOMENTS * index), u64::MAX);
+        for _ in 0..200 {
+            if lab.pace().is_some() || lab.next_time().is_none_or(|next| next > end) {
+                break;
+            }
+            lab.step();
+        }
+        if let Some(pace) = lab.pace() {
+            lab.seek((lab.now() + pace.flight.scaled(0.45)).min(end), u64::MAX);
+        }
+        (lab.now(), lab.view())
+    };
+    (0..MOMENTS).map(moment).collect()
+}
+
+/// Everything illegible on the current step's stage, on every screen.
+pub fn faults(session: &Session) -> Vec<String> {
+    let (now, earlier) = (views(session), earlier_views(session));
+    let mut faults = Vec::new();
+    let mut check = |place: &str, canvas: &Canvas| {
+        let found = legibility::faults(&canvas.list, canvas.size).into_iter();
+        faults.extend(found.map(|fault| format!("{place}, {}: {fault}", canvas.name)));
+    };
+    for screen in SCREENS {
+        if let Some(canvas) = screen.legend(session, &now[0]) {
+            check(screen.name, &canvas);
+        }
+        for shown in screen.choices(session) {
+            let place = format!("{} ({shown:?})", screen.name);
+            for mut canvas in screen.paint(session, &now, shown) {
+                check(&place, &canvas);
+                if canvas.name != "mechanism" {
+                    continue;
+                }
+                for (at, view) in &earlier {
+                    mechanism::paint(view, canvas.size, &session.focus(), &mut canvas.list);
+                    check(&format!("{place} at {}", readable(*at)), &canvas);
+                }
+            }
+        }
+    }
+    faults
+}
+
+/// The stage beside a goal's checklist.
+const GOAL_SCREENS: [Screen; 3] = [
+    screen("laptop", (785.0, 785.0), 390.0, 1.0),
+    screen("phone", (358.0, 358.0), 340.0, 1.0),
+    screen("presenter", (530.0, 530.0), 270.0, 1.13),
+];
+
+/// Everything illegible wherever time waits in a goal's solution, on every screen.
+pub fn goal_faults(course: &Course, goal: &Goal, engine: Option<&dyn Engine>) -> Vec<String> {
+    let mut faults = Vec::new();
+    let mut check = |attempt: &Headless| {
+        let session = attempt.session();
+        let (view, focus) = (session.view(0), session.focus_during(goal));
+        for screen in GOAL_SCREENS {
+            let (mut size, mut list) = (screen.stage(session), DisplayList::new());
+            if goal.view == Shown::Result {
+                Stage::new([(&view, size)], &[]).paint([&mut list]);
+            } else {
+                size = Size::new(
+                    size.width / screen.magnified,
+                    size.height / screen.magnified,
+                );
+                mechanism::paint(&view, size, &focus, &mut list);
+            }
+            let found = legibility::faults(&list, size).into_iter();
+            let now = readable(session.now());
+            faults.extend(found.map(|fault| format!("{} at {now}: {fault}", screen.name)));
+        }
+    };
+    let attempt = Headless::open(course, goal, &goal.start, engine);
+    let played = attempt.and_then(|mut attempt| attempt.finish(&goal.solution, &mut check));
+    faults.extend(played.err().map(|why| why.to_string()));
+    faults.sort();
+    faults.dedup();
+    faults
+}

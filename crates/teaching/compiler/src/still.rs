@@ -1,0 +1,33 @@
+//! A lesson's picture, for its place on the course page.
+
+use faultline_curriculum::{Course, Lesson};
+use faultline_run::Recorded;
+use faultline_session::Session;
+use faultline_view::View;
+
+/// The stages of a lesson's reference run. Empty if it does not run;
+/// [`lint`](crate::lint) says why.
+pub fn still(course: &Course, lesson: &Lesson) -> Vec<View> {
+    let mut opening = lesson.reference_run().clone();
+    if opening.panes.is_empty() {
+        // Nobody is asked here; what a program would build alone stands there without one, too.
+        opening.code.clear();
+    }
+    let Ok(mut session) = Session::open(course, opening) else {
+        return Vec::new();
+    };
+    let mut panes = 0..session.pane_count();
+    if session.needs_recording() {
+        // The last pane of a lesson with code is one that needs nobody.
+        let until = session.end().as_nanos();
+        let nothing = Recorded {
+            until,
+            ..Recorded::default()
+        };
+        if session.play(nothing).is_err() {
+            return Vec::new();
+        }
+        panes.start = panes.end - 1;
+    }
+    panes.map(|pane| session.view(pane)).collect()
+}

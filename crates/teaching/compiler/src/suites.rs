@@ -1,0 +1,192 @@
+//! `tests.toml`: reading a lesson's test suites, and trying them.
+
+mod includes;
+mod rules;
+
+use self::includes::Include;
+use faultline_curriculum::Lesson;
+use faultline_curriculum::specimen::Role;
+use faultline_curriculum::suite::{Options, Suite, Value, Variant};
+use faultline_parser::folder::{Folder, RIGHT_START, TESTS, WRONG_START};
+use faultline_parser::{Diagnostics, Source};
+use faultline_run::Runner;
+use faultline_run::format::text::normalize;
+use faultline_suites::Testing;
+use serde::Deserialize;
+use toml::Spanned;
+use toml::de::{DeTable, DeValue, Deserializer, ValueDeserializer};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    suites: Vec<Spanned<Suite>>,
+}
+
+/// A suite as it is written, and the stages that it includes.
+type Entry = (Spanned<Suite>, Vec<Include>);
+
+/// A [`Suite`] has no place for `includes`, so they are taken out before it is read.
+fn parse(text: &str) -> Result<Vec<Entry>, toml::de::Error> {
+    let mut root = DeTable::parse(text)?;
+    let mut includes = Vec::new();
+    if let Some(DeValue::Array(suites)) = root.get_mut().get_mut("suites").map(Spanned::get_mut) {
+        for suite in suites.iter_mut() {
+            let own = match suite.get_mut() {
+                DeValue::Table(table) => table.remove("includes"),
+                _ => None,
+            };
+            let own = own.map(|list| Vec::deserialize(ValueDeserializer::from(list)));
+            includes.push(own.transpose()?.unwrap_or_default());
+        }
+    }
+    let file = File::deserialize(Deserializer::from(root))?;
+    Ok(file.suites.into_iter().zip(includes).collect())
+}
+
+/// Reports problems of one suite.
+struct Place<'a, 'd> {
+    source: &'a Source<'a>,
+    /// Where the suite begins in the file.
+    start: usize,
+    diagnostics: &'d mut Diagnostics,
+}
+
+impl Place<'_, '_> {
+    /// Reports a problem where the suite first has this string, or else at its start.
+    fn near(&mut self, string: &str, message: impl Into<String>) {
+        let rest = self.source.text.get(self.start..).unwrap_or_default();
+        let at = self.start + rest.find(&format!("\"{string}\"")).unwrap_or_default();
+        self.diagnostics.add(self.source, at..at, message);
+    }
+}
+
+/// Reads the suites of a lesson that is otherwise assembled.
+pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<Suite> {
+    let Some(source) = &folder.tests else {
+        return Vec::new();
+    };
+    // Edits may span lines, and must match programs whatever the file's line endings are.
+    let text = normalize(source.text);
+    let source = &Source {
+        text: &text,
+        ..*source
+    };
+    let entries = parse(source.text).map_err(|error| diagnostics.add_toml_error(source, &error));
+    let (mut suites, mut written): (Vec<Suite>, Vec<Suite>) = Default::default();
+    for (suite, included) in entries.unwrap_or_default() {
+        let place = &mut Place {
+            source,
+            start: suite.span().start,
+            diagnostics,
+        };
+        let mut suite = suite.into_inner();
+        let mut steps = lesson.steps.iter();
+        let Some(index) = steps.position(|step| step.id == suite.step && step.by_code) else {
+            let message = format!(
+                "lesson.toml has no step {:?} with by_code = true",
+                suite.step
+            );
+            place.near(&suite.step, message);
+            continue;
+        };
+        if suites.iter().any(|other| other.step == suite.step) {
+            place.near(&suite.step, "this step already has a suite");
+        }
+        inherit(&mut suite, lesson, index);
+        let solution = lesson.solution(lesson.steps.get(index));
+        for (variants, prefix) in [
+            (&mut suite.wrong, WRONG_START),
+            (&mut suite.right, RIGHT_START),
+        ] {
+            // Files named after the convention need no entry.
+            let files = folder
+                .programs
+                .keys()
+                .filter(|name| name.starts_with(prefix));
+            variants.extend(
+                files
+                    .filter(|name| !folder.tests_name(name))
+                    .map(|name| Variant {
+                        name: (*name).to_owned(),
+                        file: (*name).to_owned(),
+                        ..Variant::default()
+                    }),
+            );
+            for variant in variants {
+                match edited(variant, solution, folder) {
+                    Ok(code) => variant.code = code,
+                    Err(problem) => place.near(&variant.name, problem),
+                }
+            }
+        }
+        rules::check(&suite, place);
+        let own = suite.clone();
+        includes::apply(&mut suite, &included, &written, place);
+        rules::check_variants(&suite, place);
+        written.push(own);
+        suites.push(suite);
+    }
+    suites
+}
+
+/// Fills in what a suite takes from its lesson and step.
+fn inherit(suite: &mut Suite, lesson: &Lesson, step: usize) {
+    let run = lesson.run_of_step(step);
+    (suite.lesson, suite.system) = (lesson.slug.clone(), run.system);
+    lesson.protocol().clone_into(&mut suite.protocol);
+    for (name, value) in run.params {
+        suite.params.entry(name).or_insert(Value(value));
+    }
+    if suite.until.is_empty() {
+        suite.until.clone_from(&lesson.duration);
+    }
+}
+
+fn edited(variant: &Variant, solution: &str, folder: &Folder) -> Result<String, String> {
+    let mut code = match (variant.file.as_str(), folder.programs.get(&*variant.file)) {
+        ("", _) if variant.edits.is_empty() => return Err("give it a file or edits".to_owned()),
+        ("", _) => solution.to_owned(),
+        (_, Some(source)) => normalize(source.text),
+        (file, None) => return Err(format!("there is no file {file:?} beside this one")),
+    };
+    for (old, new) in &variant.edits {
+        match code.matches(old).count() {
+            1 => code = code.replace(old, new),
+            count => {
+                return Err(format!(
+                    "{old:?} must occur once in the program, not {count} times"
+                ));
+            }
+        }
+    }
+    Ok(code)
+}
+
+/// The quick part of `faultline verify`: the solution passes each scenario's first seed, and the
+/// starter and the wrong programs fail.
+pub(crate) fn try_out(
+    lesson: &Lesson,
+    suite: &Suite,
+    runner: &dyn Runner,
+    diagnostics: &mut Diagnostics,
+) {
+    for specimen in suite.specimens(lesson) {
+        let options = match specimen.role {
+            Role::Right => continue,
+            Role::Start | Role::Wrong => specimen.options(),
+            Role::Solution => Options {
+                seeds: Some(1),
+                skip_search: true,
+                ..specimen.options()
+            },
+        };
+        let problem = match Testing::new(suite.clone(), &specimen.code, &options) {
+            Ok(testing) => specimen.problem(&testing.finish(runner)),
+            Err(problem) => Some(problem),
+        };
+        if let Some(problem) = problem {
+            let path = format!("{}/{TESTS}", lesson.slug);
+            diagnostics.add_file(&path, format!("step {:?}: {problem}", suite.step));
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! `[[suites.includes]]`: the scenarios and requirements that a stage takes from earlier ones.
+//!
+//! They are copied into the suite, so whatever runs or shows a suite need not know about stages.
+
+use faultline_curriculum::suite::{Requirement, SEARCH, Scenario, Suite};
+use faultline_run::error::listed;
+use serde::Deserialize;
+
+use super::{Place, rules};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Include {
+    step: String,
+    name: String,
+    #[serde(default)]
+    except: Vec<String>,
+    #[serde(default)]
+    without: Vec<String>,
+    seeds: Option<std::num::NonZeroU32>,
+}
+
+/// A requirement without `only` and `except`, and the ids of the scenarios that it applies to.
+type Scoped = (Requirement, Vec<String>);
+
+/// Adds what a suite includes; `earlier` are the suites before it, as they are written.
+pub(super) fn apply(suite: &mut Suite, includes: &[Include], earlier: &[Suite], place: &mut Place) {
+    if includes.is_empty() {
+        return;
+    }
+    let mut scoped = Vec::new();
+    for requirement in &suite.requirements {
+        for id in ids(suite).filter(|id| requirement.applies_to(id)) {
+            widen(&mut scoped, requirement, id);
+        }
+    }
+    // The stage's own parameters must not reach the scenarios of another.
+    let shared = std::mem::take(&mut suite.params);
+    let own = suite.scenarios.iter_mut().map(|one| &mut one.params);
+    for params in own.chain(suite.search.as_mut().map(|search| &mut search.params)) {
+        *params = shared.clone().into_iter().chain(params.clone()).collect();
+    }
+    for (index, include) in includes.iter().enumerate() {
+        rules::text(place, "an included stage's name", &include.name, 20);
+        if includes[..index].iter().any(|one| one.step == include.step) {
+            place.near(&include.step, "this stage is already included");
+        } else if let Some(stage) = include.stage(earlier, place) {
+            include.copy(stage, suite, &mut scoped);
+        }
+    }
+    let all: Vec<_> = ids(suite).map(String::from).collect();
+    suite.requirements = scoped.into_iter().map(|one| limited(one, &all)).collect();
+}
+
+impl Include {
+    /// The suite that it names, once everything else that it names has been looked up there.
+    fn stage<'a>(&self, earlier: &'a [Suite], place: &mut Place) -> Option<&'a Suite> {
+        let mut expect = |what: &str, names: &[String], known: Vec<&str>| {
+            for name in names.iter().filter(|name| !known.contains(&name.as_str())) {
+                let allowed = listed(known.iter().copied());
+                place.near(
+                    name,
+                    format!("there is no {what} {name:?}; allowed: {allowed}"),
+                );
+            }
+        };
+        let steps = earlier.iter().map(|one| &*one.step);
+        expect(
+            "earlier suite",
+            std::slice::from_ref(&self.step),
+            steps.collect(),
+        );
+        let stage = earlier.iter().find(|one| one.step == self.step)?;
+        expect("scenario", &self.except, ids(stage).collect());
+        let subjects = stage.requirements.iter().map(|one| subject(one).as_str());
+        expect(
+            "requirement with the checker or metric",
+            &self.without,
+            subjects.collect(),
+        );
+        Some(stage)
+    }
+
+    fn copy(&self, stage: &Suite, suite: &mut Suite, scoped: &mut Vec<Scoped>) {
+        suite.steps = suite.steps.max(stage.steps);
+        for scenario in &stage.scenarios {
+            let applies = |one: &&Requirement| {
+                one.applies_to(&scenario.id) && !self.without.contains(subject(one))
+            };
+            let requirements: Vec<_> = stage.requirements.iter().filter(applies).collect();
+            if requirements.is_empty() || self.except.contains(&scenario.id) {
+                continue;
+            }
+            let copy = self.standalone(stage, scenario.clone());
+            for requirement in requirements {
+                widen(scoped, requirement, &copy.id);
+            }
+            suite.scenarios.push(copy);
+        }
+    }
+
+    /// A scenario with all that it inherits from its suite.
+    fn standalone(&self, stage: &Suite, scenario: Scenario) -> Scenario {
+        let seeds = scenario.seeds.unwrap_or(stage.seeds);
+        Scenario {
+            id: format!("{}.{}", self.step, scenario.id),
+            name: format!("{}: {}", self.name, scenario.name),
+            params: stage
+                .params
+                .clone()
+                .into_iter()
+                .chain(scenario.params)
+                .collect(),
+            until: match scenario.until.is_empty() {
+                true => stage.until.clone(),
+                false => scenario.until,
+            },
+            seeds: Some(self.seeds.map_or(seeds, |most| seeds.min(most.get()))),
+            ..scenario
+        }
+    }
+}
+
+/// The ids of a suite's scenarios and of its search.
+pub(super) fn ids(suite: &Suite) -> impl Iterator<Item = &str> {
+    let scenarios = suite.scenarios.iter().map(|one| one.id.as_str());
+    scenarios.chain(suite.search.as_ref().map(|_| SEARCH))
+}
+
+fn subject(requirement: &Requirement) -> &String {
+    match requirement.checker.is_empty() {
+        true => &requirement.metric,
+        false => &requirement.checker,
+    }
+}
+
+/// Notes that a requirement applies to one more scenario.
+fn widen(scoped: &mut Vec<Scoped>, requirement: &Requirement, id: &str) {
+    let bare = Requirement {
+        only: Vec::new(),
+        except: Vec::new(),
+        ..requirement.clone()
+    };
+    match scoped.iter_mut().find(|(known, _)| *known == bare) {
+        Some((_, ids)) => ids.push(id.to_owned()),
+        None => scoped.push((bare, vec![id.to_owned()])),
+    }
+}
+
+/// Limits a requirement with whichever of `only` and `except` is shorter, as learners read them.
+fn limited((requirement, only): Scoped, all: &[String]) -> Requirement {
+    let is_left_out = |id: &&String| requirement.applies_to(id) && !only.contains(id);
+    let except: Vec<_> = all.iter().filter(is_left_out).cloned().collect();
+    match except.len() < only.len() {
+        true => Requirement {
+            except,
+            ..requirement
+        },
+        false => Requirement {
+            only,
+            ..requirement
+        },
+    }
+}

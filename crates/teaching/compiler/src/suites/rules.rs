@@ -1,0 +1,186 @@
+//! What a test suite must keep to, as far as reading it shows.
+
+use std::rc::Rc;
+
+use faultline_curriculum::suite::{Kind, Requirement, SEARCH, Scenario, Suite};
+use faultline_curriculum::{Comparison, text_problem};
+use faultline_run::error::listed;
+use faultline_run::is_name;
+use faultline_suites::Case;
+use faultline_systems::code::Player;
+use faultline_systems::commands::Names;
+use faultline_systems::{SystemInfo, Values, checkers, find, number, registry};
+
+use super::Place;
+use super::includes::ids;
+use crate::protocol::Checks;
+
+const SCENARIOS_MAX: usize = 30;
+/// Seeds of one scenario, and runs of the search.
+const RUNS_MAX: u32 = 1_000;
+const STEPS_MAX: u64 = 400_000_000;
+/// Seeds with which a scenario's random choices are tried.
+const SEEDS_READ: u64 = 8;
+
+pub(super) fn check(suite: &Suite, place: &mut Place) {
+    // An unknown system is reported in lesson.toml.
+    let Some(system) = find(&suite.system) else {
+        return;
+    };
+    text(place, "the goal", &suite.goal, 100);
+    if suite.requirements.is_empty() {
+        place.near("", "a suite needs at least one requirement");
+    }
+    if !(1..=SCENARIOS_MAX).contains(&suite.scenarios.len()) {
+        place.near(
+            "",
+            format!("a suite must have 1 to {SCENARIOS_MAX} scenarios"),
+        );
+    }
+    if !(1..=STEPS_MAX).contains(&suite.steps) {
+        place.near("", format!("steps must be from 1 to {STEPS_MAX}"));
+    }
+    let mut ids: Vec<&str> = Vec::new();
+    for Scenario { id, .. } in &suite.scenarios {
+        if id.is_empty() || !is_name(id) || id == SEARCH || ids.contains(&id.as_str()) {
+            let message =
+                "a scenario's id must be unique, use only a-z 0-9 - _, and not be \"search\"";
+            place.near(id, message);
+        }
+        ids.push(id);
+    }
+    if suite
+        .search
+        .as_ref()
+        .is_some_and(|search| search.faults.is_empty())
+    {
+        place.near("", "the search needs at least one kind of fault");
+    }
+    for one in suite.scenarios.iter().chain(&suite.search_scenario()) {
+        if let Err(problem) = scenario(suite, one, place) {
+            place.near(&one.id, format!("in {:?}: {problem}", one.id));
+        }
+    }
+    let checks = Checks::of(system);
+    for one in &suite.requirements {
+        text(place, "a requirement", &one.text, 200);
+        if let Err(problem) = requirement(one, system, &checks) {
+            place.near(&one.text, problem);
+        }
+    }
+    let limited = suite.requirements.iter();
+    let limited = limited.flat_map(|one| one.only.iter().chain(&one.except));
+    check_ids(suite, limited, place);
+}
+
+/// A wrong program may name an included scenario, so this comes after those have been added.
+pub(super) fn check_variants(suite: &Suite, place: &mut Place) {
+    let catching = suite.wrong.iter().map(|variant| &variant.fails);
+    check_ids(suite, catching.filter(|id| !id.is_empty()), place);
+    for variant in suite.right.iter().filter(|one| !one.fails.is_empty()) {
+        place.near(&variant.name, "only a wrong program can have fails");
+    }
+}
+
+fn check_ids<'a>(suite: &Suite, named: impl Iterator<Item = &'a String>, place: &mut Place) {
+    for id in named.filter(|id| !ids(suite).any(|known| known == *id)) {
+        let allowed = listed(ids(suite));
+        place.near(
+            id,
+            format!("there is no scenario {id:?}; allowed: {allowed}"),
+        );
+    }
+}
+
+pub(super) fn text(place: &mut Place, what: &str, text: &str, most: usize) {
+    if let Some(problem) = text_problem(text, most) {
+        place.near(text, format!("{what} {problem}"));
+    }
+}
+
+fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(), String> {
+    text(place, "a scenario's name", &scenario.name, 40);
+    if !scenario.detail.is_empty() {
+        text(place, "a scenario's detail", &scenario.detail, 80);
+    }
+    if !(1..=RUNS_MAX).contains(&scenario.seeds.unwrap_or(suite.seeds)) {
+        return Err(format!("the number of runs must be from 1 to {RUNS_MAX}"));
+    }
+    if !(suite.requirements.iter()).any(|one| one.applies_to(&scenario.id)) {
+        return Err("no requirement applies to it".to_owned());
+    }
+    let mut tried: Vec<Case> = Vec::new();
+    for seed in 1..=SEEDS_READ {
+        let case = Case::new(suite, scenario, seed)?;
+        // Every command that reads the course pays for starting these runs.
+        if tried.iter().any(|one| one.differs_only_in_timing(&case)) {
+            continue;
+        }
+        let request = case.request(suite, "");
+        // A fault may name a machine that only a program would buy.
+        let with_program = |error: faultline_run::RunError| {
+            let program = Rc::new(Player::new(Rc::default()));
+            (request.start(registry(), 0, Some(program))).map_err(|_| error.to_string())
+        };
+        let lab = request.start(registry(), 0, None).or_else(with_program)?;
+        for target in case.nemesis_targets() {
+            Names(&lab.node_names())
+                .node(target)
+                .map_err(|why| why.to_string())?;
+        }
+        tried.push(case);
+    }
+    Ok(())
+}
+
+fn requirement(
+    requirement: &Requirement,
+    system: &SystemInfo,
+    checks: &Checks,
+) -> Result<(), String> {
+    let (checker, metric) = (requirement.checker.as_str(), requirement.metric.as_str());
+    let value = requirement.value.0.as_str();
+    if matches!(requirement.kind, Kind::Error | Kind::Goal) {
+        return Err("kind must be safety, liveness or efficiency".to_owned());
+    }
+    if checker.is_empty() == metric.is_empty() {
+        return Err("a requirement needs either a checker or a metric".to_owned());
+    }
+    let is_order = !matches!(requirement.is, Comparison::Equals | Comparison::Not);
+    let needs_number = is_order || !checker.is_empty() && !value.is_empty();
+    if needs_number && number::read(value).is_none() {
+        return Err(format!("value must be a number, not {value:?}"));
+    }
+    let one_of = |what: &str, name: &str, names: Vec<&str>| match names.contains(&name) {
+        true => Ok(()),
+        false => Err(format!(
+            "{} has no {what} {name:?}; allowed: {}",
+            system.name,
+            listed(names.into_iter())
+        )),
+    };
+    if !checker.is_empty() {
+        let invariants = system.protocol.iter().flat_map(|one| &one.invariants);
+        let names = checkers(system.name).map(|one| one.name);
+        let names = names.chain(invariants.map(|one| &*one.name));
+        let others = checks.liveness.iter().chain(&checks.checkers);
+        one_of(
+            "checker",
+            checker,
+            names.chain(others.map(|name| &**name)).collect(),
+        )
+    } else if value.is_empty() {
+        Err("a metric needs a value to be compared with".to_owned())
+    } else if let Some(name) = metric.strip_prefix("property.") {
+        let lab = (system.start)(&Values::defaults(system.params), 1);
+        let names = lab.properties().into_iter().map(|one| one.name);
+        let names = names.chain(checks.liveness.iter().map(|name| &**name));
+        one_of("property", name, names.collect())?;
+        one_of("property state", value, vec!["open", "held", "violated"])
+    } else if system.metrics.iter().any(|spec| spec.describes(metric)) {
+        Ok(())
+    } else {
+        let names = system.metrics.iter().map(|spec| spec.name);
+        one_of("metric", metric, names.collect())
+    }
+}

@@ -1,0 +1,240 @@
+//! `sweeps.toml`: reading the sweeps that a lesson's steps show.
+
+mod proof;
+
+pub(crate) use proof::prove;
+
+use std::fmt::Display;
+use std::ops::Range;
+
+use faultline_curriculum::Lesson;
+use faultline_input::nearest::did_you_mean;
+use faultline_parser::folder::SWEEPS;
+use faultline_parser::manifest::{Scalar, Settings, Text, plain};
+use faultline_parser::sweeps_file::{Entry, File};
+use faultline_parser::{Diagnostics, Files, Source};
+use faultline_run::error::listed;
+use faultline_run::{Run, TimedCommand};
+use faultline_sim::Time;
+use faultline_sweeps::plan::{AxisStyle, Style, Variant, check_metric, param_named};
+use faultline_sweeps::{Plan, StepSweep, values};
+use faultline_systems::{SystemInfo, find};
+use toml::Spanned;
+
+/// What is wrong, and where in the file.
+type Problem = (Range<usize>, String);
+
+/// The sweeps of a lesson that was compiled from these files.
+pub fn sweeps_of(files: &Files, lesson: &Lesson) -> Vec<StepSweep> {
+    let sweep = |(entry, plan): (Entry, Plan)| StepSweep::new(entry.step.into_inner(), plan);
+    read(files, lesson, &mut Diagnostics::default())
+        .into_iter()
+        .map(sweep)
+        .collect()
+}
+
+/// Reports what is wrong with a lesson's sweeps, as far as that shows without running them.
+pub(crate) fn check(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) {
+    read(files, lesson, diagnostics);
+}
+
+fn source<'a>(files: &'a Files, lesson: &Lesson) -> Option<(Source<'a>, &'static SystemInfo)> {
+    let (path, text) = files.get_key_value(&format!("{}/{SWEEPS}", lesson.slug))?;
+    // A story has the slug of the lesson on which it is told, but steps of its own.
+    let system = find(&lesson.opening.system).filter(|_| lesson.story.is_none())?;
+    Some((Source { path, text }, system))
+}
+
+fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<(Entry, Plan)> {
+    let Some((source, system)) = source(files, lesson) else {
+        return Vec::new();
+    };
+    let file = toml::from_str::<File>(source.text)
+        .map_err(|error| diagnostics.add_toml_error(&source, &error));
+    let (mut sweeps, mut taken) = (Vec::new(), Vec::new());
+    #[cfg(feature = "python")]
+    taken.extend(
+        crate::goals_of(files, lesson)
+            .into_iter()
+            .map(|goal| goal.id),
+    );
+    for entry in file.unwrap_or_default().sweeps {
+        let plan = step_of(&entry.step, lesson, &taken)
+            .and_then(|step| plan(&entry, lesson, step, system));
+        taken.push(entry.step.get_ref().clone());
+        match plan {
+            Ok(plan) => sweeps.push((entry, plan)),
+            Err((span, message)) => diagnostics.add(&source, span, message),
+        }
+    }
+    sweeps
+}
+
+/// Places an error at a value of the file.
+fn at<T, E: Display>(place: &Spanned<T>) -> impl Fn(E) -> Problem {
+    |why| (place.span(), why.to_string())
+}
+
+/// The index of a step whose stage is free for a chart.
+fn step_of(id: &Text, lesson: &Lesson, taken: &[String]) -> Result<usize, Problem> {
+    let ids = || lesson.steps.iter().map(|step| step.id.as_str());
+    let problem = match ids().position(|own| own == id.get_ref()) {
+        None => format!(
+            "there is no such step; allowed: {}{}",
+            listed(ids()),
+            did_you_mean(id.get_ref(), ids())
+        ),
+        Some(0) => "the first step shows the opening run, so it cannot show a sweep".to_owned(),
+        Some(index) if lesson.steps[index].by_code || taken.contains(id.get_ref()) => {
+            "this step already has a goal, an exercise or a sweep".to_owned()
+        }
+        Some(index) => return Ok(index),
+    };
+    Err((id.span(), problem))
+}
+
+fn plan(entry: &Entry, lesson: &Lesson, step: usize, system: &SystemInfo) -> Result<Plan, Problem> {
+    let Entry { x, y, .. } = entry;
+    let spec = param_named(system, x.param.get_ref()).map_err(at(&x.param))?;
+    let values = values::read(spec, &x.values.get_ref().text()).map_err(at(&x.values))?;
+    check_metric(system, y.metric.get_ref()).map_err(at(&y.metric))?;
+    let mut plan = Plan {
+        run: base_run(entry, lesson, step, system)?,
+        seeds: 1,
+        param: spec.name.to_owned(),
+        values: values.iter().map(ToString::to_string).collect(),
+        metric: y.metric.get_ref().clone(),
+        lines: lines(entry, system)?,
+        style: style(entry),
+    };
+    if let Some(by) = &entry.by {
+        if !entry.lines.is_empty() {
+            return Err(at(&by.param)(
+                "a sweep has either `by` or `lines`, not both",
+            ));
+        }
+        plan = plan
+            .by(system, (by.param.get_ref(), &by.values.text()))
+            .map_err(at(&by.param))?;
+    }
+    if let Some(given) = &entry.seeds {
+        let read =
+            seeds(&given.get_ref().0).ok_or("seeds must be a number, or a range such as \"1..5\"");
+        let (first, count) = read.map_err(at(given))?;
+        plan = plan.over_seeds(first, count);
+    }
+    if let Some(selected) = &entry.selected {
+        plan.style.selected = Some(stop_of(selected, &plan, system)? as u32);
+    }
+    plan.check(system).map_err(at(&entry.step))?;
+    Ok(plan)
+}
+
+fn base_run(
+    entry: &Entry,
+    lesson: &Lesson,
+    step: usize,
+    system: &SystemInfo,
+) -> Result<Run, Problem> {
+    let time = |text: &Text| text.get_ref().parse::<Time>().map_err(at(text));
+    let until = match &entry.until {
+        Some(until) => time(until)?,
+        None => lesson.duration.parse().unwrap_or(Time::ZERO),
+    };
+    // Never an exercise's solution, which a site may have to withhold.
+    let mut loaded = lesson.steps[..step].iter().map(|step| &step.action.code);
+    let code = loaded
+        .rfind(|code| !code.is_empty())
+        .unwrap_or(&lesson.opening.code);
+    let mut run = Run {
+        params: settings(&entry.params, system)?,
+        code: code.clone(),
+        at: until.as_nanos(),
+        ..Run::of_system(system.name, 1)
+    };
+    for command in &entry.timeline {
+        match time(&command.at)? {
+            late if late > until => {
+                return Err(at(&command.at)(format!("the runs end at {until}")));
+            }
+            time => run.place(TimedCommand::new(time.as_nanos(), &command.command)),
+        }
+    }
+    Ok(run)
+}
+
+fn settings(settings: &Settings, system: &SystemInfo) -> Result<Vec<(String, String)>, Problem> {
+    for (name, value) in settings {
+        let spec = param_named(system, name.get_ref()).map_err(at(name))?;
+        spec.parse(&value.get_ref().0).map_err(at(value))?;
+    }
+    Ok(plain(settings))
+}
+
+fn lines(entry: &Entry, system: &SystemInfo) -> Result<Vec<Variant>, Problem> {
+    let mut lines: Vec<Variant> = Vec::new();
+    for line in &entry.lines {
+        if lines
+            .iter()
+            .any(|other| other.title == *line.title.get_ref())
+        {
+            return Err(at(&line.title)("another line has the same title"));
+        }
+        lines.push(Variant {
+            title: line.title.get_ref().clone(),
+            pane: 0,
+            set: settings(&line.set, system)?,
+            metric: line.metric.clone(),
+            colour: line.colour,
+        });
+    }
+    if lines.is_empty() {
+        lines.push(Variant::default());
+    }
+    Ok(lines)
+}
+
+fn style(entry: &Entry) -> Style {
+    let Entry { x, y, .. } = entry;
+    Style {
+        x: AxisStyle {
+            label: x.label.clone(),
+            unit: x.unit.clone(),
+            log: x.log,
+        },
+        y: AxisStyle {
+            label: y.label.clone(),
+            unit: y.unit.clone(),
+            log: y.log,
+        },
+        ticks: x.ticks.clone(),
+        scale: y.scale,
+        range: y.range,
+        levels: entry
+            .levels
+            .iter()
+            .map(|level| (level.label.clone(), level.value))
+            .collect(),
+        selected: None,
+        caption: entry.caption.clone(),
+        hides_theory: entry.theory == Some(false),
+    }
+}
+
+/// The first seed, and how many there are.
+fn seeds(text: &str) -> Option<(u64, u64)> {
+    let (from, to) = text.split_once("..").unwrap_or((text, text));
+    let (from, to): (u64, u64) = (from.parse().ok()?, to.parse().ok()?);
+    Some((from, to.checked_sub(from)?.saturating_add(1)))
+}
+
+/// The index of a value on the horizontal axis.
+fn stop_of(given: &Spanned<Scalar>, plan: &Plan, system: &SystemInfo) -> Result<usize, Problem> {
+    let spec = param_named(system, &plan.param).map_err(at(given))?;
+    let value = spec
+        .parse(&given.get_ref().0)
+        .map_err(at(given))?
+        .to_string();
+    let stop = plan.values.iter().position(|own| *own == value);
+    stop.ok_or_else(|| at(given)(format!("{value} is not one of x.values")))
+}

@@ -1,0 +1,115 @@
+//! The order of study: what tracks list, and what lessons require.
+
+use std::collections::BTreeSet;
+
+use faultline_curriculum::{Course, Lesson, Track};
+use faultline_parser::folder::{COURSE_FILE, Folder};
+use faultline_parser::{Diagnostics, Files, Source};
+
+use crate::Selection;
+use crate::draft::Draft;
+
+/// Checks that numbers put the folder's own lessons in order within each track. Any other clash is
+/// allowed, so that a new built-in lesson cannot break somebody's course.
+pub(crate) fn check_numbers(
+    folders: &[Folder],
+    selection: &Selection,
+    diagnostics: &mut Diagnostics,
+) {
+    let mut earlier: Vec<&Folder> = Vec::new();
+    let track = |folder: &Folder| selection.setting(folder.slug, "track");
+    for folder in folders
+        .iter()
+        .filter(|one| !selection.is_included(one.slug))
+    {
+        let clash = earlier.iter().find(|other| {
+            other.number == folder.number
+                && track(other).zip(track(folder)).is_none_or(|(a, b)| a == b)
+        });
+        if let Some(other) = clash {
+            let message = format!("the number {} is taken by {}", folder.number, other.slug);
+            diagnostics.add_file(folder.toml.path, message);
+        }
+        earlier.push(folder);
+    }
+}
+
+/// Checks that tracks list each lesson at most once, and only lessons that exist.
+pub(crate) fn check_order(
+    files: &Files,
+    tracks: &[(Track, usize)],
+    slugs: &BTreeSet<&str>,
+    diagnostics: &mut Diagnostics,
+) {
+    let source = Source {
+        path: COURSE_FILE,
+        text: files.get(COURSE_FILE).map_or("", String::as_str),
+    };
+    let mut seen = BTreeSet::new();
+    for (track, start) in tracks {
+        for slug in &track.order {
+            let problem = match slugs.contains(&**slug) {
+                false => "is not a lesson",
+                true if !seen.insert(slug) => "is listed twice",
+                true => continue,
+            };
+            diagnostics.add(
+                &source,
+                *start..*start,
+                format!("{slug:?} in `order` {problem}"),
+            );
+        }
+    }
+}
+
+/// Moves a lesson to the course's own track that lists it, unless its `lesson.toml` is the course's
+/// own and names one of those tracks. Failing that, an included lesson returns to its former track
+/// in a course that keeps those.
+pub(crate) fn assign_track(
+    lesson: &mut Lesson,
+    own: &[(Track, usize)],
+    former: &[Track],
+    selection: &Selection,
+) {
+    if selection.is_included(&lesson.slug)
+        && let Some(track) = former.iter().find(|one| one.order.contains(&lesson.slug))
+    {
+        lesson.track.clone_from(&track.id);
+    }
+    let mut tracks = own.iter().map(|(track, _)| track);
+    let is_assigned = tracks.clone().any(|track| track.id == lesson.track);
+    if (!is_assigned || selection.is_included(&lesson.slug))
+        && let Some(track) = tracks.find(|track| track.order.contains(&lesson.slug))
+    {
+        lesson.track.clone_from(&track.id);
+    }
+}
+
+/// Checks that each lesson's prerequisites exist and come before it. An included lesson cannot be
+/// edited, so it just loses those that the course puts later.
+pub(crate) fn check_prerequisites(
+    course: &mut Course,
+    drafts: &[Draft],
+    selection: &Selection,
+    diagnostics: &mut Diagnostics,
+) {
+    let known = selection.known();
+    let order: Vec<_> = course.syllabus().map(|one| one.slug.clone()).collect();
+    let place = |slug: &str| order.iter().position(|one| one == slug);
+    for (draft, lesson) in drafts.iter().zip(&mut course.lessons) {
+        for required in &draft.manifest.requires {
+            let slug = required.get_ref();
+            let problem = match place(slug).zip(place(&lesson.slug)) {
+                _ if !known.contains(&**slug) => "is not a lesson",
+                Some((its, own)) if its >= own => "does not come before this lesson",
+                _ => continue,
+            };
+            if selection.is_included(&lesson.slug) {
+                lesson.requires.retain(|one| one != slug);
+            } else {
+                let message = format!("the prerequisite {slug:?} {problem}");
+                diagnostics.add(&draft.toml, required.span(), message);
+            }
+        }
+    }
+}

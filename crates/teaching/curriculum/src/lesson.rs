@@ -1,0 +1,380 @@
+//! A lesson as plain data: what the page shows and checks. Made from a lesson folder
+//! (`lesson.toml`, `lesson.md`) at build time; the page reads it as it is.
+
+use std::sync::Arc;
+
+use faultline_run::error::listed;
+use faultline_run::{Action, Panes, Run, RunError};
+use faultline_sim::Span;
+use faultline_systems::SystemInfo;
+use serde::{Deserialize, Serialize};
+
+use crate::check::Check;
+use crate::glossary::Term;
+use crate::prose::{Block, Inline};
+use crate::puzzle::Puzzle;
+use crate::staging::Staging;
+use crate::suite::Suite;
+
+/// Characters of a lesson's title.
+pub const MAX_TITLE: usize = 50;
+/// Characters of a step's narration. A laptop shows about 300 without scrolling.
+pub const MAX_SENTENCE: usize = 1_000;
+/// Characters of an answer.
+pub const MAX_OPTION: usize = 40;
+/// Answers to one question.
+pub const MAX_OPTIONS: usize = 4;
+
+/// The whole course.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Course {
+    /// Tracks in order.
+    pub tracks: Vec<Track>,
+    /// Lessons in order of their number.
+    pub lessons: Vec<Lesson>,
+    /// The terms of the field, in alphabetical order.
+    #[serde(default)]
+    pub glossary: Vec<Term>,
+}
+
+/// A track of the course, from `lessons/course.toml`.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Track {
+    /// Stable name that lessons refer to, e.g. "first-steps".
+    pub id: String,
+    /// E.g. "First steps".
+    pub title: String,
+    /// One sentence.
+    pub summary: String,
+    /// Slugs of its lessons in the order of study. Those not listed follow, by number.
+    #[serde(default)]
+    pub order: Vec<String>,
+}
+
+/// A lesson.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Lesson {
+    /// The folder's name, e.g. "05-sharding"; also its address.
+    pub slug: String,
+    /// From the folder's name, e.g. 5.
+    pub number: u32,
+    /// The track's id.
+    pub track: String,
+    /// Its topic, e.g. "Consistent hashing".
+    pub title: String,
+    /// The question that it answers, e.g. "Where does a key live?"; may be empty.
+    #[serde(default)]
+    pub subtitle: String,
+    /// Slugs of the lessons to take first.
+    #[serde(default)]
+    pub requires: Vec<String>,
+    /// The promise, one sentence.
+    pub promise: String,
+    /// The field's terms for what it teaches, by which the course's search finds it.
+    pub teaches: Vec<String>,
+    /// The names and definitions of the terms that it teaches or links to.
+    #[serde(default)]
+    pub terms: Vec<Term>,
+    /// What stands in hand-outs that this lesson is about: programs such as "client.py", and how
+    /// addresses begin, such as "localhost:700".
+    pub hand_outs: Vec<String>,
+    /// How long it takes, minutes.
+    pub minutes: u32,
+    /// The run with which it opens.
+    pub opening: Run,
+    /// The run that stands for the whole lesson, if that is not the opening.
+    #[serde(default)]
+    pub reference: Option<Run>,
+    /// The names of the parameters that the lesson shows, in order.
+    pub controls: Vec<String>,
+    /// The parameters that the steps change only to keep clients quiet. A fault search resets them,
+    /// because an idle system violates nothing.
+    #[serde(default)]
+    pub workload: Vec<String>,
+    /// Its panes stand one beneath the other, on a common scale, rather than side by side.
+    pub stacked: bool,
+    /// How long the timeline is, e.g. "10s"; text, a `Span`.
+    pub duration: String,
+    /// Virtual seconds per real second when playing, e.g. 0.5.
+    pub speed: f64,
+    /// How much of the opening plays as the page opens; text, a `Span`. Empty: three seconds' worth.
+    #[serde(default)]
+    pub lead_in: String,
+    /// When that ends, and the cursor jumps on to the opening; text, a `Time`. Empty: at the opening.
+    #[serde(default)]
+    pub lead_in_until: String,
+    /// Programs to begin with; none for a lesson without code.
+    pub code: Option<Code>,
+    /// What it is about, before the first step: for who reads the whole lesson as text.
+    pub intro: Vec<Block>,
+    /// Steps in order. The last one has no button: it is where the lesson ends.
+    pub steps: Vec<Step>,
+    /// The lesson's failure modes, one click each.
+    pub failures: Vec<Action>,
+    /// What the learner is to break.
+    pub puzzles: Vec<Puzzle>,
+    /// What to remember: a few sentences.
+    pub remember: Vec<Block>,
+    /// Where to read on.
+    pub reading: Vec<Block>,
+    /// For the presenter only.
+    pub notes: Vec<Block>,
+    /// Its system is written in Python, and its opening's program is that `protocol.py`.
+    #[serde(default)]
+    pub has_protocol: bool,
+    /// The code of the story of which it was made; none for a lesson of the course.
+    #[serde(skip)]
+    pub story: Option<String>,
+    /// The suites in `tests.toml`; see [`Lesson::suite`]. The page fetches them separately.
+    #[serde(skip)]
+    pub suites: Arc<[Suite]>,
+}
+
+/// The programs of a lesson with code.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Code {
+    /// What the learner begins with, and the lesson opens with; empty where the learner need not
+    /// write anything.
+    pub starter: String,
+    /// What makes every check true; empty where there is no starter.
+    pub solution: String,
+    /// Others, ready to be loaded.
+    pub examples: Vec<Example>,
+}
+
+/// A program ready to be loaded.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Example {
+    /// What it is, e.g. "FNV-1a".
+    pub label: String,
+    /// Its text.
+    pub code: String,
+}
+
+/// A step: a moment of a run, a sentence about it, and a button that leads to the next.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Step {
+    /// Stable name, for progress and links, e.g. "add-node".
+    pub id: String,
+    /// What has happened on the stage, above it, e.g. "A fourth machine, D, joins three.".
+    pub event: String,
+    /// The sentence beneath the stage. What is strong in it is marked, there and on the stage.
+    pub say: Vec<Inline>,
+    /// The longer text, for who asks why.
+    pub why: Vec<Block>,
+    /// Answers to the sentence's question, which take the button's place; empty: it asks none.
+    pub options: Vec<String>,
+    /// Index of the right answer.
+    pub answer: usize,
+    /// Why that answer is right, shown with the next step.
+    #[serde(default)]
+    pub feedback: Vec<Inline>,
+    /// What the button does, and its text; no text in the last step, and where options take its
+    /// place.
+    pub action: Action,
+    /// It is done by writing a program: the button runs that.
+    pub by_code: bool,
+    /// The program that does this step, if it is not the lesson's solution; empty otherwise.
+    #[serde(default)]
+    pub solution: String,
+    /// What holds at the cursor when the step is done, and did not before.
+    pub checks: Vec<Check>,
+    /// What it puts on the stage.
+    #[serde(default)]
+    pub staging: Staging,
+}
+
+impl Course {
+    /// A course of one lesson.
+    pub fn of(lesson: Lesson) -> Self {
+        Self {
+            lessons: vec![lesson],
+            ..Self::default()
+        }
+    }
+
+    /// The lessons in the order of study, track by track.
+    pub fn syllabus(&self) -> impl Iterator<Item = &Lesson> {
+        self.tracks.iter().flat_map(|track| self.lessons_of(track))
+    }
+
+    /// A track's lessons in the order of study.
+    pub fn lessons_of<'a>(&'a self, track: &'a Track) -> impl Iterator<Item = &'a Lesson> {
+        let listed = track.order.iter().filter_map(|slug| self.lesson(slug));
+        let others = self.lessons.iter();
+        let others = others.filter(|lesson| !track.order.contains(&lesson.slug));
+        listed
+            .chain(others)
+            .filter(|lesson| lesson.track == track.id)
+    }
+
+    /// The built-in systems, then the protocols of its lessons.
+    pub fn systems(&self) -> Vec<&'static SystemInfo> {
+        let mut systems = faultline_systems::registry().to_vec();
+        for lesson in self.lessons.iter().filter(|lesson| lesson.has_protocol) {
+            let name = &lesson.opening.system;
+            if systems.iter().all(|known| known.name != name) {
+                systems.extend(faultline_systems::find(name));
+            }
+        }
+        systems
+    }
+
+    /// The lesson of this slug.
+    pub fn lesson(&self, slug: &str) -> Option<&Lesson> {
+        self.lessons.iter().find(|lesson| lesson.slug == slug)
+    }
+
+    /// The run of a name: a lesson's reference run, or a system with its defaults.
+    ///
+    /// # Errors
+    /// A name that is neither.
+    pub fn run_of(&self, name: &str, seed: u64) -> Result<Run, RunError> {
+        if let Some(lesson) = self.lesson(name) {
+            return Ok(lesson.reference_run().clone());
+        }
+        if let Some(system) = faultline_systems::find(name) {
+            return Ok(Run {
+                code: system.source().to_owned(),
+                ..Run::of_system(name, seed)
+            });
+        }
+        let lessons = self.lessons.iter().map(|lesson| lesson.slug.as_str());
+        let systems = self.systems().into_iter().map(|info| info.name);
+        Err(RunError::UnknownName {
+            given: name.to_owned(),
+            allowed: listed(lessons.chain(systems)),
+        })
+    }
+}
+
+impl Lesson {
+    /// A one-step lesson that frames a run of a bare system, or of a lesson from another course.
+    pub fn standalone(run: &Run, system: &SystemInfo) -> Lesson {
+        let say =
+            "This run is not part of a lesson. Play it, rewind it or inject faults of your own.";
+        Lesson {
+            slug: run.name().to_owned(),
+            track: "workshop".to_owned(),
+            title: system.title.to_owned(),
+            promise: system.summary.to_owned(),
+            teaches: vec![system.name.to_owned()],
+            opening: Run {
+                lesson: run.name().to_owned(),
+                ..run.with_fewest_params(system)
+            },
+            controls: system
+                .params
+                .iter()
+                .map(|spec| spec.name.to_owned())
+                .collect(),
+            duration: system.duration.to_string(),
+            speed: system.playground.speed,
+            code: system.code.as_ref().map(|_| Code::default()),
+            has_protocol: system.protocol.is_some(),
+            steps: vec![Step {
+                id: "run".to_owned(),
+                event: format!("A shared run of the {} system", system.name),
+                say: vec![Inline::Text(say.to_owned())],
+                staging: Staging {
+                    mechanism_first: true,
+                    ..Staging::default()
+                },
+                ..Step::default()
+            }],
+            ..Lesson::default()
+        }
+    }
+
+    /// The run that the command line means by the lesson's name.
+    pub fn reference_run(&self) -> &Run {
+        self.reference.as_ref().unwrap_or(&self.opening)
+    }
+
+    /// What a list of lessons needs of it: all but its prose and what its steps do.
+    pub fn entry(&self) -> Lesson {
+        let step = |step: &Step| Step {
+            id: step.id.clone(),
+            by_code: step.by_code,
+            ..Step::default()
+        };
+        Lesson {
+            steps: self.steps.iter().map(step).collect(),
+            opening: Run {
+                system: self.opening.system.clone(),
+                ..Run::default()
+            },
+            reference: None,
+            terms: Vec::new(),
+            intro: Vec::new(),
+            failures: Vec::new(),
+            puzzles: Vec::new(),
+            remember: Vec::new(),
+            reading: Vec::new(),
+            notes: Vec::new(),
+            code: None,
+            ..self.clone()
+        }
+    }
+
+    /// The solution to show at a step: the step's own, or else the lesson's. Empty if it has none.
+    pub fn solution<'a>(&'a self, step: Option<&'a Step>) -> &'a str {
+        match (step, &self.code) {
+            (Some(step), _) if !step.solution.is_empty() => &step.solution,
+            (_, Some(code)) => &code.solution,
+            (_, None) => "",
+        }
+    }
+
+    /// Whether the learner writes a program in it, or a story shows one.
+    pub fn is_written(&self) -> bool {
+        self.steps.iter().any(|step| step.by_code)
+            || self.story.is_some() && !self.opening.code.is_empty()
+    }
+
+    /// Whether the program stands beside the stage in every step. A protocol's is too long for that,
+    /// so it waits behind *Code it* until the exercise.
+    pub fn shows_program(&self) -> bool {
+        self.is_written() && !self.has_protocol
+    }
+
+    /// Whether a step opens the coding workspace: an exercise, or the last step after one.
+    pub fn is_coding_step(&self, step: usize) -> bool {
+        let is_last = step + 1 == self.steps.len();
+        let mut steps = self.steps.iter().enumerate();
+        steps.any(|(index, one)| one.by_code && (index == step || is_last))
+    }
+
+    /// The run as a step finds it: the opening, and what the steps before did to it.
+    pub fn moment(&self, step: usize) -> Run {
+        let before = self.steps.iter().take(step);
+        let run = before.fold(self.opening.clone(), |run, step| {
+            let run = run.after(Panes::All, &step.action);
+            let played = step.action.play.parse().map_or(0, Span::as_nanos);
+            let at = run.at + played;
+            Run { at, ..run }
+        });
+        let step = self.steps.get(step).map(|step| step.id.clone());
+        Run {
+            step: step.unwrap_or_default(),
+            ..run
+        }
+    }
+}
+
+impl Step {
+    /// The words that its sentence marks, there and on the stage.
+    pub fn marks(&self) -> Vec<String> {
+        let strong = self
+            .say
+            .iter()
+            .filter(|one| matches!(one, Inline::Strong(_)));
+        strong.map(Inline::plain).collect()
+    }
+
+    /// The right answer; none if it asks nothing.
+    pub fn right(&self) -> Option<&str> {
+        self.options.get(self.answer).map(String::as_str)
+    }
+}

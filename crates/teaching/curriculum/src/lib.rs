@@ -1,0 +1,29 @@
+//! A course as plain data: its lessons with their steps, prose, checks, puzzles and test suites.
+//!
+//! `faultline-compiler` makes it from lesson folders, and the page reads it as it is.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+mod check;
+mod edit;
+mod exercise;
+pub mod fragment;
+pub mod glossary;
+mod lesson;
+pub mod option_order;
+pub mod outline;
+mod prose;
+pub mod puzzle;
+pub mod question;
+pub mod specimen;
+pub mod staging;
+pub mod suite;
+pub mod theory;
+pub mod thumbnail;
+pub mod words;
+
+pub use check::{Check, Comparison, Found, Readings};
+pub use lesson::{
+    Code, Course, Example, Lesson, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, Step, Track,
+};
+pub use prose::{Block, Inline, Link, plain, text_problem};

@@ -1,0 +1,96 @@
+//! The order in which a question's options are shown.
+//!
+//! It depends on the options' words and never on which one is right, so a position tells the
+//! reader nothing. Saved answers count options in the order in which they were written.
+
+mod natural;
+
+use faultline_sim::Fingerprint;
+use serde::{Deserialize, Serialize};
+
+use crate::lesson::{Lesson, Step};
+
+/// For each step of an [arranged](Self::arrange) lesson, where its options were written.
+/// The default is that of a lesson whose options have not moved.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct OptionOrder(Vec<Vec<usize>>);
+
+impl OptionOrder {
+    /// Puts a lesson's options in the order in which they are shown: their natural order if they
+    /// have one, and otherwise shuffled.
+    pub fn arrange(lesson: &mut Lesson) -> Self {
+        Self::arrange_with(lesson, &|_| None)
+    }
+
+    /// As [`Self::arrange`], except where the author has said whether to shuffle a step.
+    #[doc(hidden)]
+    pub fn arrange_with(lesson: &mut Lesson, shuffle: &dyn Fn(&str) -> Option<bool>) -> Self {
+        let arrange = |step: &mut Step| {
+            let order = shown_order(&step.id, &step.options, shuffle(&step.id));
+            let options = order.iter().map(|index| step.options[*index].clone());
+            step.options = options.collect();
+            step.answer = place_of(&order, step.answer);
+            order
+        };
+        Self(lesson.steps.iter_mut().map(arrange).collect())
+    }
+
+    /// The written index of the option that a step shows at a place.
+    #[doc(hidden)]
+    pub fn written(&self, step: usize, place: usize) -> usize {
+        let index = self.0.get(step).and_then(|order| order.get(place));
+        index.copied().unwrap_or(place)
+    }
+
+    /// The place at which a step shows the option with a written index.
+    #[doc(hidden)]
+    pub fn shown(&self, step: usize, index: usize) -> usize {
+        self.0
+            .get(step)
+            .map_or(index, |order| place_of(order, index))
+    }
+}
+
+fn place_of(order: &[usize], index: usize) -> usize {
+    order.iter().position(|one| *one == index).unwrap_or(index)
+}
+
+/// The written indices of a question's options, in the order in which they are shown.
+#[doc(hidden)]
+pub fn shown_order(id: &str, options: &[String], shuffle: Option<bool>) -> Vec<usize> {
+    let option = |index: &usize| options[*index].as_str();
+    let written = 0..options.len();
+    let is_fixed = || options.iter().any(|one| natural::fixes_order(one));
+    if shuffle.map_or_else(is_fixed, |shuffle| !shuffle) {
+        return written.collect();
+    }
+    let (mut order, mut closing): (Vec<_>, Vec<_>) =
+        written.partition(|index| natural::closing_rank(option(index)).is_none());
+    let options: Vec<_> = order.iter().map(option).collect();
+    let is_natural = shuffle.is_none();
+    match natural::amounts(&options).filter(|_| is_natural) {
+        Some(amounts) => {
+            let mut pairs: Vec<_> = amounts.into_iter().zip(order).collect();
+            pairs.sort_by(|a, b| a.0.total_cmp(&b.0));
+            order = pairs.into_iter().map(|(_, index)| index).collect();
+        }
+        None => {
+            order.sort_by_key(|index| lot(id, option(index)));
+            if is_natural && options.iter().any(|one| natural::is_yes(one)) {
+                order.sort_by_key(|index| natural::verdict_rank(option(index)));
+            }
+        }
+    }
+    closing.sort_by_key(|index| natural::closing_rank(option(index)));
+    order.extend(closing);
+    order
+}
+
+/// An option's draw in the shuffle. The narration has no part in it, so correcting a step's text
+/// does not outdate worksheets that are already printed.
+fn lot(step: &str, option: &str) -> u64 {
+    let mut hash = Fingerprint::new();
+    hash.text(step);
+    hash.text(option);
+    hash.value()
+}

@@ -1,0 +1,64 @@
+//! Puzzles: something that must hold is to be broken, with as few faults as can be.
+
+use std::ops::Deref;
+
+use faultline_run::Run;
+use faultline_sim::{FaultKind, Time};
+use serde::{Deserialize, Serialize};
+
+/// Something that must hold, to be broken.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Puzzle {
+    /// The property's name.
+    pub property: String,
+    /// What may be done.
+    pub faults: Vec<FaultKind>,
+    /// A run in which it is broken, with the fewest faults that a search has found.
+    pub par: Run,
+}
+
+/// How far a run is in a puzzle.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Attempt {
+    /// How many faults there are.
+    pub faults: usize,
+    /// A command that is not allowed.
+    pub refused: Option<String>,
+    /// When the property was broken, if it was.
+    pub broken: Option<Time>,
+}
+
+impl Puzzle {
+    /// The run with which it begins.
+    pub fn start(&self) -> Run {
+        let mut run = Run {
+            at: 0,
+            ..self.par.clone()
+        };
+        run.commands.retain(|one| !one.is_fault());
+        run
+    }
+
+    /// How many faults are known to be enough.
+    pub fn par(&self) -> usize {
+        self.par.fault_count()
+    }
+
+    /// How far a session's run is; none if it is of something else.
+    pub fn attempt(&self, session: &dyn PuzzleSession) -> Option<Attempt> {
+        session.attempt_at(self)
+    }
+}
+
+/// A `Session`, or any pointer to one. A session holds a lesson, and a lesson its puzzles, so this
+/// crate cannot name that type.
+pub trait PuzzleSession {
+    /// What the judge of goals says about the run, as an attempt at a puzzle.
+    fn attempt_at(&self, puzzle: &Puzzle) -> Option<Attempt>;
+}
+
+impl<Pointer: Deref<Target: PuzzleSession>> PuzzleSession for Pointer {
+    fn attempt_at(&self, puzzle: &Puzzle) -> Option<Attempt> {
+        (**self).attempt_at(puzzle)
+    }
+}

@@ -1,0 +1,115 @@
+//! Testing a suite: the programs that it must accept and those that it must reject.
+
+use crate::lesson::Lesson;
+use crate::suite::{Kind, Options, Report, Suite, Verdict};
+
+/// A program, and what a suite must say about it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Specimen {
+    /// What it is, e.g. "the starter".
+    pub name: String,
+    /// The program.
+    pub code: String,
+    /// Why it is tried.
+    pub role: Role,
+    /// The scenario that must catch it; empty for any.
+    pub scenario: String,
+}
+
+/// Why a program is tried.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Role {
+    /// The reference solution, which must pass.
+    Solution,
+    /// Another correct design, which must pass.
+    Right,
+    /// What the learner has before the step, which must fail.
+    Start,
+    /// A mistake, which must violate a requirement.
+    Wrong,
+}
+
+impl Suite {
+    /// The programs that test this suite of a lesson, the solution first.
+    pub fn specimens(&self, lesson: &Lesson) -> Vec<Specimen> {
+        let index = lesson.steps.iter().position(|step| step.id == self.step);
+        let (before, rest) = lesson.steps.split_at(index.unwrap_or_default());
+        let specimen = |name: &str, code: &str, role| Specimen {
+            name: name.to_owned(),
+            code: code.to_owned(),
+            role,
+            scenario: String::new(),
+        };
+        let opening = match lesson.has_protocol {
+            true => "protocol.py",
+            false => "the starter",
+        };
+        let mut all = vec![
+            specimen(
+                "the solution",
+                lesson.solution(rest.first()),
+                Role::Solution,
+            ),
+            specimen(opening, &lesson.opening.code, Role::Start),
+        ];
+        let given = lesson.moment(before.len()).code;
+        let earlier = before.iter().rfind(|step| step.by_code);
+        let earlier = earlier.map_or("", |step| lesson.solution(Some(step)));
+        for (name, code) in [
+            ("the program that the step begins with", given.as_str()),
+            ("the previous exercise's solution", earlier),
+        ] {
+            // Two exercises may share a solution, with an example loaded between them.
+            if !code.is_empty() && all.iter().all(|known| known.code != code) {
+                all.push(specimen(name, code, Role::Start));
+            }
+        }
+        for (variants, role) in [(&self.wrong, Role::Wrong), (&self.right, Role::Right)] {
+            all.extend(variants.iter().map(|variant| Specimen {
+                scenario: variant.fails.clone(),
+                ..specimen(&format!("{:?}", variant.name), &variant.code, role)
+            }));
+        }
+        all
+    }
+}
+
+impl Specimen {
+    /// The runs that tell whether the suite judges it correctly.
+    pub fn options(&self) -> Options {
+        Options {
+            only: self.scenario.clone(),
+            fail_fast: true,
+            ..Options::default()
+        }
+    }
+
+    /// What is wrong if the suite reports this about it.
+    pub fn problem(&self, report: &Report) -> Option<String> {
+        let name = &self.name;
+        let must_pass = matches!(self.role, Role::Solution | Role::Right);
+        let Some((row, failure)) = report.worst() else {
+            return (!must_pass).then(|| match self.scenario.as_str() {
+                "" => format!("{name} passes the tests: add a scenario that catches it"),
+                scenario => {
+                    format!("{name} passes the scenario {scenario:?}, which should catch it")
+                }
+            });
+        };
+        let is_caught = failure.verdict == Verdict::Failed
+            && (self.role == Role::Start || failure.kind != Kind::Error);
+        let what = match (must_pass, is_caught) {
+            (true, _) => "does not pass",
+            (false, false) => "does not violate a requirement in",
+            (false, true) => return None,
+        };
+        let line = failure.line.map(|line| format!(" (line {line})"));
+        Some(format!(
+            "{name} {what} {:?} with seed {}: {}{}",
+            row.id,
+            failure.seed,
+            failure.found,
+            line.unwrap_or_default()
+        ))
+    }
+}

@@ -1,0 +1,57 @@
+//! What each step of a lesson puts on the stage.
+
+use faultline_view::arrangement::Shown;
+use serde::{Deserialize, Serialize};
+
+/// A step's stage directions.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Staging {
+    /// What the stage shows.
+    pub view: Shown,
+    /// Where only one of both fits, that is the mechanism rather than the result.
+    pub mechanism_first: bool,
+    /// Parts of the mechanism that are hidden before this step.
+    pub reveal: Vec<String>,
+    /// The id of the pane whose mechanism is shown; empty for the last.
+    pub follow: String,
+}
+
+impl Staging {
+    /// What the stage shows unless the reader has chosen. While time runs, that includes the
+    /// mechanism.
+    pub fn shown(&self, has_room_for_both: bool, is_playing: bool) -> Shown {
+        match self.view {
+            Shown::Mechanism => Shown::Mechanism,
+            Shown::Result if !is_playing => Shown::Result,
+            _ if has_room_for_both && self.view == Shown::Both => Shown::Both,
+            _ if is_playing || self.mechanism_first => Shown::Mechanism,
+            _ => Shown::Result,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_mechanism_is_on_the_stage_whenever_time_runs() {
+        let (both, mechanism, result) = (Shown::Both, Shown::Mechanism, Shown::Result);
+        // Large and at rest, large and playing, small and at rest, small and playing.
+        for (view, mechanism_first, expected) in [
+            (both, false, [both, both, result, mechanism]),
+            (both, true, [both, both, mechanism, mechanism]),
+            (mechanism, false, [mechanism; 4]),
+            (result, false, [result, mechanism, result, mechanism]),
+        ] {
+            let staging = Staging {
+                view,
+                mechanism_first,
+                ..Staging::default()
+            };
+            let cases = [(true, false), (true, true), (false, false), (false, true)];
+            let shown = cases.map(|(room, playing)| staging.shown(room, playing));
+            assert_eq!(shown, expected, "{staging:?}");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+//! Choosing among a suite's runs.
+
+use serde::{Deserialize, Serialize};
+
+/// Which of a suite's runs are made.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Options {
+    /// Adds private runs. The page uses round 0, whose seeds begin at 1; round 7 has those, and as
+    /// many again from 7001.
+    pub round: u32,
+    /// Seeds for each scenario, instead of the suite's numbers.
+    pub seeds: Option<u32>,
+    /// The id of the only scenario to run; empty for all.
+    pub only: String,
+    /// Leaves out the fault search.
+    pub skip_search: bool,
+    /// Ends at the first failure, without shrinking it.
+    pub fail_fast: bool,
+}

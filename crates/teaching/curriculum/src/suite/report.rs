@@ -1,0 +1,121 @@
+//! What has come of a suite so far.
+
+use std::collections::BTreeMap;
+
+use faultline_run::StackFrame;
+use serde::{Deserialize, Serialize};
+
+use super::Kind;
+
+/// The outcome of a run, a scenario or a suite. Of several, the greatest counts.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Verdict {
+    /// Every requirement held.
+    Passed,
+    /// Nothing failed, but something was not run or could not be judged.
+    Undecided,
+    /// A requirement was violated, or the program raised an error.
+    Failed,
+}
+
+impl Verdict {
+    /// As reports name it.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Passed => "passed",
+            Self::Undecided => "undecided",
+            Self::Failed => "failed",
+        }
+    }
+}
+
+/// The results of a suite.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Report {
+    /// Undecided until the suite is over, unless something has failed.
+    pub verdict: Verdict,
+    /// The same for each kind of requirement that the suite has.
+    pub kinds: BTreeMap<Kind, Verdict>,
+    /// A row for each scenario, then one for the search.
+    pub rows: Vec<Row>,
+    /// Whether nothing more will be run.
+    pub is_over: bool,
+}
+
+/// The results of a scenario, or of the search.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Row {
+    /// The scenario's id, or "search".
+    pub id: String,
+    /// Its name.
+    pub name: String,
+    /// Its description.
+    pub detail: String,
+    /// The seeds of all its runs, in order.
+    pub seeds: Vec<u64>,
+    /// The verdicts of the runs so far. After a program error the others are skipped.
+    pub runs: Vec<Verdict>,
+    /// The first of its most serious failures.
+    pub failure: Option<Failure>,
+}
+
+/// A run that did not pass.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Failure {
+    /// Failed or undecided.
+    pub verdict: Verdict,
+    /// What kind of requirement it concerns.
+    pub kind: Kind,
+    /// The run's seed.
+    pub seed: u64,
+    /// The requirement.
+    pub expected: String,
+    /// What happened instead.
+    pub found: String,
+    /// When that shows, in milliseconds.
+    pub at_ms: u64,
+    /// The program's line that is involved, from 1.
+    pub line: Option<u32>,
+    /// The calls that led to a program error, outermost first.
+    pub traceback: Vec<StackFrame>,
+    /// The run's commands, each with its time: as few as still cause the failure.
+    pub schedule: Vec<(String, String)>,
+    /// The address of the run at that moment, from its `#`; none if it does not fit in a link.
+    pub link: Option<String>,
+}
+
+impl Failure {
+    /// Lower is more serious.
+    #[doc(hidden)]
+    pub fn rank(&self) -> (bool, Kind) {
+        (self.verdict != Verdict::Failed, self.kind)
+    }
+}
+
+impl Report {
+    /// The most serious failure, with its scenario.
+    pub fn worst(&self) -> Option<(&Row, &Failure)> {
+        let rows = self.rows.iter();
+        let failures = rows.filter_map(|row| Some((row, row.failure.as_ref()?)));
+        failures.min_by_key(|(_, failure)| failure.rank())
+    }
+
+    /// How many runs passed, and how many the suite has.
+    pub fn score(&self) -> (usize, usize) {
+        let runs = self.rows.iter().flat_map(|row| &row.runs);
+        (
+            runs.filter(|run| **run == Verdict::Passed).count(),
+            self.rows.iter().map(|row| row.seeds.len()).sum(),
+        )
+    }
+}
+
+impl Row {
+    /// The scenario's verdict.
+    pub fn verdict(&self) -> Verdict {
+        let missing = (self.runs.len() < self.seeds.len()).then_some(Verdict::Undecided);
+        let all = self.runs.iter().copied().chain(missing);
+        all.max().unwrap_or(Verdict::Passed)
+    }
+}

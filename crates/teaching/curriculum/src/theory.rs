@@ -1,0 +1,21 @@
+//! What the formulas of a system predict for a run, which goals and sweeps draw beside its results.
+
+use faultline_run::Run;
+use faultline_sim::Time;
+use faultline_systems::theory::{Conditions, Prediction, predict};
+use faultline_systems::{SystemInfo, Values};
+
+/// What a formula predicts at the cursor of a run with one pane. No formula knows what a program does.
+pub fn prediction(system: &SystemInfo, run: &Run, metric: &str) -> Option<Prediction> {
+    let values = Values::parse(system.params, &run.params)
+        .ok()
+        .filter(|_| run.code.is_empty())?;
+    let until = Time::from_nanos(run.at);
+    let commands = run.commands.iter().map(|one| (one.at, one.text.clone()));
+    let commands: Vec<_> = commands.collect();
+    predict(
+        system.name,
+        metric,
+        &Conditions::new(&values, &commands, until),
+    )
+}

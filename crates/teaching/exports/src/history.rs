@@ -1,0 +1,53 @@
+//! What clients asked and were answered, one operation a line, as `faultline history` reads it.
+
+use faultline_input::records::HistoryLine;
+use faultline_linearizability::{Action, Model, Operation};
+use faultline_systems::Lab;
+use serde_json::{Value, json};
+
+use crate::{ExportError, line, transactions};
+
+fn record(operation: &Operation, model: Model) -> HistoryLine {
+    let [read, write] = match model {
+        Model::Register => ["read", "write"],
+        Model::Kv => ["get", "put"],
+    };
+    let (op, value, result) = match &operation.action {
+        Action::Read { result } => (read, Value::Null, json!(result)),
+        Action::Write { value } => (write, json!(value), Value::Null),
+        Action::Append { text } => ("append", json!(text), Value::Null),
+        Action::Cas {
+            expected,
+            new,
+            changed,
+        } => ("cas", json!([expected, new]), json!(changed)),
+    };
+    HistoryLine {
+        client: operation.client.into(),
+        op: op.into(),
+        key: operation.key.as_str().into(),
+        value,
+        result: operation.end.map_or(Value::Null, |_| result),
+        start: operation.start.into(),
+        end: operation.end.into(),
+    }
+}
+
+pub(crate) fn text(lab: &Lab) -> Result<String, ExportError> {
+    let transactions = lab.transactions();
+    if !transactions.is_empty() {
+        let mut out = String::new();
+        let id = format!("{} seed {}", lab.info().name, lab.seed());
+        line(&transactions::history(id, &transactions), &mut out);
+        return Ok(out);
+    }
+    let operations = lab.operations();
+    let Some(model) = lab.info().store.filter(|_| !operations.is_empty()) else {
+        return Err(ExportError::NoOperations);
+    };
+    let mut out = String::new();
+    for operation in &operations {
+        line(&record(operation, model), &mut out);
+    }
+    Ok(out)
+}

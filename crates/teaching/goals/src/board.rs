@@ -1,0 +1,179 @@
+//! How an attempt stands, as plain data for the page or a terminal to show.
+
+use faultline_view::paint::node_name;
+use faultline_view::{Topology, push_message_id};
+
+/// An attempt at the cursor.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Board {
+    /// What must be achieved, or the decisions to be made.
+    pub checklist: Vec<Line>,
+    /// The moves or choices that are open now.
+    pub offers: Vec<Offer>,
+    /// The causes that a diagnosis has ruled out, each with its place among all the causes.
+    pub ruled_out: Vec<(usize, Offer)>,
+    /// The moves made so far.
+    pub moves: usize,
+    /// The most that may be made, if the goal has a limit.
+    pub max_moves: Option<usize>,
+    /// What is to be decided now.
+    pub question: Option<String>,
+    /// How the last decision compares with the real rule.
+    pub feedback: Option<Verdict>,
+    /// The settings to choose.
+    pub dials: Vec<Dial>,
+    /// The results of the settings that were tried.
+    pub chart: Option<Chart>,
+    /// A remark: how to partition, which run is being tested or replayed, or the pass mark.
+    pub caption: Option<String>,
+    /// The text of the button that leads on; none if a choice is due or the attempt is over.
+    pub button: Option<String>,
+    /// How the attempt has ended.
+    pub verdict: Option<Verdict>,
+    /// A mistake in the goal itself that this attempt has brought to light.
+    pub flaw: Option<String>,
+}
+
+impl Board {
+    /// Whether the attempt is over, and has won.
+    pub fn is_won(&self) -> bool {
+        self.verdict.as_ref().is_some_and(|verdict| verdict.is_won)
+    }
+}
+
+/// An item of the checklist.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Line {
+    /// What is asked.
+    pub says: String,
+    /// What was measured; may be empty.
+    pub shows: String,
+    /// How it stands.
+    pub mark: Mark,
+}
+
+/// How an item of the checklist stands.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[non_exhaustive]
+pub enum Mark {
+    /// It may still be met.
+    Open,
+    /// It holds for now, but only the end of the attempt settles it.
+    Holding,
+    /// It is met.
+    Met,
+    /// The attempt has failed it.
+    Missed,
+}
+
+impl Mark {
+    pub(crate) fn of(is_met: bool) -> Self {
+        if is_met { Self::Met } else { Self::Missed }
+    }
+
+    /// Its name in a terminal and a style sheet.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Open => "open",
+            Self::Holding => "holding",
+            Self::Met => "met",
+            Self::Missed => "missed",
+        }
+    }
+}
+
+/// The outcome of an attempt or of one decision.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// Whether it succeeded.
+    pub is_won: bool,
+    /// A few words, such as "Solved in 1 move."
+    pub heading: String,
+    /// Why, in terms of this run.
+    pub reason: String,
+}
+
+/// A move that can be made now.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Offer {
+    /// What is clicked to make it.
+    pub subject: Subject,
+    /// Its text in a menu or on a button.
+    pub label: String,
+    /// A sentence beneath that text; may be empty.
+    pub detail: String,
+    /// What to give to `Input::Move`.
+    pub command: String,
+    /// Time runs on by itself after it.
+    pub advances: bool,
+}
+
+/// What a move acts on.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Subject {
+    /// Nothing in particular: the move is a button.
+    System,
+    /// A node, by its name.
+    Node(String),
+    /// A message, by its id.
+    Message(String),
+}
+
+impl Subject {
+    /// What it is, in the words of the stage: "Write (v2), from Alice to node 3".
+    pub fn title(&self, cluster: &Topology) -> String {
+        let id = match self {
+            Self::System => return String::new(),
+            Self::Node(name) => return node_name(name),
+            Self::Message(id) => id,
+        };
+        let name = |index: u32| &*cluster.nodes[index as usize].name;
+        let message = cluster.messages.iter().find(|message| {
+            let mut own = String::new();
+            push_message_id(&mut own, name(message.from), message.number, message.copy);
+            own == *id
+        });
+        let Some(message) = message else {
+            return format!("Message {id}");
+        };
+        let [from, to] =
+            [message.from, message.to].map(|end| node_name(name(end)).replace("Node ", "node "));
+        match &*message.detail {
+            "" => format!("{}, from {from} to {to}", message.name),
+            detail => format!("{} ({detail}), from {from} to {to}", message.name),
+        }
+    }
+}
+
+/// A setting to choose.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Dial {
+    /// What it sets.
+    pub label: String,
+    /// Its values in order.
+    pub stops: Vec<Offer>,
+    /// The index of the current one.
+    pub chosen: usize,
+}
+
+/// A result against the only setting.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Chart {
+    /// What is measured.
+    pub label: String,
+    /// The result to reach.
+    pub target: f64,
+    /// Whether results up to the target are good, rather than those from it.
+    pub is_ceiling: bool,
+    /// For each of the setting's values that was tested, its worst result and whether it won.
+    pub points: Vec<Option<(f64, bool)>>,
+    /// For each value, what a formula predicts.
+    pub(crate) theory: Vec<Option<f64>>,
+}

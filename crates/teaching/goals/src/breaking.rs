@@ -1,0 +1,316 @@
+//! *Break it*: the learner makes moves while time waits.
+
+use std::rc::Rc;
+
+use faultline_run::TimedCommand;
+use faultline_sim::{Span, Time};
+use serde::{Deserialize, Serialize};
+
+use crate::board::{Board, Offer, Verdict};
+use crate::checklist::{Checklist, Outcome};
+use crate::events::under_way;
+use crate::expr::Expr;
+use crate::game::{Game, GoalSession, go_to};
+use crate::moves::Rule;
+use crate::replay::Replay;
+use crate::scope::Scope;
+use crate::{Goal, MAX_MOVES, moves_text};
+
+/// How far a message has come when time stops for it.
+const STOP_AT_PART: f64 = 0.45;
+const HOW_TO_SPLIT: &str = "Cutting off a node and moving others across to it is one move.";
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Terms {
+    pub rules: Vec<Rule>,
+    pub max_moves: Option<usize>,
+    pub checklist: Checklist,
+    pub button: String,
+    /// Times in order, each with the button's text from then on.
+    pub stops: Vec<(Time, String)>,
+    pub stop_every: Option<Span>,
+    pub stop_on: Option<Expr>,
+    /// A move passes a regular stop that is too close for its effect to show.
+    pub plays_out: bool,
+}
+
+impl Terms {
+    pub fn new(checklist: Checklist) -> Self {
+        Self {
+            rules: Vec::new(),
+            max_moves: None,
+            checklist,
+            button: "Let time run".to_owned(),
+            stops: Vec::new(),
+            stop_every: None,
+            stop_on: None,
+            plays_out: false,
+        }
+    }
+
+    /// The stops after `now` that do not depend on the run; of the regular ones, only the next.
+    pub(crate) fn timed_stops(
+        &self,
+        begins: Time,
+        now: Time,
+        has_moved: bool,
+    ) -> impl Iterator<Item = Time> {
+        let regular = self.stop_every.map(Span::as_nanos).map(|every| {
+            let least = if has_moved && self.plays_out {
+                every / 2
+            } else {
+                0
+            };
+            let passed = (now.since(begins).as_nanos() + least) / every;
+            begins + Span::from_nanos((passed + 1) * every)
+        });
+        let listed = self.stops.iter().map(|(at, _)| *at);
+        listed.filter(move |at| *at > now).chain(regular)
+    }
+
+    /// The rules that are not used up, with their indices. `used` has the rule of each move made.
+    fn rules_left<'a>(&'a self, used: &'a [usize]) -> impl Iterator<Item = (usize, &'a Rule)> {
+        self.rules.iter().enumerate().filter(move |(index, rule)| {
+            let uses = used.iter().filter(|one| *one == index).count();
+            used.len() < self.max_moves.unwrap_or(MAX_MOVES)
+                && rule.limit.is_none_or(|limit| uses < limit)
+        })
+    }
+
+    /// The index of the rule that allows a move.
+    fn admit(&self, scope: &Scope, used: &[usize], command: &str) -> Result<usize, String> {
+        let rule = self
+            .rules_left(used)
+            .find(|(_, rule)| rule.allows(scope, command));
+        match (rule, self.max_moves) {
+            (Some((index, _)), _) => Ok(index),
+            (None, Some(most)) if used.len() >= most => {
+                Err(format!("this goal allows only {}", moves_text(most)))
+            }
+            _ if self.rules.iter().any(|rule| rule.allows(scope, command)) => {
+                Err(format!("this goal allows no more moves like \"{command}\""))
+            }
+            (None, _) => Err(format!(
+                "this goal does not allow \"{command}\" at that moment"
+            )),
+        }
+    }
+
+    fn offers(&self, scope: &Scope, used: &[usize]) -> Vec<Offer> {
+        let mut offers = Vec::new();
+        for offer in self
+            .rules_left(used)
+            .flat_map(|(_, rule)| rule.offers(scope))
+        {
+            if !offers.contains(&offer) {
+                offers.push(offer);
+            }
+        }
+        offers
+    }
+}
+
+pub(crate) struct Breaking {
+    goal: Rc<Goal>,
+    terms: Terms,
+    attempt: Option<Attempt>,
+    has_moved: bool,
+}
+
+/// The moves so far, played out as far as the run is recorded.
+struct Attempt {
+    replay: Replay,
+    /// For each move, the rule that allowed it.
+    used: Vec<usize>,
+    outcome: Outcome,
+    /// When it is over, as far as is known.
+    end: Time,
+}
+
+impl Breaking {
+    pub fn new(goal: Rc<Goal>, terms: Terms) -> Self {
+        Self {
+            goal,
+            terms,
+            attempt: None,
+            has_moved: false,
+        }
+    }
+
+    fn next_stop(&self, attempt: &Attempt, session: &dyn GoalSession, has_moved: bool) -> Time {
+        let (now, end) = (session.now(), attempt.end);
+        let scope = attempt.replay.scope_at(session.lab(0));
+        if self
+            .terms
+            .rules_left(&attempt.used[..scope.moves.len()])
+            .next()
+            .is_none()
+        {
+            return end;
+        }
+        let mut stops: Vec<Time> = self
+            .terms
+            .timed_stops(self.goal.begins(), now, has_moved)
+            .collect();
+        if let Some(condition) = &self.terms.stop_on {
+            let trace = attempt.replay.lab.trace(0, usize::MAX);
+            let events = trace.iter().filter(|event| {
+                // A message that the network loses at once is nothing to act on.
+                let is_lost = event.kind == "sent" && event.arrives.is_none();
+                event.at >= now && !is_lost && scope.about(event).holds(condition)
+            });
+            stops.extend(events.map(|event| under_way(event, STOP_AT_PART)));
+        }
+        stops
+            .into_iter()
+            .filter(|stop| *stop > now)
+            .fold(end, Time::min)
+    }
+
+    /// Whether the last move was a partition at this very moment. Another then takes its place, so
+    /// that splitting the network node by node costs no more than dragging a line.
+    fn is_splitting(&self, scope: &Scope) -> bool {
+        let now = scope.lab.now().as_nanos();
+        self.terms.rules.iter().any(Rule::allows_any_split)
+            && scope
+                .moves
+                .last()
+                .is_some_and(|last| last.at == now && is_partition(&last.text))
+    }
+}
+
+pub(crate) fn is_partition(command: &str) -> bool {
+    command.starts_with("partition ")
+}
+
+impl Game for Breaking {
+    fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        let has_moved = std::mem::take(&mut self.has_moved);
+        let (mut replay, mut used) = (Replay::new(session, &self.goal.start)?, Vec::new());
+        let known = session.recorded_until();
+        let outcome = self.terms.checklist.judge(
+            &mut replay,
+            self.goal.until.min(known),
+            "",
+            &mut |scope, command| {
+                used.push(self.terms.admit(scope, &used, command)?);
+                Ok(())
+            },
+        )?;
+        let end = match replay.lab.now() {
+            reached if reached < known => reached,
+            _ => self.goal.until,
+        };
+        // A puzzle has always allowed its faults to go on after the violation.
+        if self.goal.puzzle.is_none()
+            && let Some(late) = replay.moves.last()
+            && late.at > end.as_nanos()
+        {
+            return Err(format!("\"{}\" comes after the attempt is over", late.text));
+        }
+        let advances = has_moved
+            && used
+                .last()
+                .is_some_and(|rule| self.terms.rules[*rule].advance);
+        let attempt = Attempt {
+            replay,
+            used,
+            outcome,
+            end,
+        };
+        let stop = advances.then(|| self.next_stop(&attempt, session, true));
+        self.attempt = Some(attempt);
+        Ok(stop)
+    }
+
+    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+        let is_open = |attempt: &&Attempt| session.now() < attempt.end;
+        let attempt = self
+            .attempt
+            .as_ref()
+            .filter(is_open)
+            .ok_or("this attempt is over")?;
+        // Moves that lie ahead of the cursor belong to a future that is being replaced.
+        let scope = attempt.replay.scope_at(session.lab(0));
+        let kept =
+            scope.moves.len() - usize::from(is_partition(command) && self.is_splitting(&scope));
+        // The judge would refuse it too, but only after the lesson's program had run into it.
+        if kept == scope.moves.len() && session.now() >= self.goal.begins() {
+            let command = scope.lab.normal_form(command).map_err(|why| why.0)?;
+            self.terms.admit(&scope, &attempt.used[..kept], &command)?;
+        }
+        let mut run = self.goal.start.clone();
+        run.at = run.at.max(session.now().as_nanos());
+        for one in &scope.moves[..kept] {
+            run.place(one.clone());
+        }
+        run.place(TimedCommand::new(run.at, command));
+        go_to(session, &run)?;
+        self.has_moved = true;
+        Ok(())
+    }
+
+    fn onward(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        Ok(self
+            .attempt
+            .as_ref()
+            .map(|attempt| self.next_stop(attempt, session, false)))
+    }
+
+    fn board(&self, session: &dyn GoalSession) -> Board {
+        let Some(Attempt {
+            replay,
+            used,
+            outcome,
+            end,
+        }) = &self.attempt
+        else {
+            return Board::default();
+        };
+        let scope = replay.scope_at(session.lab(0));
+        let used = &used[..scope.moves.len()];
+        let mut board = Board {
+            moves: used.len(),
+            max_moves: self.terms.max_moves,
+            ..Board::default()
+        };
+        if session.now() >= *end {
+            let is_won = outcome.is_won();
+            board.checklist.clone_from(&outcome.lines);
+            board.verdict = Some(Verdict {
+                is_won,
+                heading: match is_won {
+                    true => format!("Solved in {}.", moves_text(used.len())),
+                    false => "Not yet.".to_owned(),
+                },
+                reason: self.goal.explain(is_won, &replay.scope()),
+            });
+        } else {
+            board.checklist = self.terms.checklist.so_far(&scope, outcome);
+            board.offers = self.terms.offers(&scope, used);
+            if self.is_splitting(&scope) {
+                let instead = self.terms.offers(&scope, &used[..used.len() - 1]);
+                board.offers.retain(|offer| !is_partition(&offer.command));
+                board.offers.extend(
+                    instead
+                        .into_iter()
+                        .filter(|offer| is_partition(&offer.command)),
+                );
+            }
+            if self.terms.rules.iter().any(Rule::allows_any_split) {
+                board.caption = Some(HOW_TO_SPLIT.to_owned());
+            }
+            let stop = self
+                .terms
+                .stops
+                .iter()
+                .rfind(|(at, _)| *at <= session.now());
+            board.button = Some(
+                stop.map_or(&self.terms.button, |(_, button)| button)
+                    .clone(),
+            );
+        }
+        board.flaw = replay.memory.flaw();
+        board
+    }
+}

@@ -1,0 +1,143 @@
+//! Following a run to find out which items of a checklist it meets, and when it is over.
+
+use faultline_sim::Time;
+use serde::{Deserialize, Serialize};
+
+use crate::board::{Line, Mark};
+use crate::expr::{Expr, Template};
+use crate::replay::{Replay, seek};
+use crate::scope::Scope;
+
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Checklist {
+    pub items: Vec<Item>,
+    /// Ends an attempt early.
+    pub ends: Option<Expr>,
+}
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Item {
+    pub says: String,
+    pub shows: Template,
+    pub when: When,
+    pub condition: Expr,
+}
+
+/// When an item's condition must hold.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+pub enum When {
+    End,
+    Once,
+    Then,
+    Always,
+}
+
+/// What a run came to.
+pub(crate) struct Outcome {
+    /// When each `once` and `then` item was met.
+    met_at: Vec<Option<Time>>,
+    /// The checklist as the run ended.
+    pub lines: Vec<Line>,
+}
+
+impl Outcome {
+    pub fn is_won(&self) -> bool {
+        self.lines.iter().all(|line| line.mark == Mark::Met)
+    }
+}
+
+impl Item {
+    fn is_milestone(&self) -> bool {
+        matches!(self.when, When::Once | When::Then)
+    }
+}
+
+impl Checklist {
+    /// Whether it must look at every instant of a run.
+    pub fn is_watchful(&self) -> bool {
+        self.ends.is_some() || self.items.iter().any(|item| item.when != When::End)
+    }
+
+    /// Plays an attempt to its end, where the replay then stands. `admit` may refuse a move.
+    pub(crate) fn judge(
+        &self,
+        replay: &mut Replay,
+        until: Time,
+        scenario: &str,
+        admit: &mut dyn FnMut(&Scope, &str) -> Result<(), String>,
+    ) -> Result<Outcome, String> {
+        let mut met_at = vec![None; self.items.len()];
+        loop {
+            let scope = replay.scope().with("scenario", scenario);
+            if self.observe(&scope, &mut met_at) || scope.lab.now() >= until {
+                let mut lines = self.lines(&scope, &met_at);
+                for line in &mut lines {
+                    line.mark = Mark::of(line.mark != Mark::Open);
+                }
+                return Ok(Outcome { met_at, lines });
+            }
+            if let Some(command) = replay.due_move() {
+                admit(&scope, command)?;
+                replay.make()?;
+                continue;
+            }
+            let next_event = replay.lab.next_time().filter(|_| self.is_watchful());
+            let next_move = replay.next_move().map(|one| Time::from_nanos(one.at));
+            let next = next_event
+                .into_iter()
+                .chain(next_move)
+                .fold(until, Time::min);
+            seek(&mut replay.lab, next)?;
+        }
+    }
+
+    /// Ticks off the milestones that are reached now; whether the attempt is over.
+    fn observe(&self, scope: &Scope, met_at: &mut [Option<Time>]) -> bool {
+        let (mut is_previous_met, mut is_broken, mut is_complete) = (true, false, true);
+        for (item, met_at) in self.items.iter().zip(met_at) {
+            match item.when {
+                When::End => is_complete = false,
+                When::Always => is_broken |= !scope.holds(&item.condition),
+                When::Once | When::Then => {
+                    let is_due = met_at.is_none() && (item.when == When::Once || is_previous_met);
+                    if is_due && scope.holds(&item.condition) {
+                        *met_at = Some(scope.lab.now());
+                    }
+                    is_previous_met = met_at.is_some();
+                    is_complete &= is_previous_met;
+                }
+            }
+        }
+        is_broken
+            || is_complete && self.items.iter().any(Item::is_milestone)
+            || self.ends.as_ref().is_some_and(|ends| scope.holds(ends))
+    }
+
+    /// The checklist at a moment before the run's end.
+    pub(crate) fn so_far(&self, scope: &Scope, outcome: &Outcome) -> Vec<Line> {
+        self.lines(scope, &outcome.met_at)
+    }
+
+    /// The checklist before anything has been tested.
+    pub(crate) fn blank(&self) -> Vec<Line> {
+        let line = |item: &Item| Line {
+            says: item.says.clone(),
+            shows: String::new(),
+            mark: Mark::Open,
+        };
+        self.items.iter().map(line).collect()
+    }
+
+    fn lines(&self, scope: &Scope, met_at: &[Option<Time>]) -> Vec<Line> {
+        let line = |(item, met_at): (&Item, &Option<Time>)| Line {
+            says: item.says.clone(),
+            shows: scope.try_fill(&item.shows).unwrap_or_default(),
+            mark: match item.is_milestone() {
+                true if met_at.is_some_and(|at| at <= scope.lab.now()) => Mark::Met,
+                false if scope.holds(&item.condition) => Mark::Holding,
+                _ => Mark::Open,
+            },
+        };
+        self.items.iter().zip(met_at).map(line).collect()
+    }
+}

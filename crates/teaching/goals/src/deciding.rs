@@ -1,0 +1,310 @@
+//! *Be the algorithm*: the learner makes the next decisions, and the run says what the rule does.
+
+use std::rc::Rc;
+
+use faultline_run::TimedCommand;
+use faultline_sim::{Span, Time};
+use faultline_systems::LogEntry;
+use faultline_systems::commands::ANSWER;
+use serde::{Deserialize, Serialize};
+
+use crate::Goal;
+use crate::board::{Board, Line, Mark, Offer, Subject, Verdict};
+use crate::events::under_way;
+use crate::expr::{Expr, Template, Value};
+use crate::game::{Game, GoalSession, go_to};
+use crate::replay::{Replay, seek};
+
+/// How far the message that a decision sends has come when time stops to show it.
+const SHOWN_PART: f64 = 0.75;
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Terms {
+    pub decision: Expr,
+    pub rounds: usize,
+    pub mistakes: usize,
+    pub ask: Template,
+    pub choices: Vec<Choice>,
+    pub answer: Expr,
+    pub accept: Option<Expr>,
+    pub because: Template,
+    pub command: Option<String>,
+    pub show: Option<Span>,
+}
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Choice {
+    pub value: String,
+    pub label: String,
+    pub node: Option<String>,
+}
+
+impl Choice {
+    pub fn command(&self) -> String {
+        format!("{ANSWER} {}", self.value)
+    }
+}
+
+pub(crate) struct Deciding {
+    goal: Rc<Goal>,
+    terms: Terms,
+    /// Those that are decided, then the one that is due.
+    rounds: Vec<Round>,
+    verdict: Option<Verdict>,
+    /// The learner is reading the feedback on the last decision.
+    is_reviewing: bool,
+    flaw: Option<String>,
+}
+
+struct Round {
+    /// The last moment before the decision.
+    at: Time,
+    /// When its effect can be seen.
+    shown_at: Time,
+    question: String,
+    /// The label of what was chosen, and the feedback on it.
+    decided: Option<(String, Verdict)>,
+}
+
+impl Deciding {
+    pub fn new(goal: Rc<Goal>, terms: Terms) -> Self {
+        Self {
+            goal,
+            terms,
+            rounds: Vec::new(),
+            verdict: None,
+            is_reviewing: false,
+            flaw: None,
+        }
+    }
+
+    /// Plays to the last moment before the real rule's next decision, and returns that with its cause.
+    fn next_decision(&self, replay: &mut Replay) -> Result<(LogEntry, Option<LogEntry>), String> {
+        let mut ahead = replay.lab.clone();
+        while let Some(next) = ahead.next_time().filter(|next| *next <= self.goal.until) {
+            let seen = ahead.last_entry();
+            seek(&mut ahead, next)?;
+            seek(&mut replay.lab, Time::from_nanos(next.as_nanos() - 1))?;
+            let scope = replay.scope();
+            for event in ahead.trace(seen + 1, usize::MAX) {
+                let cause = event.cause.and_then(|id| ahead.trace(id, 1).pop());
+                if scope
+                    .about(&event)
+                    .caused_by(cause.as_ref())
+                    .holds(&self.terms.decision)
+                {
+                    return Ok((event, cause));
+                }
+            }
+        }
+        Err(format!(
+            "the run has fewer than {} decisions",
+            self.terms.rounds
+        ))
+    }
+
+    /// Plays up to the next decision, and past it if the learner has made it.
+    fn round(&self, replay: &mut Replay) -> Result<Round, String> {
+        let (event, cause) = self.next_decision(replay)?;
+        let at = replay.lab.now();
+        let scope = replay.scope().about(&event).caused_by(cause.as_ref());
+        let answer = scope.value(&self.terms.answer);
+        let is_answer = |choice: &Choice| answer.equals(&Value::from(&*choice.value));
+        if !self.terms.choices.iter().any(is_answer) {
+            scope.note_flaw(format!("the answer \"{answer}\" is not among the choices"));
+        }
+        let shown_at = self
+            .terms
+            .show
+            .map_or(under_way(&event, SHOWN_PART), |show| event.at + show);
+        let mut round = Round {
+            at,
+            shown_at,
+            question: scope.fill(&self.terms.ask),
+            decided: None,
+        };
+        let Some(choice) = replay.due_move().and_then(|command| self.choice(command)) else {
+            return Ok(round);
+        };
+        let scope = scope
+            .with("choice", &*choice.value)
+            .with("answer", answer.clone());
+        let is_won = is_answer(choice)
+            || self
+                .terms
+                .accept
+                .as_ref()
+                .is_some_and(|tie| scope.holds(tie));
+        let feedback = Verdict {
+            is_won,
+            heading: if is_won { "Right." } else { "Not quite." }.to_owned(),
+            reason: scope.fill(&self.terms.because),
+        };
+        round.decided = Some((choice.label.clone(), feedback));
+        for command in self.commands(choice) {
+            if replay.due_move() != Some(&replay.lab.normal_form(&command).map_err(|why| why.0)?) {
+                return Err(format!("its timeline lacks \"{command}\""));
+            }
+            replay.make()?;
+        }
+        seek(&mut replay.lab, event.at)?;
+        Ok(round)
+    }
+
+    fn choice(&self, command: &str) -> Option<&Choice> {
+        self.terms
+            .choices
+            .iter()
+            .find(|choice| choice.command() == command)
+    }
+
+    /// What a choice puts on the timeline.
+    fn commands(&self, choice: &Choice) -> impl Iterator<Item = String> + use<> {
+        let effect = self
+            .terms
+            .command
+            .as_ref()
+            .map(|command| command.replace("{choice}", &choice.value));
+        [choice.command()].into_iter().chain(effect)
+    }
+
+    fn due(&self) -> Option<&Round> {
+        self.rounds.last().filter(|round| round.decided.is_none())
+    }
+
+    fn last_decided(&self) -> Option<&Round> {
+        self.rounds.iter().rfind(|round| round.decided.is_some())
+    }
+
+    /// Where time runs to from here.
+    fn destination(&self) -> Time {
+        let next = self.due().map_or(self.goal.until, |round| round.at);
+        match self.last_decided() {
+            Some(round) if self.is_reviewing || self.due().is_none() => round.shown_at.min(next),
+            _ => next,
+        }
+    }
+
+    fn conclude(&self, replay: &mut Replay) -> Result<Verdict, String> {
+        seek(&mut replay.lab, self.destination())?;
+        let decided = self.rounds.iter().flat_map(|round| &round.decided);
+        let right = decided.filter(|(_, feedback)| feedback.is_won).count();
+        let (all, wrong) = (self.terms.rounds, self.terms.rounds - right);
+        let is_won = wrong <= self.terms.mistakes;
+        let scope = replay.scope().with("right", right).with("wrong", wrong);
+        Ok(Verdict {
+            is_won,
+            heading: format!(
+                "{}: {right} of {all} right.",
+                if is_won { "Solved" } else { "Not yet" }
+            ),
+            reason: self.goal.explain(is_won, &scope),
+        })
+    }
+}
+
+impl Game for Deciding {
+    fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        let mut replay = Replay::new(session, &self.goal.start)?;
+        (self.rounds, self.verdict) = (Vec::new(), None);
+        while self.due().is_none() && self.rounds.len() < self.terms.rounds {
+            self.rounds.push(self.round(&mut replay)?);
+        }
+        if let Some(stray) = replay.next_move() {
+            return Err(format!(
+                "this goal does not allow \"{}\" at that moment",
+                stray.text
+            ));
+        }
+        if self.due().is_none() {
+            self.verdict = Some(self.conclude(&mut replay)?);
+        }
+        self.flaw = replay.memory.flaw();
+        Ok(Some(self.destination()))
+    }
+
+    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+        let round = self
+            .due()
+            .filter(|_| !self.is_reviewing)
+            .ok_or("there is nothing to decide now")?;
+        let choice = self
+            .choice(command)
+            .ok_or_else(|| format!("\"{command}\" is not one of the choices"))?;
+        let mut run = session.edits();
+        run.at = round.at.as_nanos();
+        for command in self.commands(choice) {
+            run.place(TimedCommand::new(run.at, command));
+        }
+        go_to(session, &run)?;
+        self.is_reviewing = true;
+        Ok(())
+    }
+
+    fn onward(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        self.is_reviewing = false;
+        Ok(Some(self.destination()))
+    }
+
+    fn forget(&mut self) {
+        self.is_reviewing = false;
+    }
+
+    fn board(&self, session: &dyn GoalSession) -> Board {
+        let line = |index: usize| {
+            let decided = self
+                .rounds
+                .get(index)
+                .and_then(|round| round.decided.as_ref());
+            Line {
+                says: format!("Decision {}", index + 1),
+                shows: decided.map(|(label, _)| label.clone()).unwrap_or_default(),
+                mark: decided.map_or(Mark::Open, |(_, feedback)| Mark::of(feedback.is_won)),
+            }
+        };
+        let offer = |choice: &Choice| Offer {
+            subject: choice.node.clone().map_or(Subject::System, Subject::Node),
+            label: choice.label.clone(),
+            command: choice.command(),
+            detail: String::new(),
+            advances: false,
+        };
+        let mut board = Board {
+            checklist: (0..self.terms.rounds).map(line).collect(),
+            moves: self.rounds.len() - usize::from(self.due().is_some()),
+            caption: Some(match self.terms.mistakes {
+                0 => format!("Get all {} right", self.terms.rounds),
+                spare => format!(
+                    "Get {} of {} right",
+                    self.terms.rounds.saturating_sub(spare),
+                    self.terms.rounds
+                ),
+            }),
+            flaw: self.flaw.clone(),
+            ..Board::default()
+        };
+        match (
+            self.last_decided().filter(|_| self.is_reviewing),
+            self.due(),
+        ) {
+            (Some(round), due) => {
+                board.question = Some(round.question.clone());
+                board.feedback = round.decided.clone().map(|(_, feedback)| feedback);
+                board.button = Some(
+                    due.map_or("See how you did", |_| "Next decision")
+                        .to_owned(),
+                );
+            }
+            (None, Some(round)) if session.now() < round.at => {
+                board.button = Some("Next decision".to_owned())
+            }
+            (None, Some(round)) => {
+                board.question = Some(round.question.clone());
+                board.offers = self.terms.choices.iter().map(offer).collect();
+            }
+            (None, None) => board.verdict.clone_from(&self.verdict),
+        }
+        board
+    }
+}

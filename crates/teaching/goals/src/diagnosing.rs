@@ -1,0 +1,147 @@
+//! *Find the cause*: the learner looks back over a run, and names causes until one stands.
+
+use std::rc::Rc;
+
+use faultline_run::{Run, TimedCommand};
+use faultline_sim::Time;
+use faultline_systems::commands::ANSWER;
+use serde::{Deserialize, Serialize};
+
+use crate::Goal;
+use crate::board::{Board, Line, Mark, Offer, Subject, Verdict};
+use crate::expr::Template;
+use crate::game::{Game, GoalSession, go_to};
+use crate::replay::Replay;
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Cause {
+    pub value: String,
+    pub label: String,
+    pub detail: String,
+    /// The evidence against it; none for the real cause.
+    pub refuted: Option<Template>,
+}
+
+impl Cause {
+    pub fn command(&self) -> String {
+        format!("{ANSWER} {}", self.value)
+    }
+
+    fn offer(&self) -> Offer {
+        Offer {
+            subject: Subject::System,
+            label: self.label.clone(),
+            detail: self.detail.clone(),
+            command: self.command(),
+            advances: false,
+        }
+    }
+}
+
+pub(crate) struct Diagnosing {
+    goal: Rc<Goal>,
+    causes: Vec<Cause>,
+    /// The indices of the causes named so far.
+    named: Vec<usize>,
+    /// What the evidence says about the last of them.
+    reason: String,
+    flaw: Option<String>,
+}
+
+impl Diagnosing {
+    pub fn new(goal: Rc<Goal>, causes: Vec<Cause>) -> Self {
+        Self {
+            goal,
+            causes,
+            named: Vec::new(),
+            reason: String::new(),
+            flaw: None,
+        }
+    }
+
+    /// The real cause, once it has been named.
+    fn found(&self) -> Option<&Cause> {
+        let mut named = self.named.iter().map(|index| &self.causes[*index]);
+        named.find(|cause| cause.refuted.is_none())
+    }
+
+    /// The index of the cause that a command names, if that is still open.
+    fn admit(&self, command: &str) -> Result<usize, String> {
+        match self.causes.iter().position(|one| one.command() == command) {
+            None => Err(format!("this goal does not allow \"{command}\"")),
+            Some(_) if self.found().is_some() => Err("the cause has been found".to_owned()),
+            Some(index) if self.named.contains(&index) => {
+                Err("that cause has been ruled out".to_owned())
+            }
+            Some(index) => Ok(index),
+        }
+    }
+}
+
+impl Game for Diagnosing {
+    fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        let replay = Replay::new(session, &self.goal.start)?;
+        self.named.clear();
+        for one in &replay.moves {
+            if one.at != self.goal.start.at {
+                return Err(format!("\"{}\" comes after the attempt is over", one.text));
+            }
+            self.named.push(self.admit(&one.text)?);
+        }
+        if let Some(last) = self.named.last() {
+            let refuted = self.causes[*last].refuted.as_ref();
+            self.reason = replay.scope().fill(refuted.unwrap_or(&self.goal.won));
+        }
+        self.flaw = replay.memory.flaw();
+        Ok(None)
+    }
+
+    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+        self.admit(command)?;
+        let mut run = Run {
+            at: self.goal.start.at,
+            ..session.edits()
+        };
+        run.place(TimedCommand::new(run.at, command));
+        go_to(session, &run)
+    }
+
+    fn onward(&mut self, _: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        Ok(None)
+    }
+
+    fn board(&self, _: &dyn GoalSession) -> Board {
+        let (is_won, moves) = (self.found().is_some(), self.named.len());
+        let mut board = Board {
+            checklist: vec![Line {
+                says: "Name the cause".to_owned(),
+                shows: String::new(),
+                mark: if is_won { Mark::Met } else { Mark::Open },
+            }],
+            moves,
+            flaw: self.flaw.clone(),
+            ..Board::default()
+        };
+        let verdict = |heading: String| Verdict {
+            is_won,
+            heading,
+            reason: self.reason.clone(),
+        };
+        if let Some(Cause { label, .. }) = self.found() {
+            // The cards are gone by now, and whoever opens a link never saw them.
+            board.verdict = Some(verdict(match moves {
+                1 => format!("\u{201c}{label}\u{201d} is the cause."),
+                _ => format!("\u{201c}{label}\u{201d} is the cause, found in {moves} tries."),
+            }));
+            return board;
+        }
+        board.feedback = (moves > 0).then(|| verdict("The evidence rules that out.".to_owned()));
+        for (index, cause) in self.causes.iter().enumerate() {
+            match self.named.contains(&index) {
+                true => board.ruled_out.push((index, cause.offer())),
+                false => board.offers.push(cause.offer()),
+            }
+        }
+        board
+    }
+}

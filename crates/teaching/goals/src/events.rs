@@ -1,0 +1,123 @@
+//! Searching the trace of one attempt.
+
+use faultline_sim::Time;
+use faultline_systems::{Lab, LogEntry};
+
+use crate::expr::{Pick, Value};
+
+/// The trace so far. A condition is asked at every instant, so each search goes on from where it
+/// left off.
+#[derive(Default)]
+pub(crate) struct Events {
+    log: Vec<LogEntry>,
+    searches: Vec<Search>,
+}
+
+struct Search {
+    fields: Vec<(String, Value)>,
+    searched: usize,
+    found: Vec<usize>,
+}
+
+impl Events {
+    /// Searches up to the lab's cursor, and from `begins` unless the fields say otherwise.
+    pub fn pick(
+        &mut self,
+        lab: &Lab,
+        begins: Time,
+        pick: &Pick,
+        mut fields: Vec<(String, Value)>,
+    ) -> Value {
+        let mut bound =
+            |name: &str, default: f64| match fields.iter().position(|(key, _)| key == name) {
+                // The time of something that has yet to happen lies in the future.
+                Some(index) => fields.remove(index).1.number().unwrap_or(f64::MAX),
+                None => default,
+            };
+        let (after, before) = (
+            bound("after", begins.as_secs_f64()),
+            bound("before", f64::MAX),
+        );
+        let index = self.search(lab, fields);
+        let (log, found) = (&self.log, &self.searches[index].found);
+        let from = found.partition_point(|&one| log[one].at.as_secs_f64() < after);
+        let to = found.partition_point(|&one| {
+            log[one].id <= lab.last_entry() && log[one].at.as_secs_f64() < before
+        });
+        let found = found.get(from..to).unwrap_or_default();
+        let (one, name) = match pick {
+            Pick::Count => return found.len().into(),
+            Pick::First(name) => (found.first(), name),
+            Pick::Last(name) => (found.last(), name),
+        };
+        one.map_or(Value::None, |&one| field(&log[one], name))
+    }
+
+    /// Brings a search up to date, and returns its index.
+    fn search(&mut self, lab: &Lab, fields: Vec<(String, Value)>) -> usize {
+        let known = self.log.last().map_or(0, |entry| entry.id);
+        if known < lab.last_entry() {
+            self.log.extend(lab.trace(known + 1, usize::MAX));
+        }
+        let index = self
+            .searches
+            .iter()
+            .position(|search| search.fields == fields);
+        let index = index.unwrap_or_else(|| {
+            self.searches.push(Search {
+                fields,
+                searched: 0,
+                found: Vec::new(),
+            });
+            self.searches.len() - 1
+        });
+        let Search {
+            fields,
+            searched,
+            found,
+        } = &mut self.searches[index];
+        found.extend((*searched..self.log.len()).filter(|&one| matches(&self.log[one], fields)));
+        *searched = self.log.len();
+        index
+    }
+}
+
+fn matches(event: &LogEntry, fields: &[(String, Value)]) -> bool {
+    fields.iter().all(|(name, wanted)| match wanted {
+        _ if name == "contains" => event.label.contains(&wanted.name()),
+        Value::List(_) => wanted.contains(&field(event, name)),
+        _ => wanted.equals(&field(event, name)),
+    })
+}
+
+/// A field of an event or its payload. The prefix `payload_` reaches one whose name is taken.
+pub(crate) fn field(event: &LogEntry, name: &str) -> Value {
+    let text = match name {
+        "time" => return event.at.as_secs_f64().into(),
+        "kind" => Some(event.kind),
+        "label" => Some(&*event.label),
+        "node" => event.node.as_deref(),
+        "peer" => event.peer.as_deref(),
+        "message" => event.message.as_deref(),
+        _ => {
+            let name = name.strip_prefix("payload_").unwrap_or(name);
+            let found = event.fields.iter().find(|(key, _)| **key == *name);
+            found.map(|(_, value)| unquoted(value))
+        }
+    };
+    text.map_or(Value::None, Value::from)
+}
+
+/// Python's strings are traced and inspected in quotation marks.
+pub(crate) fn unquoted(text: &str) -> &str {
+    let inner = |quote: char| text.strip_prefix(quote)?.strip_suffix(quote);
+    inner('"').or_else(|| inner('\'')).unwrap_or(text)
+}
+
+/// When the message that an event sends has come a part of its way; or else the event's own time.
+pub(crate) fn under_way(event: &LogEntry, part: f64) -> Time {
+    match event.arrives.filter(|_| event.kind == "sent") {
+        Some(arrives) => event.at + arrives.since(event.at).scaled(part),
+        None => event.at,
+    }
+}

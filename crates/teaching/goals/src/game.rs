@@ -1,0 +1,54 @@
+//! What every kind of goal does, and what it needs of the session in which it is played.
+
+use faultline_run::{Run, RunError};
+use faultline_sim::Time;
+use faultline_systems::{Lab, SystemInfo};
+
+use crate::board::Board;
+
+/// What differs between the kinds of goal. A time that is returned is one to play to, and an error
+/// is the rule that was broken.
+pub trait Game {
+    /// Takes in the session's run, which has changed and is recorded.
+    fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String>;
+    /// Whether it has more to judge, even if the run is the same.
+    fn is_busy(&self) -> bool {
+        false
+    }
+    /// Makes a move, a choice or a setting, by its command.
+    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String>;
+    /// Presses the button that leads on.
+    fn onward(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String>;
+    /// The session is about to go back to an earlier run.
+    fn forget(&mut self) {}
+    /// How the attempt stands at the session's cursor.
+    fn board(&self, session: &dyn GoalSession) -> Board;
+}
+
+/// The methods of `Session` that a game uses. That type builds on this crate, because it has its
+/// puzzles judged here.
+pub trait GoalSession {
+    /// The system's entry in the registry.
+    fn system(&self) -> &'static SystemInfo;
+    /// The seed of all panes.
+    fn seed(&self) -> u64;
+    /// The run's program.
+    fn code(&self) -> &str;
+    /// How many panes there are: at least one.
+    fn pane_count(&self) -> usize;
+    /// A pane's run, for reading.
+    fn lab(&self, pane: usize) -> &Lab;
+    /// Where the cursor is.
+    fn now(&self) -> Time;
+    /// How far the run's program has been recorded.
+    fn recorded_until(&self) -> Time;
+    /// The run as the user has made it.
+    fn edits(&self) -> Run;
+    /// Changes to another run.
+    fn go_to(&mut self, run: &Run) -> Result<(), RunError>;
+}
+
+/// Changes a session's run, with the error as a game gives it.
+pub fn go_to(session: &mut dyn GoalSession, run: &Run) -> Result<(), String> {
+    session.go_to(run).map_err(|why| why.to_string())
+}

@@ -1,0 +1,153 @@
+//! A puzzle as a challenge.
+
+use faultline_curriculum::puzzle::{Attempt, Puzzle};
+use faultline_run::{Run, TimedCommand};
+use faultline_sim::{FaultKind, Span, Time};
+use faultline_systems::Lab;
+use faultline_view::arrangement::Shown;
+
+use crate::checklist::{Checklist, Item, When};
+use crate::expr::{Expr, Function};
+use crate::game::GoalSession;
+use crate::moves::{Grant, Rule, Verb, is_fault_of};
+use crate::replay::moves_in;
+use crate::scope::violation;
+use crate::{Goal, Terms, breaking};
+
+/// Time stops so often in a puzzle, and wherever its solution has a fault.
+const STOPS: u64 = 10;
+
+impl Goal {
+    /// The challenge of violating a puzzle's invariant by a time. `lab` is any run of its system.
+    pub fn of_puzzle(puzzle: &Puzzle, lab: &Lab, until: Time, speed: f64) -> Self {
+        let id = format!("puzzle-{}", puzzle.property.replace('_', "-"));
+        let properties = lab.properties();
+        let property = properties.iter().find(|one| one.name == puzzle.property);
+        let invariant = property
+            .map_or(&*puzzle.property, |one| one.text)
+            .trim_end_matches('.');
+        let faults: Vec<_> = puzzle
+            .par
+            .commands
+            .iter()
+            .filter(|one| one.is_fault())
+            .collect();
+        let time = |one: &TimedCommand| Time::from_nanos(one.at);
+        let until = faults
+            .iter()
+            .map(|one| time(one) + Span::from_nanos(1))
+            .fold(until, Time::max);
+        let kinds: Vec<_> = puzzle.faults.iter().map(|kind| kind.text()).collect();
+        let item = Item {
+            says: format!("Violate \u{201c}{invariant}\u{201d}"),
+            shows: Vec::new(),
+            when: When::Once,
+            condition: Expr::Call(Function::Violated, vec![Expr::text(&puzzle.property)]),
+        };
+        let mut terms = breaking::Terms::new(Checklist {
+            items: vec![item],
+            ends: None,
+        });
+        terms.stop_every = Some(Span::from_nanos(until.as_nanos().div_ceil(STOPS).max(1)));
+        terms.stops = faults
+            .iter()
+            .map(|one| (time(one), terms.button.clone()))
+            .collect();
+        terms.rules = rules(&puzzle.faults, &faults);
+        let with_time = |words| {
+            vec![
+                Expr::text(words),
+                Expr::Call(Function::Now, Vec::new()),
+                Expr::text(" s."),
+            ]
+        };
+        let hint = |one: &&TimedCommand| {
+            format!(
+                "The search used \u{201c}{}\u{201d} at {}.",
+                one.text,
+                time(one)
+            )
+        };
+        Self {
+            start: Run {
+                step: id.clone(),
+                ..puzzle.start()
+            },
+            id,
+            title: format!("Challenge: violate \u{201c}{invariant}\u{201d}."),
+            task: Some(format!(
+                "Use as few faults as you can. Allowed faults: {}.",
+                kinds.join(", ")
+            )),
+            puzzle: Some(puzzle.property.clone()),
+            until: until.max(Time::from_nanos(puzzle.par.at)),
+            speed,
+            view: Shown::Mechanism,
+            hide: Vec::new(),
+            rules: Vec::new(),
+            hints: faults.iter().take(3).map(hint).collect(),
+            solution: faults
+                .iter()
+                .flat_map(|one| [format!("at {}ns", one.at), one.text.clone()])
+                .collect(),
+            near_misses: Vec::new(),
+            won: with_time("Your faults violated the invariant at "),
+            lost: vec![(
+                Expr::TRUE,
+                with_time("The invariant still held when the run ended at "),
+            )],
+            terms: Terms::Break(terms),
+        }
+    }
+}
+
+/// How a session's run stands in a puzzle's goal; none if it is not an attempt at that goal.
+///
+/// A puzzle allows the same faults at every moment, and a property remembers its violation. So,
+/// unlike other goals, it is judged without a replay, and the page can ask on every frame.
+pub fn judge_puzzle(puzzle: &Puzzle, session: &dyn GoalSession) -> Option<Attempt> {
+    let (moves, lab) = (moves_in(session, &puzzle.start()).ok()?, session.lab(0));
+    let refused = moves
+        .iter()
+        .find(|one| !is_fault_of(&puzzle.faults, lab, &one.text));
+    Some(Attempt {
+        faults: moves.len(),
+        refused: refused.map(|one| one.text.clone()),
+        broken: violation(lab, &puzzle.property).unwrap_or_default(),
+    })
+}
+
+/// Menus for these kinds of fault, and a button for each fault of the solution that has no menu.
+fn rules(kinds: &[FaultKind], solution: &[&TimedCommand]) -> Vec<Rule> {
+    const WITHOUT_MENU: [&str; 7] = [
+        "cut",
+        "loss",
+        "latency",
+        "duplication",
+        "slow",
+        "clock",
+        "offset",
+    ];
+    let verbs = kinds.iter().flat_map(|kind| match kind {
+        FaultKind::Crash => &[Verb::Crash, Verb::Restart][..],
+        FaultKind::Partition => &[Verb::Partition, Verb::Heal],
+        FaultKind::Pause => &[Verb::Pause, Verb::Resume],
+        FaultKind::Loss => &[Verb::Drop],
+        FaultKind::Latency => &[Verb::Hold, Verb::Deliver],
+        FaultKind::Duplicate => &[Verb::Duplicate],
+        FaultKind::Empty => &[Verb::Wipe],
+        FaultKind::Slow | FaultKind::Clock | FaultKind::Offset => &[],
+    });
+    let commands = solution.iter().map(|one| &one.text);
+    let buttons = commands
+        .filter(|command| WITHOUT_MENU.iter().any(|verb| command.starts_with(verb)))
+        .map(|command| Grant::Command {
+            command: command.clone(),
+            label: command.clone(),
+        });
+    let grants = [
+        Grant::Verbs(verbs.copied().collect()),
+        Grant::Faults(kinds.to_vec()),
+    ];
+    grants.into_iter().chain(buttons).map(Rule::new).collect()
+}

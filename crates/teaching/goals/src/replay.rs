@@ -1,0 +1,120 @@
+//! Telling a learner's moves from the rest of a run, and replaying them one by one.
+
+use faultline_run::{Run, TimedCommand, over};
+use faultline_sim::Time;
+use faultline_systems::{Lab, PlacedCommand, Values};
+
+use crate::MAX_MOVES;
+use crate::game::GoalSession;
+use crate::scope::{Memory, Scope};
+
+/// No attempt is followed beyond what the trace keeps, whatever its moves unleash.
+const MAX_EVENTS: u64 = 200_000;
+
+/// What a session's run adds to a starting run; or else how the two differ.
+pub fn moves_in(session: &dyn GoalSession, start: &Run) -> Result<Vec<PlacedCommand>, String> {
+    let (lab, system) = (session.lab(0), session.system());
+    let differs = |what: &str| Err(format!("its {what} differs from the goal's"));
+    if system.name != start.system {
+        return differs("system");
+    } else if session.pane_count() != 1 {
+        return differs("number of panes");
+    } else if session.seed() != start.seed {
+        return differs("seed");
+    } else if session.code() != start.code {
+        return differs("program");
+    }
+    let own = start.panes.first().map_or(&[][..], |pane| &pane.set);
+    let values =
+        Values::parse(system.params, &over(&start.params, own)).map_err(|why| why.to_string())?;
+    let mut names = system.params.iter().map(|spec| spec.name);
+    if let Some(name) = names.find(|name| values.get(name) != lab.values().get(name)) {
+        return differs(&format!("parameter {name}"));
+    }
+    let mut given = start.commands.iter().peekable();
+    let mut moves = Vec::new();
+    for command in lab.commands() {
+        let at = command.at.as_nanos();
+        match given.next_if(|one| one.at <= at) {
+            Some(one)
+                if one.at == at && lab.normal_form(&one.text) == lab.normal_form(&command.text) => {
+            }
+            None if at >= start.at => moves.push(command),
+            _ => return differs("timeline"),
+        }
+    }
+    match given.next() {
+        Some(_) => differs("timeline"),
+        None if moves.len() > MAX_MOVES => Err(format!("it has more than {MAX_MOVES} moves")),
+        None => Ok(moves),
+    }
+}
+
+/// A copy of a session's run, in which each move is placed only when its time has come. That way,
+/// it can be checked against the state in which it was made.
+pub(crate) struct Replay {
+    pub lab: Lab,
+    pub memory: Memory,
+    pub moves: Vec<TimedCommand>,
+    made: usize,
+}
+
+impl Replay {
+    pub fn new(session: &dyn GoalSession, start: &Run) -> Result<Self, String> {
+        let placed = moves_in(session, start)?;
+        let mut lab = session.lab(0).clone();
+        // With the cursor before them, a recorded program is never asked about a run without them.
+        seek(&mut lab, Time::from_nanos(start.at.saturating_sub(1)))?;
+        for one in placed.iter().rev() {
+            lab.remove(one.id);
+        }
+        seek(&mut lab, Time::from_nanos(start.at))?;
+        let timed = |one: PlacedCommand| TimedCommand::new(one.at.as_nanos(), one.text);
+        Ok(Self {
+            memory: Memory::new(&lab),
+            moves: placed.into_iter().map(timed).collect(),
+            made: 0,
+            lab,
+        })
+    }
+
+    pub fn scope(&self) -> Scope<'_> {
+        self.scope_at(&self.lab)
+    }
+
+    /// The same attempt at the cursor of another copy of its run.
+    pub fn scope_at<'a>(&'a self, lab: &'a Lab) -> Scope<'a> {
+        self.memory.scope(lab, &self.moves[..self.made])
+    }
+
+    pub fn next_move(&self) -> Option<&TimedCommand> {
+        self.moves.get(self.made)
+    }
+
+    /// The next move, if its time has come.
+    pub fn due_move(&self) -> Option<&str> {
+        let due = self
+            .next_move()
+            .filter(|one| one.at == self.lab.now().as_nanos());
+        due.map(|one| one.text.as_str())
+    }
+
+    /// Makes the move that is due.
+    pub fn make(&mut self) -> Result<(), String> {
+        let (now, text) = (self.lab.now(), &self.moves[self.made].text);
+        let id = self.lab.insert(now, text).map_err(|why| why.0)?;
+        seek(&mut self.lab, now)?;
+        self.made += 1;
+        match self.lab.command(id).and_then(|command| command.refused) {
+            Some(why) => Err(format!("\"{text}\" has no effect: {why}")),
+            None => Ok(()),
+        }
+    }
+}
+
+pub(crate) fn seek(lab: &mut Lab, to: Time) -> Result<(), String> {
+    match lab.seek(to, MAX_EVENTS).reached && lab.last_entry() <= MAX_EVENTS {
+        true => Ok(()),
+        false => Err(format!("the run takes more than {MAX_EVENTS} events")),
+    }
+}

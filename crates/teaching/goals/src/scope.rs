@@ -1,0 +1,319 @@
+//! Evaluating a goal's expressions over a run.
+
+use std::cell::{OnceCell, RefCell};
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+use faultline_curriculum::{Found, Readings};
+use faultline_run::TimedCommand;
+use faultline_sim::{NodeId, Status, Time};
+use faultline_systems::commands::Names;
+use faultline_systems::{Lab, LogEntry, PropertyState};
+
+use crate::events::{self, Events};
+use crate::expr::{Expr, Function, Value};
+
+/// So many of the moments that `at` has asked for are kept.
+const SNAPSHOTS: usize = 32;
+
+/// What is remembered of one attempt between evaluations.
+pub struct Memory {
+    /// The run as the goal begins, before any move.
+    start: Snapshot,
+    past: RefCell<Vec<Rc<Snapshot>>>,
+    events: RefCell<Events>,
+    /// The first mistake of the author's that showed, for lint.
+    flaw: OnceCell<String>,
+}
+
+struct Snapshot(Lab, Rc<OnceCell<Readings>>);
+
+/// A moment of an attempt, with the names that mean something there.
+#[derive(Clone)]
+pub struct Scope<'a> {
+    pub lab: &'a Lab,
+    /// The moves so far.
+    pub moves: &'a [TimedCommand],
+    memory: &'a Memory,
+    readings: Rc<OnceCell<Readings>>,
+    event: Option<&'a LogEntry>,
+    cause: Option<&'a LogEntry>,
+    variables: Vec<(&'static str, Value)>,
+}
+
+impl Memory {
+    pub fn new(start: &Lab) -> Self {
+        Self {
+            start: Snapshot(start.clone(), Rc::default()),
+            past: RefCell::default(),
+            events: RefCell::default(),
+            flaw: OnceCell::new(),
+        }
+    }
+
+    /// For expressions that look at a run from its very start.
+    pub fn from_zero(lab: &Lab) -> Self {
+        let mut start = lab.clone();
+        start.seek(Time::ZERO, u64::MAX);
+        Self::new(&start)
+    }
+
+    /// The moment at a lab's cursor, with those of the moves that have been made by then.
+    pub fn scope<'a>(&'a self, lab: &'a Lab, moves: &'a [TimedCommand]) -> Scope<'a> {
+        Scope {
+            lab,
+            moves: &moves[..moves.partition_point(|one| one.at <= lab.now().as_nanos())],
+            memory: self,
+            readings: Rc::default(),
+            event: None,
+            cause: None,
+            variables: Vec::new(),
+        }
+    }
+
+    pub fn flaw(&self) -> Option<String> {
+        self.flaw.get().cloned()
+    }
+
+    /// Keeps the moment at a lab's cursor, so that `at` need not replay the run to get back to it.
+    pub fn keep(&self, lab: &Lab) {
+        self.snapshot(lab, lab.now());
+    }
+
+    fn snapshot(&self, lab: &Lab, at: Time) -> Rc<Snapshot> {
+        let mut past = self.past.borrow_mut();
+        if let Some(known) = past.iter().find(|known| known.0.now() == at) {
+            return Rc::clone(known);
+        }
+        if past.len() == SNAPSHOTS {
+            past.remove(0);
+        }
+        let mut lab = lab.clone();
+        lab.seek(at, u64::MAX);
+        let snapshot = Rc::new(Snapshot(lab, Rc::default()));
+        past.push(Rc::clone(&snapshot));
+        snapshot
+    }
+}
+
+impl<'a> Scope<'a> {
+    pub fn about(&self, event: &'a LogEntry) -> Self {
+        Self {
+            event: Some(event),
+            ..self.clone()
+        }
+    }
+
+    pub fn caused_by(self, cause: Option<&'a LogEntry>) -> Self {
+        Self { cause, ..self }
+    }
+
+    pub fn with(mut self, name: &'static str, value: impl Into<Value>) -> Self {
+        self.variables.push((name, value.into()));
+        self
+    }
+
+    pub fn holds(&self, condition: &Expr) -> bool {
+        self.value(condition).is_true()
+    }
+
+    /// A text; none while one of its values does not exist.
+    pub fn try_fill(&self, template: &[Expr]) -> Option<String> {
+        let values = template.iter().map(|part| self.value(part));
+        values
+            .map(|value| (value != Value::None).then(|| value.to_string()))
+            .collect()
+    }
+
+    pub fn fill(&self, template: &[Expr]) -> String {
+        self.try_fill(template).unwrap_or_else(|| {
+            let text: String = template
+                .iter()
+                .map(|part| self.value(part).to_string())
+                .collect();
+            self.note_flaw(format!("a value is missing from the text \"{text}\""));
+            text
+        })
+    }
+
+    pub fn value(&self, expr: &Expr) -> Value {
+        let value = match expr {
+            Expr::Literal(value) => Some(value.clone()),
+            Expr::Variable(name) => {
+                let found = self.variables.iter().find(|(known, _)| known == name);
+                found.map(|(_, value)| value.clone())
+            }
+            Expr::EventField(name) => self.event.map(|event| events::field(event, name)),
+            Expr::CauseField(name) => self.cause.map(|event| events::field(event, name)),
+            Expr::Call(function, arguments) => self.call(*function, arguments),
+            Expr::Events(pick, fields) => {
+                let field = |(name, wanted): &(String, Expr)| (name.clone(), self.value(wanted));
+                let fields = fields.iter().map(field).collect();
+                let begins = self.memory.start.0.now();
+                Some(
+                    self.memory
+                        .events
+                        .borrow_mut()
+                        .pick(self.lab, begins, pick, fields),
+                )
+            }
+        };
+        value.unwrap_or(Value::None)
+    }
+
+    fn call(&self, function: Function, arguments: &[Expr]) -> Option<Value> {
+        let value = |index: usize| Some(self.value(arguments.get(index)?));
+        let values = || arguments.iter().map(|argument| self.value(argument));
+        let number = |index| value(index)?.number();
+        let numbers = || values().filter_map(|value| value.number());
+        let order = || Value::from(number(0)?).compare(&number(1)?.into());
+        Some(match function {
+            Function::And | Function::Or => {
+                let (last, others) = arguments.split_last()?;
+                let decides = |value: &Value| value.is_true() == (function == Function::Or);
+                values()
+                    .take(others.len())
+                    .find(decides)
+                    .unwrap_or_else(|| self.value(last))
+            }
+            Function::Not => (!value(0)?.is_true()).into(),
+            Function::If => value(if value(0)?.is_true() { 1 } else { 2 })?,
+            Function::Equal => value(0)?.equals(&value(1)?).into(),
+            Function::Less => order().is_some_and(Ordering::is_lt).into(),
+            Function::AtMost => order().is_some_and(Ordering::is_le).into(),
+            Function::In => value(1)?.contains(&value(0)?).into(),
+            Function::Add => (number(0)? + number(1)?).into(),
+            Function::Subtract => (number(0)? - number(1)?).into(),
+            Function::Multiply => (number(0)? * number(1)?).into(),
+            Function::Divide => (number(0)? / number(1)?).into(),
+            Function::Remainder => {
+                let (a, b) = (number(0)?, number(1)?);
+                (a - b * (a / b).floor()).into()
+            }
+            Function::List => Value::List(values().collect()),
+            Function::Min => numbers().reduce(f64::min)?.into(),
+            Function::Max => numbers().reduce(f64::max)?.into(),
+            Function::Abs => number(0)?.abs().into(),
+            Function::Round => {
+                let digits = number(1).unwrap_or(0.0);
+                let scale = f64::from(10_u32.checked_pow(digits.abs() as u32)?);
+                match digits < 0.0 {
+                    true => ((number(0)? / scale).round() * scale).into(),
+                    false => ((number(0)? * scale).round() / scale).into(),
+                }
+            }
+            Function::Plural => Value::Text(match (Value::from(number(0)?), value(2)) {
+                (count, _) if count.equals(&1.0.into()) => format!("1 {}", value(1)?),
+                (count, Some(many)) => format!("{count} {many}"),
+                (count, None) => format!("{count} {}s", value(1)?),
+            }),
+            Function::Metric => {
+                let name = values()
+                    .map(|part| part.name())
+                    .collect::<Vec<_>>()
+                    .join(".");
+                match self
+                    .readings
+                    .get_or_init(|| Readings::of(self.lab))
+                    .find(&name)?
+                {
+                    Found::Number(number) => number.into(),
+                    Found::Text(text) => Value::Text(text),
+                }
+            }
+            Function::Violated => self.is_violated(&value(0)?.name()).into(),
+            Function::Status => match self.lab.kernel().status(self.node(&value(0)?)?)? {
+                Status::Up => "up".into(),
+                Status::Paused => "paused".into(),
+                Status::Down => "down".into(),
+            },
+            Function::State => {
+                let (node, name) = (self.lab.inspect(&value(0)?.name())?, value(1)?.name());
+                let mut fields = node.state.iter().chain(&node.disk);
+                events::unquoted(&fields.find(|(key, _)| **key == *name)?.1).into()
+            }
+            Function::Connected => {
+                let (from, to) = (self.node(&value(0)?)?, self.node(&value(1)?)?);
+                (!self.lab.kernel().network().is_cut(from, to)).into()
+            }
+            Function::Now => self.lab.now().as_secs_f64().into(),
+            Function::Used => self.used(&value(0)?.name()).into(),
+            Function::At => {
+                let at = Time::from_nanos((number(0)? * 1e9).round() as u64);
+                match at.cmp(&self.lab.now()) {
+                    Ordering::Less => {
+                        self.then(&self.memory.snapshot(self.lab, at), arguments.get(1)?)
+                    }
+                    Ordering::Equal => value(1)?,
+                    Ordering::Greater => return None,
+                }
+            }
+            Function::Rate => {
+                let now = self.lab.now();
+                let window = (number(1).unwrap_or(1.0) * 1e9).round() as u64;
+                let from = Time::from_nanos(now.as_nanos().saturating_sub(window));
+                let before = self.then(&self.memory.snapshot(self.lab, from), arguments.first()?);
+                let growth = number(0)? - before.number().unwrap_or(0.0);
+                (growth / now.since(from).as_secs_f64()).into()
+            }
+            Function::Gain => {
+                let before = self.then(&self.memory.start, arguments.first()?);
+                (number(0)? - before.number().unwrap_or(0.0)).into()
+            }
+        })
+    }
+
+    fn then(&self, Snapshot(lab, readings): &Snapshot, expr: &Expr) -> Value {
+        let scope = Scope {
+            readings: Rc::clone(readings),
+            event: self.event,
+            cause: self.cause,
+            variables: self.variables.clone(),
+            ..self.memory.scope(lab, self.moves)
+        };
+        scope.value(expr)
+    }
+
+    /// How many moves begin with these words.
+    fn used(&self, words: &str) -> usize {
+        let rests = self
+            .moves
+            .iter()
+            .filter_map(|one| one.text.strip_prefix(words));
+        rests
+            .filter(|rest| words.is_empty() || rest.is_empty() || rest.starts_with(' '))
+            .count()
+    }
+
+    fn is_violated(&self, property: &str) -> bool {
+        let violation = violation(self.lab, property).map_err(|flaw| self.note_flaw(flaw));
+        matches!(violation, Ok(Some(_)))
+    }
+
+    fn node(&self, name: &Value) -> Option<NodeId> {
+        let node = Names(&self.lab.node_names()).node(&name.name());
+        // Commands can also name a node that has yet to join.
+        if let Err(why) = &node
+            && *name != Value::None
+            && !self.lab.can_read(&format!("crash {}", name.name()))
+        {
+            self.note_flaw(why.to_string());
+        }
+        node.ok()
+    }
+
+    pub fn note_flaw(&self, flaw: String) {
+        self.memory.flaw.get_or_init(|| flaw);
+    }
+}
+
+/// When a property was violated, if that was before a lab's cursor.
+pub(crate) fn violation(lab: &Lab, property: &str) -> Result<Option<Time>, String> {
+    let properties = lab.properties();
+    let report = properties.iter().find(|report| report.name == property);
+    let report = report.ok_or_else(|| format!("there is no property \"{property}\""))?;
+    Ok(match report.state {
+        PropertyState::Violated { at } => Some(at),
+        _ => None,
+    })
+}

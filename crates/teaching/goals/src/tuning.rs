@@ -1,0 +1,373 @@
+//! *Tune it*: the learner chooses settings, which must meet the checklist in several runs.
+
+use std::rc::Rc;
+
+use faultline_curriculum::theory::prediction;
+use faultline_run::{Panes, Run, TimedCommand};
+use faultline_sim::Time;
+use faultline_systems::Values;
+use serde::{Deserialize, Serialize};
+
+use crate::Goal;
+use crate::board::{Board, Chart, Dial, Mark, Offer, Subject, Verdict};
+use crate::checklist::{Checklist, Outcome};
+use crate::expr::{Expr, Function};
+use crate::game::{Game, GoalSession, go_to};
+use crate::replay::{Replay, moves_in};
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Terms {
+    pub settings: Vec<Setting>,
+    /// The first is the starting run.
+    pub trials: Vec<Trial>,
+    pub checklist: Checklist,
+    pub plot: Option<Plot>,
+}
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Setting {
+    pub param: String,
+    pub label: String,
+    /// Each value with its label.
+    pub values: Vec<(String, String)>,
+}
+
+/// How one of the runs differs from the starting run.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Trial {
+    pub scenario: String,
+    pub seed: u64,
+    pub params: Vec<(String, String)>,
+    pub commands: Vec<TimedCommand>,
+}
+
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Plot {
+    pub value: Expr,
+    pub label: String,
+    pub target: f64,
+    pub is_ceiling: bool,
+}
+
+impl Plot {
+    /// The metric that it plots, unless its value is any other expression.
+    fn metric(&self) -> Option<String> {
+        match &self.value {
+            Expr::Call(Function::Metric, path) => match &path[..] {
+                [Expr::Literal(name)] => Some(name.name()),
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+}
+
+impl Setting {
+    /// The index of the value that a session's run has.
+    fn chosen(&self, session: &dyn GoalSession) -> Result<usize, String> {
+        let current = session.lab(0).values().get(&self.param);
+        let index = self.values.iter().position(|(value, _)| {
+            let values = Values::parse(
+                session.system().params,
+                &[(self.param.clone(), value.clone())],
+            );
+            values.is_ok_and(|values| values.get(&self.param) == current)
+        });
+        index.ok_or_else(|| format!("its {} is not one of the goal's values", self.param))
+    }
+
+    pub fn command(&self, index: usize) -> String {
+        format!("{}={}", self.param, self.values[index].0)
+    }
+}
+
+pub(crate) struct Tuning {
+    goal: Rc<Goal>,
+    terms: Terms,
+    /// The index of each setting's value.
+    chosen: Vec<usize>,
+    /// The results so far of testing them; none before the test.
+    results: Option<Vec<TrialResult>>,
+    points: Vec<Option<(f64, bool)>>,
+    theory: Vec<Option<f64>>,
+}
+
+struct TrialResult {
+    outcome: Outcome,
+    end: Time,
+    reason: String,
+    plotted: Option<f64>,
+    flaw: Option<String>,
+}
+
+impl Tuning {
+    /// Takes up the settings of a session, whose run must be one of the trials.
+    pub fn new(goal: Rc<Goal>, terms: Terms, session: &dyn GoalSession) -> Result<Self, String> {
+        let points = vec![None; terms.settings[0].values.len()];
+        let mut tuning = Self {
+            goal,
+            terms,
+            chosen: Vec::new(),
+            results: None,
+            points,
+            theory: Vec::new(),
+        };
+        tuning.read_settings(session)?;
+        let values = tuning.terms.settings[0].values.iter();
+        tuning.theory = values
+            .map(|(value, _)| tuning.predict(session, value))
+            .collect();
+        Ok(tuning)
+    }
+
+    /// The theory at a value of the only setting, if it is the same for all trials.
+    fn predict(&self, session: &dyn GoalSession, value: &str) -> Option<f64> {
+        let metric = self.terms.plot.as_ref()?.metric()?;
+        let setting = [(self.terms.settings[0].param.clone(), value.to_owned())];
+        let mut predictions = (0..self.terms.trials.len()).map(|trial| {
+            let mut run = self.run(trial);
+            run.set(Panes::All, &setting);
+            run.at = self.goal.until.as_nanos();
+            prediction(session.system(), &run, &metric)
+        });
+        let first = predictions.next()??;
+        predictions
+            .all(|other| other == Some(first))
+            .then_some(first.value)
+    }
+
+    fn read_settings(&mut self, session: &dyn GoalSession) -> Result<(), String> {
+        let settings = self.terms.settings.iter();
+        self.chosen = settings
+            .map(|setting| setting.chosen(session))
+            .collect::<Result<_, _>>()?;
+        match (0..self.terms.trials.len()).any(|trial| self.expect(session, trial).is_ok()) {
+            true => Ok(()),
+            false => self.expect(session, 0),
+        }
+    }
+
+    fn expect(&self, session: &dyn GoalSession, trial: usize) -> Result<(), String> {
+        match moves_in(session, &self.run(trial))?.first() {
+            Some(stray) => Err(format!("this goal does not allow \"{}\"", stray.text)),
+            None => Ok(()),
+        }
+    }
+
+    /// A trial's run with the chosen settings.
+    fn run(&self, trial: usize) -> Run {
+        let trial = &self.terms.trials[trial];
+        let mut run = Run {
+            seed: trial.seed,
+            ..self.goal.start.clone()
+        };
+        run.set(Panes::All, &trial.params);
+        for (setting, index) in self.terms.settings.iter().zip(&self.chosen) {
+            run.set(
+                Panes::All,
+                &[(setting.param.clone(), setting.values[*index].0.clone())],
+            );
+        }
+        for command in &trial.commands {
+            run.place(command.clone());
+        }
+        run
+    }
+
+    fn test(&self, session: &dyn GoalSession, trial: usize) -> Result<TrialResult, String> {
+        self.expect(session, trial)?;
+        let scenario = self.terms.trials[trial].scenario.as_str();
+        let mut replay = Replay::new(session, &self.run(trial))?;
+        let outcome =
+            self.terms
+                .checklist
+                .judge(&mut replay, self.goal.until, scenario, &mut |_, _| Ok(()))?;
+        let scope = replay.scope().with("scenario", scenario);
+        Ok(TrialResult {
+            end: replay.lab.now(),
+            reason: self.goal.explain(outcome.is_won(), &scope),
+            plotted: self
+                .terms
+                .plot
+                .as_ref()
+                .and_then(|plot| scope.value(&plot.value).number()),
+            flaw: replay.memory.flaw(),
+            outcome,
+        })
+    }
+
+    /// The trial with the worst plotted result, among these.
+    fn worst(&self, results: &[TrialResult], among: impl Iterator<Item = usize>) -> Option<usize> {
+        let is_ceiling = self.terms.plot.as_ref().is_some_and(|plot| plot.is_ceiling);
+        let badness = |trial: usize| {
+            results[trial]
+                .plotted
+                .map(|value| if is_ceiling { value } else { -value })
+        };
+        among.reduce(|worst, trial| {
+            if badness(trial) > badness(worst) {
+                trial
+            } else {
+                worst
+            }
+        })
+    }
+
+    /// The trial to replay: one that failed if any did, and the one on the chart if possible.
+    fn replayed(&self, results: &[TrialResult]) -> usize {
+        let failed = (0..results.len()).filter(|trial| !results[*trial].outcome.is_won());
+        self.worst(results, failed)
+            .or_else(|| self.worst(results, 0..results.len()))
+            .unwrap_or(0)
+    }
+
+    fn report(&self, results: &[TrialResult], board: &mut Board) {
+        let (all, trial) = (results.len(), self.replayed(results));
+        let failed = results
+            .iter()
+            .filter(|result| !result.outcome.is_won())
+            .count();
+        let shown = &results[trial];
+        for (index, line) in board.checklist.iter_mut().enumerate() {
+            let mut lines = [shown]
+                .into_iter()
+                .chain(results)
+                .map(|result| &result.outcome.lines[index]);
+            *line = lines
+                .find(|line| line.mark != Mark::Met)
+                .unwrap_or(&shown.outcome.lines[index])
+                .clone();
+        }
+        let heading = match failed {
+            0 => format!("Solved: {all} of {all} runs passed."),
+            _ => format!("Not yet: {failed} of {all} runs failed."),
+        };
+        board.verdict = Some(Verdict {
+            is_won: failed == 0,
+            heading,
+            reason: shown.reason.clone(),
+        });
+        let which = if failed == 0 {
+            "one of the runs"
+        } else {
+            "a run that failed"
+        };
+        board.caption = Some(match self.terms.trials[trial].scenario.as_str() {
+            "" => format!("The stage replays {which}."),
+            scenario => format!("The stage replays {which}: {scenario}."),
+        });
+        board.flaw = results.iter().find_map(|result| result.flaw.clone());
+    }
+}
+
+impl Game for Tuning {
+    /// During a test, takes the session from one trial to the next, so that each gets recorded.
+    fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        let Some(mut results) = self.results.take() else {
+            return self.read_settings(session).map(|()| None);
+        };
+        let count = self.terms.trials.len();
+        let mut until = None;
+        if results.len() < count {
+            results.push(self.test(session, results.len())?);
+            let next = if results.len() < count {
+                results.len()
+            } else {
+                self.replayed(&results)
+            };
+            go_to(session, &self.run(next))?;
+        }
+        if results.len() == count {
+            // The verdict must not outlive a change to the run that is replayed.
+            let trial = self.replayed(&results);
+            self.expect(session, trial)?;
+            let shown = &results[trial];
+            let worst = self
+                .worst(&results, 0..count)
+                .and_then(|trial| results[trial].plotted);
+            self.points[self.chosen[0]] = worst.map(|worst| (worst, shown.outcome.is_won()));
+            until = Some(shown.end);
+        }
+        self.results = Some(results);
+        Ok(until)
+    }
+
+    fn is_busy(&self) -> bool {
+        self.results
+            .as_ref()
+            .is_some_and(|results| results.len() < self.terms.trials.len())
+    }
+
+    fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
+        let found = self
+            .terms
+            .settings
+            .iter()
+            .enumerate()
+            .find_map(|(place, setting)| {
+                Some((
+                    place,
+                    (0..setting.values.len()).find(|index| setting.command(*index) == command)?,
+                ))
+            });
+        let (place, index) =
+            found.ok_or_else(|| format!("this goal does not allow \"{command}\""))?;
+        (self.chosen[place], self.results) = (index, None);
+        go_to(session, &self.run(0))
+    }
+
+    fn onward(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
+        go_to(session, &self.run(0))?;
+        self.results = Some(Vec::new());
+        Ok(None)
+    }
+
+    fn forget(&mut self) {
+        self.results = None;
+    }
+
+    fn board(&self, _: &dyn GoalSession) -> Board {
+        let dial = |(setting, chosen): (&Setting, &usize)| {
+            let stop = |index: usize| Offer {
+                subject: Subject::System,
+                label: setting.values[index].1.clone(),
+                command: setting.command(index),
+                detail: String::new(),
+                advances: false,
+            };
+            Dial {
+                label: setting.label.clone(),
+                stops: (0..setting.values.len()).map(stop).collect(),
+                chosen: *chosen,
+            }
+        };
+        let mut board = Board {
+            checklist: self.terms.checklist.blank(),
+            dials: self
+                .terms
+                .settings
+                .iter()
+                .zip(&self.chosen)
+                .map(dial)
+                .collect(),
+            chart: self.terms.plot.as_ref().map(|plot| Chart {
+                label: plot.label.clone(),
+                target: plot.target,
+                is_ceiling: plot.is_ceiling,
+                points: self.points.clone(),
+                theory: self.theory.clone(),
+            }),
+            ..Board::default()
+        };
+        match &self.results {
+            None if board.dials.len() == 1 => board.button = Some("Test my setting".to_owned()),
+            None => board.button = Some("Test my settings".to_owned()),
+            Some(results) if self.is_busy() => {
+                let (run, count) = (results.len() + 1, self.terms.trials.len());
+                board.caption = Some(format!("Testing run {run} of {count}\u{2026}"));
+            }
+            Some(results) => self.report(results, &mut board),
+        }
+        board
+    }
+}

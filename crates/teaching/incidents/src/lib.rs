@@ -1,0 +1,128 @@
+//! Incidents: lessons in which the learner is on call; see `docs/goals.md`.
+//!
+//! The three acts are ordinary [goals](faultline_goals). An [`Incident`] adds the monitoring: it
+//! [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts, the timeline,
+//! the logs and the score for any moment.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+mod clock;
+#[doc(hidden)]
+pub mod dashboard;
+mod logs;
+mod post_mortem;
+mod score;
+mod shift;
+
+pub use clock::Clock;
+pub use dashboard::Reading;
+pub use logs::{Level, LogLine};
+pub use post_mortem::PostMortem;
+pub use score::{Report, Score};
+pub use shift::{Entry, EntryKind, Health, Shift};
+
+use faultline_goals::Goal;
+use faultline_goals::expr::{Expr, Template};
+use faultline_goals::scope::Memory;
+use faultline_run::Run;
+use faultline_sim::{Span, Time};
+use faultline_systems::Lab;
+use serde::{Deserialize, Serialize};
+
+/// The most samples of a run, beside the one at its start.
+pub const MAX_SAMPLES: u64 = 600;
+
+/// What `incident.toml` says.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Incident {
+    /// The id of the goal in which the learner names the cause.
+    pub diagnosis: String,
+    /// The id of the goal in which the learner acts, and is scored.
+    pub response: String,
+    /// When the learner takes over.
+    pub takeover: Time,
+    /// The time of day.
+    pub clock: Clock,
+    /// The alert's title.
+    pub alert: String,
+    /// What really happened.
+    pub post_mortem: PostMortem,
+    #[doc(hidden)]
+    pub every: Span,
+    #[doc(hidden)]
+    pub fires: Expr,
+    #[doc(hidden)]
+    pub status: Template,
+    #[doc(hidden)]
+    pub failed: Expr,
+    #[doc(hidden)]
+    pub lost: Expr,
+    #[doc(hidden)]
+    pub healthy: Expr,
+    #[doc(hidden)]
+    pub charts: Vec<dashboard::Panel>,
+    #[doc(hidden)]
+    pub events: Vec<Event>,
+    #[doc(hidden)]
+    pub nodes: Vec<Runbook>,
+    /// Each action's command and label.
+    #[doc(hidden)]
+    pub actions: Vec<(String, String)>,
+}
+
+/// Something that joins the timeline when it first holds.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[doc(hidden)]
+pub struct Event {
+    pub when: Expr,
+    pub says: Template,
+    pub is_bad: bool,
+    pub is_secret: bool,
+    /// The label of its band on the charts, and what ends that.
+    pub shade: Option<(String, Expr)>,
+}
+
+/// What the learner can look up about some nodes.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[doc(hidden)]
+pub struct Runbook {
+    pub names: Vec<String>,
+    /// One for each name, or none.
+    pub labels: Vec<String>,
+    pub about: String,
+    pub facts: Vec<Template>,
+}
+
+impl Incident {
+    /// What the console calls a node.
+    pub fn label<'a>(&'a self, node: &'a str) -> &'a str {
+        let mut labels = self
+            .nodes
+            .iter()
+            .flat_map(|entry| entry.names.iter().zip(&entry.labels));
+        labels
+            .find(|(name, _)| *name == node)
+            .map_or(node, |(_, label)| label)
+    }
+
+    /// What a node is for, and what can be read off it at a lab's cursor.
+    pub fn inspect(&self, lab: &Lab, node: &str) -> Option<(&str, Vec<String>)> {
+        let entry =
+            (self.nodes.iter()).find(|entry| entry.names.iter().any(|name| name == node))?;
+        let memory = Memory::from_zero(lab);
+        let scope = memory.scope(lab, &[]).with("target", node);
+        let facts = entry.facts.iter().filter_map(|fact| scope.try_fill(fact));
+        Some((&entry.about, facts.collect()))
+    }
+}
+
+/// The named runs with which an attempt at a response is compared. A goal whose solution is
+/// withheld has no reference remedy.
+pub fn benchmarks(response: &Goal) -> Vec<(&'static str, Run)> {
+    let remedy = response
+        .run_of(&response.solution)
+        .filter(|run| *run != response.start);
+    let mut runs = vec![("Doing nothing", response.start.clone())];
+    runs.extend(remedy.map(|run| ("Reference remedy", run)));
+    runs
+}

@@ -1,0 +1,83 @@
+//! The real outage behind an incident, and how the model differs from it.
+
+use faultline_curriculum::{Block, Inline, Link};
+use serde::{Deserialize, Serialize};
+
+/// What the last step of an incident shows.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct PostMortem {
+    /// The real times, each with what happened.
+    pub timeline: Vec<(String, String)>,
+    #[doc(hidden)]
+    pub modelled_on: String,
+    #[doc(hidden)]
+    pub source: Link,
+    #[doc(hidden)]
+    pub simplified: Vec<String>,
+    #[doc(hidden)]
+    pub invented: Vec<String>,
+    #[doc(hidden)]
+    pub lessons: Vec<Link>,
+}
+
+impl PostMortem {
+    /// What the incident is modelled on, with the link to the operator's account.
+    pub fn attribution(&self) -> Vec<Inline> {
+        vec![
+            Inline::Text(format!(
+                "This incident is modelled on {}. Source: ",
+                self.modelled_on
+            )),
+            self.source.inline(),
+            Inline::Text(".".to_owned()),
+        ]
+    }
+
+    /// The lessons involved, and what was simplified or invented.
+    pub fn notes(&self) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        if let Some(lessons) = Link::sentence("", &self.lessons) {
+            blocks.extend([Block::Heading(text("The lessons involved")), lessons]);
+        }
+        for (heading, points) in [
+            ("What we simplified", &self.simplified),
+            ("What we invented", &self.invented),
+        ] {
+            if !points.is_empty() {
+                let items = points
+                    .iter()
+                    .map(|point| vec![Block::Paragraph(text(point))])
+                    .collect();
+                blocks.extend([
+                    Block::Heading(text(heading)),
+                    Block::List {
+                        ordered: false,
+                        items,
+                    },
+                ]);
+            }
+        }
+        blocks
+    }
+
+    /// All of it as prose.
+    pub fn blocks(&self) -> Vec<Block> {
+        let rows = self
+            .timeline
+            .iter()
+            .map(|(at, says)| vec![text(at), text(says)]);
+        let mut blocks = vec![
+            Block::Paragraph(self.attribution()),
+            Block::Table {
+                head: vec![text("When"), text("What happened")],
+                rows: rows.collect(),
+            },
+        ];
+        blocks.extend(self.notes());
+        blocks
+    }
+}
+
+fn text(words: &str) -> Vec<Inline> {
+    vec![Inline::Text(words.to_owned())]
+}

@@ -1,0 +1,356 @@
+//! One run as the monitoring sees it.
+
+use faultline_goals::scope::{Memory, Scope};
+use faultline_run::{Run, TimedCommand};
+use faultline_session::Session;
+use faultline_session::samples::first_difference;
+use faultline_sim::{Span, Time};
+use faultline_systems::Lab;
+use serde::{Deserialize, Serialize};
+
+use crate::{Incident, LogLine, MAX_SAMPLES, Report, Score, logs};
+
+/// A whole run, sampled. What it says about a moment never depends on what comes later.
+#[derive(Clone, Debug)]
+pub struct Shift {
+    pub(crate) incident: Incident,
+    run: Run,
+    /// The first is at the run's start, and the last at its end.
+    pub(crate) samples: Vec<Sample>,
+    /// For each of the incident's events.
+    pub(crate) sightings: Vec<Option<Sighting>>,
+    /// Each action's time and label.
+    pub(crate) actions: Vec<(Time, String)>,
+    pub(crate) logs: Vec<LogLine>,
+    alert: Option<Time>,
+    /// The learner is on call in this run, rather than watching it.
+    is_attended: bool,
+    hides_secrets: bool,
+    flaw: Option<String>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Sample {
+    pub at: Time,
+    /// By chart and line.
+    pub values: Vec<Vec<Option<f64>>>,
+    status: String,
+    is_healthy: bool,
+    failed: f64,
+    lost: f64,
+}
+
+/// An event that has happened.
+#[derive(Clone, Debug)]
+pub(crate) struct Sighting {
+    pub at: Time,
+    /// When its band on the charts ends.
+    pub until: Option<Time>,
+    says: String,
+}
+
+/// How the alert stands.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[non_exhaustive]
+pub enum Health {
+    /// It has not fired.
+    Quiet,
+    /// It has fired, and the service is not healthy.
+    Firing,
+    /// The service is healthy again.
+    Recovered,
+}
+
+/// A line of the timeline.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Entry {
+    /// When it happened.
+    pub at: Time,
+    /// What sort of thing it is.
+    pub kind: EntryKind,
+    /// What happened.
+    pub says: String,
+}
+
+/// What an [`Entry`] is about.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum EntryKind {
+    /// Something happened.
+    Event,
+    /// Something went wrong.
+    Failure,
+    /// The alert fired.
+    Alert,
+    /// The learner took over.
+    Takeover,
+    /// The learner did something.
+    Action,
+    /// The service became healthy.
+    Recovery,
+}
+
+impl Incident {
+    /// Samples a session's run as far as that is recorded. Secret events are left out up to the
+    /// step of the diagnosis.
+    pub fn observe(&self, session: &Session) -> Shift {
+        let mut shift = Shift {
+            incident: self.clone(),
+            run: session.edits(),
+            samples: Vec::new(),
+            sightings: vec![None; self.events.len()],
+            actions: Vec::new(),
+            logs: Vec::new(),
+            alert: None,
+            is_attended: false,
+            hides_secrets: false,
+            flaw: None,
+        };
+        shift.follow(session);
+        shift
+    }
+
+    /// The commands of a run that are actions, each with its time and label.
+    fn actions_in(&self, lab: &Lab) -> Vec<(TimedCommand, (Time, String))> {
+        let commands = lab
+            .commands()
+            .into_iter()
+            .filter(|one| one.at >= self.takeover);
+        commands
+            .filter_map(|one| {
+                let given = lab.normal_form(&one.text);
+                let (_, label) = self
+                    .actions
+                    .iter()
+                    .find(|(command, _)| lab.normal_form(command) == given)?;
+                Some((
+                    TimedCommand::new(one.at.as_nanos(), one.text),
+                    (one.at, label.clone()),
+                ))
+            })
+            .collect()
+    }
+}
+
+impl Shift {
+    /// Takes in what has changed in a session, which must need no recording. Samples from before
+    /// the change stay.
+    pub fn follow(&mut self, session: &Session) {
+        let (run, end) = (session.edits(), session.recorded_until());
+        let Incident {
+            diagnosis,
+            response,
+            ..
+        } = &self.incident;
+        let steps = session.lesson().map_or(&[][..], |lesson| &lesson.steps);
+        let mut ahead = steps.iter().skip_while(|step| step.id != session.step_id());
+        self.hides_secrets = ahead.any(|step| step.id == *diagnosis);
+        self.is_attended = [diagnosis.as_str(), response].contains(&session.step_id());
+        // A link can make the timeline longer than the lesson's.
+        let every = self
+            .incident
+            .every
+            .as_nanos()
+            .max(session.end().as_nanos() / MAX_SAMPLES);
+        let last = match end < session.end() {
+            true => Time::from_nanos(end.as_nanos() / every * every),
+            false => end,
+        };
+        let (change, known) = (
+            first_difference(&self.run, &run),
+            self.samples.last().map(|sample| sample.at),
+        );
+        if change.is_some() || known != Some(last) {
+            // The last sample is taken again, because it may lie between two regular ones.
+            self.forget(change.into_iter().chain(known).fold(last, Time::min));
+            self.sample_on(session.lab(0).clone(), Span::from_nanos(every), last);
+            self.run = run;
+        }
+    }
+
+    /// Forgets a moment and all that follows it.
+    fn forget(&mut self, from: Time) {
+        self.samples.retain(|sample| sample.at < from);
+        self.alert.take_if(|at| *at >= from);
+        for sighting in &mut self.sightings {
+            sighting.take_if(|seen| seen.at >= from);
+            if let Some(seen) = sighting {
+                seen.until.take_if(|until| *until >= from);
+            }
+        }
+    }
+
+    fn sample_on(&mut self, mut lab: Lab, every: Span, last: Time) {
+        let (moves, actions): (Vec<_>, _) = self.incident.actions_in(&lab).into_iter().unzip();
+        let memory = Memory::from_zero(&lab);
+        let next = |at: &Time| (*at < last).then(|| last.min(*at + every));
+        let first = self
+            .samples
+            .last()
+            .map_or(Some(Time::ZERO), |sample| next(&sample.at));
+        for at in std::iter::successors(first, next) {
+            lab.seek(at, u64::MAX);
+            self.sample(&memory.scope(&lab, &moves));
+            memory.keep(&lab);
+        }
+        (self.actions, self.logs, self.flaw) = (actions, logs::of(&lab), memory.flaw());
+    }
+
+    fn sample(&mut self, scope: &Scope) {
+        let (incident, at) = (&self.incident, scope.lab.now());
+        if self.alert.is_none() && scope.holds(&incident.fires) {
+            self.alert = Some(at);
+        }
+        for (event, sighting) in incident.events.iter().zip(&mut self.sightings) {
+            match (sighting.as_mut(), &event.shade) {
+                (None, _) if scope.holds(&event.when) => {
+                    *sighting = Some(Sighting {
+                        at,
+                        until: None,
+                        says: scope.fill(&event.says),
+                    });
+                }
+                (Some(seen), Some((_, ends))) if seen.until.is_none() && scope.holds(ends) => {
+                    seen.until = Some(at)
+                }
+                _ => {}
+            }
+        }
+        // A total that has no value, as while its node is down, stays where it was.
+        let (failed, lost) = self
+            .samples
+            .last()
+            .map_or((0.0, 0.0), |last| (last.failed, last.lost));
+        self.samples.push(Sample {
+            at,
+            values: incident
+                .charts
+                .iter()
+                .map(|chart| chart.read(scope))
+                .collect(),
+            status: scope.try_fill(&incident.status).unwrap_or_default(),
+            is_healthy: scope.holds(&incident.healthy),
+            failed: scope.value(&incident.failed).number().unwrap_or(failed),
+            lost: scope.value(&incident.lost).number().unwrap_or(lost),
+        });
+    }
+
+    pub(crate) fn samples_to(&self, now: Time) -> &[Sample] {
+        &self.samples[..self.samples.partition_point(|sample| sample.at <= now)]
+    }
+
+    pub(crate) fn sample_at(&self, now: Time) -> &Sample {
+        &self.samples[self.samples_to(now).len() - 1]
+    }
+
+    /// The events that the learner may know of.
+    pub(crate) fn events(&self) -> impl Iterator<Item = (&crate::Event, &Sighting)> {
+        let all = self.incident.events.iter().zip(&self.sightings);
+        all.filter(|(event, _)| !(event.is_secret && self.hides_secrets))
+            .filter_map(|(event, sighting)| Some((event, sighting.as_ref()?)))
+    }
+
+    /// How far the learner has seen with the cursor at a moment. Rewinding forgets nothing from
+    /// before the takeover.
+    pub(crate) fn horizon(&self, now: Time) -> Time {
+        match self.is_attended {
+            true => now.max(self.incident.takeover),
+            false => now,
+        }
+    }
+
+    /// Since when the service has been healthy without a break, after the alert.
+    fn recovered(&self, now: Time) -> Option<Time> {
+        let (alert, samples) = (self.alert?, self.samples_to(now).iter().rev());
+        let healthy = samples.take_while(|sample| sample.is_healthy && sample.at > alert);
+        healthy.last().map(|sample| sample.at)
+    }
+
+    /// How the alert stands at a moment, and the measurement beside it.
+    pub fn health(&self, now: Time) -> (Health, &str) {
+        let health = match self.recovered(now) {
+            Some(_) => Health::Recovered,
+            None if self.alert.is_some_and(|at| at <= now) => Health::Firing,
+            None => Health::Quiet,
+        };
+        (health, &self.sample_at(now).status)
+    }
+
+    /// What is known to have happened with the cursor at a moment, in order.
+    pub fn timeline(&self, now: Time) -> Vec<Entry> {
+        let (horizon, mut entries) = (self.horizon(now), Vec::new());
+        let mut add = |at: Option<Time>, kind, says: &str| {
+            let at = at.filter(|at| *at <= horizon);
+            entries.extend(at.map(|at| Entry {
+                at,
+                kind,
+                says: says.to_owned(),
+            }));
+        };
+        for (event, seen) in self.events() {
+            let kind = if event.is_bad {
+                EntryKind::Failure
+            } else {
+                EntryKind::Event
+            };
+            add(Some(seen.at), kind, &seen.says);
+        }
+        add(self.alert, EntryKind::Alert, "The alert fires.");
+        add(
+            self.is_attended.then_some(self.incident.takeover),
+            EntryKind::Takeover,
+            "You take over.",
+        );
+        for (at, label) in &self.actions {
+            add(Some(*at), EntryKind::Action, label);
+        }
+        add(
+            self.recovered(horizon),
+            EntryKind::Recovery,
+            "The service is healthy again.",
+        );
+        // An event that an action brings about at once belongs after it.
+        entries.sort_by_key(|entry| {
+            (
+                entry.at,
+                matches!(entry.kind, EntryKind::Event | EntryKind::Failure)
+                    && entry.at >= self.incident.takeover,
+            )
+        });
+        entries
+    }
+
+    /// The damage up to a moment.
+    pub fn score_at(&self, now: Time) -> Score {
+        let (sample, outage) = (self.sample_at(now), self.alert.zip(self.recovered(now)));
+        Score {
+            failed: sample.failed,
+            lost: sample.lost,
+            recovery: outage.map(|(from, to)| self.incident.clock.seconds(to.since(from))),
+        }
+    }
+
+    /// The damage over the whole run.
+    pub fn score(&self) -> Score {
+        self.score_at(Time::MAX)
+    }
+
+    /// The whole run in brief, with the verdict of its goal.
+    pub fn report(&self, is_won: bool) -> Report {
+        Report {
+            is_won,
+            score: self.score(),
+            timeline: self.timeline(Time::MAX),
+        }
+    }
+
+    /// A mistake in the incident itself that this run has brought to light.
+    pub fn flaw(&self) -> Option<String> {
+        self.flaw.clone().or_else(|| {
+            let label = self.blank_line()?;
+            Some(format!("the line {label:?} never has a value"))
+        })
+    }
+}

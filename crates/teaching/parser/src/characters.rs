@@ -1,0 +1,173 @@
+//! Characters in a TOML file that cannot be seen, or that pass for others. They come with text
+//! pasted from a document or a web page, and an error that does not name them looks absurd.
+
+use std::ops::Range;
+
+/// Letters of other alphabets, and the Latin ones that they look like.
+const LETTERS: [(&str, &str, &str); 2] = [
+    (
+        "a Cyrillic letter",
+        "аеорсухіјѕԁһАВЕКМНОРСТХІЈЅ",
+        "aeopcyxijsdhABEKMHOPCTXIJS",
+    ),
+    (
+        "a Greek letter",
+        "αικνορυΑΒΕΖΗΙΚΜΝΟΡΤΥΧ",
+        "aikvopuABEZHIKMNOPTYX",
+    ),
+];
+/// A string of more words is prose, where typographic punctuation is welcome.
+const WORDS_MAX: usize = 4;
+
+/// A character that is not printable ASCII, outside the comments.
+struct Unusual {
+    at: usize,
+    character: char,
+    /// The string that it is in, with its quotes.
+    string: Option<Range<usize>>,
+    /// Whether TOML forbids it there, or it stands for the quote that should close its string.
+    is_invalid: bool,
+}
+
+/// The first character that makes a text invalid TOML, if it is unusual and comes no later than the
+/// line of the parser's error. Returns its offset and a message.
+pub(crate) fn invalid(text: &str, error_at: usize) -> Option<(usize, String)> {
+    let found = unusual(text).into_iter().find(|one| one.is_invalid)?;
+    let description = described(found.character).unwrap_or_else(|| {
+        let (character, code) = (found.character, u32::from(found.character));
+        format!("{character} (U+{code:04X}), which is allowed only within quotes")
+    });
+    (line_of(text, found.at) <= line_of(text, error_at))
+        .then(|| (found.at, format!("this is {description}")))
+}
+
+/// What to add to a message about a string that is not what it seems: one at the message's span, or
+/// one that it quotes.
+pub(crate) fn note(text: &str, span: &Range<usize>, message: &str) -> Option<String> {
+    unusual(text).into_iter().find_map(|one| {
+        let (string, character) = (one.string?, one.character);
+        let description = described(character)?;
+        let is_meant = string.contains(&span.start)
+            || message.contains(character)
+            || message.contains(&character.escape_unicode().to_string());
+        let content = &text[string];
+        let is_disguised = || {
+            content.split(' ').count() <= WORDS_MAX
+                && content
+                    .chars()
+                    .all(|other| other.is_ascii() || likeness(other).is_some())
+        };
+        let is_blank = matches!(likeness(character), Some((_, None | Some(' '))));
+        (is_meant && (is_blank || is_disguised()))
+            .then(|| format!("line {} has {description}", line_of(text, one.at)))
+    })
+}
+
+fn line_of(text: &str, at: usize) -> usize {
+    1 + text.bytes().take(at).filter(|byte| *byte == b'\n').count()
+}
+
+/// Scans a text that need not be valid, which no TOML parser does.
+fn unusual(text: &str) -> Vec<Unusual> {
+    let mut found = Vec::new();
+    let mut at = text.len() - text.trim_start_matches('\u{feff}').len();
+    while let Some(first) = text[at..].chars().next() {
+        let rest = &text[at..];
+        let (length, is_closed) = match first {
+            '#' => (rest.find('\n').unwrap_or(rest.len()), true),
+            '"' | '\'' => string_length(rest),
+            _ => (first.len_utf8(), true),
+        };
+        for (offset, character) in rest[..length].char_indices() {
+            let is_control = character.is_ascii_control() && !"\t\r\n".contains(character);
+            let string = matches!(first, '"' | '\'').then_some(at..at + length);
+            let closes =
+                !is_closed && likeness(character).is_some_and(|(_, plain)| plain == Some(first));
+            if is_control || !character.is_ascii() && first != '#' {
+                found.push(Unusual {
+                    at: at + offset,
+                    character,
+                    is_invalid: is_control || string.is_none() || closes,
+                    string,
+                });
+            }
+        }
+        at += length;
+    }
+    found
+}
+
+/// The length of the string with which a text begins, and whether it is closed.
+fn string_length(text: &str) -> (usize, bool) {
+    let quotes = ["\"\"\"", "'''", "\"", "'"];
+    let quote = quotes
+        .into_iter()
+        .find(|quote| text.starts_with(quote))
+        .unwrap_or_default();
+    let mut characters = text.char_indices().skip(quote.len());
+    while let Some((at, character)) = characters.next() {
+        match character {
+            '\\' if quote.starts_with('"') => drop(characters.next()),
+            '\n' if quote.len() == 1 => return (at, false),
+            // Up to two more quotes may come just before the closing three.
+            _ if quote.len() == 3 && text[at..].starts_with(&quote[..1].repeat(4)) => {}
+            _ if text[at..].starts_with(quote) => return (at + quote.len(), true),
+            _ => {}
+        }
+    }
+    (text.len(), false)
+}
+
+/// "a no-break space (U+00A0): replace it with an ordinary space".
+fn described(character: char) -> Option<String> {
+    let (name, plain) = likeness(character)?;
+    let remedy = match plain {
+        None => "delete it".to_owned(),
+        Some(' ') => "replace it with an ordinary space".to_owned(),
+        Some(plain) => format!("replace it with a plain {plain}"),
+    };
+    Some(format!("{name} (U+{:04X}): {remedy}", u32::from(character)))
+}
+
+/// What a deceptive character is called, and the one that it passes for; none if it is invisible.
+fn likeness(character: char) -> Option<(&'static str, Option<char>)> {
+    Some(match character {
+        '\u{a0}' => ("a no-break space", Some(' ')),
+        '\u{202f}' => ("a narrow no-break space", Some(' ')),
+        '\u{2009}' => ("a thin space", Some(' ')),
+        '\u{3000}' => ("an ideographic space", Some(' ')),
+        '\u{2028}' | '\u{2029}' => ("a Unicode line or paragraph separator", None),
+        '\u{200b}' => ("a zero-width space", None),
+        '\u{ad}' => ("a soft hyphen", None),
+        '\u{feff}' => ("a byte order mark", None),
+        '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+            ("an invisible direction mark", None)
+        }
+        '\u{34f}'
+        | '\u{180e}'
+        | '\u{200c}'
+        | '\u{200d}'
+        | '\u{2060}'..='\u{2064}'
+        | '\u{2800}'
+        | '\u{3164}'
+        | '\u{fe00}'..='\u{fe0f}'
+        | '\u{e0000}'..='\u{e0fff}' => ("an invisible character", None),
+        '\u{201c}'..='\u{201f}' | '\u{2033}' | '«' | '»' => ("a typographic quote", Some('"')),
+        '\u{2018}'..='\u{201b}' | '\u{2032}' | '\u{2bc}' | '´' => {
+            ("a typographic quote", Some('\''))
+        }
+        '\u{2010}'..='\u{2015}' => ("a typographic dash", Some('-')),
+        '\u{2212}' => ("a minus sign", Some('-')),
+        '\u{ff01}'..='\u{ff5e}' => (
+            "a full-width character",
+            char::from_u32(u32::from(character) - 0xfee0),
+        ),
+        _ if character.is_control() => ("a control character", None),
+        _ if character.is_whitespace() && character != ' ' => ("a typographic space", Some(' ')),
+        _ => LETTERS.iter().find_map(|(name, foreign, latin)| {
+            let mut pairs = foreign.chars().zip(latin.chars());
+            let (_, plain) = pairs.find(|(letter, _)| *letter == character)?;
+            Some((*name, Some(plain)))
+        })?,
+    })
+}

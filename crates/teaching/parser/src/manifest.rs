@@ -1,0 +1,268 @@
+//! `lesson.toml`: everything about a lesson that a machine acts on. Unknown names are refused.
+
+use std::collections::BTreeMap;
+
+use faultline_curriculum::Comparison;
+use faultline_sim::FaultKind;
+use faultline_view::arrangement::Shown;
+use serde::de;
+use toml::Spanned;
+
+use crate::diagnostic::{Diagnostics, Source};
+
+pub use faultline_curriculum::suite::Value as Scalar;
+
+/// Text with its place in the file.
+pub type Text = Spanned<String>;
+/// Names with values, each with its place.
+pub type Settings = BTreeMap<Text, Spanned<Scalar>>;
+
+/// The only `format` that a lesson may state; the two before it had no such field.
+pub const FORMAT: u32 = 3;
+
+/// All of `lesson.toml`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Manifest {
+    pub format: Option<Spanned<u32>>,
+    pub track: Text,
+    pub title: Text,
+    pub subtitle: Option<Text>,
+    #[serde(default)]
+    pub requires: Vec<Text>,
+    pub promise: Text,
+    pub teaches: Spanned<Vec<Text>>,
+    #[serde(default)]
+    pub hand_outs: Vec<Text>,
+    pub minutes: Spanned<u32>,
+    pub system: Text,
+    pub duration: Option<Text>,
+    pub lead_in: Option<Text>,
+    pub lead_in_until: Option<Text>,
+    pub speed: Option<Spanned<f64>>,
+    #[serde(default)]
+    pub controls: Vec<Text>,
+    #[serde(default)]
+    pub workload: Vec<Text>,
+    #[serde(default)]
+    pub stacked: bool,
+    pub opening: RunEntry,
+    pub reference: Option<RunEntry>,
+    pub steps: Spanned<Vec<StepEntry>>,
+    #[serde(default)]
+    pub failures: Vec<FailureEntry>,
+    #[serde(default)]
+    pub puzzles: Vec<PuzzleEntry>,
+    pub code: Option<CodeEntry>,
+}
+
+impl Manifest {
+    /// Whether lint also checks its terms, its feedback and the source of every number.
+    pub fn is_strict(&self) -> bool {
+        self.format.is_some()
+    }
+
+    /// What all buttons do.
+    pub fn actions(&self) -> impl Iterator<Item = &ActionEntry> {
+        let steps = self.steps.get_ref().iter().map(|step| &step.action);
+        steps.chain(self.failures.iter().map(|failure| &failure.action))
+    }
+
+    /// The runs that there are: the opening, the reference, and those of buttons and puzzles.
+    pub fn runs(&self) -> impl Iterator<Item = &RunEntry> {
+        let others = self.actions().filter_map(|action| action.run.as_ref());
+        let puzzles = self.puzzles.iter().map(|puzzle| &puzzle.par);
+        std::iter::once(&self.opening)
+            .chain(&self.reference)
+            .chain(others)
+            .chain(puzzles)
+    }
+}
+
+/// `[opening]`, or the `run` of a button.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RunEntry {
+    pub seed: Spanned<u64>,
+    /// Where the cursor stands.
+    pub at: Option<Text>,
+    #[serde(default)]
+    pub params: Settings,
+    #[serde(default)]
+    pub panes: Vec<PaneEntry>,
+    #[serde(default)]
+    pub timeline: Vec<CommandEntry>,
+}
+
+/// `[code]`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CodeEntry {
+    #[serde(default)]
+    pub examples: Vec<ExampleEntry>,
+}
+
+/// One of `[[code.examples]]`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ExampleEntry {
+    pub label: Text,
+    /// A file of the lesson's folder.
+    pub file: Text,
+}
+
+/// One of a run's `panes`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PaneEntry {
+    pub id: Text,
+    pub title: Option<Text>,
+    pub term: Option<Text>,
+    #[serde(default)]
+    pub set: Settings,
+}
+
+/// One of a run's `timeline`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CommandEntry {
+    pub at: Text,
+    pub command: Text,
+    /// The id of the pane that it is for; none: all.
+    pub pane: Option<Text>,
+}
+
+/// One of `[[steps]]`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StepEntry {
+    pub id: Text,
+    /// The button's text; none in the last step, and where there are options.
+    pub button: Option<Text>,
+    #[serde(default)]
+    pub options: Vec<Text>,
+    /// One of the options.
+    pub answer: Option<Text>,
+    /// Whether the options are shown shuffled or as written; by default their words decide.
+    pub shuffle: Option<bool>,
+    /// The learner does it by writing a program; the solution does it too.
+    #[serde(default)]
+    pub by_code: bool,
+    /// The file that solves this step, where `solution.py` would give away a later one.
+    pub solution: Option<Text>,
+    /// What the button or an answer does.
+    #[serde(default, rename = "do")]
+    pub action: ActionEntry,
+    #[serde(default)]
+    pub checks: Vec<CheckEntry>,
+    #[serde(default)]
+    pub view: Shown,
+    #[serde(default)]
+    pub mechanism_first: bool,
+    #[serde(default)]
+    pub reveal: Vec<Text>,
+    /// The id of a pane.
+    pub follow: Option<Text>,
+    #[serde(default)]
+    pub figures: Vec<FigureEntry>,
+    /// Words of the step's text whose numbers do not come from the run.
+    #[serde(default)]
+    pub constants: Vec<Text>,
+}
+
+/// Words of a step's text that state the value of a metric.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FigureEntry {
+    pub says: Text,
+    pub pane: Option<String>,
+    pub metric: String,
+}
+
+/// What a button does.
+#[derive(Default, serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ActionEntry {
+    pub run: Option<RunEntry>,
+    #[serde(default)]
+    pub set: Settings,
+    /// A file of the lesson's folder.
+    pub code: Option<Text>,
+    pub from: Option<Text>,
+    #[serde(default)]
+    pub commands: Vec<Text>,
+    pub play: Option<Text>,
+    pub speed: Option<Spanned<f64>>,
+}
+
+/// One of `[[failures]]`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FailureEntry {
+    pub button: Text,
+    #[serde(rename = "do")]
+    pub action: ActionEntry,
+}
+
+/// One of `[[puzzles]]`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PuzzleEntry {
+    pub property: Text,
+    pub faults: Vec<FaultKind>,
+    pub par: RunEntry,
+}
+
+/// A check of a step.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CheckEntry {
+    pub pane: Option<Text>,
+    pub metric: Text,
+    pub is: Comparison,
+    pub value: Spanned<Scalar>,
+    /// The check holds before the step's action too, and is there to still hold after it.
+    #[serde(default)]
+    pub already: bool,
+    /// For who writes a program: what was found, and what the goal is.
+    pub says: Option<Text>,
+}
+
+/// What is written, or nothing.
+pub fn text(text: &Option<Text>) -> String {
+    text.as_ref()
+        .map_or_else(String::new, |text| text.get_ref().clone())
+}
+
+/// Settings as plain data.
+pub fn plain(settings: &Settings) -> Vec<(String, String)> {
+    let text = |(name, value): (&Text, &Spanned<Scalar>)| {
+        (name.get_ref().clone(), value.get_ref().0.clone())
+    };
+    settings.iter().map(text).collect()
+}
+
+/// Reads a file into its schema; none, and a fault, if it does not fit.
+pub fn read<T: de::DeserializeOwned>(source: &Source, diagnostics: &mut Diagnostics) -> Option<T> {
+    match toml::from_str(source.text) {
+        Ok(read) => Some(read),
+        Err(_) if is_old(source.text) => {
+            let message = "this lesson is in the format of release 0.0.1; convert it with \
+                           `faultline migrate FOLDER`";
+            diagnostics.add_file(source.path, message);
+            None
+        }
+        Err(error) => {
+            diagnostics.add_toml_error(source, &error);
+            None
+        }
+    }
+}
+
+/// Whether a `lesson.toml` is in the old format.
+pub fn is_old(manifest: &str) -> bool {
+    manifest.parse::<toml::Table>().is_ok_and(|table| {
+        !table.contains_key("opening")
+            && (table.contains_key("kicker") || table.contains_key("short_title"))
+    })
+}

@@ -1,0 +1,303 @@
+//! Markdown to plain blocks. There is no way through for HTML, pictures, or links to anywhere
+//! but https addresses and lessons.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use faultline_curriculum::{Block, Inline, plain};
+use pulldown_cmark::{Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd};
+
+use crate::diagnostic::{Diagnostics, Source};
+
+/// How deep lists and quotations may nest.
+const MAX_DEPTH: usize = 6;
+
+/// A Markdown file being read block by block.
+pub(crate) struct Reader<'a> {
+    source: Source<'a>,
+    events: Vec<(Event<'a>, Range<usize>)>,
+    next: usize,
+    slugs: &'a BTreeSet<&'a str>,
+}
+
+/// What stands at the top of a file.
+pub(crate) enum Part {
+    /// `## text {#id}`.
+    Heading {
+        text: String,
+        id: Option<String>,
+        span: Range<usize>,
+    },
+    /// Anything else that is allowed.
+    Block(Block),
+}
+
+impl<'a> Reader<'a> {
+    pub fn new(source: Source<'a>, slugs: &'a BTreeSet<&'a str>) -> Self {
+        let parser = Parser::new_ext(
+            source.text,
+            Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES,
+        );
+        Reader {
+            source,
+            events: parser.into_offset_iter().collect(),
+            next: 0,
+            slugs,
+        }
+    }
+
+    /// The next part at the top of the file.
+    pub fn part(&mut self, diagnostics: &mut Diagnostics) -> Option<Part> {
+        loop {
+            let (event, span) = self.events.get(self.next)?.clone();
+            let Event::Start(Tag::Heading { level, id, .. }) = event else {
+                if let Some(block) = self.block(1, diagnostics) {
+                    return Some(Part::Block(block));
+                }
+                continue;
+            };
+            self.next += 1;
+            let text = self.inlines(diagnostics);
+            self.next += 1;
+            match level {
+                HeadingLevel::H1 => {
+                    let message = "the lesson's title belongs in lesson.toml: use ## here";
+                    diagnostics.add(&self.source, span, message);
+                }
+                HeadingLevel::H2 => {
+                    let (text, id) = (plain(&text), id.map(|id| id.into_string()));
+                    return Some(Part::Heading { text, id, span });
+                }
+                _ => return Some(Part::Block(Block::Heading(text))),
+            }
+        }
+    }
+
+    /// One block; none if it is not allowed, or nothing is left.
+    fn block(&mut self, depth: usize, diagnostics: &mut Diagnostics) -> Option<Block> {
+        let (event, span) = self.take()?;
+        if depth > MAX_DEPTH {
+            let message = format!("lists and quotations may be nested at most {MAX_DEPTH} deep");
+            return self.refuse(&event, span, &message, diagnostics);
+        }
+        let block = match event {
+            Event::Start(Tag::Paragraph) => Block::Paragraph(self.inlines(diagnostics)),
+            Event::Start(Tag::List(first)) => {
+                if first.is_some_and(|first| first != 1) {
+                    diagnostics.add(&self.source, span, "numbered lists must start at 1");
+                }
+                Block::List {
+                    ordered: first.is_some(),
+                    items: self.items(depth, diagnostics),
+                }
+            }
+            Event::Start(Tag::CodeBlock(_)) => Block::Code(self.code()),
+            Event::Start(Tag::BlockQuote(_)) => Block::Quote(self.blocks(depth + 1, diagnostics)),
+            Event::Start(Tag::Table(_)) => self.table(diagnostics),
+            Event::Start(Tag::HtmlBlock) => {
+                return self.refuse(
+                    &event,
+                    span,
+                    "HTML is not allowed: use Markdown",
+                    diagnostics,
+                );
+            }
+            _ => {
+                let message = "this is not allowed here; use paragraphs, lists, code, quotations, tables \
+                     or ### headings";
+                return self.refuse(&event, span, message, diagnostics);
+            }
+        };
+        self.next += 1;
+        Some(block)
+    }
+
+    /// Blocks up to the end of what they stand in, which is left for the caller to take.
+    fn blocks(&mut self, depth: usize, diagnostics: &mut Diagnostics) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        while let Some((event, _)) = self.events.get(self.next) {
+            match event {
+                Event::End(_) => break,
+                // The items of a tight list have their text without a paragraph around it.
+                Event::Start(tag) if !is_inline(tag) => {
+                    blocks.extend(self.block(depth, diagnostics));
+                }
+                Event::Rule | Event::Html(_) => blocks.extend(self.block(depth, diagnostics)),
+                _ => blocks.push(Block::Paragraph(self.inlines(diagnostics))),
+            }
+        }
+        blocks
+    }
+
+    fn items(&mut self, depth: usize, diagnostics: &mut Diagnostics) -> Vec<Vec<Block>> {
+        let mut items = Vec::new();
+        while let Some((Event::Start(Tag::Item), _)) = self.events.get(self.next) {
+            self.next += 1;
+            items.push(self.blocks(depth + 1, diagnostics));
+            self.next += 1;
+        }
+        items
+    }
+
+    fn code(&mut self) -> String {
+        let mut code = String::new();
+        while let Some((Event::Text(text), _)) = self.events.get(self.next) {
+            code.push_str(text);
+            self.next += 1;
+        }
+        code.truncate(code.trim_end_matches('\n').len());
+        code
+    }
+
+    fn table(&mut self, diagnostics: &mut Diagnostics) -> Block {
+        let (mut head, mut rows) = (Vec::new(), Vec::new());
+        while let Some((Event::Start(tag), _)) = self.events.get(self.next) {
+            let is_head = matches!(tag, Tag::TableHead);
+            self.next += 1;
+            let mut cells = Vec::new();
+            while let Some((Event::Start(Tag::TableCell), _)) = self.events.get(self.next) {
+                self.next += 1;
+                cells.push(self.inlines(diagnostics));
+                self.next += 1;
+            }
+            self.next += 1;
+            if is_head {
+                head = cells;
+            } else {
+                rows.push(cells);
+            }
+        }
+        Block::Table { head, rows }
+    }
+
+    /// Text up to the end of what it stands in, or to a block, which are left to the caller.
+    fn inlines(&mut self, diagnostics: &mut Diagnostics) -> Vec<Inline> {
+        let mut inlines = Vec::new();
+        while let Some((event, span)) = self.events.get(self.next).cloned() {
+            match event {
+                Event::End(_) | Event::Rule | Event::Html(_) => break,
+                Event::Start(ref tag) if !is_inline(tag) => break,
+                _ => self.next += 1,
+            }
+            match event {
+                Event::Text(text) => push_text(&mut inlines, &text),
+                Event::SoftBreak => push_text(&mut inlines, " "),
+                Event::Code(code) => inlines.push(Inline::Code(code.into_string())),
+                Event::Start(Tag::Emphasis) => {
+                    inlines.push(Inline::Emphasis(self.inlines(diagnostics)));
+                    self.next += 1;
+                }
+                Event::Start(Tag::Strong) => {
+                    inlines.push(Inline::Strong(self.inlines(diagnostics)));
+                    self.next += 1;
+                }
+                Event::Start(Tag::Link {
+                    link_type,
+                    dest_url,
+                    ..
+                }) => {
+                    let to = self.destination(link_type, &dest_url, span, diagnostics);
+                    let text = self.inlines(diagnostics);
+                    self.next += 1;
+                    inlines.push(Inline::Link { to, text });
+                }
+                Event::Start(Tag::Image { .. }) => {
+                    let message = "images are not allowed: use the stage to illustrate the lesson";
+                    self.refuse(&event, span, message, diagnostics);
+                }
+                Event::InlineHtml(_) => {
+                    diagnostics.add(&self.source, span, "HTML is not allowed: use Markdown");
+                }
+                Event::HardBreak => {
+                    let message = "hard line breaks are not allowed: start a new paragraph";
+                    diagnostics.add(&self.source, span, message);
+                }
+                _ => {
+                    let message = "only emphasis, code and links are allowed within text";
+                    self.refuse(&event, span, message, diagnostics);
+                }
+            }
+        }
+        inlines
+    }
+
+    /// Where a link leads: an https address, or a lesson's slug. Lessons may be written as the
+    /// path to their text too, so that the link works where the folder is read as files.
+    fn destination(
+        &self,
+        kind: LinkType,
+        to: &str,
+        span: Range<usize>,
+        diagnostics: &mut Diagnostics,
+    ) -> String {
+        // The site has no copy of the manual, but its page `#/test` covers the same ground.
+        if to == "../../docs/nodes.md" {
+            return "test".to_owned();
+        }
+        let slug = to.strip_prefix("../").unwrap_or(to);
+        let slug = slug.strip_suffix("/lesson.md").unwrap_or(slug);
+        if self.slugs.contains(slug) {
+            return slug.to_owned();
+        }
+        let host = to.strip_prefix("https://").unwrap_or_default();
+        let plain = !to.contains(|c: char| c.is_whitespace() || c.is_control() || c == '\\');
+        let has_host = host.starts_with(|c: char| c.is_ascii_alphanumeric());
+        if kind == LinkType::Email || !plain || !has_host || to.len() > 500 {
+            let lessons: Vec<&str> = self.slugs.iter().copied().collect();
+            let message = format!(
+                "cannot link to {to:?}; use an https:// address or a lesson ({})",
+                lessons.join(", ")
+            );
+            diagnostics.add(&self.source, span, message);
+        }
+        to.to_owned()
+    }
+
+    fn take(&mut self) -> Option<(Event<'a>, Range<usize>)> {
+        let taken = self.events.get(self.next).cloned();
+        self.next += 1;
+        taken
+    }
+
+    /// Notes a fault and passes over all that belongs to it.
+    fn refuse(
+        &mut self,
+        event: &Event<'a>,
+        span: Range<usize>,
+        message: &str,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Block> {
+        diagnostics.add(&self.source, span, message);
+        let mut open = usize::from(matches!(event, Event::Start(_)));
+        while open > 0 {
+            match self.take() {
+                Some((Event::Start(_), _)) => open += 1,
+                Some((Event::End(_), _)) => open -= 1,
+                Some(_) => {}
+                None => break,
+            }
+        }
+        None
+    }
+}
+
+fn is_inline(tag: &Tag) -> bool {
+    matches!(
+        tag.to_end(),
+        TagEnd::Emphasis
+            | TagEnd::Strong
+            | TagEnd::Strikethrough
+            | TagEnd::Link
+            | TagEnd::Image
+            | TagEnd::Superscript
+            | TagEnd::Subscript
+    )
+}
+
+/// Adds text, joined to the text before it: the parser hands it over in pieces.
+fn push_text(inlines: &mut Vec<Inline>, text: &str) {
+    match inlines.last_mut() {
+        Some(Inline::Text(last)) => last.push_str(text),
+        _ => inlines.push(Inline::Text(text.to_owned())),
+    }
+}

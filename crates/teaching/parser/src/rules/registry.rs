@@ -1,0 +1,193 @@
+//! What depends on the system: times, parameters and checks, against the registry.
+
+use faultline_curriculum::Comparison;
+use faultline_run::MAX_TIME_NS;
+use faultline_run::error::listed;
+use faultline_sim::{Span, Time};
+use faultline_systems::{ParamKind, SystemInfo, Values};
+
+use super::Rules;
+use crate::manifest::{CheckEntry, RunEntry, Settings, Text, plain};
+
+impl Rules<'_, '_> {
+    /// A time within the lesson.
+    fn time(&mut self, name: &str, text: &Text, duration: Span) -> Option<Time> {
+        let at: Time = text.get_ref().parse().ok()?;
+        if at > Time::ZERO + duration {
+            self.at(
+                text,
+                format!("{name} must not exceed the duration, {duration}"),
+            );
+            return None;
+        }
+        Some(at)
+    }
+
+    /// What depends on the system: times, parameters and checks.
+    pub fn against(&mut self, info: &'static SystemInfo, liveness: &[String]) {
+        let manifest = self.manifest;
+        let duration = self.duration().unwrap_or(info.duration);
+        for run in manifest.runs() {
+            self.run_against(run, info, duration);
+        }
+        for names in [&manifest.controls, &manifest.workload] {
+            for (index, name) in names.iter().enumerate() {
+                self.control(name, &names[..index], info);
+            }
+        }
+        for action in manifest.actions() {
+            self.settings(&action.set, info);
+            if let Some(from) = &action.from {
+                self.time("from", from, duration);
+            }
+            if let Some(play) = &action.play {
+                self.time("play", play, duration);
+            }
+        }
+        let Ok(values) = Values::parse(info.params, &plain(&manifest.opening.params)) else {
+            return;
+        };
+        let properties: Vec<&str> = (info.start)(&values, *manifest.opening.seed.get_ref())
+            .properties()
+            .iter()
+            .map(|report| report.name)
+            .chain(liveness.iter().map(String::as_str))
+            .collect();
+        for step in manifest.steps.get_ref() {
+            for check in &step.checks {
+                self.check(check, info, &properties);
+            }
+        }
+    }
+
+    fn run_against(&mut self, run: &RunEntry, info: &'static SystemInfo, duration: Span) {
+        if let Some(text) = &run.at {
+            self.time("at", text, duration);
+        }
+        let mut before = Time::ZERO;
+        for command in &run.timeline {
+            let Some(at) = self.time("at", &command.at, duration) else {
+                continue;
+            };
+            if at < before {
+                let message = "commands must be in time order";
+                self.at(&command.at, message.to_owned());
+            }
+            before = at;
+        }
+        self.settings(&run.params, info);
+        for pane in &run.panes {
+            self.settings(&pane.set, info);
+        }
+    }
+
+    /// The lesson's own duration, if it has a good one.
+    fn duration(&mut self) -> Option<Span> {
+        let lead_in = [&self.manifest.lead_in, &self.manifest.lead_in_until];
+        for text in lead_in.into_iter().flatten() {
+            if let Err(error) = text.get_ref().parse::<Span>() {
+                self.at(text, error.to_string());
+            }
+        }
+        let text = self.manifest.duration.as_ref()?;
+        match text.get_ref().parse::<Span>() {
+            Ok(span) if span > Span::ZERO && span.as_nanos() <= MAX_TIME_NS => return Some(span),
+            Ok(_) => {
+                let most = Span::from_nanos(MAX_TIME_NS);
+                self.at(
+                    text,
+                    format!("duration must be more than 0s and at most {most}"),
+                );
+            }
+            Err(error) => self.at(text, error.to_string()),
+        }
+        None
+    }
+
+    fn settings(&mut self, settings: &Settings, info: &'static SystemInfo) {
+        for (name, value) in settings {
+            let one = [(name.get_ref(), &value.get_ref().0)];
+            if let Err(error) = Values::parse(info.params, &one) {
+                let known = info.params.iter().any(|spec| spec.name == name.get_ref());
+                let span = if known { value.span() } else { name.span() };
+                self.diagnostics.add(self.source, span, error.to_string());
+            }
+        }
+    }
+
+    fn control(&mut self, name: &Text, earlier: &[Text], info: &'static SystemInfo) {
+        let given = name.get_ref();
+        if !info.params.iter().any(|spec| spec.name == given) {
+            let allowed = listed(info.params.iter().map(|spec| spec.name));
+            self.at(
+                name,
+                format!("{given:?} is not a parameter; allowed: {allowed}"),
+            );
+        } else if earlier.iter().any(|other| other.get_ref() == given) {
+            self.at(name, format!("the control {given:?} is listed twice"));
+        }
+    }
+
+    fn check(&mut self, check: &CheckEntry, info: &'static SystemInfo, properties: &[&str]) {
+        if let Some(pane) = &check.pane {
+            let panes = self.manifest.runs().flat_map(|run| &run.panes);
+            let panes: Vec<&str> = panes.map(|pane| pane.id.get_ref().as_str()).collect();
+            if !panes.contains(&pane.get_ref().as_str()) {
+                let allowed = listed(panes.into_iter());
+                self.at(pane, format!("there is no such pane; allowed: {allowed}"));
+            }
+        }
+        let value = check.value.get_ref().0.as_str();
+        let is_order = !matches!(check.is, Comparison::Equals | Comparison::Not);
+        if is_order && !value.parse().is_ok_and(f64::is_finite) {
+            self.at(
+                &check.value,
+                format!("{value:?} is not a number; strings can only be compared for equality"),
+            );
+        }
+        let metric = check.metric.get_ref().as_str();
+        if let Some(name) = metric.strip_prefix("property.") {
+            if !properties.contains(&name) {
+                let allowed = listed(properties.iter().copied());
+                self.at(
+                    &check.metric,
+                    format!("no property {name:?}; allowed: {allowed}"),
+                );
+            }
+            if is_order || !["open", "held", "violated"].contains(&value) {
+                let message = "a property can only be compared for equality with \"open\", \"held\" or \
+                     \"violated\"";
+                self.at(&check.value, message);
+            }
+        } else if let Some(name) = metric.strip_prefix("param.") {
+            match info.params.iter().find(|spec| spec.name == name) {
+                None => {
+                    let allowed = listed(info.params.iter().map(|spec| spec.name));
+                    self.at(
+                        &check.metric,
+                        format!("no parameter {name:?}; allowed: {allowed}"),
+                    );
+                }
+                Some(spec) if !is_order && spec.kind.read(value).is_none() => {
+                    let error = spec.parse(value).err().map(|e| e.to_string());
+                    self.at(&check.value, error.unwrap_or_default());
+                }
+                Some(spec) if is_order && !is_number(&spec.kind) => {
+                    self.at(&check.metric, format!("{name} is not a number"));
+                }
+                Some(_) => {}
+            }
+        } else if !info.metrics.iter().any(|spec| spec.describes(metric)) {
+            let allowed = listed(info.metrics.iter().map(|spec| spec.name));
+            let message = format!(
+                "{} has no metric {metric:?}; allowed: {allowed}, property.<name>, param.<name>",
+                info.name
+            );
+            self.at(&check.metric, message);
+        }
+    }
+}
+
+fn is_number(kind: &ParamKind) -> bool {
+    matches!(kind, ParamKind::Int { .. } | ParamKind::Float { .. })
+}

@@ -1,0 +1,208 @@
+use faultline_run::Run;
+use faultline_sim::{Purpose, Stream};
+use faultline_testing::seeds;
+
+use super::reader::{Reader, Segment};
+use super::*;
+
+/// What a shell would start for these lines.
+fn programs(lines: &[&str]) -> Vec<String> {
+    let mut reader = Reader::default();
+    let read = lines.iter().flat_map(|line| reader.read(line));
+    read.map(|segment| match segment {
+        Segment::Line(line) => format!("{}({})", line.program, line.arguments.join(",")),
+        Segment::File => "file".into(),
+        Segment::Pipe(rest) => rest,
+    })
+    .collect()
+}
+
+#[test]
+fn lines_are_read_as_a_shell_reads_them() {
+    assert_eq!(programs(&["# nothing", "  "]), [""; 0]);
+    assert_eq!(programs(&["python3 a/b.py --id 1 # one"]), ["b.py(--id,1)"]);
+    assert_eq!(
+        programs(&["curl \\", "  -d '{\"a\": 1}'"]),
+        ["curl(-d,{\"a\": 1})"]
+    );
+    assert_eq!(
+        programs(&["source x && b.py | grep c"]),
+        ["source(x)", "b.py()", "| grep c"]
+    );
+    assert_eq!(
+        programs(&["cat > a << 'EOF'", "b && c", "EOF", "d"]),
+        ["file", "d()"]
+    );
+    assert_eq!(programs(&["write it's late"]), ["write(it's,late)"]);
+}
+
+fn session(system: &str) -> Session {
+    let run = Course::default().run_of(system, 1).expect("a system");
+    Session::open(&Course::default(), Run { at: 0, ..run }).expect("its run")
+}
+
+/// Types lines and lets time pass until all are answered.
+fn answers(session: &mut Session, console: &mut Console, lines: &str) -> Vec<String> {
+    console.enter(lines);
+    console.turn(session, &Course::default());
+    while console.is_busy() {
+        let next = session.now() + Span::from_millis(10);
+        session.seek(next, u64::MAX);
+        console.turn(session, &Course::default());
+    }
+    let entries = console.entries().iter();
+    entries.map(|entry| entry.text.clone()).collect()
+}
+
+#[test]
+fn what_is_typed_is_a_command_that_can_be_undone() {
+    let (mut session, mut console) = (session("bully"), Console::default());
+    let said = answers(
+        &mut session,
+        &mut console,
+        "crash 3\ncrash 3\ncrahs 3\ncrash 9",
+    );
+    assert_eq!(said[..2], ["Done.", "node 3 is down"]);
+    assert!(said[2].contains("did you mean \"crash\"?"), "{said:?}");
+    assert!(said[3].contains("there is no node '9'"), "{said:?}");
+    let texts = |session: &Session| -> Vec<String> {
+        let commands = session.commands().into_iter();
+        commands.map(|command| command.text).collect()
+    };
+    assert_eq!(texts(&session), ["crash 3", "crash 3"]);
+    assert!(session.undo() && session.undo());
+    assert_eq!(texts(&session), [""; 0]);
+}
+
+#[test]
+fn a_program_that_goes_on_for_ever_ends_by_ctrl_c() {
+    let (mut session, mut console) = (session("service"), Console::default());
+    console.enter("client.py --concurrent 2");
+    console.turn(&mut session, &Course::default());
+    session.seek(Time::from_secs(30), u64::MAX);
+    assert!(console.read(&session) && console.is_busy());
+    assert!(console.entries()[0].text.contains("✅"));
+    console.interrupt(&mut session);
+    assert!(!console.is_busy() && console.entries()[0].text.ends_with("^C"));
+    assert_eq!(
+        session.commands().last().expect("a command").text,
+        "requests 0"
+    );
+}
+
+#[test]
+fn a_word_is_completed_by_commands_then_by_names() {
+    let completion = Completion::of(&session("bully"));
+    assert_eq!(completion.words("cra"), (0, vec!["crash".to_owned()]));
+    assert_eq!(
+        completion.words("crash "),
+        (6, ["1", "2", "3"].map(str::to_owned).to_vec())
+    );
+}
+
+#[test]
+fn an_experiment_goes_on_the_stage_and_can_be_undone() {
+    for (system, script, panes) in [
+        ("sharding", "visualize_rebalancing.py", 2),
+        ("stampede", "cache_stampede.py", 2),
+        ("quorum", "visualize_availability.py", 1),
+    ] {
+        let mut session = session(system);
+        session.insert(Time::ZERO, "loss 100").unwrap();
+        let said = answers(&mut session, &mut Console::default(), script);
+        assert_eq!(
+            (session.pane_count(), session.has_commands()),
+            (panes, false)
+        );
+        for pane in 0..panes {
+            assert!(
+                said[0].contains(session.lab(pane).text().trim_end()),
+                "{said:?}"
+            );
+        }
+        assert!(session.undo());
+        assert_eq!((session.pane_count(), session.has_commands()), (1, true));
+    }
+}
+
+#[test]
+fn a_line_that_fails_places_nothing() {
+    let mut session = session("gossip");
+    let said = answers(
+        &mut session,
+        &mut Console::default(),
+        "gossip_node.py --id 1 --neighbors 7001",
+    );
+    assert_eq!(said, ["node 1 is named twice"]);
+    assert!(!session.has_commands());
+}
+
+#[test]
+fn every_script_reports_an_unknown_option() {
+    for info in faultline_systems::registry() {
+        for script in info
+            .guide
+            .scripts
+            .iter()
+            .filter(|script| script.options != ["..."])
+        {
+            let mut console = Console::default();
+            console.enter(&format!("{} --verbose", script.program));
+            console.turn(&mut session(info.name), &Course::default());
+            let said = &console.entries()[0].text;
+            assert!(
+                said.starts_with("Ignored --verbose"),
+                "{}: {said}",
+                script.program
+            );
+        }
+    }
+}
+
+#[test]
+fn any_json_string_survives_the_terminal_and_the_timeline() {
+    let pieces = [
+        "\"", "'", "\\", "/", " ", "\n", "é", "<<", "|", "#", "}", "\"key\":",
+    ];
+    for seed in seeds(40, 2_000) {
+        let mut random = Stream::derive(seed, Purpose::Chaos, 0);
+        let value: String = (0..5).map(|_| pieces[random.index(pieces.len())]).collect();
+        let body =
+            serde_json::json!({"a": {"key": "decoy"}, "key": "k", "value": value}).to_string();
+        let body = shlex::try_quote(&body).unwrap();
+        let lines = format!("curl localhost:5001/data -d {body}\ncurl localhost:5001/data/k");
+        let mut session = session("service");
+        let said = answers(&mut session, &mut Console::default(), &lines);
+        let read: serde_json::Value = serde_json::from_str(said.last().unwrap()).expect(&lines);
+        assert_eq!(read["value"], value, "{lines}");
+        let reopened = Session::open(&Course::default(), session.run()).unwrap();
+        assert_eq!(reopened.fingerprint(), session.fingerprint(), "{lines}");
+    }
+}
+
+#[test]
+fn arbitrary_arguments_get_an_answer() {
+    let programs = [
+        "curl",
+        "ping",
+        "netstat",
+        "sudo",
+        "gossip_node.py",
+        "clear && ps",
+    ];
+    let words: Vec<_> = "-X -d -H -é -c --id --id=1 --port --neighbors 1 7002 , = ' | : \
+                         localhost:7001/update http://:99999999999"
+        .split(' ')
+        .collect();
+    for seed in seeds(300, 20_000) {
+        let mut random = Stream::derive(seed, Purpose::Chaos, 0);
+        let mut line = vec![programs[random.index(programs.len())]];
+        line.extend((0..random.index(6)).map(|_| words[random.index(words.len())]));
+        let said = answers(
+            &mut session("gossip"),
+            &mut Console::default(),
+            &line.join(" "),
+        );
+        assert_ne!(said[0], "", "{line:?}");
+    }
+}

@@ -1,0 +1,246 @@
+//! A lesson on paper, as HTML that `static/page/handout.css` lays out.
+
+use faultline_curriculum::question::Question;
+use faultline_curriculum::{Block, Lesson, plain};
+use faultline_exports::html::{self, blocks, element, inlines};
+use faultline_goals::Goal;
+use faultline_session::Session;
+use faultline_sharing::Address;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::paint::paint_untitled;
+use faultline_view::picture::{Picture, row, space};
+use faultline_view::svg::{self, Description, escaped};
+use faultline_view::theme::Theme;
+use faultline_view::{Panel, sentences};
+
+/// The picture, pixels: at the width of a page its letters have about 8 points.
+const PICTURE: Size = Size {
+    width: 920.0,
+    height: 600.0,
+    scale: 1.0,
+};
+
+/// A longer program has no room on the first page.
+const PROGRAM_LINES: usize = 10;
+
+/// [`worksheet`] for a site whose address is not known.
+pub fn sheet(lesson: &Lesson, session: &Session) -> String {
+    worksheet(lesson, session, "")
+}
+
+/// For the class: a session's stage, the lesson's address on a site, and the questions with room
+/// for answers.
+pub fn worksheet(lesson: &Lesson, session: &Session, site: &str) -> String {
+    worksheet_with_goals(lesson, session, site, &[])
+}
+
+/// [`worksheet`] for a lesson whose steps with these ids set goals.
+pub fn worksheet_with_goals(
+    lesson: &Lesson,
+    session: &Session,
+    site: &str,
+    goals: &[String],
+) -> String {
+    let code = &lesson.opening.code;
+    let program = (1..=PROGRAM_LINES)
+        .contains(&code.lines().count())
+        .then(|| Block::Code(code.clone()));
+    let promise = match lesson.subtitle.as_str() {
+        "" => &lesson.promise,
+        question => question,
+    };
+    let front = [
+        element("p class=name", "Name"),
+        element("p class=caption", &escaped(&caption(lesson, site))),
+        element("h1", &escaped(&lesson.title)),
+        element("p class=promise", &escaped(promise)),
+        html::stage(session, PICTURE),
+        legend(session),
+        blocks(&lesson.intro),
+        blocks(program.as_slice()),
+    ];
+    let mut parts = vec![element("header", &front.concat())];
+    let first_question = lesson
+        .steps
+        .iter()
+        .position(|step| !step.options.is_empty() || goals.contains(&step.id));
+    for (index, step) in lesson.steps.iter().enumerate() {
+        // Later steps explain the answers to earlier ones, and so do the tasks that follow
+        // them. Of those steps, only the questions themselves are printed.
+        let is_told = first_question.is_none_or(|first| index <= first);
+        let (text, task) = match step.action.label.as_str() {
+            _ if step.by_code => {
+                let text = match is_told {
+                    true => inlines(&step.say),
+                    false => "Complete the programming task on the page.".to_owned(),
+                };
+                (text, "What did you change, and why?".to_owned())
+            }
+            _ if goals.contains(&step.id) => {
+                let text = match is_told {
+                    true => inlines(&step.say),
+                    false => "Solve the goal on the page.".to_owned(),
+                };
+                (text, "What did you do, and why did it work?".to_owned())
+            }
+            _ if !step.options.is_empty() => {
+                let text = match is_told {
+                    true => inlines(&step.say),
+                    false => escaped(last_sentence(&plain(&step.say))),
+                };
+                (
+                    text,
+                    "Tick your prediction before you run it. What happened, and why?".to_owned(),
+                )
+            }
+            _ if !is_told => continue,
+            "" => (inlines(&step.say), "In your own words:".to_owned()),
+            label => (
+                inlines(&step.say),
+                format!("Press “{label}”. What do you see?"),
+            ),
+        };
+        let options = step.options.iter().map(|one| element("li", &escaped(one)));
+        let step = [
+            heading(lesson, index, is_told),
+            element("p", &text),
+            element("ul class=boxes", &options.collect::<String>()),
+            element("p class=task", &escaped(&task)),
+        ];
+        parts.push(element("section", &step.concat()));
+    }
+    if lesson.story.is_none() {
+        let task = format!("Explain in your own words: {}.", lesson.teaches.join(", "));
+        let terms = element("h2", "Terms") + &element("p class=task", &escaped(&task));
+        parts.push(element("section", &terms));
+    }
+    element("article class=handout", &parts.join("\n"))
+}
+
+/// Where the lesson is. A story's link is too long to type, so it has none.
+fn caption(lesson: &Lesson, site: &str) -> String {
+    match lesson.story {
+        Some(_) => "Faultline".to_owned(),
+        None => format!("Faultline: {}", Address::lesson(&lesson.slug).on(site)),
+    }
+}
+
+fn last_sentence(text: &str) -> &str {
+    let ends = text
+        .rmatch_indices(['.', '?', '!'])
+        .map(|(at, _)| &text[at + 1..]);
+    let mut rests = ends.filter_map(|rest| rest.strip_prefix(' '));
+    rests
+        .find(|rest| !rest.starts_with(char::is_lowercase))
+        .unwrap_or(text)
+}
+
+/// For the instructor: each step with its answer and the reasons, the solution, and the notes.
+pub fn key(lesson: &Lesson) -> String {
+    key_with_goals(lesson, &[])
+}
+
+/// [`key`], with the hints and a solution for each of these goals.
+pub fn key_with_goals(lesson: &Lesson, goals: &[Goal]) -> String {
+    let mut parts = vec![element("h1", &format!("Key: {}", escaped(&lesson.title)))];
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let right = step
+            .right()
+            .map(|right| format!("Answer: {}", escaped(right)));
+        let goal = goals.iter().find(|goal| goal.id == step.id);
+        let step = [
+            heading(lesson, index, true),
+            element("p", &inlines(&step.say)),
+            goal.map(solution).unwrap_or_default(),
+            right
+                .map(|right| element("p class=right", &right))
+                .unwrap_or_default(),
+            element("p", &inlines(&step.feedback)),
+            blocks(&step.why),
+        ];
+        parts.push(element("section", &step.concat()));
+    }
+    for goal in goals {
+        if let Some(task) = &goal.task {
+            let task = element("h2", &escaped(&goal.title)) + &element("p", &escaped(task));
+            parts.push(element("section", &(task + &solution(goal))));
+        }
+    }
+    if let Some(code) = lesson
+        .code
+        .as_ref()
+        .filter(|code| lesson.is_written() && lesson.story.is_none() && !code.solution.is_empty())
+    {
+        parts.push(section("A solution", &[Block::Code(code.solution.clone())]));
+    }
+    parts.push(section("Recap", &lesson.remember));
+    parts.push(section("For the presenter", &lesson.notes));
+    element("article class=handout", &parts.join("\n"))
+}
+
+/// The closing questions, to follow a worksheet or, with their answers, a key.
+pub fn closing_questions(questions: &[Question], with_answers: bool) -> String {
+    let question = |(one, number): (&Question, usize)| {
+        let rest = if with_answers {
+            let right = format!("Answer: {}", escaped(&one.options[one.answer]));
+            element("p class=right", &right) + &element("p", &escaped(&one.why))
+        } else {
+            let options = one.options.iter().map(|text| element("li", &escaped(text)));
+            element("ul class=boxes", &options.collect::<String>())
+        };
+        let heading = element("h2", &format!("Check yourself: question {number}"));
+        element(
+            "section",
+            &[heading, element("p", &escaped(&one.ask)), rest].concat(),
+        )
+    };
+    let sections: String = questions.iter().zip(1..).map(question).collect();
+    match questions {
+        [] => sections,
+        _ => element("article class=handout", &sections),
+    }
+}
+
+/// A goal's hints, and its solution unless that is withheld.
+fn solution(goal: &Goal) -> String {
+    let hints = goal
+        .hints
+        .iter()
+        .map(|hint| element("p", &format!("Hint: {}", escaped(hint))));
+    let moves = format!("A solution: {}", escaped(&goal.solution.join("; ")));
+    let moves = (!goal.solution.is_empty()).then(|| element("p class=right", &moves));
+    hints.chain(moves).collect()
+}
+
+/// What the signs of the picture mean.
+fn legend(session: &Session) -> String {
+    let panel = Panel::from(Picture::new(row([
+        session.view(0).legend,
+        space().wide(1.0),
+    ])));
+    let (size, mut list) = (Size::new(PICTURE.width, 30.0), DisplayList::new());
+    paint_untitled(&panel, size, &mut list);
+    let words = Description {
+        title: "Legend",
+        description: &sentences::panel(&panel).join(" "),
+    };
+    element(
+        "figure class='drawing caption'",
+        &svg::write(&list, size, &Theme::LIGHT, words),
+    )
+}
+
+fn heading(lesson: &Lesson, index: usize, with_event: bool) -> String {
+    let (number, event) = (index + 1, &lesson.steps[index].event);
+    match with_event && *event != lesson.title {
+        true => element("h2", &format!("Step {number}. {}", escaped(event))),
+        false => element("h2", &format!("Step {number}.")),
+    }
+}
+
+fn section(title: &str, text: &[Block]) -> String {
+    match text {
+        [] => String::new(),
+        _ => element("section", &(element("h2", title) + &blocks(text))),
+    }
+}

@@ -1,0 +1,11 @@
+//! What a reader of the course works with: the steps of a lesson, playback, the terminal, search,
+//! an article's figures and handouts. None of it needs a browser.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+pub mod console;
+pub mod figure;
+pub mod handout;
+pub mod pacing;
+pub mod search;
+pub mod walkthrough;

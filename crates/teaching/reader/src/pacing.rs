@@ -1,0 +1,104 @@
+//! Slows playback down while a message is in flight that would be too quick to see.
+//!
+//! Only the cursor's speed changes, never the run. Slow motion is paid for with credit that
+//! playing at full speed earns, so steady traffic makes playback at most half as long again.
+
+use faultline_session::Session;
+use faultline_sim::{Span, Time};
+use faultline_systems::{Interest, Pace};
+
+/// Real seconds that a message in slow motion takes.
+const FLIGHT_SECONDS: f64 = 0.6;
+/// The most credit, in real seconds of delay, which is also the credit at the start.
+const CREDIT_MAX: f64 = 3.0;
+/// Routine traffic is followed from this much credit on: enough for a request and its reply.
+const CREDIT_TO_FOLLOW: f64 = 2.0;
+/// Notable messages may overdraw the credit down to this.
+const OVERDRAFT: f64 = -10.0;
+/// The credit that a second at full speed earns.
+const EARNED: f64 = 0.5;
+/// A frame stops to look after at most this many events.
+const LOOKS_PER_FRAME: u32 = 64;
+
+/// Moves a session's cursor frame by frame.
+#[derive(Clone, Debug)]
+pub struct Pacer {
+    credit: f64,
+    follows_routine: bool,
+    is_slow: bool,
+}
+
+impl Default for Pacer {
+    fn default() -> Self {
+        Self {
+            credit: CREDIT_MAX,
+            follows_routine: true,
+            is_slow: false,
+        }
+    }
+}
+
+/// One frame of playback.
+#[derive(Clone, Copy, Debug)]
+pub struct Frame {
+    /// The pane that is being watched.
+    pub pane: usize,
+    /// How long the frame lasts in real seconds.
+    pub seconds: f64,
+    /// Virtual seconds per real second at full speed.
+    pub speed: f64,
+    /// The cursor goes no further.
+    pub until: Time,
+    /// The most events that one move may process.
+    pub max_events: u64,
+}
+
+impl Pacer {
+    /// Whether the last frame ended in slow motion.
+    pub fn is_slow(&self) -> bool {
+        self.is_slow
+    }
+
+    /// Plays one frame. It stops at every event, so that a message that is sent and delivered
+    /// within one frame's time is not missed.
+    pub fn advance(&mut self, session: &mut Session, frame: Frame) {
+        let mut left = frame.seconds;
+        for look in 1..=LOOKS_PER_FRAME {
+            let (now, lab) = (session.now(), session.lab(frame.pane));
+            let speed = self.speed(lab.pace(), frame.speed);
+            let reach = (now + Span::from_nanos((left * speed * 1e9) as u64)).min(frame.until);
+            let event = lab.next_time().filter(|at| now < *at && *at < reach);
+            let event = event.filter(|_| look < LOOKS_PER_FRAME);
+            let spent = event.map_or(left, |at| at.since(now).as_secs_f64() / speed);
+            self.is_slow = speed < frame.speed;
+            self.credit += match self.is_slow {
+                true => -spent * (1.0 - speed / frame.speed),
+                false => spent * EARNED,
+            };
+            self.credit = self.credit.min(CREDIT_MAX);
+            let progress = session.seek(event.unwrap_or(reach), frame.max_events);
+            left = (left - spent).max(0.0);
+            if event.is_none() || !progress.reached {
+                return;
+            }
+        }
+    }
+
+    fn speed(&mut self, pace: Option<Pace>, full: f64) -> f64 {
+        let needed = if self.follows_routine {
+            0.0
+        } else {
+            CREDIT_TO_FOLLOW
+        };
+        self.follows_routine = self.credit > needed;
+        let is_followed = |pace: &Pace| match pace.interest {
+            Interest::Notable => self.credit > OVERDRAFT,
+            Interest::Routine => self.follows_routine,
+            Interest::None => false,
+        };
+        let slow = |pace: Pace| pace.flight.as_secs_f64() / FLIGHT_SECONDS;
+        let slow = pace.filter(is_followed).map(slow);
+        slow.filter(|slow| *slow > 0.0)
+            .map_or(full, |slow| slow.min(full))
+    }
+}

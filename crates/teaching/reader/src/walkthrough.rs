@@ -1,0 +1,209 @@
+//! A reader's way through the steps of a lesson, alone or before a class. It is a state machine
+//! over a [`Session`]; the page only renders it and moves the cursor.
+
+mod exercise;
+mod presenting;
+mod vote;
+
+pub use presenting::{Request, Screens};
+pub use vote::Vote;
+
+use std::cell::RefCell;
+
+use faultline_curriculum::option_order::OptionOrder;
+use faultline_session::{Script, Session};
+use faultline_sim::{Span, Time};
+
+/// What the one button, or the key that leads on, does now.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Onward {
+    /// Restores the run that the current step describes.
+    Return,
+    /// Jumps to the end of what is playing.
+    Skip(Time),
+    /// Puts the result of a vote away.
+    CloseVote,
+    /// Nothing: this is the last step.
+    End,
+    /// Nothing until the reader has answered.
+    Ask,
+    /// Leaves an exercise whose tests have passed; see [`Walkthrough::leave_exercise`].
+    Continue,
+    /// Takes the step.
+    Take,
+}
+
+/// What came of time coming to rest.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Arrival {
+    /// Nothing has changed.
+    Waiting,
+    /// An exercise's run has played. The step stays, because only its tests can complete it.
+    Failed,
+    /// The session is at the next step.
+    Done,
+}
+
+/// See the [module](self).
+#[derive(Clone, Debug, Default)]
+pub struct Walkthrough {
+    /// Answers given: the step's id, and the option's index in the order in which they were written.
+    pub guesses: Vec<(String, usize)>,
+    /// The lesson is shown to a class, which is asked whatever was answered in a rehearsal.
+    pub presenting: bool,
+    /// The current step's button was pressed, and what it does plays until then.
+    playing_to: Option<Time>,
+    /// The step whose button has led to the current one: its answer may be shown.
+    played: Option<usize>,
+    /// The reader has gone to a step, and done nothing since.
+    went_back: bool,
+    /// The exercise whose tests the editor's program has passed, and that program.
+    passed: Option<(usize, String)>,
+    /// What is playing is an exercise's solution, shown to a class.
+    is_demonstrating: bool,
+    vote: Option<Vote>,
+    order: OptionOrder,
+    script: RefCell<Script>,
+}
+
+impl Walkthrough {
+    /// Says how the options of the session's lesson were arranged. Answers and hands are given by
+    /// the place at which an option is shown, and saved by the one at which it was written.
+    pub fn set_option_order(&mut self, order: OptionOrder) {
+        self.order = order;
+    }
+
+    /// Whether what a step's button does is still playing.
+    pub fn is_playing(&self) -> bool {
+        self.playing_to.is_some()
+    }
+
+    /// See [`Session::is_off_script`].
+    pub fn is_off_script(&self, session: &Session) -> bool {
+        session.is_off_script(&mut self.script.borrow_mut())
+    }
+
+    /// See [`Session::is_changed`].
+    pub fn is_changed(&self, session: &Session) -> bool {
+        session.is_changed(&mut self.script.borrow_mut())
+    }
+
+    /// The reader's own answer to a step's question.
+    pub fn guess(&self, step: &str) -> Option<usize> {
+        let guess = self.guesses.iter().find(|(id, _)| id == step);
+        guess
+            .filter(|_| !self.presenting)
+            .map(|(_, option)| *option)
+    }
+
+    /// Whether the reader's answer to the question of the step at an index was right; none if there
+    /// is no answer.
+    pub fn is_right(&self, session: &Session, index: usize) -> Option<bool> {
+        let step = session.lesson()?.steps.get(index)?;
+        Some(self.guess(&step.id)? == self.order.written(index, step.answer))
+    }
+
+    /// Whether the current step's question still waits for an answer.
+    pub fn awaits_answer(&self, session: &Session) -> bool {
+        let step = session.current_step();
+        step.is_some_and(|step| !step.options.is_empty() && self.guess(&step.id).is_none())
+    }
+
+    /// Whether the step before the current one has just been played: only then a class sees its
+    /// answer.
+    pub fn shows_answer(&self, session: &Session) -> bool {
+        !self.is_playing()
+            && self
+                .played
+                .is_some_and(|played| played + 1 == session.step_index())
+    }
+
+    /// What leading on means now.
+    pub fn onward(&self, session: &Session) -> Onward {
+        let steps = session.lesson().map_or(0, |lesson| lesson.steps.len());
+        match self.playing_to {
+            _ if self.is_off_script(session) => Onward::Return,
+            _ if self.has_passed(session) && !self.is_demonstrating => Onward::Continue,
+            Some(until) => Onward::Skip(until),
+            None if self.shows_bars(session) => Onward::CloseVote,
+            None if session.step_index() + 1 >= steps => Onward::End,
+            // A class answers aloud, or by hands.
+            None if self.presenting || self.is_voting(session) => Onward::Take,
+            None if self.awaits_answer(session) => Onward::Ask,
+            None => Onward::Take,
+        }
+    }
+
+    /// Records the reader's answer to the current step's question.
+    pub fn answer(&mut self, session: &Session, option: usize) {
+        if let Some(step) = session.current_step() {
+            let option = self.order.written(session.step_index(), option);
+            self.guesses.retain(|(id, _)| *id != step.id);
+            self.guesses.push((step.id.clone(), option));
+        }
+    }
+
+    /// The session has taken a step, which now plays for a while; returns until when.
+    pub fn play(&mut self, session: &Session, span: Span) -> Time {
+        (self.went_back, self.is_demonstrating) = (false, false);
+        *self.playing_to.insert(session.now() + span)
+    }
+
+    /// What was playing no longer belongs to the run.
+    pub fn stop(&mut self) {
+        (self.playing_to, self.is_demonstrating) = (None, false);
+    }
+
+    /// The reader has changed the run by hand.
+    pub fn intervene(&mut self) {
+        self.went_back = false;
+    }
+
+    /// The session has been brought back to the moment of a step.
+    pub fn go_back(&mut self) {
+        self.stop();
+        (self.played, self.went_back) = (None, true);
+    }
+
+    /// Forgets all answers and hands.
+    pub fn begin_again(&mut self) {
+        *self = Self {
+            presenting: self.presenting,
+            order: std::mem::take(&mut self.order),
+            ..Self::default()
+        };
+    }
+
+    /// Call it when time rests. It goes on to the next step if what the button did has played, or
+    /// if the reader has let the lesson's own run reach that point.
+    pub fn arrive(&mut self, session: &mut Session) -> Arrival {
+        let by_code = session.current_step().is_some_and(|step| step.by_code);
+        let has_played = self
+            .playing_to
+            .take_if(|until| session.now() >= *until)
+            .is_some();
+        // Before the lesson's first moment, its checks may hold by chance.
+        let opening = session.lesson().map_or(0, |lesson| lesson.opening.at);
+        let is_done = match has_played {
+            _ if self.is_off_script(session) => false,
+            _ if by_code => has_played && std::mem::take(&mut self.is_demonstrating),
+            true => true,
+            // A reader who went back to a step that is done wants to see it.
+            false if self.went_back || self.is_playing() => false,
+            false if self.shown_vote(session).is_some() || self.awaits_answer(session) => false,
+            false => session.now().as_nanos() >= opening && session.step_holds(),
+        };
+        match (is_done, has_played) {
+            (true, _) => {
+                self.played = Some(session.step_index());
+                match by_code {
+                    true => session.skip_step(),
+                    false => session.finish_step(),
+                };
+                Arrival::Done
+            }
+            (false, true) => Arrival::Failed,
+            (false, false) => Arrival::Waiting,
+        }
+    }
+}

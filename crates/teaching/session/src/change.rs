@@ -1,0 +1,443 @@
+//! Changing the run: commands, parameters, seed; and taking changes back.
+
+use faultline_run::{Action, LinkError, MAX_COMMANDS, Panes, Run, RunError, TimedCommand};
+use faultline_sim::{Span, Time};
+use faultline_systems::Lab;
+
+use crate::placing::{keep_in_order, place, take_out};
+use crate::{BuildError, MAX_UNDO, Placed, Session};
+
+impl Session {
+    /// Places a command at a time, in all panes; the cursor stays, and what comes after the
+    /// command is computed again. Returns the command's id.
+    ///
+    /// # Errors
+    /// A command that any pane refuses; it is placed in none then.
+    pub fn insert(&mut self, at: Time, text: &str) -> Result<u64, RunError> {
+        self.insert_in(Panes::All, at, text)
+    }
+
+    /// Places a command in some panes.
+    ///
+    /// # Errors
+    /// As [`Session::insert`].
+    pub fn insert_in(&mut self, panes: Panes, at: Time, text: &str) -> Result<u64, RunError> {
+        check_command(at, text)?;
+        self.check_panes(panes)?;
+        self.check_room()?;
+        let (before, id, cursor) = (self.edits(), self.next_id, self.target());
+        let command = TimedCommand {
+            at: at.as_nanos(),
+            text: text.to_owned(),
+            panes,
+        };
+        let placed = place(&mut self.panes, id, &command);
+        // Also after a refusal: panes that took the command may have gone back to its time.
+        self.return_to(cursor);
+        keep_in_order(&mut self.placed, placed.map_err(|(_, error)| error)?);
+        self.next_id += 1;
+        self.remember(before);
+        Ok(id)
+    }
+
+    /// Moves or rewrites a command in all panes that have it; it keeps its id, and comes last
+    /// among those of equal time.
+    ///
+    /// # Errors
+    /// As [`Session::can_edit`]; nothing is changed then.
+    pub fn edit(&mut self, id: u64, at: Time, text: &str) -> Result<(), RunError> {
+        self.edit_in(Panes::All, id, at, text).map(drop)
+    }
+
+    /// Whether a command can be moved or rewritten like this.
+    ///
+    /// # Errors
+    /// An unknown id, or a command that any pane refuses.
+    pub fn can_edit(&self, id: u64, at: Time, text: &str) -> Result<(), RunError> {
+        self.plan_edit(Panes::All, id, at, text).map(drop)
+    }
+
+    /// Moves or rewrites a command in those of its panes that are named. Returns its id, which
+    /// is a new one if another pane keeps it as it was.
+    ///
+    /// # Errors
+    /// As [`Session::can_edit`].
+    pub fn edit_in(
+        &mut self,
+        panes: Panes,
+        id: u64,
+        at: Time,
+        text: &str,
+    ) -> Result<u64, RunError> {
+        let (index, command) = self.plan_edit(panes, id, at, text)?;
+        let (before, cursor) = (self.edits(), self.target());
+        let whole = self.placed[index].panes == command.panes;
+        let id = if whole { id } else { self.next_id };
+        let placed = place(&mut self.panes, id, &command).map_err(|(_, error)| error)?;
+        self.next_id += u64::from(!whole);
+        self.take_off(index, command.panes);
+        keep_in_order(&mut self.placed, placed);
+        self.return_to(cursor);
+        self.remember(before);
+        Ok(id)
+    }
+
+    /// Which command an edit takes off, and what it places in its stead.
+    fn plan_edit(
+        &self,
+        panes: Panes,
+        id: u64,
+        at: Time,
+        text: &str,
+    ) -> Result<(usize, TimedCommand), RunError> {
+        check_command(at, text)?;
+        let (index, panes) = self.find(panes, id)?;
+        let command = TimedCommand {
+            at: at.as_nanos(),
+            text: text.to_owned(),
+            panes,
+        };
+        let mut after = self.edits();
+        let old = after.commands.remove(index);
+        let others = self.others(old.panes, panes);
+        let others = others.map(|panes| TimedCommand {
+            panes,
+            ..old.clone()
+        });
+        after.commands.splice(index..index, others);
+        after.place(command.clone());
+        after.check_limits()?;
+        // Others may have needed what the old one did.
+        self.setup.build(&self.run, &after.commands, 0)?;
+        Ok((index, command))
+    }
+
+    /// Takes a command off the timeline of all panes, and with it those that make no sense
+    /// without it: without "add D" there is no "crash D". False when there is none of that id.
+    pub fn remove(&mut self, id: u64) -> bool {
+        self.remove_in(Panes::All, id).is_ok()
+    }
+
+    /// Takes a command off the timelines of some panes, as [`Session::remove`] does.
+    ///
+    /// # Errors
+    /// An unknown id.
+    pub fn remove_in(&mut self, panes: Panes, id: u64) -> Result<(), RunError> {
+        let (index, here) = self.find(panes, id)?;
+        let (before, cursor) = (self.edits(), self.target());
+        self.take_off(index, here);
+        while let Err(BuildError::Command(refusal)) =
+            self.setup.build(&self.run, &self.edits().commands, 0)
+        {
+            self.take_off(refusal.index, Panes::Only(refusal.pane));
+        }
+        self.return_to(cursor);
+        self.remember(before);
+        Ok(())
+    }
+
+    /// Sets a parameter in all panes, which starts the run again with the same commands; the
+    /// cursor comes back to where it was.
+    ///
+    /// # Errors
+    /// A name or value that is not allowed, or a command that is refused under the new value;
+    /// nothing is changed then.
+    pub fn set(&mut self, name: &str, value: &str) -> Result<(), RunError> {
+        self.set_in(Panes::All, &[(name.to_owned(), value.to_owned())])
+    }
+
+    /// Sets parameters in some panes, from the start of the run on.
+    ///
+    /// # Errors
+    /// As [`Session::set`].
+    pub fn set_in(&mut self, panes: Panes, params: &[(String, String)]) -> Result<(), RunError> {
+        self.check_panes(panes)?;
+        self.change(|run| run.set(panes, params))
+    }
+
+    /// Runs everything again with another seed.
+    ///
+    /// # Errors
+    /// A command that is refused under it.
+    pub fn set_seed(&mut self, seed: u64) -> Result<(), RunError> {
+        self.change(|run| run.seed = seed)
+    }
+
+    /// Does what a button does, where the cursor stands. Returns how long to play now; zero:
+    /// stay. The whole can be undone as one.
+    ///
+    /// # Errors
+    /// As [`Session::set_in`] and [`Session::insert_in`]; nothing is changed then.
+    pub fn act_in(&mut self, panes: Panes, action: &Action) -> Result<Span, RunError> {
+        self.check_panes(panes)?;
+        self.go_to(&self.edits().after(panes, action))?;
+        Ok(action.play.parse().unwrap_or(Span::ZERO))
+    }
+
+    /// Makes the run another one of the same system, with its cursor where that says. Can be
+    /// undone.
+    ///
+    /// # Errors
+    /// As [`Session::open`]; nothing is changed then.
+    pub fn go_to(&mut self, run: &Run) -> Result<(), RunError> {
+        run.check_limits()?;
+        let before = self.edits();
+        if let Err(error) = self.restore(run) {
+            // It ran before, so it runs again.
+            self.restore(&before)?;
+            self.return_to(Time::from_nanos(before.at));
+            return Err(error);
+        }
+        self.run.step.clone_from(&run.step);
+        self.open_at(Time::from_nanos(run.at), run.steps);
+        if self.edits() != before {
+            self.remember(before);
+        }
+        Ok(())
+    }
+
+    /// Takes the last change back; false when there is none. The cursor stays, unless the change
+    /// led to another step of the lesson.
+    pub fn undo(&mut self) -> bool {
+        let Some(before) = self.undo.pop() else {
+            return false;
+        };
+        let now = self.edits();
+        let done = self.swap(&before);
+        self.redo.push(now);
+        done
+    }
+
+    /// Does what was undone last again; false when there is nothing.
+    pub fn redo(&mut self) -> bool {
+        let Some(after) = self.redo.pop() else {
+            return false;
+        };
+        let now = self.edits();
+        let done = self.swap(&after);
+        self.undo.push(now);
+        done
+    }
+
+    /// Goes back or forth to a run that there was.
+    pub(crate) fn swap(&mut self, run: &Run) -> bool {
+        let cursor = self.target();
+        let moves = self.run.step != run.step;
+        // It ran before, so it runs again.
+        let done = self.restore(run).is_ok();
+        self.run.step.clone_from(&run.step);
+        self.return_to(if moves {
+            Time::from_nanos(run.at)
+        } else {
+            cursor
+        });
+        done
+    }
+
+    /// Whether there is something to undo.
+    pub fn can_undo(&self) -> bool {
+        !self.undo.is_empty()
+    }
+
+    /// Whether there is something to do again.
+    pub fn can_redo(&self) -> bool {
+        !self.redo.is_empty()
+    }
+
+    /// Whether one command more can be shared.
+    fn check_room(&self) -> Result<(), RunError> {
+        if self.placed.len() < MAX_COMMANDS {
+            return Ok(());
+        }
+        Err(RunError::Limit(LinkError::Limit {
+            what: "list of commands".into(),
+            problem: format!("is full; at most {MAX_COMMANDS} are allowed"),
+        }))
+    }
+
+    /// Every pane's run once more, at its start, with all commands placed: for going through it
+    /// from its first event, while this one stays where it is.
+    ///
+    /// # Errors
+    /// None that this session's own opening did not have.
+    #[doc(hidden)]
+    pub fn rebuild(&self) -> Result<Vec<Lab>, RunError> {
+        let (panes, _) = self.setup.build(&self.run, &self.edits().commands, 1)?;
+        Ok(panes.into_iter().map(|pane| pane.lab).collect())
+    }
+
+    /// Starts every pane's run as [`Session::rebuild`] does, with another seed each time. It is of
+    /// the session as it is now, and goes on when that changes.
+    #[doc(hidden)]
+    pub fn factory(&self) -> impl Fn(u64) -> Result<Vec<Lab>, RunError> + use<> {
+        let (setup, run) = (self.setup.clone(), self.edits());
+        let own = run.seed;
+        move |seed| {
+            if !run.code.is_empty() && seed != own {
+                return Err(RunError::OtherSeeds);
+            }
+            let run = Run {
+                seed,
+                ..run.clone()
+            };
+            let (panes, _) = setup.build(&run, &run.commands, 1)?;
+            Ok(panes.into_iter().map(|pane| pane.lab).collect())
+        }
+    }
+
+    /// The run with its cursor where it was sent: what undo goes back to.
+    pub fn edits(&self) -> Run {
+        Run {
+            commands: self.placed.iter().map(Placed::command).collect(),
+            at: self.target().as_nanos(),
+            ..self.run.clone()
+        }
+    }
+
+    /// A change that needs a new start.
+    pub(crate) fn change(&mut self, change: impl FnOnce(&mut Run)) -> Result<(), RunError> {
+        let (before, cursor) = (self.edits(), self.target());
+        let mut run = before.clone();
+        change(&mut run);
+        run.check_limits()?;
+        self.restart(&run)?;
+        self.return_to(cursor);
+        self.remember(before);
+        Ok(())
+    }
+
+    /// Builds the panes anew; nothing is changed when one refuses.
+    pub(crate) fn restart(&mut self, run: &Run) -> Result<(), RunError> {
+        let (panes, mut placed) = self.setup.build(run, &run.commands, self.next_id)?;
+        let same = |(new, old): (&Placed, &Placed)| new.command() == old.command();
+        if placed.len() == self.placed.len() && placed.iter().zip(&self.placed).all(same) {
+            // The same commands keep their ids.
+            placed
+                .iter_mut()
+                .zip(&self.placed)
+                .for_each(|(new, old)| new.id = old.id);
+        }
+        self.next_id += run.commands.len() as u64;
+        let step = std::mem::take(&mut self.run.step);
+        self.run = Run {
+            step,
+            ..self.setup.normal_form(run)?
+        };
+        (self.panes, self.placed) = (panes, placed);
+        self.within_instant = false;
+        Ok(())
+    }
+
+    /// Makes the run another one, but for cursor and step. If only commands differ, the panes go
+    /// on; otherwise they start again.
+    pub(crate) fn restore(&mut self, target: &Run) -> Result<(), RunError> {
+        let start = |run: &Run| -> Result<Run, RunError> {
+            Ok(Run {
+                step: String::new(),
+                ..self.setup.normal_form(run)?
+            })
+        };
+        let goes_on = start(&self.run)? == start(target)?;
+        // Commands that need each other may not go in one by one, but they do from the start.
+        if !goes_on || self.replay_commands(&target.commands).is_err() {
+            self.restart(target)?;
+        }
+        Ok(())
+    }
+
+    /// Makes the commands those of `target`, leaving alone the ones they begin and end with in
+    /// common.
+    fn replay_commands(&mut self, target: &[TimedCommand]) -> Result<(), RunError> {
+        let now = self.edits().commands;
+        let same = |(one, other): &(&TimedCommand, &TimedCommand)| one == other;
+        let first = now.iter().zip(target).take_while(same).count();
+        let (old, new) = (&now[first..], &target[first..]);
+        let backwards = old.iter().rev().zip(new.iter().rev());
+        let mut last = backwards.take_while(same).count();
+        // A command placed now comes after all of its time, so those of its time come again too.
+        while let [.., placed_last] = &new[..new.len() - last]
+            && last > 0
+            && new[new.len() - last].at <= placed_last.at
+        {
+            last -= 1;
+        }
+        for index in (first..now.len() - last).rev() {
+            self.take_off(index, Panes::All);
+        }
+        for command in &new[..new.len() - last] {
+            let placed = place(&mut self.panes, self.next_id, command);
+            keep_in_order(&mut self.placed, placed.map_err(|(_, error)| error)?);
+            self.next_id += 1;
+        }
+        Ok(())
+    }
+
+    /// Takes a command off some panes; those that keep it have one each.
+    fn take_off(&mut self, index: usize, panes: Panes) {
+        let placed = self.placed.remove(index);
+        let ids = placed.in_panes.iter().enumerate();
+        let taken: Vec<_> = ids
+            .map(|(pane, id)| id.filter(|_| panes.contain(pane)))
+            .collect();
+        let mut place = index;
+        for others in self.others(placed.panes, panes) {
+            let in_panes = placed.in_panes.iter().enumerate();
+            let in_panes: Vec<_> = in_panes
+                .map(|(pane, id)| id.filter(|_| others.contain(pane)))
+                .collect();
+            if in_panes.iter().any(Option::is_some) {
+                // The first of them keeps the id.
+                let id = match place == index {
+                    true => placed.id,
+                    false => self.next_id,
+                };
+                self.next_id += u64::from(place > index);
+                let kept = Placed {
+                    id,
+                    at: placed.at,
+                    text: placed.text.clone(),
+                    panes: others,
+                    in_panes,
+                };
+                self.placed.insert(place, kept);
+                place += 1;
+            }
+        }
+        take_out(&mut self.panes, &taken);
+    }
+
+    /// The panes among these that are not among those taken, one by one.
+    fn others(&self, these: Panes, taken: Panes) -> impl Iterator<Item = Panes> + use<> {
+        let panes = 0..self.panes.len();
+        panes
+            .filter(move |pane| these.contain(*pane) && !taken.contain(*pane))
+            .map(Panes::Only)
+    }
+
+    pub(crate) fn remember(&mut self, before: Run) {
+        if self.undo.len() == MAX_UNDO {
+            self.undo.remove(0);
+        }
+        self.undo.push(before);
+        self.redo.clear();
+    }
+
+    /// A command's index, and which of the panes named have it.
+    fn find(&self, panes: Panes, id: u64) -> Result<(usize, Panes), RunError> {
+        let nothing = RunError::NoCommand { id };
+        let index = self.placed.iter().position(|placed| placed.id == id);
+        let index = index.ok_or_else(|| nothing.clone())?;
+        let here = self.placed[index].panes.and(panes).ok_or(nothing)?;
+        self.check_panes(here)?;
+        Ok((index, here))
+    }
+}
+
+/// The limits of links, so that every run can be shared.
+fn check_command(at: Time, text: &str) -> Result<(), RunError> {
+    let probe = Run {
+        commands: vec![TimedCommand::new(at.as_nanos(), text)],
+        ..Run::of_system("run", 0)
+    };
+    Ok(probe.check_limits()?)
+}

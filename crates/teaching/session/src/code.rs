@@ -1,0 +1,300 @@
+//! Runs with a learner's program: what is to be recorded, and playing what was.
+//!
+//! A session never has an engine. It plays the tapes of the last recording; as soon as the run is
+//! another than was recorded, or goes on for longer, it [needs](Session::needs_recording) a new
+//! one. Until that comes, what it shows means nothing.
+
+use std::rc::Rc;
+
+use faultline_run::{Recorded, RecordingPane, RecordingRequest, Run, RunError};
+use faultline_sim::{Span, Time};
+use faultline_systems::code::{CodeSpec, FunctionSpec, Player, Program as _, Tape};
+use faultline_systems::{Lab, ParamKind, ParamSpec, Values};
+
+use crate::{Session, SessionPane, Setup, place_on};
+
+/// Each part of a streamed recording is this many times as long as all that came before it.
+const GROWTH: f64 = 4.0;
+
+/// What was recorded last.
+#[derive(Clone)]
+pub(crate) struct Played {
+    /// The run, without its cursor and step.
+    run: Run,
+    /// Where the cursor stood when its first part arrived.
+    from: Time,
+    /// Up to when.
+    until: Time,
+    /// What each pane's program printed.
+    printed: Vec<Vec<String>>,
+}
+
+impl Session {
+    /// The run's program; empty for none.
+    pub fn code(&self) -> &str {
+        &self.run.code
+    }
+
+    /// The program whose answers the panes' runs play; empty before one was recorded.
+    pub fn played_code(&self) -> &str {
+        self.played.as_ref().map_or("", |played| &played.run.code)
+    }
+
+    /// What a pane's program printed, line by line, when it was recorded.
+    pub fn printed(&self, pane: usize) -> &[String] {
+        let played = self.played.as_ref();
+        played
+            .and_then(|played| played.printed.get(pane))
+            .map_or(&[], Vec::as_slice)
+    }
+
+    /// Gives the run another program, or none. It [needs a recording](Session::needs_recording)
+    /// then, and can be [taken back](Session::take_back) if the program fails.
+    ///
+    /// # Errors
+    /// A program that is too long for a link, and a system that takes none.
+    pub fn set_code(&mut self, code: &str) -> Result<(), RunError> {
+        // A protocol cannot run without a program, so it goes back to its own.
+        let code = if code.is_empty() {
+            self.setup.info.source()
+        } else {
+            code
+        };
+        self.change(|run| code.clone_into(&mut run.code))?;
+        if !self.is_about_protocol() {
+            code.clone_into(&mut self.written);
+        }
+        Ok(())
+    }
+
+    /// Whether the run has a program whose answers are not all known; while it is
+    /// [streamed](Self::stream), only those up to the cursor count.
+    pub fn needs_recording(&self) -> bool {
+        let until = self.lead.map_or_else(|| self.end(), |_| self.opens_at());
+        !self.run.code.is_empty() && !self.is_recorded(until)
+    }
+
+    /// Has a changed run recorded only this far beyond the cursor at first, and the rest in parts
+    /// while it plays. Nothing may then look beyond [`Session::recorded_until`]. Freeing a
+    /// [confined](Self::confine) timeline ends that. It applies only to a protocol.
+    pub fn stream(&mut self, lead: Option<Span>) {
+        self.lead = lead.filter(|lead| *lead > Span::ZERO && self.setup.info.protocol.is_some());
+    }
+
+    /// How far a run that needs no recording is known: to its end, unless it is streamed.
+    pub fn recorded_until(&self) -> Time {
+        let streamed = self.lead.and(self.played.as_ref());
+        streamed
+            .map_or(Time::MAX, |played| played.until)
+            .min(self.end())
+    }
+
+    pub(crate) fn is_recorded(&self, until: Time) -> bool {
+        let played = self.played.as_ref();
+        played.is_some_and(|played| played.until >= until && played.run == self.recorded_run())
+    }
+
+    /// The run apart from what does not matter to a program.
+    fn recorded_run(&self) -> Run {
+        Run {
+            step: String::new(),
+            at: 0,
+            ..self.edits()
+        }
+    }
+
+    /// What is to be recorded; none if the run has no program, or all is known up to then.
+    pub fn recording(&self, until: Time) -> Option<RecordingRequest> {
+        let known = self.run.code.is_empty() || self.is_recorded(until);
+        (!known).then(|| self.recorded_as(until))
+    }
+
+    /// What the page has recorded: the whole timeline, and up to where the run opens. Of a
+    /// [streamed](Self::stream) run it is the next part, which stays the same while that plays.
+    pub fn wanted_recording(&self) -> Option<RecordingRequest> {
+        let part = match (self.lead, &self.played) {
+            (Some(lead), Some(played)) if !self.needs_recording() => {
+                played.until + played.until.since(played.from).max(lead).scaled(GROWTH)
+            }
+            (Some(lead), _) => self.opens_at() + lead,
+            (None, _) => Time::MAX,
+        };
+        self.recording(part.min(self.end()).max(self.opens_at()))
+    }
+
+    /// The run for whoever has the engine, to be run with other seeds up to a time; none if it has
+    /// no program.
+    pub fn recording_of_seeds(&self, until: Time) -> Option<RecordingRequest> {
+        (!self.run.code.is_empty()).then(|| self.recorded_as(until))
+    }
+
+    pub(crate) fn recorded_as(&self, until: Time) -> RecordingRequest {
+        let pane = |pane: &SessionPane| {
+            let commands = pane.lab.commands().into_iter();
+            RecordingPane {
+                params: pane.lab.values().differences(),
+                commands: commands.map(|one| (one.at.as_nanos(), one.text)).collect(),
+            }
+        };
+        RecordingRequest {
+            system: self.setup.info.name.to_owned(),
+            code: self.run.code.clone(),
+            seed: self.run.seed,
+            until: until.as_nanos(),
+            panes: self.panes.iter().map(pane).collect(),
+            protocol: self.setup.info.source().to_owned(),
+        }
+    }
+
+    /// Whether the run has a program and asked it nothing.
+    pub fn asked_nothing(&self) -> bool {
+        let drives = |tape: &Tape| {
+            let has_main = |one: &String| one == FunctionSpec::MAIN.name();
+            tape.functions.iter().any(has_main) || !tape.commands.is_empty()
+        };
+        let nothing =
+            |tape: &Rc<Tape>| tape.each.is_empty() && tape.turns.is_empty() && !drives(tape);
+        !self.run.code.is_empty() && !self.needs_recording() && self.setup.tapes.iter().all(nothing)
+    }
+
+    /// The choice with which the run would ask a program: a parameter, and the value's name and
+    /// label. None where there is no such choice.
+    pub fn asking_choice(&self) -> Option<(&'static ParamSpec, (&'static str, &'static str))> {
+        let (info, values) = (self.setup.info, self.values());
+        let needs = info.code.as_ref()?.needs;
+        info.params.iter().find_map(|param| {
+            let ParamKind::Choice { options, .. } = param.kind else {
+                return None;
+            };
+            let asks = |(value, _): &&(&str, &str)| {
+                let mut params = values.differences();
+                params.retain(|(name, _)| name != param.name);
+                params.push((param.name.to_owned(), (*value).to_owned()));
+                Values::parse(info.params, &params).is_ok_and(|values| needs(&values).is_some())
+            };
+            Some((param, *options.iter().find(asks)?))
+        })
+    }
+
+    /// Where the cursor is to go once the run is recorded.
+    pub fn opens_at(&self) -> Time {
+        match self.opening {
+            Some((at, _)) => at,
+            None => self.target(),
+        }
+    }
+
+    /// Plays what was recorded of this run, with the cursor where it stood or, after opening,
+    /// where the run says.
+    ///
+    /// # Errors
+    /// None for what was recorded of this very run.
+    pub fn play(&mut self, recorded: Recorded) -> Result<(), RunError> {
+        let (cursor, from) = (self.target(), self.opens_at());
+        let panes = recorded.panes.into_iter();
+        let (tapes, printed) = panes.map(|pane| (Rc::new(pane.tape), pane.printed)).unzip();
+        self.setup.tapes = tapes;
+        let until = Time::from_nanos(recorded.until);
+        let mut tapes = self.panes.iter().zip(&self.setup.tapes);
+        if self.lead.is_some()
+            && self.is_recorded(cursor)
+            && tapes.all(|(pane, tape)| pane.lab.extend_tape(tape))
+            && let Some(played) = &mut self.played
+        {
+            (played.until, played.printed) = (until, printed);
+            return Ok(());
+        }
+        self.restart(&self.edits())?;
+        self.played = Some(Played {
+            from,
+            run: self.recorded_run(),
+            until,
+            printed,
+        });
+        match self.opening.take() {
+            Some((at, steps)) => self.open_at(at, steps),
+            None => self.return_to(cursor),
+        }
+        Ok(())
+    }
+
+    /// A pane's run with other parameters, at its start with its commands placed. If it asks a
+    /// program, that is the pane's own, whose answers are right for the pane's own run alone.
+    ///
+    /// # Errors
+    /// A command that is refused under the parameters.
+    #[doc(hidden)]
+    pub fn like(&self, pane: usize, values: &Values) -> Result<Lab, RunError> {
+        let lab = self.setup.start(&self.run, pane, values)?;
+        let commands = self.lab(pane).commands().into_iter();
+        let commands: Vec<_> = commands.map(|one| (one.at.as_nanos(), one.text)).collect();
+        let mut lab = place_on(lab, &commands)?;
+        self.setup
+            .player(&self.run, pane)
+            .drive(&mut lab, Time::MAX);
+        Ok(lab)
+    }
+
+    /// Forgets the last change, after which the program failed: the run is again what it was
+    /// before, and what was recorded of that holds. False when there was no change.
+    pub fn take_back(&mut self) -> bool {
+        // Extending the timeline is a change too, but not one that undo knows of.
+        if let Some(until) = self.played.as_ref().map(|played| played.until)
+            && self.extended > until
+            && self.is_recorded(until)
+        {
+            self.extended = until;
+            return true;
+        }
+        let before = self.undo.pop();
+        before.is_some_and(|before| self.swap(&before))
+    }
+}
+
+impl Setup {
+    /// Starts a pane's run. With a program, it plays the pane's tape.
+    pub(crate) fn start(&self, run: &Run, pane: usize, values: &Values) -> Result<Lab, RunError> {
+        let code = self.info.code.as_ref();
+        if run.code.is_empty() {
+            return match code.and_then(|code| Some((code, (code.needs)(values)?))) {
+                Some((code, function)) => Err(self.lacks(code, function, values)),
+                None => Ok((self.info.start)(values, run.seed)),
+            };
+        }
+        let code = code.ok_or(RunError::NoProgram {
+            system: self.info.name,
+        })?;
+        Ok((code.start)(
+            values,
+            run.seed,
+            Rc::new(self.player(run, pane)),
+        ))
+    }
+
+    /// Plays a pane's tape; an empty one if the run has no program.
+    pub(crate) fn player(&self, run: &Run, pane: usize) -> Player {
+        let tape = self.tapes.get(pane).filter(|_| !run.code.is_empty());
+        Player::new(tape.cloned().unwrap_or_default())
+    }
+
+    /// Says which parameter needs a program: the first without which there would be no need.
+    fn lacks(&self, code: &CodeSpec, function: &'static str, values: &Values) -> RunError {
+        let mut usages = code.functions.iter().map(|spec| (spec.name(), spec.usage));
+        let usage = usages.find(|(name, _)| *name == function);
+        let params = values.differences();
+        let without = |index: usize| {
+            let mut others = params.clone();
+            others.remove(index);
+            let values = Values::parse(self.info.params, &others).ok()?;
+            (code.needs)(&values)
+                .is_none()
+                .then(|| params[index].clone())
+        };
+        let (name, value) = (0..params.len()).find_map(without).unwrap_or_default();
+        RunError::NeedsProgram {
+            usage: usage.map_or(function, |(_, usage)| usage),
+            name,
+            value,
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! One of a session's runs by itself, without the faults on its timeline or with others: for an
+//! [`Exploration`](faultline_run::explore::Exploration).
+
+use faultline_run::explore::Counterexample;
+use faultline_run::{RecordingRequest, Run, TimedCommand};
+
+use crate::Session;
+
+impl Session {
+    /// A pane's run to the end of the timeline, without faults and with the default workload.
+    pub fn undisturbed(&self, pane: usize) -> RecordingRequest {
+        let mut run = self.recorded_as(self.end());
+        run.panes = vec![run.panes.swap_remove(pane)];
+        let commands = &mut run.panes[0].commands;
+        commands.retain(|(at, text)| !TimedCommand::new(*at, text).is_fault());
+        if let Some(lesson) = self.lesson() {
+            let params = &mut run.panes[0].params;
+            params.retain(|(name, _)| !lesson.workload.contains(name));
+        }
+        run
+    }
+
+    /// The same run with what was found, at the moment when the property is broken.
+    pub fn disturbed(&self, pane: usize, found: &Counterexample) -> Run {
+        let calm = self.undisturbed(pane).panes.swap_remove(0);
+        let mut run = Run {
+            seed: found.seed,
+            params: calm.params,
+            panes: Vec::new(),
+            commands: Vec::new(),
+            at: found.at,
+            steps: 0,
+            step: String::new(),
+            ..self.edits()
+        };
+        for (at, text) in calm.commands.iter().chain(&found.commands) {
+            run.place(TimedCommand::new(*at, text));
+        }
+        run
+    }
+}

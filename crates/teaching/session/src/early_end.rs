@@ -1,0 +1,24 @@
+//! Telling the reader of a chart, table or export that a run ended early.
+
+use faultline_systems::text::capitalised;
+use faultline_systems::{EarlyEnd, Lab, MetricValue, Metrics};
+
+/// The entries that [`metrics_and_end`] adds.
+pub(crate) const TIME: &str = "ended_early_at_ms";
+const CAUSE: &str = "ended_early_because";
+
+/// A run's metrics, followed by when and why it ended early, if it did.
+pub fn metrics_and_end(lab: &Lab) -> Metrics {
+    let mut metrics = lab.metrics();
+    if let Some(end) = lab.early_end() {
+        metrics.push((TIME.into(), MetricValue::Float(end.at.as_millis_f64())));
+        metrics.push((CAUSE.into(), MetricValue::Text(end.cause.into())));
+    }
+    metrics
+}
+
+/// What stands above the metrics of a run that ended early.
+pub fn warning(subject: &str, end: &EarlyEnd) -> String {
+    let subject = capitalised(subject);
+    format!("{subject} {end}. Its metrics do not describe a complete run.")
+}

@@ -1,0 +1,97 @@
+//! Comparing: a pane goes on beside a copy of itself, and one of the two is changed.
+//!
+//! Both have the same seed. So chance gives both the same: requests arrive at the same times,
+//! and a node that did as much as its twin draws the same numbers. What differs between the
+//! panes is what was changed in one of them, and what came of it.
+
+use faultline_run::error::listed;
+use faultline_run::{Pane, Panes, Run, RunError, over};
+
+use crate::{ONLY_PANE, Session, SessionPane};
+
+/// The two panes of a comparison: their ids, and what they are called.
+pub(crate) const TWINS: [(&str, &str); 2] = [("a", "As it was"), ("b", "Changed")];
+
+impl Session {
+    /// Shows a pane beside a copy of itself. Others are left out until that is undone.
+    ///
+    /// # Errors
+    /// A pane that is not there.
+    pub fn fork(&mut self, pane: usize) -> Result<(), RunError> {
+        self.check_panes(Panes::Only(pane))?;
+        let (before, cursor) = (self.edits(), self.target());
+        // What led here is there already: nothing has to be computed again.
+        let SessionPane { pane: own, lab } = self.panes.swap_remove(pane);
+        let twin = |(id, title): (&str, &str)| Pane {
+            id: id.to_owned(),
+            title: title.to_owned(),
+            set: own.set.clone(),
+            ..Pane::default()
+        };
+        let twins = TWINS.map(twin);
+        let in_both = |pane| SessionPane {
+            pane,
+            lab: lab.clone(),
+        };
+        self.run.panes = twins.to_vec();
+        self.panes = twins.into_iter().map(in_both).collect();
+        self.keep_placed(pane, 2);
+        self.return_to(cursor);
+        self.remember(before);
+        Ok(())
+    }
+
+    /// Shows the run beside one that differs in these parameters.
+    ///
+    /// # Errors
+    /// As [`Session::set`].
+    pub fn compare(&mut self, set: &[(String, String)]) -> Result<(), RunError> {
+        self.fork(0)?;
+        self.set_in(Panes::Only(1), set)
+    }
+
+    /// Goes on with one pane alone.
+    ///
+    /// # Errors
+    /// A pane that is not there.
+    pub fn keep(&mut self, pane: usize) -> Result<(), RunError> {
+        self.check_panes(Panes::Only(pane))?;
+        let (before, cursor) = (self.edits(), self.target());
+        let mut kept = self.panes.swap_remove(pane);
+        let params = over(&self.run.params, &kept.pane.set);
+        kept.pane = Pane {
+            id: ONLY_PANE.to_owned(),
+            ..Pane::default()
+        };
+        self.panes = vec![kept];
+        self.keep_placed(pane, 1);
+        self.run = self.setup.normal_form(&Run {
+            params,
+            panes: Vec::new(),
+            ..self.run.clone()
+        })?;
+        self.return_to(cursor);
+        self.remember(before);
+        Ok(())
+    }
+
+    /// Keeps the commands that a pane has, for so many panes that are as it was.
+    fn keep_placed(&mut self, pane: usize, panes: usize) {
+        self.placed.retain(|placed| placed.in_panes[pane].is_some());
+        for placed in &mut self.placed {
+            placed.panes = Panes::All;
+            placed.in_panes = vec![placed.in_panes[pane]; panes];
+        }
+    }
+
+    /// Whether the panes named are there.
+    pub(crate) fn check_panes(&self, panes: Panes) -> Result<(), RunError> {
+        match panes {
+            Panes::Only(pane) if pane >= self.panes.len() => Err(RunError::NoPane {
+                given: (pane + 1).to_string(),
+                allowed: listed(self.panes.iter().map(|one| one.pane.id.as_str())),
+            }),
+            _ => Ok(()),
+        }
+    }
+}

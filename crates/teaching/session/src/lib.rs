@@ -1,0 +1,480 @@
+//! A run being looked at: what the page and the command line both hold.
+//!
+//! A session is one run in one or more panes. The panes have the same seed and one cursor; they
+//! differ in a few parameters or commands, so that two ways of doing something can be seen side
+//! by side.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+mod change;
+mod code;
+mod cursor;
+mod difference;
+mod disturbed;
+pub mod early_end;
+mod fork;
+mod goals;
+pub mod playground;
+mod progress;
+mod protocol;
+pub mod samples;
+mod saved;
+mod script;
+mod search;
+mod staging;
+
+use std::rc::Rc;
+
+use faultline_curriculum::{Course, Lesson};
+use faultline_run::error::listed;
+use faultline_run::outcome::{Measured, SeedResult};
+use faultline_run::placing::{self, Placed, Refusal, SessionPane, place_on};
+use faultline_run::{Pane, Panes, Run, RunError, SETTLE_EVENTS, TimedCommand, over};
+use faultline_sim::{Span, Time};
+use faultline_systems::code::{Program, Tape};
+use faultline_systems::{Lab, LogEntry, PlacedCommand, SystemInfo, Values};
+use faultline_view::View;
+
+use code::Played;
+
+pub use difference::Difference;
+pub use progress::CheckStatus;
+pub use protocol::is_protocol;
+pub use script::Script;
+pub use search::{Search, SearchGoal, SearchResult};
+
+/// How far a timeline can be extended.
+pub const MAX_END: Time = Time::from_secs(3_600);
+/// Changes that can be undone.
+pub const MAX_UNDO: usize = 200;
+/// The id of the pane of a run that has no others.
+const ONLY_PANE: &str = "run";
+
+/// A run in its panes, with a cursor.
+pub struct Session {
+    setup: Setup,
+    /// The run as the user made it, in normal form. Cursor and commands are kept apart from it,
+    /// in `panes` and `placed`.
+    run: Run,
+    panes: Vec<SessionPane>,
+    placed: Vec<Placed>,
+    next_id: u64,
+    /// Where the reader wants the timeline to end, if that is later than the lesson does.
+    extended: Time,
+    /// The only part of the timeline that matters, while a goal is being played.
+    window: Option<(Time, Time)>,
+    /// How far beyond the cursor a changed run is recorded at first, if it is streamed.
+    lead: Option<Span>,
+    /// Where the cursor was sent and has not arrived; none when it stands.
+    wanted: Option<Time>,
+    /// The cursor stands between two events of one instant.
+    within_instant: bool,
+    undo: Vec<Run>,
+    redo: Vec<Run>,
+    /// The program that the learner wrote last; empty before that.
+    written: String,
+    /// Ids of steps that are done; some may stand twice.
+    done: Vec<String>,
+    /// What the panes play, if the run has a program.
+    played: Option<Played>,
+    /// Where a run with a program opens, and how many steps into the instant, once its program
+    /// was asked.
+    opening: Option<(Time, u64)>,
+}
+
+/// What a session is of, and does not change.
+#[derive(Clone)]
+struct Setup {
+    lesson: Option<Rc<Lesson>>,
+    info: &'static SystemInfo,
+    /// What the panes' programs answered when the run was recorded last, in the panes' order.
+    tapes: Vec<Rc<Tape>>,
+}
+
+impl Session {
+    /// Opens a run with its commands placed and its cursor where the run says. If getting there
+    /// takes more than [`SETTLE_EVENTS`], it is on its way: go on with [`Session::settle`]. A
+    /// lesson that is not in the course is left out: the run holds all that it needs.
+    ///
+    /// # Errors
+    /// What the run names and is not there, a parameter or a command that a pane refuses, and
+    /// what breaks the limits of links.
+    pub fn open(course: &Course, run: Run) -> Result<Session, RunError> {
+        run.check_limits()?;
+        let mut systems = course.systems();
+        systems.extend(faultline_systems::find(&run.system).filter(|one| one.protocol.is_some()));
+        let mut session = Session::open_among(&systems, course, run)?;
+        session.settle(SETTLE_EVENTS);
+        Ok(session)
+    }
+
+    /// Like [`Session::open`], with only some of the systems there are, for a run that is within
+    /// the limits of links, as one from a link or a lesson is. The cursor is on its way to where
+    /// the run says: go on with [`Session::settle`], in bites as large as the caller has time for.
+    ///
+    /// A program that uses nothing else carries no other systems, and nothing that checks limits:
+    /// that keeps the page small.
+    ///
+    /// # Errors
+    ///
+    /// As [`Session::open`].
+    pub fn open_among(
+        systems: &[&'static SystemInfo],
+        course: &Course,
+        mut run: Run,
+    ) -> Result<Session, RunError> {
+        let setup = Setup::find(systems, course, &run)?;
+        if run.code.is_empty() {
+            setup.info.source().clone_into(&mut run.code);
+        }
+        let (panes, placed) = setup.build(&run, &run.commands, 1)?;
+        let opening = setup.lesson.as_ref().map(|lesson| &lesson.opening.code);
+        let written = match opening == Some(&run.code) {
+            true => String::new(),
+            false => run.code.clone(),
+        };
+        let mut session = Session {
+            written,
+            run: setup.normal_form(&run)?,
+            next_id: placed.len() as u64 + 1,
+            setup,
+            panes,
+            placed,
+            extended: Time::ZERO,
+            window: None,
+            lead: None,
+            wanted: None,
+            within_instant: false,
+            undo: Vec::new(),
+            redo: Vec::new(),
+            done: Vec::new(),
+            played: None,
+            opening: None,
+        };
+        if session.is_about_protocol() {
+            session.written.clear();
+        }
+        let at = Time::from_nanos(run.at);
+        match (run.code.is_empty(), run.steps) {
+            (false, steps) => session.opening = Some((at, steps)),
+            (true, 0) => session.wanted = Some(at),
+            (true, steps) => session.open_at(at, steps),
+        }
+        Ok(session)
+    }
+
+    /// The lesson; none for a bare system.
+    pub fn lesson(&self) -> Option<&Lesson> {
+        self.setup.lesson.as_deref()
+    }
+
+    /// The system's entry in the registry.
+    pub fn system(&self) -> &'static SystemInfo {
+        self.setup.info
+    }
+
+    /// The run as a value: what a link holds.
+    pub fn run(&self) -> Run {
+        // One whose program was not asked yet is at its start, and opens elsewhere.
+        let here = || (self.now(), self.steps_within_instant());
+        let (at, steps) = self.opening.unwrap_or_else(here);
+        Run {
+            at: at.as_nanos(),
+            steps,
+            ..self.edits()
+        }
+    }
+
+    /// The seed of all panes.
+    pub fn seed(&self) -> u64 {
+        self.run.seed
+    }
+
+    /// The run's parameters before any pane sets its own: what the controls show.
+    pub fn values(&self) -> Values {
+        self.setup
+            .values(&self.run.params)
+            .unwrap_or_else(|_| Values::defaults(self.setup.info.params))
+    }
+
+    /// The commands on the timelines, in the order they apply. Their ids are the session's. One
+    /// that did nothing wherever it applied says why, as the first pane does.
+    pub fn commands(&self) -> Vec<PlacedCommand> {
+        let in_panes: Vec<_> = self.panes.iter().map(|pane| pane.lab.commands()).collect();
+        let refused = |placed: &Placed| {
+            let both = in_panes.iter().zip(&placed.in_panes);
+            let mut answers = both.filter_map(|(commands, id)| {
+                let own = commands.iter().find(|command| Some(command.id) == *id)?;
+                Some(own.refused.clone())
+            });
+            let first = answers.next()??;
+            answers.all(|other| other.is_some()).then_some(first)
+        };
+        let plain = |placed: &Placed| PlacedCommand {
+            id: placed.id,
+            at: placed.at,
+            text: placed.text.clone(),
+            refused: refused(placed),
+        };
+        self.placed.iter().map(plain).collect()
+    }
+
+    /// What a pane's run has noted because of a command, up to the cursor.
+    pub fn answer(&self, id: u64, pane: usize) -> Vec<LogEntry> {
+        let in_pane = self.id_in_pane(id, pane);
+        in_pane.map_or_else(Vec::new, |id| self.panes[pane].lab.answer(id))
+    }
+
+    /// Whether there are commands on the timelines.
+    pub fn has_commands(&self) -> bool {
+        !self.placed.is_empty()
+    }
+
+    /// How many commands there are on the timelines.
+    pub fn command_count(&self) -> usize {
+        self.placed.len()
+    }
+
+    /// The panes that have a command; none when there is none of that id.
+    pub fn panes_of(&self, id: u64) -> Option<Panes> {
+        let placed = self.placed.iter().find(|placed| placed.id == id);
+        placed.map(|placed| placed.panes)
+    }
+
+    /// The id that a pane's own run has for a command; none where it has not got it.
+    pub fn id_in_pane(&self, id: u64, pane: usize) -> Option<u64> {
+        let placed = self.placed.iter().find(|placed| placed.id == id)?;
+        placed.in_panes.get(pane).copied().flatten()
+    }
+
+    /// How many panes there are: at least one.
+    pub fn pane_count(&self) -> usize {
+        self.panes.len()
+    }
+
+    /// A pane: its name, its title, and what it sets for itself.
+    ///
+    /// # Panics
+    /// This and the other readers of a pane, for an index from [`Session::pane_count`] on.
+    pub fn pane(&self, pane: usize) -> &Pane {
+        &self.panes[pane].pane
+    }
+
+    /// A pane's id, by which checks name it.
+    pub fn pane_id(&self, pane: usize) -> &str {
+        &self.panes[pane].pane.id
+    }
+
+    /// Whether the panes are a run and its twin, as [`Session::fork`] makes them.
+    pub fn is_compared(&self) -> bool {
+        fork::TWINS
+            .iter()
+            .map(|(id, _)| *id)
+            .eq(self.panes.iter().map(|pane| &*pane.pane.id))
+    }
+
+    /// A pane's run, for reading.
+    pub fn lab(&self, pane: usize) -> &Lab {
+        &self.panes[pane].lab
+    }
+
+    /// What a pane shows at the cursor. Its title says how it differs from the others; one that
+    /// is alone has none.
+    pub fn view(&self, pane: usize) -> View {
+        let SessionPane { pane, lab } = &self.panes[pane];
+        let view = lab.view();
+        let [title, term] = match self.panes.len() {
+            1 => Default::default(),
+            _ if pane.title.is_empty() => [view.title, view.term],
+            _ => [pane.title.clone().into(), pane.term.clone().into()],
+        };
+        View {
+            title,
+            term,
+            ..view
+        }
+    }
+
+    /// How long the lesson (or the system) means a run to be.
+    pub fn duration(&self) -> Span {
+        let own = self
+            .lesson()
+            .and_then(|lesson| lesson.duration.parse().ok());
+        own.unwrap_or(self.setup.info.duration)
+    }
+
+    /// How many checkpoints the panes have together, and how many bytes those hold.
+    pub fn checkpoint_size(&self) -> (usize, usize) {
+        let sizes = self.panes.iter().map(|pane| pane.lab.checkpoint_size());
+        sizes.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1))
+    }
+
+    /// Where the timeline ends: as far as the lesson says, and as far as the reader, the cursor
+    /// or a command has gone beyond that.
+    pub fn end(&self) -> Time {
+        if let Some((_, end)) = self.window {
+            return end;
+        }
+        let reached = self.panes.iter().map(|pane| pane.lab.furthest());
+        let placed = self.placed.last().map(|placed| placed.at);
+        let end = (Time::ZERO + self.duration()).max(self.extended);
+        reached.chain(placed).fold(end, Time::max)
+    }
+
+    /// Where the timeline begins: at zero, unless it is [confined](Self::confine).
+    pub fn beginning(&self) -> Time {
+        self.window.map_or(Time::ZERO, |(beginning, _)| beginning)
+    }
+
+    /// Confines the timeline to a period, or frees it. A program is recorded no further than that.
+    pub fn confine(&mut self, window: Option<(Time, Time)>) {
+        self.window = window;
+        self.lead = window.and(self.lead);
+    }
+
+    /// Makes the timeline longer by the lesson's duration, up to [`MAX_END`]; false where it is
+    /// that long already.
+    pub fn extend(&mut self) -> bool {
+        let end = self.end();
+        self.extended = (end + self.duration()).min(MAX_END);
+        self.extended > end
+    }
+
+    /// Takes back every extension of the timeline, and puts the cursor at its start.
+    pub fn shorten(&mut self) {
+        // It ran before, so it runs again.
+        let _ = self.restart(&self.edits());
+        self.extended = Time::ZERO;
+        self.return_to(Time::ZERO);
+    }
+
+    /// Hashes of each pane's trace up to the cursor, equal on every platform.
+    pub fn fingerprints(&self) -> Vec<u64> {
+        self.panes
+            .iter()
+            .map(|pane| pane.lab.fingerprint())
+            .collect()
+    }
+
+    /// One hash of all panes: the pane's own where there is one, else FNV-1a (64 bits) over the
+    /// panes' hashes in order, low byte first.
+    pub fn fingerprint(&self) -> u64 {
+        if let [only] = &self.panes[..] {
+            return only.lab.fingerprint();
+        }
+        let bytes = self.fingerprints().into_iter().flat_map(u64::to_le_bytes);
+        bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
+        })
+    }
+}
+
+impl Measured for Session {
+    fn measure(&self) -> SeedResult {
+        let panes = 0..self.pane_count();
+        SeedResult::at(self.seed(), panes.map(|pane| self.lab(pane)))
+    }
+}
+
+impl Setup {
+    fn find(
+        systems: &[&'static SystemInfo],
+        course: &Course,
+        run: &Run,
+    ) -> Result<Setup, RunError> {
+        let info = systems.iter().copied().find(|info| info.name == run.system);
+        let info = info.ok_or_else(|| RunError::UnknownSystem {
+            given: run.system.clone(),
+            allowed: listed(systems.iter().map(|info| info.name)),
+        })?;
+        let lesson = course.lesson(&run.lesson).cloned();
+        Ok(Setup {
+            lesson: lesson.map(Rc::new),
+            info,
+            tapes: Vec::new(),
+        })
+    }
+
+    fn values(&self, params: &[(String, String)]) -> Result<Values, RunError> {
+        Ok(Values::parse(self.info.params, params)?)
+    }
+
+    /// The run with its parameters in normal form: those that differ from the system's defaults
+    /// and, of a pane, from those of all panes. Its commands are kept elsewhere.
+    fn normal_form(&self, run: &Run) -> Result<Run, RunError> {
+        let params = self.values(&run.params)?.differences();
+        // Parsed again: a default that is no longer spelled out gives way to a pane's preset.
+        let all = self.values(&params)?;
+        let pane = |pane: &Pane| -> Result<Pane, RunError> {
+            let own = self.values(&over(&run.params, &pane.set))?;
+            let set = own.differences_from(&all);
+            Ok(Pane {
+                set,
+                ..pane.clone()
+            })
+        };
+        Ok(Run {
+            params,
+            panes: run.panes.iter().map(pane).collect::<Result<_, _>>()?,
+            commands: Vec::new(),
+            at: 0,
+            steps: 0,
+            ..run.clone()
+        })
+    }
+
+    /// Starts every pane and places the commands, with the cursors at the start.
+    fn build(
+        &self,
+        run: &Run,
+        commands: &[TimedCommand],
+        first_id: u64,
+    ) -> Result<Built, BuildError> {
+        let mut panes = Vec::new();
+        let only = || Pane {
+            id: ONLY_PANE.to_owned(),
+            ..Pane::default()
+        };
+        let all = match run.panes.is_empty() {
+            true => vec![only()],
+            false => run.panes.clone(),
+        };
+        for (index, pane) in all.into_iter().enumerate() {
+            let values = self.values(&over(&run.params, &pane.set))?;
+            let lab = self.start(run, index, &values)?;
+            panes.push(SessionPane { pane, lab });
+        }
+        let placed =
+            placing::place_all(&mut panes, first_id, commands).map_err(BuildError::Command)?;
+        for (index, pane) in panes.iter_mut().enumerate() {
+            self.player(run, index).drive(&mut pane.lab, Time::MAX);
+        }
+        Ok((panes, placed))
+    }
+}
+
+/// Panes with the commands on them.
+type Built = (Vec<SessionPane>, Vec<Placed>);
+
+/// Why panes could not be built.
+enum BuildError {
+    /// A command's fault.
+    Command(Refusal),
+    /// Anything else's.
+    Other(RunError),
+}
+
+impl From<RunError> for BuildError {
+    fn from(error: RunError) -> Self {
+        BuildError::Other(error)
+    }
+}
+
+impl From<BuildError> for RunError {
+    fn from(unbuilt: BuildError) -> Self {
+        match unbuilt {
+            BuildError::Command(refusal) => refusal.error,
+            BuildError::Other(error) => error,
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! How far a learner is through the steps of a lesson, and how its story goes on.
+
+use faultline_curriculum::{Check, Found, Readings, Step};
+use faultline_run::{Panes, Run, RunError};
+use faultline_sim::Span;
+
+use crate::Session;
+
+/// How a check stands at the cursor.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CheckStatus {
+    /// It holds.
+    pub holds: bool,
+    /// What it found; none when the pane or the metric is not there.
+    pub found: Option<Found>,
+}
+
+impl Session {
+    pub(crate) fn steps(&self) -> &[Step] {
+        self.lesson().map_or(&[], |lesson| &lesson.steps)
+    }
+
+    /// The index of the step that the learner is at; 0 without a lesson.
+    pub fn step_index(&self) -> usize {
+        let mut steps = self.steps().iter();
+        steps
+            .position(|step| step.id == self.run.step)
+            .unwrap_or_default()
+    }
+
+    /// The id of the step, or of the [challenge](faultline_goals), that the learner is at.
+    pub fn step_id(&self) -> &str {
+        match self.steps().first() {
+            Some(first) if self.run.step.is_empty() => &first.id,
+            _ => &self.run.step,
+        }
+    }
+
+    /// The step that the learner is at; none without a lesson.
+    pub fn current_step(&self) -> Option<&Step> {
+        self.steps().get(self.step_index())
+    }
+
+    /// How the checks of the current step stand at the cursor, in order.
+    pub fn check_status(&self) -> Vec<CheckStatus> {
+        let checks = self.current_step().map_or(&[][..], |step| &step.checks);
+        if checks.is_empty() {
+            return Vec::new();
+        }
+        let readings: Vec<_> = self.panes.iter().map(|p| Readings::of(&p.lab)).collect();
+        let status = |check: &Check| {
+            let pane = match check.pane.as_str() {
+                "" => Some(0),
+                id => self.panes.iter().position(|pane| pane.pane.id == id),
+            };
+            let readings = pane.and_then(|pane| readings.get(pane));
+            CheckStatus {
+                holds: readings.is_some_and(|readings| readings.holds(check)),
+                found: readings.and_then(|readings| readings.find(&check.metric)),
+            }
+        };
+        checks.iter().map(status).collect()
+    }
+
+    /// Whether what the current step asks for holds at the cursor; false where it has no checks.
+    pub fn step_holds(&self) -> bool {
+        let status = self.check_status();
+        !status.is_empty() && status.iter().all(|check| check.holds)
+    }
+
+    /// Whether the run is what the current step's button makes of it; if not, what the checks find
+    /// says nothing of a program yet.
+    pub fn is_judged(&self) -> bool {
+        let now = self.edits();
+        let params = |run: &Run| Some(self.setup.values(&run.params).ok()?.differences());
+        self.current_step().is_some_and(|step| {
+            let then = now.after(Panes::All, &step.action);
+            now.at >= then.at && params(&now) == params(&then)
+        })
+    }
+
+    /// Does what the current step's button does, from the moment of which its sentence speaks:
+    /// what the learner changed since then is put aside, and undo brings it back. Returns how long
+    /// to play now; zero: stay.
+    ///
+    /// # Errors
+    /// None for a lesson that lint has played.
+    pub fn take_step(&mut self) -> Result<Span, RunError> {
+        let index = self.step_index();
+        let Some(step) = self.steps().get(index).cloned() else {
+            return Ok(Span::ZERO);
+        };
+        let run = self.moment(index).after(Panes::All, &step.action);
+        self.go_to(&run)?;
+        Ok(step.action.play.parse().unwrap_or(Span::ZERO))
+    }
+
+    /// Takes the current step with this program, which is the learner's from now on.
+    ///
+    /// # Errors
+    /// A program that is too long for a link.
+    pub fn run_step(&mut self, code: &str) -> Result<Span, RunError> {
+        code.clone_into(&mut self.written);
+        self.take_step()
+    }
+
+    /// Marks the current step as done and goes on to the next; false at the last one.
+    pub fn finish_step(&mut self) -> bool {
+        let now = self.current_step().map(|step| step.id.clone());
+        self.done.extend(now);
+        self.skip_step()
+    }
+
+    /// Goes on to the next step without marking this one as done; false at the last one.
+    pub fn skip_step(&mut self) -> bool {
+        let index = self.step_index();
+        let Some(next) = self.steps().get(index + 1) else {
+            return false;
+        };
+        self.run.step = next.id.clone();
+        // The last step has nothing to do. It stands for the whole lesson, exercises included.
+        let mut exercises = self.steps().iter().filter(|step| step.by_code);
+        if index + 2 == self.steps().len() && exercises.all(|step| self.is_done(&step.id)) {
+            self.done.push(self.run.step.clone());
+        }
+        true
+    }
+
+    /// Brings back the moment of which a step speaks. Can be undone.
+    ///
+    /// # Errors
+    /// As [`Session::take_step`].
+    pub fn go_to_step(&mut self, index: usize) -> Result<(), RunError> {
+        let mut run = self.moment(index);
+        // A step that follows the loading of an example is about that, not the learner's program.
+        if let Some([before, step]) = self.steps().get(index.wrapping_sub(1)..=index)
+            && !step.by_code
+            && !before.action.code.is_empty()
+        {
+            run.code.clone_from(&before.action.code);
+        }
+        self.go_to(&run)
+    }
+
+    /// The run as a step finds it. From the first step on in which the learner writes a program,
+    /// that is theirs.
+    fn moment(&self, index: usize) -> Run {
+        let Some(lesson) = self.lesson() else {
+            return self.run();
+        };
+        let mut run = lesson.moment(index);
+        let wrote = lesson.steps.iter().take(index + 1).any(|step| step.by_code);
+        if wrote && !self.written.is_empty() {
+            run.code.clone_from(&self.written);
+        }
+        run
+    }
+
+    /// The solution to show at the current step; empty if there is none.
+    pub fn solution(&self) -> &str {
+        let lesson = self.lesson();
+        lesson.map_or("", |lesson| lesson.solution(self.current_step()))
+    }
+
+    /// Whether a step is done.
+    pub fn is_done(&self, id: &str) -> bool {
+        self.done.iter().any(|done| done == id)
+    }
+
+    /// Marks steps as done, as a device remembers them; ids that the lesson does not have are
+    /// left out.
+    pub fn mark_done<'a>(&mut self, ids: impl IntoIterator<Item = &'a str>) {
+        let known = ids
+            .into_iter()
+            .filter(|id| self.steps().iter().any(|step| step.id == *id));
+        let known: Vec<_> = known.map(str::to_owned).collect();
+        self.done.extend(known);
+    }
+
+    /// Forgets which steps were done, and begins again.
+    ///
+    /// # Errors
+    /// As [`Session::take_step`].
+    pub fn begin_again(&mut self) -> Result<(), RunError> {
+        self.done.clear();
+        self.go_to_step(0)
+    }
+}

@@ -1,0 +1,31 @@
+//! A lesson with a protocol has two programs: the `protocol.py` that a learner may edit in any
+//! step, and the exercise's, which replaces some of its classes. This keeps them apart.
+
+use crate::Session;
+
+/// Whether a program is a copy of a `protocol.py`, rather than a replacement for its classes.
+pub fn is_protocol(code: &str) -> bool {
+    code.lines().any(|line| line.starts_with("system("))
+}
+
+impl Session {
+    /// Whether the system is written in Python and no exercise has begun, so that whatever the
+    /// learner runs is an experiment with the protocol.
+    pub fn is_about_protocol(&self) -> bool {
+        let mut so_far = self.steps().iter().take(self.step_index() + 1);
+        self.system().protocol.is_some() && !so_far.any(|step| step.by_code)
+    }
+
+    /// Whether the protocol runs with changes that the current step knows nothing of.
+    pub fn has_edited_protocol(&self) -> bool {
+        let Some(lesson) = self.lesson().filter(|_| self.is_about_protocol()) else {
+            return false;
+        };
+        let (before, rest) = lesson.steps.split_at(self.step_index());
+        let mut loaded = before.iter().map(|step| &step.action.code);
+        let found = loaded.rfind(|code| !code.is_empty());
+        let left = rest.first().map(|step| &step.action.code);
+        let code = &self.run.code;
+        code != found.unwrap_or(&lesson.opening.code) && Some(code) != left
+    }
+}

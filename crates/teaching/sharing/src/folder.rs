@@ -1,0 +1,202 @@
+//! A story as a lesson's folder, and back.
+
+use std::collections::BTreeSet;
+
+use faultline_curriculum::{Block, Course, Lesson, Step, plain};
+use faultline_parser::folder::{self, COURSE_FILE, STARTER};
+use faultline_parser::write::{field, literal, run_table};
+use faultline_parser::{Diagnostics, Files, manifest, prose, rules};
+use faultline_run::LinkError;
+use faultline_session::is_protocol;
+use faultline_systems::protocol::FILE as PROTOCOL;
+
+use crate::story::{CLOSING, Story, StoryStep};
+
+/// The number of a story's folder: after those of the course.
+const NUMBER: u32 = 90;
+
+impl Story {
+    /// The name of its folder, e.g. `90-two-leaders`.
+    pub fn slug(&self) -> String {
+        let title = self.title.to_ascii_lowercase();
+        let title = title.trim_start_matches(|c: char| !c.is_ascii_lowercase());
+        let words = title.split(|c: char| !c.is_ascii_alphanumeric());
+        let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+        match words.is_empty() {
+            true => format!("{NUMBER}-story"),
+            false => format!("{NUMBER}-{}", words.join("-")),
+        }
+    }
+
+    /// A lessons folder with this story as its only lesson, on the track of the lesson on which it
+    /// is told.
+    ///
+    /// # Errors
+    /// As [`Story::lesson`].
+    pub fn to_folder(&self, base: &Lesson) -> Result<Files, LinkError> {
+        let (lesson, slug) = (self.lesson(base)?, self.slug());
+        let programs = lesson
+            .steps
+            .iter()
+            .map(|step| (program_file(step), step.action.code.clone()));
+        let opening = match lesson.has_protocol && is_protocol(&lesson.opening.code) {
+            true => PROTOCOL,
+            false => STARTER,
+        };
+        let own = [
+            ("lesson.toml".to_owned(), manifest_of(&lesson)),
+            ("lesson.md".to_owned(), prose_of(&lesson, base)),
+            (opening.to_owned(), lesson.opening.code.clone()),
+        ];
+        let own = own
+            .into_iter()
+            .chain(programs)
+            .filter(|(_, text)| !text.is_empty());
+        let mut files: Files = own
+            .map(|(name, text)| (format!("{slug}/{name}"), text))
+            .collect();
+        let track = [
+            field("id", &*lesson.track),
+            field("title", "Stories"),
+            field("summary", "Your own lessons."),
+        ];
+        files.insert(
+            COURSE_FILE.to_owned(),
+            format!("[[tracks]]\n{}", track.concat()),
+        );
+        Ok(files)
+    }
+
+    /// Reads the one lesson among some files, however deep its folder lies. Its text may link to
+    /// the lessons of a course.
+    ///
+    /// # Errors
+    /// The first thing that is wrong with its files, or that keeps it from being a story.
+    pub fn from_folder(files: &Files, course: &Course) -> Result<Story, String> {
+        let homes = files
+            .keys()
+            .filter_map(|path| path.strip_suffix("lesson.toml"));
+        let homes: Vec<_> = homes
+            .filter(|home| home.is_empty() || home.ends_with('/'))
+            .collect();
+        let [home] = homes[..] else {
+            let count = homes.len();
+            return Err(format!(
+                "it contains {count} lesson.toml files; a story must have exactly one, and a \
+                 lesson.md"
+            ));
+        };
+        let slug = Story::default().slug();
+        let own = files.iter().filter_map(|(path, text)| {
+            let name = path
+                .strip_prefix(home)
+                .filter(|name| *name != COURSE_FILE)?;
+            Some((format!("{slug}/{name}"), text.clone()))
+        });
+        let own: Files = own.collect();
+        let slugs: BTreeSet<_> = course.lessons.iter().map(|one| &*one.slug).collect();
+        let mut faults = Diagnostics::default();
+        let lesson = folder::sort_out(&own, &mut faults)
+            .first()
+            .and_then(|folder| {
+                let manifest = manifest::read(&folder.toml, &mut faults)?;
+                let prose = prose::read(&folder.md, &slugs, &mut faults);
+                rules::check_alone(&manifest, folder, &mut faults);
+                rules::check_steps_match(&manifest, &folder.toml, &prose, &folder.md, &mut faults);
+                let mut lesson = folder::assemble(folder, &manifest, prose);
+                if folder.programs.contains_key(PROTOCOL) {
+                    lesson.opening.code = folder.program(PROTOCOL);
+                }
+                Some(lesson)
+            });
+        if let Some(fault) = faults.sorted().first() {
+            return Err(fault.to_string().replacen(&format!("{slug}/"), "", 1));
+        }
+        story_of(&lesson.unwrap_or_default())
+            .checked()
+            .map_err(|why| why.to_string())
+    }
+}
+
+fn story_of(lesson: &Lesson) -> Story {
+    let steps = lesson.steps.iter().enumerate();
+    let steps = steps.filter(|(_, step)| step.id != CLOSING);
+    let steps = steps.map(|(index, step)| StoryStep {
+        say: plain(&step.say),
+        note: note(step),
+        moment: lesson.moment(index),
+        options: step.options.clone(),
+        answer: step.answer,
+        fingerprint: None,
+    });
+    Story {
+        title: lesson.title.clone(),
+        steps: steps.collect(),
+    }
+}
+
+/// The paragraphs of a step's longer text, as one.
+fn note(step: &Step) -> String {
+    let paragraphs = step.why.iter().filter_map(|block| match block {
+        Block::Paragraph(text) => Some(plain(text)),
+        _ => None,
+    });
+    paragraphs.collect::<Vec<_>>().join(" ")
+}
+
+fn program_file(step: &Step) -> String {
+    format!("after-{}.py", step.id)
+}
+
+/// `lesson.toml`, in the order in which people write it.
+fn manifest_of(lesson: &Lesson) -> String {
+    let mut lines = vec![
+        field("track", &*lesson.track),
+        field("title", &*lesson.title),
+        field("promise", &*lesson.promise),
+        field("teaches", lesson.teaches.clone()),
+        field("minutes", lesson.minutes),
+        field("system", &*lesson.opening.system),
+        field("duration", &*lesson.duration),
+        field("speed", lesson.speed),
+        field("controls", lesson.controls.clone()),
+        field("stacked", lesson.stacked),
+        run_table("opening", &lesson.opening),
+    ];
+    for step in &lesson.steps {
+        let action = &step.action;
+        lines.extend([
+            "\n[[steps]]\n".to_owned(),
+            field("id", &*step.id),
+            field("button", &*action.label),
+            field("options", step.options.clone()),
+            field("answer", step.right().unwrap_or_default()),
+            field("do.play", &*action.play),
+        ]);
+        lines.extend(action.speed.map(|speed| field("do.speed", speed)));
+        lines.extend((!action.code.is_empty()).then(|| field("do.code", program_file(step))));
+        lines.extend(action.run.iter().map(|run| run_table("steps.do.run", run)));
+    }
+    lines.concat()
+}
+
+/// `lesson.md`. What is to be remembered is where the story ends, until its author says more.
+fn prose_of(lesson: &Lesson, base: &Lesson) -> String {
+    let mut parts = vec![literal(&lesson.promise)];
+    let mut remember = String::new();
+    for step in &lesson.steps {
+        let say = plain(&step.say);
+        let heading = format!("## {} {{#{}}}", literal(&step.event), step.id);
+        parts.extend([heading, literal(&say), literal(&note(step))]);
+        if step.id != CLOSING {
+            remember = format!("{say} {}", step.right().unwrap_or_default());
+        }
+    }
+    parts.push(format!("## Recap\n\n{}", literal(remember.trim())));
+    parts.push(format!(
+        "## Read on\n\nThe lesson “{}”\n",
+        literal(&base.title)
+    ));
+    parts.retain(|part| !part.is_empty());
+    parts.join("\n\n")
+}

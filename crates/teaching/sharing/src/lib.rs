@@ -1,0 +1,17 @@
+//! What people share: the page's addresses, and the stories that those can hold.
+//!
+//! With the feature `folders`, a story can also be written as a lesson's folder and read back.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+mod address;
+#[cfg(feature = "folders")]
+mod archive;
+#[cfg(feature = "folders")]
+mod folder;
+mod story;
+
+pub use address::{Address, AddressError};
+#[cfg(feature = "folders")]
+pub use archive::MAX_ARCHIVE_BYTES;
+pub use story::{MAX_NOTE, MAX_STORY_STEPS, Story, StoryStep};

@@ -1,0 +1,227 @@
+//! A story: somebody's own steps through runs of a lesson's system.
+//!
+//! It is shown as a [lesson](Story::lesson), so that whatever shows lessons shows stories.
+
+mod stored;
+
+use faultline_curriculum::{
+    Block, Inline, Lesson, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, Step, text_problem,
+};
+use faultline_run::{Action, LinkError, Run};
+use faultline_session::MAX_END;
+use faultline_sim::Span;
+use serde::{Deserialize, Serialize};
+
+/// Steps of a story.
+pub const MAX_STORY_STEPS: usize = 8;
+/// Characters of a step's note.
+pub const MAX_NOTE: usize = 1_000;
+/// The id of the step that follows a last question, for its answer.
+pub(crate) const CLOSING: &str = "closing";
+/// From one moment to the next it plays for at most so many real seconds.
+const MAX_PLAY_S: f64 = 6.0;
+
+/// A title and a few steps. While it is written it may be anything; a link holds only one that
+/// can be told.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Story {
+    /// What it is called.
+    pub title: String,
+    /// In order.
+    pub steps: Vec<StoryStep>,
+}
+
+/// A sentence about a moment.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct StoryStep {
+    /// The sentence beneath the stage, as plain text.
+    pub say: String,
+    /// More to say, for the speaker and for who asks why; may be empty.
+    pub note: String,
+    /// The run, with its cursor.
+    pub moment: Run,
+    /// Answers to the sentence's question; empty: it asks none.
+    pub options: Vec<String>,
+    /// Index of the right one.
+    pub answer: usize,
+    /// The moment's fingerprint when the author chose it; see [`Story::take_fingerprints`].
+    pub fingerprint: Option<u64>,
+}
+
+impl Story {
+    /// The story without spaces at the ends of its texts and without choices left blank.
+    ///
+    /// # Errors
+    /// What is missing in it or breaks a limit.
+    pub fn checked(&self) -> Result<Story, LinkError> {
+        let title = line("title", &self.title, MAX_TITLE).map_err(LinkError::Story)?;
+        let count = self.steps.len();
+        if !(1..=MAX_STORY_STEPS).contains(&count) {
+            let problem = format!("length is {count} steps; 1 to {MAX_STORY_STEPS} are allowed");
+            return Err(LinkError::Story(problem));
+        }
+        let mut steps: Vec<StoryStep> = Vec::new();
+        for (number, step) in (1..).zip(&self.steps) {
+            let step = step.checked(steps.last());
+            steps.push(step.map_err(|why| LinkError::Story(format!("step {number}: {why}")))?);
+        }
+        Ok(Story { title, steps })
+    }
+
+    /// The story in the place of a lesson, whose controls and faults it keeps.
+    ///
+    /// # Errors
+    /// As [`Story::checked`], and a moment of another system than the lesson's.
+    pub fn lesson(&self, base: &Lesson) -> Result<Lesson, LinkError> {
+        let Story { title, mut steps } = self.checked()?;
+        let mut end_ns = base.duration.parse().map_or(0, Span::as_nanos);
+        for StoryStep { moment, .. } in &mut steps {
+            let (given, allowed) = (&moment.system, &base.opening.system);
+            if given != allowed {
+                let problem = format!("system is {given}; this lesson shows {allowed}");
+                return Err(LinkError::Story(problem));
+            }
+            moment.lesson.clone_from(&base.slug);
+            end_ns = end_ns.max(reach_ns(moment));
+        }
+        let step = |(index, own): (usize, &StoryStep)| {
+            let asks = !own.options.is_empty();
+            let next = steps.get(index + 1).or(asks.then_some(own));
+            let action = next.map(|next| Action {
+                label: if asks { "" } else { "Continue" }.to_owned(),
+                ..way(&own.moment, &next.moment, base.speed)
+            });
+            let note = Block::Paragraph(vec![Inline::Text(own.note.clone())]);
+            Step {
+                id: format!("step-{}", index + 1),
+                event: title.clone(),
+                say: vec![Inline::Text(own.say.clone())],
+                why: (!own.note.is_empty()).then_some(note).into_iter().collect(),
+                options: own.options.clone(),
+                answer: own.answer,
+                action: action.unwrap_or_default(),
+                ..Step::default()
+            }
+        };
+        let mut told: Vec<Step> = steps.iter().enumerate().map(step).collect();
+        if told.last().is_some_and(|last| !last.options.is_empty()) {
+            told.push(Step {
+                id: CLOSING.to_owned(),
+                event: title.clone(),
+                say: vec![Inline::Text("That is the end of the story.".to_owned())],
+                ..Step::default()
+            });
+        }
+        Ok(Lesson {
+            promise: "A story, told step by step on a running system.".to_owned(),
+            minutes: steps.len() as u32,
+            opening: steps[0].moment.clone(),
+            duration: Span::from_nanos(end_ns).to_string(),
+            steps: told,
+            failures: base.failures.clone(),
+            code: base.code.clone(),
+            title,
+            subtitle: String::new(),
+            requires: Vec::new(),
+            ..base.entry()
+        })
+    }
+}
+
+impl StoryStep {
+    fn checked(&self, before: Option<&StoryStep>) -> Result<StoryStep, String> {
+        let say = line("its narration", &self.say, MAX_SENTENCE)?;
+        let note = match self.note.trim() {
+            "" => String::new(),
+            note => line("its note", note, MAX_NOTE)?,
+        };
+        let (options, answer) = self.checked_options()?;
+        self.moment.check_limits().map_err(|why| why.to_string())?;
+        if reach_ns(&self.moment) > MAX_END.as_nanos() {
+            return Err(format!("it is too late in the run; the limit is {MAX_END}"));
+        }
+        if self.moment.code.is_empty() && before.is_some_and(|one| !one.moment.code.is_empty()) {
+            return Err("it has no program; put it before the steps that have one".to_owned());
+        }
+        // What a lesson's folder cannot say of a run.
+        let moment = Run {
+            lesson: String::new(),
+            step: String::new(),
+            steps: 0,
+            ..self.moment.clone()
+        };
+        Ok(StoryStep {
+            say,
+            note,
+            moment,
+            options,
+            answer,
+            fingerprint: self.fingerprint,
+        })
+    }
+
+    /// The choices that are not blank, and the index of the right one among them.
+    fn checked_options(&self) -> Result<(Vec<String>, usize), String> {
+        if self.options.is_empty() {
+            return Ok((Vec::new(), 0));
+        }
+        let written = self.options.iter().filter(|one| !one.trim().is_empty());
+        if !(2..=MAX_OPTIONS).contains(&written.clone().count()) {
+            return Err(format!("a question needs 2 to {MAX_OPTIONS} choices"));
+        }
+        let mut options = Vec::new();
+        for option in written {
+            let option = line("a choice", option, MAX_OPTION)?;
+            if options.contains(&option) {
+                return Err(format!("the choice {option:?} appears twice"));
+            }
+            options.push(option);
+        }
+        let right = self.options.get(self.answer).map_or("", |one| one.trim());
+        let answer = options.iter().position(|one| one == right);
+        Ok((options, answer.ok_or("mark one of its choices as correct")?))
+    }
+}
+
+/// A text of one line, without spaces at its ends.
+fn line(what: &str, text: &str, most: usize) -> Result<String, String> {
+    match text_problem(text.trim(), most) {
+        Some(problem) => Err(format!("{what} {problem}")),
+        None => Ok(text.trim().to_owned()),
+    }
+}
+
+/// The latest time that a run names.
+fn reach_ns(run: &Run) -> u64 {
+    run.commands.iter().map(|one| one.at).fold(run.at, u64::max)
+}
+
+/// From one moment to another: time plays if that leads there, else the stage changes at once.
+fn way(from: &Run, to: &Run, speed: f64) -> Action {
+    let past = |run: &Run| {
+        let mut run = Run {
+            at: 0,
+            ..run.clone()
+        };
+        run.commands.retain(|one| one.at < from.at);
+        run
+    };
+    let mut run = Run {
+        code: String::new(),
+        ..to.clone()
+    };
+    let mut action = Action::default();
+    if to.code != from.code {
+        action.code.clone_from(&to.code);
+    }
+    if to.at > from.at && past(from) == past(to) {
+        let play = Span::from_nanos(to.at - from.at);
+        run.at = from.at;
+        action.play = play.to_string();
+        action.speed = Some(speed.max(play.as_secs_f64() / MAX_PLAY_S));
+    }
+    Action {
+        run: Some(run),
+        ..action
+    }
+}

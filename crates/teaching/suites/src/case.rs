@@ -1,0 +1,112 @@
+//! One run of a scenario: its random choices, made by a seed.
+
+use std::collections::BTreeMap;
+
+use faultline_curriculum::suite::{Scenario, Suite, Value};
+use faultline_run::{RecordingPane, RecordingRequest, Run, TimedCommand, over};
+use faultline_sim::Time;
+
+use crate::nemesis::Nemesis;
+use crate::timeline::{CaseEvent, Timeline};
+
+/// A run without its program.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Case {
+    /// Its seed.
+    pub seed: u64,
+    /// When it ends, nanoseconds.
+    pub until: u64,
+    params: Vec<(String, String)>,
+    pub(crate) events: Vec<CaseEvent>,
+    /// Random faults, which join its events when it first runs.
+    pub(crate) nemesis: Option<Nemesis>,
+}
+
+impl Case {
+    /// Makes a scenario's choices.
+    ///
+    /// # Errors
+    /// A time or a placeholder that cannot be read.
+    pub fn new(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
+        let mut timeline = Timeline::new(scenario, seed);
+        for event in &scenario.timeline {
+            timeline.add(event)?;
+        }
+        let until = timeline.length(match scenario.until.as_str() {
+            "" => &suite.until,
+            until => until,
+        })?;
+        let mut params = |params: &BTreeMap<String, Value>| {
+            let filled =
+                |(name, value): (&String, &Value)| Ok((name.clone(), timeline.fill(&value.0)?));
+            params
+                .iter()
+                .map(filled)
+                .collect::<Result<Vec<_>, String>>()
+        };
+        Ok(Self {
+            seed,
+            until,
+            params: over(&params(&suite.params)?, &params(&scenario.params)?),
+            events: timeline.events,
+            nemesis: timeline.nemesis,
+        })
+    }
+
+    /// The time of its last fault or repair.
+    pub(crate) fn last_fault(&self) -> Time {
+        let commands = self.events.iter().flat_map(|event| &event.commands);
+        let times = commands.filter(|one| one.is_fault()).map(|one| one.at);
+        Time::from_nanos(times.max().unwrap_or_default())
+    }
+
+    /// Its commands in the order they apply.
+    pub fn commands(&self) -> Vec<TimedCommand> {
+        let commands = self.events.iter().flat_map(|event| &event.commands);
+        let mut commands: Vec<_> = commands.cloned().collect();
+        commands.sort_by_key(|command| command.at);
+        commands
+    }
+
+    /// Whether another case has the same parameters and the same commands in the same order.
+    #[doc(hidden)]
+    pub fn differs_only_in_timing(&self, other: &Self) -> bool {
+        let texts = |case: &Self| case.commands().into_iter().map(|command| command.text);
+        self.params == other.params && texts(self).eq(texts(other))
+    }
+
+    /// The nodes that its random faults are aimed at.
+    #[doc(hidden)]
+    pub fn nemesis_targets(&self) -> &[String] {
+        self.nemesis.as_ref().map_or(&[], Nemesis::targets)
+    }
+
+    /// The run of a program, as the engine takes it.
+    pub fn request(&self, suite: &Suite, code: &str) -> RecordingRequest {
+        let commands = self.commands().into_iter();
+        RecordingRequest {
+            system: suite.system.clone(),
+            code: code.to_owned(),
+            seed: self.seed,
+            until: self.until,
+            panes: vec![RecordingPane {
+                params: self.params.clone(),
+                commands: commands.map(|one| (one.at, one.text)).collect(),
+            }],
+            protocol: suite.protocol.clone(),
+        }
+    }
+
+    /// The same run as a link holds it, with the cursor at a time.
+    pub(crate) fn run(&self, suite: &Suite, code: &str, at: u64) -> Run {
+        Run {
+            lesson: suite.lesson.clone(),
+            step: suite.step.clone(),
+            params: self.params.clone(),
+            code: code.to_owned(),
+            commands: self.commands(),
+            at,
+            ..Run::of_system(&suite.system, self.seed)
+        }
+    }
+}

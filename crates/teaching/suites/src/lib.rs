@@ -1,0 +1,18 @@
+//! Running an exercise's test suite on a learner's program; see `docs/tests.md`.
+//!
+//! [`Testing`] makes one run at a time and keeps a report. The page's worker, `faultline grade` and
+//! the lint all use it, and only counted steps and runs decide a verdict, so they agree.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+mod aftershocks;
+mod case;
+mod judge;
+mod nemesis;
+mod occasion;
+mod shrink;
+mod testing;
+mod timeline;
+
+pub use case::Case;
+pub use testing::Testing;

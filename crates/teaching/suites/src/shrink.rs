@@ -1,0 +1,101 @@
+//! Removing the faults that a failure does not need, in the manner of delta debugging.
+
+use faultline_curriculum::suite::{Failure, Kind};
+use faultline_sim::Time;
+
+use crate::case::Case;
+use crate::timeline::CaseEvent;
+
+/// The most runs that shrinking one failure may take.
+const RUNS_MAX: u32 = 20;
+
+/// A failing case on its way to a smaller one.
+pub(crate) struct Shrinking {
+    case: Case,
+    kind: Kind,
+    /// The next attempt removes `size` of the removable events, beginning with this one.
+    from: usize,
+    size: usize,
+    runs: u32,
+    /// When it fails, until the events that begin later have been tried.
+    failed_at: Option<u64>,
+}
+
+impl Shrinking {
+    pub fn new(case: Case, failure: &Failure) -> Self {
+        let mut shrinking = Self {
+            case,
+            kind: failure.kind,
+            from: 0,
+            size: 0,
+            runs: 0,
+            failed_at: Some(Time::from_millis(failure.at_ms).as_nanos()),
+        };
+        shrinking.size = shrinking.removable().len();
+        shrinking
+    }
+
+    /// Without its repair, a fault would go on for ever, and no program could be live or efficient.
+    /// Safety holds whatever the faults are.
+    fn removable(&self) -> Vec<usize> {
+        let is_removable = |event: &CaseEvent| {
+            event.is_repaired
+                || self.kind <= Kind::Safety && event.commands.iter().all(|one| one.is_fault())
+        };
+        let events = self.case.events.iter().enumerate();
+        let removable = events.filter(|(_, event)| is_removable(event));
+        // Late events are the likeliest to be irrelevant.
+        removable.map(|(index, _)| index).rev().collect()
+    }
+
+    /// Random faults go on long after a failure, and one run can remove all of those.
+    fn without_later_events(&self) -> Option<Case> {
+        let (failed_at, mut smaller) = (self.failed_at?, self.case.clone());
+        for index in self.removable() {
+            if smaller.events[index]
+                .commands
+                .iter()
+                .all(|one| one.at > failed_at)
+            {
+                smaller.events.remove(index);
+            }
+        }
+        (smaller != self.case).then_some(smaller)
+    }
+
+    /// The next case to try; none if this is as small as it gets.
+    pub fn next(&mut self) -> Option<Case> {
+        if let Some(smaller) = self.without_later_events() {
+            self.runs += 1;
+            return Some(smaller);
+        }
+        self.failed_at = None;
+        let removable = self.removable();
+        if self.from >= removable.len() {
+            self.from = 0;
+            self.size = match self.size.min(removable.len()) {
+                0 | 1 => 0,
+                size => size.div_ceil(2),
+            };
+        }
+        if self.size == 0 || self.runs == RUNS_MAX {
+            return None;
+        }
+        self.runs += 1;
+        let mut smaller = self.case.clone();
+        for index in removable.into_iter().skip(self.from).take(self.size) {
+            smaller.events.remove(index);
+        }
+        Some(smaller)
+    }
+
+    /// Takes the case from [`next`](Self::next) if it failed in the same way.
+    pub fn take(&mut self, still_failing: Option<Case>) {
+        let was_trimming = self.failed_at.take().is_some();
+        match still_failing {
+            Some(smaller) => self.case = smaller,
+            None if was_trimming => {}
+            None => self.from += self.size,
+        }
+    }
+}

@@ -1,0 +1,175 @@
+//! A suite being run, one run at a time, so that results can be shown as they arrive.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use faultline_curriculum::suite::{Failure, Kind, Options, Report, Row, SEARCH, Suite, Verdict};
+use faultline_run::Runner;
+
+use crate::case::Case;
+use crate::judge::Subject;
+use crate::shrink::Shrinking;
+
+/// The distance between the first seeds of two rounds.
+const SEEDS_PER_ROUND: u64 = 1_000;
+
+/// A suite being run.
+pub struct Testing {
+    subject: Subject,
+    fail_fast: bool,
+    rows: Vec<Row>,
+    /// The runs still to be made, each with its row.
+    queue: VecDeque<(usize, Case)>,
+    shrinking: Option<(usize, Shrinking)>,
+    /// The worst verdict so far of each kind of requirement.
+    kinds: BTreeMap<Kind, Verdict>,
+}
+
+impl Testing {
+    /// Plans the runs of a program.
+    ///
+    /// # Errors
+    /// A scenario that cannot be read. A suite that has been compiled has none.
+    pub fn new(suite: Suite, code: &str, options: &Options) -> Result<Self, String> {
+        let mut scenarios = suite.scenarios.clone();
+        scenarios.extend(suite.search_scenario().filter(|_| !options.skip_search));
+        scenarios.retain(|scenario| options.only.is_empty() || scenario.id == options.only);
+        let mut firsts = vec![1, u64::from(options.round) * SEEDS_PER_ROUND + 1];
+        firsts.dedup();
+        let (mut rows, mut queue) = (Vec::new(), Vec::new());
+        for (index, scenario) in scenarios.into_iter().enumerate() {
+            let is_search = scenario.id == SEARCH;
+            let count = options.seeds.filter(|_| !is_search).or(scenario.seeds);
+            let seeds: Vec<u64> = match scenario.seed {
+                Some(seed) => vec![seed],
+                None => (firsts.iter())
+                    .flat_map(|first| (*first..).take(count.unwrap_or(suite.seeds) as usize))
+                    .collect(),
+            };
+            for (column, seed) in seeds.iter().enumerate() {
+                let case = Case::new(&suite, &scenario, *seed)?;
+                queue.push(((is_search, column), index, case));
+            }
+            rows.push(Row {
+                id: scenario.id,
+                name: scenario.name,
+                detail: scenario.detail,
+                seeds,
+                runs: Vec::new(),
+                failure: None,
+            });
+        }
+        // Every scenario gets its first seed before any gets its second: failures show sooner.
+        queue.sort_by_key(|(order, ..)| *order);
+        let kinds = suite.requirements.iter();
+        Ok(Self {
+            kinds: kinds.map(|one| (one.kind, Verdict::Passed)).collect(),
+            subject: Subject {
+                suite,
+                code: code.to_owned(),
+            },
+            fail_fast: options.fail_fast,
+            rows,
+            queue: queue
+                .into_iter()
+                .map(|(_, row, case)| (row, case))
+                .collect(),
+            shrinking: None,
+        })
+    }
+
+    /// Makes all remaining runs.
+    pub fn finish(mut self, runner: &dyn Runner) -> Report {
+        while self.advance(runner) {}
+        self.report()
+    }
+
+    /// Makes the next run; false if there was none.
+    pub fn advance(&mut self, runner: &dyn Runner) -> bool {
+        self.shrink(runner) || self.test(runner)
+    }
+
+    /// The results so far.
+    pub fn report(&self) -> Report {
+        let is_judged = |row: &Row| {
+            let error = row.failure.as_ref().filter(|one| one.kind == Kind::Error);
+            row.runs.len() == row.seeds.len() && error.is_none()
+        };
+        let mut kinds = self.kinds.clone();
+        for requirement in &self.subject.suite.requirements {
+            let mut rows = self.rows.iter();
+            if rows.any(|row| requirement.applies_to(&row.id) && !is_judged(row)) {
+                worsen(&mut kinds, requirement.kind, Verdict::Undecided);
+            }
+        }
+        let verdicts = self.rows.iter().map(Row::verdict);
+        Report {
+            verdict: verdicts.max().unwrap_or(Verdict::Undecided),
+            kinds,
+            rows: self.rows.clone(),
+            is_over: self.queue.is_empty() && self.shrinking.is_none(),
+        }
+    }
+
+    fn test(&mut self, runner: &dyn Runner) -> bool {
+        let Some((index, mut case)) = self.queue.pop_front() else {
+            return false;
+        };
+        let row = &mut self.rows[index];
+        let attempt = (row.id == SEARCH).then_some(case.seed);
+        let outcome = self.subject.run(runner, &row.id, &mut case, attempt);
+        for failure in outcome
+            .failures
+            .iter()
+            .filter(|one| one.kind != Kind::Error)
+        {
+            worsen(&mut self.kinds, failure.kind, failure.verdict);
+        }
+        let Some(failure) = outcome.failures.into_iter().next() else {
+            row.runs.push(Verdict::Passed);
+            return true;
+        };
+        row.runs.push(failure.verdict);
+        let (kind, has_failed) = (failure.kind, failure.verdict == Verdict::Failed);
+        let is_last = has_failed && self.fail_fast || !outcome.has_started || outcome.is_exhausted;
+        if (row.failure.as_ref()).is_none_or(|known| failure.rank() < known.rank()) {
+            if has_failed && !is_last {
+                self.shrinking = Some((index, Shrinking::new(case, &failure)));
+            }
+            row.failure = Some(failure);
+        }
+        // More seeds would repeat an error, and the search has nothing to add to a safety violation.
+        let rows = &self.rows;
+        self.queue.retain(|(other, _)| {
+            let is_pointless = kind == Kind::Error && *other == index
+                || kind <= Kind::Safety && has_failed && rows[*other].id == SEARCH;
+            !is_last && !is_pointless
+        });
+        true
+    }
+
+    fn shrink(&mut self, runner: &dyn Runner) -> bool {
+        let Some((index, mut shrinking)) = self.shrinking.take() else {
+            return false;
+        };
+        let Some(mut smaller) = shrinking.next() else {
+            return true;
+        };
+        let row = &mut self.rows[index];
+        let outcome = self.subject.run(runner, &row.id, &mut smaller, None);
+        let is_alike = |failure: &Failure| {
+            (row.failure.as_ref()).is_some_and(|known| {
+                known.rank() == failure.rank() && known.expected == failure.expected
+            })
+        };
+        let failure = outcome.failures.into_iter().find(is_alike);
+        shrinking.take(failure.is_some().then_some(smaller));
+        row.failure = failure.or(row.failure.take());
+        self.shrinking = Some((index, shrinking));
+        true
+    }
+}
+
+fn worsen(kinds: &mut BTreeMap<Kind, Verdict>, kind: Kind, verdict: Verdict) {
+    let known = kinds.entry(kind).or_insert(verdict);
+    *known = verdict.max(*known);
+}

@@ -1,0 +1,14 @@
+//! The error of planning or running a sweep.
+
+use std::fmt::Display;
+
+/// Why a sweep cannot be run, in one line.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+#[error("{0}")]
+pub struct SweepError(pub(crate) String);
+
+impl SweepError {
+    pub(crate) fn of(why: impl Display) -> Self {
+        Self(why.to_string())
+    }
+}

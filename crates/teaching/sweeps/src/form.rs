@@ -1,0 +1,339 @@
+//! The fields of *What if?*, and the sweep that they describe.
+
+use faultline_run::Run;
+use faultline_session::Session;
+use faultline_sim::{Span, Time};
+use faultline_systems::{
+    MetricSpec, MetricValue, ParamSpec, SystemInfo, Value, Values, first_sweep,
+};
+
+use crate::error::SweepError;
+use crate::plan::{Plan, param_named};
+use crate::suggest::{ALONG_AXIS, FOR_LINES, values_around};
+use crate::values::magnitude;
+use crate::words::{metric_label, with_unit};
+
+/// The choice of lines that keeps an author's own.
+const OWN_LINES: &str = "*";
+/// Seeds at first: Python is much slower than Rust.
+const SEEDS: u64 = 5;
+const SEEDS_WITH_PROGRAM: u64 = 2;
+/// A metric of each node is offered for this many nodes.
+const MAX_NODES: usize = 9;
+/// The least time that a run goes on after its last command.
+const AFTERMATH: Span = Span::from_secs(2);
+
+/// A field of the [`Form`].
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[non_exhaustive]
+pub enum Field {
+    /// What is plotted.
+    Metric,
+    /// The parameter of the horizontal axis.
+    Param,
+    /// Its values.
+    Values,
+    /// The parameter of the lines; may be empty.
+    By,
+    /// Its values.
+    ByValues,
+    /// The number of seeds.
+    Seeds,
+    /// The length of each run.
+    Until,
+}
+
+/// A sweep being edited, as the text of each field.
+pub struct Form {
+    system: &'static SystemInfo,
+    /// What it began with: the base run, and perhaps an author's lines and labels.
+    first: Plan,
+    metrics: Vec<(String, String)>,
+    texts: [String; Field::Until as usize + 1],
+}
+
+impl Form {
+    /// Suggests a sweep of the run on the stage.
+    pub fn suggested(session: &Session) -> Self {
+        let (system, run) = (session.system(), session.edits());
+        let last = run
+            .commands
+            .last()
+            .map_or(0, |last| last.at + AFTERMATH.as_nanos());
+        let first = Plan {
+            seeds: if run.code.is_empty() {
+                SEEDS
+            } else {
+                SEEDS_WITH_PROGRAM
+            },
+            run: Run {
+                at: session.duration().as_nanos().max(last),
+                steps: 0,
+                ..run
+            },
+            ..Plan::default()
+        };
+        let mut form = Self::of(session, first);
+        let is_number = |spec: &&ParamSpec| magnitude(&spec.kind.default_value()).is_some();
+        let params = form.params();
+        let against = params
+            .iter()
+            .copied()
+            .find(is_number)
+            .or(params.first().copied());
+        let by = params
+            .iter()
+            .copied()
+            .find(|spec| !is_number(spec) && Some(*spec) != against);
+        let name = |spec: Option<&'static ParamSpec>| spec.map_or("", |spec| spec.name);
+        let (metric, against, by) = match first_sweep(system.name) {
+            Some(sweep) => (sweep.metric, sweep.against, sweep.by),
+            None => ("", name(against), name(by)),
+        };
+        let metric = form
+            .metrics
+            .iter()
+            .find(|(name, _)| name == metric)
+            .or(form.metrics.first());
+        form.set(Field::Metric, &metric.cloned().unwrap_or_default().0);
+        form.vary(Field::Param, Field::Values, against);
+        // Runs that are being compared already make the lines.
+        if session.pane_count() == 1 {
+            form.vary(Field::By, Field::ByValues, by);
+        }
+        form
+    }
+
+    /// The fields of a given sweep of a session's system.
+    pub fn of(session: &Session, plan: Plan) -> Self {
+        let is_own = plan
+            .lines
+            .iter()
+            .any(|line| !line.set.is_empty() || !line.title.is_empty());
+        let (by, by_values) = match plan.second_param() {
+            Some(param) => (
+                param,
+                plan.lines.iter().map(|line| &*line.set[0].1).collect(),
+            ),
+            None => (if is_own { OWN_LINES } else { "" }, Vec::new()),
+        };
+        Self {
+            system: session.system(),
+            metrics: metrics(session, &plan.metric),
+            texts: [
+                plan.metric.clone(),
+                plan.param.clone(),
+                plan.values.join(", "),
+                by.to_owned(),
+                by_values.join(", "),
+                plan.seeds.to_string(),
+                Time::from_nanos(plan.run.at).to_string(),
+            ],
+            first: plan,
+        }
+    }
+
+    /// A field's text.
+    pub fn get(&self, field: Field) -> &str {
+        &self.texts[field as usize]
+    }
+
+    /// Changes a field. Another parameter brings its own values with it.
+    pub fn set(&mut self, field: Field, text: &str) {
+        text.trim().clone_into(&mut self.texts[field as usize]);
+        match field {
+            Field::Param => {
+                self.set(Field::Values, &self.values_for(text, ALONG_AXIS));
+                if self
+                    .choices(Field::By)
+                    .iter()
+                    .all(|(name, _)| name != self.get(Field::By))
+                {
+                    self.set(Field::By, "");
+                }
+            }
+            Field::By => self.set(Field::ByValues, &self.values_for(text, FOR_LINES)),
+            _ => {}
+        }
+    }
+
+    fn vary(&mut self, param: Field, values: Field, text: &str) {
+        match text.split_once('=') {
+            Some((name, own)) => {
+                self.set(param, name);
+                self.set(values, &own.replace(',', ", "));
+            }
+            None => self.set(param, text),
+        }
+    }
+
+    /// Whether a field applies at all.
+    pub fn has(&self, field: Field) -> bool {
+        field != Field::ByValues || !matches!(self.get(Field::By), "" | OWN_LINES)
+    }
+
+    /// The values and labels from which a field is chosen; none for one that is typed.
+    pub fn choices(&self, field: Field) -> Vec<(String, String)> {
+        let param = self.get(Field::Param);
+        let params = self
+            .params()
+            .into_iter()
+            .map(|spec| (spec.name, spec.label));
+        let choices: Vec<_> = match field {
+            Field::Metric => return self.metrics.clone(),
+            Field::Param => params.collect(),
+            Field::By => {
+                let Plan { lines, run, .. } = &self.first;
+                let has_own = self.first.second_param().is_none()
+                    && lines
+                        .iter()
+                        .any(|line| !line.set.is_empty() || !line.title.is_empty())
+                    && lines
+                        .iter()
+                        .flat_map(|line| &line.set)
+                        .all(|(name, _)| name != param);
+                let plain = if run.panes.len() > 1 {
+                    "Compared run"
+                } else {
+                    "(one line only)"
+                };
+                let own = has_own.then_some((OWN_LINES, "Variant"));
+                [("", plain)]
+                    .into_iter()
+                    .chain(own)
+                    .chain(params.filter(|(name, _)| *name != param))
+                    .collect()
+            }
+            _ => Vec::new(),
+        };
+        choices
+            .into_iter()
+            .map(|(name, label)| (name.to_owned(), label.to_owned()))
+            .collect()
+    }
+
+    /// What the chosen metric means.
+    pub fn help(&self) -> &'static str {
+        let spec = self
+            .system
+            .metrics
+            .iter()
+            .find(|spec| spec.describes(self.get(Field::Metric)));
+        spec.map_or("", |spec| spec.help)
+    }
+
+    /// The sweep that the fields describe.
+    ///
+    /// # Errors
+    /// What is wrong with a field, or that the sweep is too large.
+    pub fn plan(&self) -> Result<Plan, SweepError> {
+        let [metric, param, values, by, by_values, seeds, until] = &self.texts;
+        if self.system.params.is_empty() {
+            return Err(SweepError::of("this system has no parameters to vary"));
+        }
+        let seeds = seeds
+            .parse()
+            .map_err(|_| SweepError::of("the number of seeds must be a whole number"))?;
+        let until = until
+            .parse::<Time>()
+            .or_else(|why| format!("{until}s").parse().map_err(|_| why));
+        let run = Run {
+            at: until.map_err(SweepError::of)?.as_nanos(),
+            ..self.first.run.clone()
+        };
+        let mut plan = Plan {
+            seeds,
+            ..Plan::new(self.system, run, (param, values), metric)?
+        };
+        match by.as_str() {
+            "" => {}
+            OWN_LINES => plan.lines.clone_from(&self.first.lines),
+            by => plan = plan.by(self.system, (by, by_values))?,
+        }
+        self.keep_style(&mut plan);
+        plan.check(self.system)?;
+        Ok(plan)
+    }
+
+    /// Keeps as much of an author's labelling as is still true.
+    fn keep_style(&self, plan: &mut Plan) {
+        let (first, style) = (&self.first, self.first.style.clone());
+        // Ticks such as "80%", and levels such as a capacity, depend on the other parameters.
+        let has_same_lines = plan.lines == first.lines;
+        if has_same_lines && (&plan.param, &plan.values) == (&first.param, &first.values) {
+            (plan.style.x, plan.style.ticks, plan.style.selected) =
+                (style.x, style.ticks, style.selected);
+            if plan.metric == first.metric
+                && (plan.seeds, plan.run.at) == (first.seeds, first.run.at)
+            {
+                return plan.style.clone_from(&first.style);
+            }
+        }
+        match plan.metric == first.metric {
+            true => (plan.style.y, plan.style.scale) = (style.y, style.scale),
+            false => plan.lines.iter_mut().for_each(|line| line.metric = None),
+        }
+    }
+
+    /// The system's parameters, those of its playground first.
+    fn params(&self) -> Vec<&'static ParamSpec> {
+        let main = self.system.playground.params;
+        let first = main
+            .iter()
+            .filter_map(|name| param_named(self.system, name).ok());
+        first
+            .chain(
+                self.system
+                    .params
+                    .iter()
+                    .filter(|spec| !main.contains(&spec.name)),
+            )
+            .collect()
+    }
+
+    fn values_for(&self, param: &str, count: u32) -> String {
+        let (system, run) = (self.system, &self.first.run);
+        let now = Values::parse(system.params, &run.params)
+            .unwrap_or_else(|_| Values::defaults(system.params));
+        let Some((spec, current)) = now.iter().find(|(spec, _)| spec.name == param) else {
+            return String::new();
+        };
+        let can_run = |text: &String| {
+            let (mut values, code) = (now.clone(), system.code.as_ref());
+            let has_program = !run.code.is_empty() || system.protocol.is_some();
+            values.set(param, text).is_ok()
+                && (has_program || code.is_none_or(|code| (code.needs)(&values).is_none()))
+        };
+        let values = values_around(spec, current, count);
+        values
+            .iter()
+            .map(Value::to_string)
+            .filter(can_run)
+            .collect::<Vec<_>>()
+            .join(", ")
+    }
+}
+
+/// The name and label of every metric that can be plotted.
+fn metrics(session: &Session, chosen: &str) -> Vec<(String, String)> {
+    let now = session.lab(0).metrics();
+    let of_spec = |spec: &MetricSpec| {
+        let found = || now.iter().filter(|(name, _)| spec.describes(name));
+        let mut names: Vec<String> = match spec.name.contains('<') {
+            _ if found().any(|(_, value)| matches!(value, MetricValue::Text(_))) => Vec::new(),
+            true => found()
+                .take(MAX_NODES)
+                .map(|(name, _)| name.to_string())
+                .collect(),
+            false => vec![spec.name.to_owned()],
+        };
+        if spec.describes(chosen) && names.iter().all(|name| name != chosen) {
+            names.push(chosen.to_owned());
+        }
+        let unit = spec.unit;
+        names
+            .into_iter()
+            .map(move |name| (name.clone(), with_unit(&metric_label(&name, unit), unit)))
+    };
+    session.system().metrics.iter().flat_map(of_spec).collect()
+}

@@ -1,0 +1,150 @@
+//! Many runs at once: one run over many seeds, or a metric against a parameter.
+//!
+//! A [`Plan`] says what to vary, and [`Curves`] lists its runs, takes their results and presents
+//! them. The command line, the page's workers and lint perform the runs in their own ways, but all
+//! summarise them with the same code, and so arrive at the same figures. See `docs/cli.md`.
+//!
+//! This crate is internal: `faultline-course` re-exports what is promised to others.
+
+mod curves;
+mod early_ends;
+mod error;
+mod form;
+mod link;
+mod perform;
+mod picture;
+#[doc(hidden)]
+pub mod plan;
+pub mod ranking;
+pub mod statistics;
+mod suggest;
+mod tables;
+mod unfinished;
+#[doc(hidden)]
+pub mod values;
+mod words;
+
+pub use curves::Curves;
+pub use early_ends::{EarlyEnds, Unfinished};
+pub use error::SweepError;
+pub use form::{Field, Form};
+pub use perform::perform;
+pub use plan::{Plan, StepSweep};
+pub use words::Stop;
+
+use std::ops::RangeInclusive;
+
+use faultline_run::RunError;
+use faultline_session::Session;
+use faultline_session::samples::{Number, seek_all};
+use faultline_sim::Time;
+use faultline_systems::Lab;
+use litemap::LiteMap;
+
+use crate::statistics::{Summary, summarise};
+
+pub use faultline_run::outcome::{Numbers, SeedResult, is_metric, numbers};
+
+/// Starting a run takes about as long as so many events.
+const START_EVENTS: u64 = 200;
+
+/// A metric over all seeds.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Metric {
+    /// Its name.
+    pub name: String,
+    /// Every value is a count.
+    pub whole: bool,
+    /// Its distribution.
+    pub summary: Summary,
+}
+
+/// The numeric metrics of a pane, in the order in which the runs first gave them. A run that
+/// [ended early](EarlyEnds) gives only those that reflect its failure.
+pub fn metrics(outcomes: &[SeedResult], pane: usize) -> Vec<Metric> {
+    let mut names: Vec<&str> = Vec::new();
+    let mut values: LiteMap<&str, Vec<(u64, Number)>> = LiteMap::new();
+    for outcome in outcomes {
+        let numbers = outcome.panes.get(pane).into_iter().flatten();
+        for (name, number) in numbers.filter(|(name, _)| is_metric(name)) {
+            let seen = values.entry(name).or_default();
+            if seen.is_empty() {
+                names.push(name);
+            }
+            seen.push((outcome.seed, *number));
+        }
+    }
+    let metric = |name: &str| {
+        let numbers = &values[&name];
+        let pairs: Vec<_> = numbers
+            .iter()
+            .map(|(seed, number)| (*seed, number.value()))
+            .collect();
+        Some(Metric {
+            name: name.to_owned(),
+            whole: numbers
+                .iter()
+                .all(|(_, number)| matches!(number, Number::Int(_))),
+            summary: summarise(&pairs)?,
+        })
+    };
+    names.into_iter().filter_map(metric).collect()
+}
+
+/// Starts all panes of a run with a seed.
+type Start = Box<dyn Fn(u64) -> Result<Vec<Lab>, RunError>>;
+
+/// A session's run over many seeds, in bites. A run with a program is for its engine: see
+/// [`Session::recording_of_seeds`].
+pub struct Sweep {
+    start: Start,
+    seeds: RangeInclusive<u64>,
+    until: Time,
+    /// The run on its way, with its seed.
+    now: Option<(u64, Vec<Lab>)>,
+    outcomes: Vec<SeedResult>,
+}
+
+impl Sweep {
+    /// Begins: the run as it is now, each time with another seed and up to the same moment.
+    pub fn new(session: &Session, seeds: RangeInclusive<u64>, until: Time) -> Self {
+        Self {
+            start: Box::new(session.factory()),
+            seeds,
+            until,
+            now: None,
+            outcomes: Vec::new(),
+        }
+    }
+
+    /// Goes on by about `max_events` events; true when all seeds are through.
+    ///
+    /// # Errors
+    /// A command that is refused under a seed.
+    pub fn step(&mut self, max_events: u64) -> Result<bool, RunError> {
+        let mut left = max_events.max(1);
+        while left > 0 {
+            let (seed, mut labs) = match self.now.take() {
+                Some(now) => now,
+                None => match self.seeds.next() {
+                    Some(seed) => (seed, (self.start)(seed)?),
+                    None => return Ok(true),
+                },
+            };
+            if !seek_all(&mut labs, self.until, &mut left) {
+                self.now = Some((seed, labs));
+                return Ok(false);
+            }
+            let outcome = SeedResult::at(seed, labs.iter());
+            self.outcomes.push(outcome);
+            // Also a run without any event takes a while to start.
+            left = left.saturating_sub(START_EVENTS);
+        }
+        Ok(self.now.is_none() && self.seeds.is_empty())
+    }
+
+    /// The runs that are through.
+    pub fn outcomes(&self) -> &[SeedResult] {
+        &self.outcomes
+    }
+}

@@ -1,0 +1,103 @@
+//! Performing the runs of a sweep.
+
+use std::sync::{Mutex, PoisonError};
+
+use faultline_curriculum::Course;
+use faultline_run::{Engine, RecordingRequest};
+use faultline_session::Session;
+use faultline_sim::Time;
+use faultline_systems::text::grouped;
+use faultline_systems::{SystemInfo, find};
+
+use crate::{Curves, Numbers, Plan, SweepError, numbers};
+
+/// The most events of one run.
+const MAX_EVENTS: u64 = 200_000_000;
+/// How many sweeps [`Curves::compute`] remembers.
+const REMEMBERED: usize = 32;
+
+/// The metrics at the end of a run that has no program.
+///
+/// # Errors
+/// A command that is refused, parameters that need a program, or too many events.
+pub fn perform(
+    system: &'static SystemInfo,
+    request: &RecordingRequest,
+) -> Result<Numbers, SweepError> {
+    let mut lab = request.start(&[system], 0, None).map_err(SweepError::of)?;
+    if let Some(function) = system
+        .code
+        .as_ref()
+        .and_then(|code| (code.needs)(lab.values()))
+    {
+        return Err(SweepError(format!(
+            "this run needs a program that defines {function}"
+        )));
+    }
+    let has_ended = lab
+        .seek(Time::from_nanos(request.until), MAX_EVENTS)
+        .reached;
+    has_ended.then(|| numbers(&lab)).ok_or_else(too_long)
+}
+
+fn too_long() -> SweepError {
+    SweepError(format!(
+        "this run takes more than {} events",
+        grouped(MAX_EVENTS)
+    ))
+}
+
+impl Curves {
+    /// Performs a whole sweep. The latest are remembered,
+    /// since lint, the article and every rebuild of a preview ask for the same ones.
+    ///
+    /// # Errors
+    /// What is wrong with the plan, or with the first run that fails.
+    pub fn compute(plan: Plan, engine: Option<&dyn Engine>) -> Result<Self, SweepError> {
+        static KNOWN: Mutex<Vec<Curves>> = Mutex::new(Vec::new());
+        let known = || KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+        let name = &plan.run.system;
+        let system =
+            find(name).ok_or_else(|| SweepError(format!("there is no system {name:?}")))?;
+        let mut curves = Self::new(system, plan)?;
+        for other in known()
+            .iter()
+            .filter(|other| other.system.source() == system.source())
+        {
+            curves.reuse(other);
+        }
+        if curves.pending().next().is_some() {
+            for (run, numbers) in curves.perform_all(engine)?.into_iter().enumerate() {
+                curves.record(run, Ok(numbers));
+            }
+            let mut known = known();
+            known.insert(0, curves.clone());
+            known.truncate(REMEMBERED);
+        }
+        Ok(curves)
+    }
+
+    fn perform_all(&self, engine: Option<&dyn Engine>) -> Result<Vec<Numbers>, SweepError> {
+        let one = |run| {
+            let numbers = match (self.has_program(), engine) {
+                (false, _) => perform(self.system, &self.request(run)),
+                (true, Some(engine)) => self.perform_with(engine, run),
+                (true, None) => return Err(SweepError::of("the sweep needs the Python engine")),
+            };
+            numbers.map_err(|why| SweepError(format!("with {}: {why}", self.run_name(run))))
+        };
+        (0..self.run_count()).map(one).collect()
+    }
+
+    fn perform_with(&self, engine: &dyn Engine, run: usize) -> Result<Numbers, SweepError> {
+        let session = Session::open_among(&[self.system], &Course::default(), self.run(run));
+        let mut session = session.map_err(SweepError::of)?;
+        let recorded = engine.record(&self.request(run));
+        let recorded = recorded.map_err(|why| SweepError(format!("the program fails at {why}")))?;
+        session.play(recorded).map_err(SweepError::of)?;
+        let has_ended = session.settle(MAX_EVENTS).reached;
+        has_ended
+            .then(|| numbers(session.lab(0)))
+            .ok_or_else(too_long)
+    }
+}

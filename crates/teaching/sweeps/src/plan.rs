@@ -1,0 +1,370 @@
+//! What a sweep runs and plots, as plain data.
+
+use faultline_curriculum::text_problem;
+use faultline_input::nearest::did_you_mean;
+use faultline_run::error::listed;
+use faultline_run::{Panes, Run, TimedCommand, over};
+use faultline_systems::text::{excerpt, grouped};
+use faultline_systems::{MetricValue, ParamSpec, SystemInfo, Values};
+use serde::{Deserialize, Serialize};
+
+use crate::error::SweepError;
+use crate::values::{self, magnitude};
+
+const MAX_LINES: usize = 16;
+/// The most runs: values times lines times seeds.
+const MAX_RUNS: u64 = 10_000;
+const MAX_LEVELS: usize = 4;
+/// Characters of a label, and of the caption.
+const MAX_LABEL: usize = 100;
+const MAX_CAPTION: usize = 400;
+
+/// A metric against a parameter: one run for each value, line and seed.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Plan {
+    /// It has the first seed, and its cursor is where the metric is read.
+    #[doc(hidden)]
+    pub run: Run,
+    #[doc(hidden)]
+    pub seeds: u64,
+    #[doc(hidden)]
+    pub param: String,
+    #[doc(hidden)]
+    pub values: Vec<String>,
+    #[doc(hidden)]
+    pub metric: String,
+    #[doc(hidden)]
+    pub lines: Vec<Variant>,
+    #[doc(hidden)]
+    pub style: Style,
+}
+
+/// How the runs of one line differ from the base run.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Variant {
+    /// Empty to name it after what it sets.
+    pub title: String,
+    pub pane: u8,
+    pub set: Vec<(String, String)>,
+    pub metric: Option<String>,
+    pub colour: Option<u8>,
+}
+
+/// What an author has chosen about the chart. Everything else follows from the system.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Style {
+    pub x: AxisStyle,
+    pub y: AxisStyle,
+    pub ticks: Vec<String>,
+    pub scale: Option<f64>,
+    pub range: Option<(f64, f64)>,
+    pub levels: Vec<(String, f64)>,
+    pub selected: Option<u32>,
+    pub caption: String,
+    pub hides_theory: bool,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct AxisStyle {
+    pub label: String,
+    pub unit: Option<String>,
+    pub log: Option<bool>,
+}
+
+/// A sweep that takes the stage during a lesson's step.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct StepSweep {
+    /// The step's id.
+    pub step: String,
+    /// The sweep.
+    pub plan: Plan,
+}
+
+impl StepSweep {
+    #[doc(hidden)]
+    pub fn new(step: String, plan: Plan) -> Self {
+        Self { step, plan }
+    }
+}
+
+impl Plan {
+    /// Varies a parameter of a run over values such as `1,2,5` or `10..90:20`, and reads a metric
+    /// at the run's cursor. Each pane of the run becomes a line.
+    ///
+    /// # Errors
+    /// An unknown parameter, or values that it does not allow.
+    pub fn new(
+        system: &SystemInfo,
+        run: Run,
+        (param, values): (&str, &str),
+        metric: &str,
+    ) -> Result<Self, SweepError> {
+        let mut plan = Self {
+            run,
+            seeds: 1,
+            param: param.to_owned(),
+            values: values::ascending(param_named(system, param)?, values)?,
+            metric: metric.to_owned(),
+            ..Self::default()
+        };
+        plan.lines = plan.pane_lines("");
+        Ok(plan)
+    }
+
+    /// Draws a line for each value of a second parameter.
+    ///
+    /// # Errors
+    /// As [`Plan::new`].
+    pub fn by(
+        mut self,
+        system: &SystemInfo,
+        (param, values): (&str, &str),
+    ) -> Result<Self, SweepError> {
+        let values = values::read(param_named(system, param)?, values)?;
+        self.lines.clear();
+        for pane in self.pane_lines(param) {
+            self.lines.extend(values.iter().map(|value| Variant {
+                set: vec![(param.to_owned(), value.to_string())],
+                ..pane.clone()
+            }));
+        }
+        Ok(self)
+    }
+
+    /// Repeats every run with `count` consecutive seeds.
+    #[must_use]
+    pub fn over_seeds(mut self, first: u64, count: u64) -> Self {
+        (self.run.seed, self.seeds) = (first, count);
+        self
+    }
+
+    /// The author's text for beneath the chart; may be empty.
+    pub fn caption(&self) -> &str {
+        &self.style.caption
+    }
+
+    /// A line for each pane, except those that differ only in what the sweep varies anyway.
+    pub(crate) fn pane_lines(&self, by: &str) -> Vec<Variant> {
+        let (mut lines, mut seen) = (Vec::new(), Vec::new());
+        for pane in 0..self.run.panes.len().max(1) as u8 {
+            let mut run = self.pane_run(pane);
+            run.params
+                .retain(|(name, _)| *name != self.param && name != by);
+            if !seen.contains(&run) {
+                seen.push(run);
+                lines.push(Variant {
+                    pane,
+                    ..Variant::default()
+                });
+            }
+        }
+        lines
+    }
+
+    /// One pane of the base run by itself, in the playground.
+    fn pane_run(&self, pane: u8) -> Run {
+        let (base, pane) = (&self.run, usize::from(pane));
+        let commands = base.commands.iter().filter(|one| one.panes.contain(pane));
+        Run {
+            lesson: base.system.clone(),
+            params: over(
+                &base.params,
+                base.panes.get(pane).map_or(&[], |pane| &pane.set),
+            ),
+            code: base.code.clone(),
+            commands: commands
+                .map(|one| TimedCommand::new(one.at, &one.text))
+                .collect(),
+            at: base.at,
+            ..Run::of_system(&base.system, base.seed)
+        }
+    }
+
+    /// A point's run with the first seed.
+    pub(crate) fn run_at(&self, line: usize, stop: usize) -> Run {
+        let line = &self.lines[line];
+        let mut run = self.pane_run(line.pane);
+        run.set(Panes::All, &line.set);
+        run.set(
+            Panes::All,
+            &[(self.param.clone(), self.values[stop].clone())],
+        );
+        run
+    }
+
+    pub(crate) fn metric_of(&self, line: usize) -> &str {
+        self.lines[line].metric.as_ref().unwrap_or(&self.metric)
+    }
+
+    /// The second parameter, if the lines are simply its values.
+    pub(crate) fn second_param(&self) -> Option<&str> {
+        let (name, _) = self.lines.first()?.set.first()?;
+        let is_plain = |line: &Variant| {
+            line.title.is_empty()
+                && line.pane == 0
+                && matches!(&line.set[..], [(only, _)] if only == name)
+        };
+        self.lines.iter().all(is_plain).then_some(name)
+    }
+
+    /// Spells out the defaults, so that a link outlives changes to them. Those that a preset sets
+    /// stay open, or varying that preset would do nothing.
+    pub(crate) fn pin_defaults(&mut self, system: &SystemInfo) {
+        let presets = system.params.iter().flat_map(|spec| spec.presets);
+        let open: Vec<_> = presets
+            .flat_map(|preset| preset.sets)
+            .map(|set| set.0)
+            .collect();
+        let defaults: Vec<_> = (system.params.iter())
+            .filter(|spec| !open.contains(&spec.name))
+            .map(|spec| (spec.name.to_owned(), spec.kind.default_value().to_string()))
+            .collect();
+        self.run.params = over(&defaults, &self.run.params);
+        if self.run.code == system.source() {
+            self.run.code.clear();
+        }
+    }
+
+    /// Finds whatever is wrong without running anything. A plan from a link may hold anything.
+    #[doc(hidden)]
+    pub fn check(&self, system: &SystemInfo) -> Result<(), SweepError> {
+        if self.run.system != system.name {
+            return Err(SweepError(format!("the sweep is not of {}", system.name)));
+        }
+        self.run.check_limits().map_err(SweepError::of)?;
+        self.check_size()?;
+        let spec = param_named(system, &self.param)?;
+        let values = values::read(spec, &self.values.join(","))?;
+        let is_as_written = values
+            .iter()
+            .map(ToString::to_string)
+            .eq(self.values.iter().cloned());
+        if !is_as_written || !values.iter().filter_map(magnitude).is_sorted() {
+            return Err(SweepError(format!(
+                "{}: the values must be listed in ascending order",
+                spec.name
+            )));
+        }
+        check_metric(system, &self.metric)?;
+        for (index, line) in self.lines.iter().enumerate() {
+            if line.set.iter().any(|(name, _)| *name == self.param) {
+                return Err(SweepError(format!(
+                    "{} is on the horizontal axis, so the lines must vary another parameter",
+                    spec.name
+                )));
+            }
+            for (name, value) in self.run_at(index, 0).params {
+                values::one(param_named(system, &name)?, &value)?;
+            }
+            if let Some(metric) = &line.metric {
+                check_metric(system, metric)?;
+            }
+        }
+        self.check_style().map_err(SweepError)
+    }
+
+    fn check_size(&self) -> Result<(), SweepError> {
+        let (values, lines, seeds) = (self.values.len(), self.lines.len(), self.seeds);
+        let runs = (values as u64 * lines as u64).saturating_mul(seeds);
+        let problem = if runs == 0 {
+            "a sweep needs at least one value, one line and one seed".to_owned()
+        } else if runs > MAX_RUNS {
+            format!(
+                "the sweep has too many runs: {} (values × lines × seeds = {values} × {lines} × \
+                 {seeds}); at most {} are allowed",
+                grouped(runs),
+                grouped(MAX_RUNS)
+            )
+        } else if lines > MAX_LINES {
+            format!("the sweep has too many lines: {lines}; at most {MAX_LINES} are allowed")
+        } else if self.run.seed.checked_add(seeds - 1).is_none() {
+            format!("the last seed must be at most {}", u64::MAX)
+        } else {
+            return Ok(());
+        };
+        Err(SweepError(problem))
+    }
+
+    fn check_style(&self) -> Result<(), String> {
+        let style = &self.style;
+        let (ticks, values) = (style.ticks.len(), self.values.len());
+        if ticks != 0 && ticks != values {
+            return Err(format!("there are {values} values, but {ticks} ticks"));
+        }
+        if style.levels.len() > MAX_LEVELS {
+            return Err(format!("a chart may have at most {MAX_LEVELS} levels"));
+        }
+        if style
+            .scale
+            .is_some_and(|scale| !(1e-9..=1e9).contains(&scale))
+        {
+            return Err("the scale must be a number from 1e-9 to 1e9".to_owned());
+        }
+        if style
+            .range
+            .is_some_and(|(low, high)| low >= high || !(high - low).is_finite())
+        {
+            return Err("the range must be two numbers, the lower one first".to_owned());
+        }
+        let labels = [&style.x.label, &style.y.label]
+            .into_iter()
+            .chain(&style.x.unit)
+            .chain(&style.y.unit)
+            .chain(&style.ticks)
+            .chain(style.levels.iter().map(|(label, _)| label))
+            .chain(self.lines.iter().map(|line| &line.title));
+        for (text, most) in labels
+            .map(|label| (label, MAX_LABEL))
+            .chain([(&style.caption, MAX_CAPTION)])
+        {
+            if let Some(problem) = text_problem(text, most).filter(|_| !text.is_empty()) {
+                return Err(format!("{:?} {problem}", excerpt(text)));
+            }
+        }
+        Ok(())
+    }
+}
+
+pub fn param_named(system: &SystemInfo, name: &str) -> Result<&'static ParamSpec, SweepError> {
+    let found = system.params.iter().find(|spec| spec.name == name);
+    let names = || system.params.iter().map(|spec| spec.name).collect();
+    found.ok_or_else(|| unknown(system, "parameter", name, names()))
+}
+
+pub fn check_metric(system: &SystemInfo, name: &str) -> Result<(), SweepError> {
+    // A protocol's metrics have no type until its program runs.
+    let start = || (system.start)(&Values::defaults(system.params), 1).metrics();
+    let mut texts = system.protocol.is_none().then(start).unwrap_or_default();
+    texts.retain(|(_, value)| matches!(value, MetricValue::Text(_)));
+    let (textual, numeric): (Vec<_>, Vec<_>) = (system.metrics.iter().copied())
+        .partition(|spec| texts.iter().any(|(text, _)| spec.describes(text)));
+    let problem = if textual.iter().any(|spec| spec.describes(name)) {
+        "is text, not a number, so it cannot be plotted"
+    } else if !numeric.iter().any(|spec| spec.describes(name)) {
+        return Err(unknown(
+            system,
+            "metric",
+            name,
+            numeric.iter().map(|spec| spec.name).collect(),
+        ));
+    } else if name.contains('<') {
+        "is a pattern: replace the part in angle brackets with a name"
+    } else {
+        return Ok(());
+    };
+    Err(SweepError(format!(
+        "the metric {:?} {problem}",
+        excerpt(name)
+    )))
+}
+
+fn unknown(system: &SystemInfo, what: &str, name: &str, allowed: Vec<&str>) -> SweepError {
+    let name = excerpt(name);
+    SweepError(format!(
+        "{name:?} is not a {what} of {}; allowed: {}{}",
+        system.name,
+        listed(allowed.iter().copied()),
+        did_you_mean(&name, allowed)
+    ))
+}

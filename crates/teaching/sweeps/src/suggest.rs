@@ -1,0 +1,88 @@
+//! Choosing values and metrics that make a chart worth looking at.
+
+use faultline_systems::{ParamKind, ParamSpec, Value, first_sweep};
+use faultline_view::number::next_round;
+
+use crate::Curves;
+use crate::values::{at_magnitude, magnitude};
+
+/// How many values are suggested for an axis, and for lines.
+pub(crate) const ALONG_AXIS: u32 = 8;
+pub(crate) const FOR_LINES: u32 = 3;
+/// Lines count as distinct if they are on average this share of the chart's height apart.
+const DISTINCT: f64 = 0.15;
+
+/// Every choice, or round numbers in equal steps that go well past the current one.
+pub(crate) fn values_around(spec: &ParamSpec, current: Value, count: u32) -> Vec<Value> {
+    let extremes = spec.kind.extremes();
+    let ends: Vec<f64> = extremes.iter().filter_map(magnitude).collect();
+    let (Some(now), &[least, most]) = (magnitude(&current), &ends[..]) else {
+        return extremes;
+    };
+    let (first, step) = match now > 0.0 {
+        true => (1, next_round(1.6 * now / f64::from(count))),
+        false => (0, next_round((most - least) / 10.0)),
+    };
+    let step = match spec.kind {
+        ParamKind::Int { .. } if most - least <= f64::from(count) => 1.0,
+        ParamKind::Int { .. } => step.max(1.0),
+        _ => step,
+    };
+    let wanted = (first..first + count).map(|index| least.min(0.0) + step * f64::from(index));
+    let within = |exact: f64| match at_magnitude(spec, exact, 6) {
+        value if magnitude(&value) <= Some(least) => extremes[0],
+        value if magnitude(&value) >= Some(most) => extremes[1],
+        value => value,
+    };
+    let mut values: Vec<Value> = wanted.map(within).collect();
+    values.dedup();
+    values
+}
+
+impl Curves {
+    /// Whether a metric is the same all along each line.
+    fn is_constant(&self, metric: &str) -> bool {
+        let mut places = self.places();
+        places.all(|(line, stop)| {
+            self.samples_of(metric, line, stop) == self.samples_of(metric, line, 0)
+        })
+    }
+
+    /// Whether the sweep is complete, and the parameter has made no difference to the metric.
+    pub fn is_flat(&self) -> bool {
+        self.pending().next().is_none()
+            && !self.has_unfinished()
+            && self.stops().len() > 1
+            && (0..self.plan.lines.len()).all(|line| self.is_constant(self.plan.metric_of(line)))
+    }
+
+    /// Whether a metric tells the lines apart, going by the first seed.
+    fn separates_lines(&self, metric: &str) -> bool {
+        let (mut gaps, mut highest) = (0.0, 0.0_f64);
+        for stop in 0..self.stops().len() {
+            let value = |line| Some(self.samples_of(metric, line, stop).first()?.1);
+            let values = (0..self.plan.lines.len()).filter_map(value);
+            let high = values.clone().fold(0.0, f64::max);
+            gaps += high - values.fold(high, f64::min);
+            highest = highest.max(high);
+        }
+        gaps > DISTINCT * highest * self.stops().len() as f64
+    }
+
+    /// A more telling metric, if the finished chart is flat, or if nobody has chosen one for the
+    /// system and its lines coincide.
+    pub fn livelier_metric(&self) -> Option<&'static str> {
+        let all = self.system.metrics.iter().map(|spec| spec.name);
+        let names = self.system.charts.iter().copied().chain(all);
+        let mut lively = names.filter(|name| !self.is_constant(name));
+        let is_dull = self.is_flat()
+            || self.pending().next().is_none()
+                && first_sweep(self.system.name).is_none()
+                && !self.separates_lines(&self.plan.metric);
+        if !is_dull || self.has_unfinished() {
+            return None;
+        }
+        let best = lively.clone().find(|name| self.separates_lines(name));
+        best.or_else(|| lively.next().filter(|_| self.is_flat()))
+    }
+}

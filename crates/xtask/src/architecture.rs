@@ -62,7 +62,7 @@ fn workspace() -> Graph {
         .collect()
 }
 
-/// Reads the only table that has three columns.
+/// Reads the tables that have three columns.
 fn code_map(text: &str) -> Graph {
     let row = |line: &str| {
         let ["", folder, _, builds_on, ""] = line.split('|').collect::<Vec<_>>()[..] else {
@@ -103,6 +103,43 @@ fn differences(map: &Graph, actual: &Graph) -> Vec<String> {
 fn the_code_map_matches_the_manifests() {
     let found = differences(&code_map(&document()), &workspace());
     assert!(found.is_empty(), "update ARCHITECTURE.md: {found:#?}");
+}
+
+/// The layers of the diagram, from the bottom up; those of one entry lie side by side.
+const LAYERS: [&[&str]; 6] = [
+    &["checkers"],
+    &["simulator"],
+    &["protocols"],
+    &["teaching"],
+    &["python", "tester"],
+    &["website"],
+];
+
+/// The layer that a crate lies in, with its height; none for the programs and tests on top.
+fn layer_of(name: &str) -> Option<(usize, &'static str)> {
+    let has_it = |layer: &&&str| root().join("crates").join(layer).join(name).is_dir();
+    let mut levels = LAYERS.iter().enumerate();
+    levels.find_map(|(height, layers)| Some((height, *layers.iter().find(has_it)?)))
+}
+
+fn upward_dependencies(graph: &Graph) -> Vec<String> {
+    let mut found = Vec::new();
+    for (name, used) in graph {
+        let Some(own) = layer_of(name) else { continue };
+        let is_allowed =
+            |other: &&String| layer_of(other).is_some_and(|it| it == own || it.0 < own.0);
+        let refused = used.iter().filter(|other| !is_allowed(other));
+        found.extend(refused.map(|other| format!("{name} uses {other}")));
+    }
+    found
+}
+
+#[test]
+fn a_layer_builds_only_on_those_below_it() {
+    assert_eq!(upward_dependencies(&workspace()), [""; 0]);
+    let wrong = code_map("| `nodes` | | `run`, `script` |\n| `sim` | | `cli`, `load`, `view` |");
+    let expected = ["nodes uses script", "sim uses cli", "sim uses load"];
+    assert_eq!(upward_dependencies(&wrong), expected);
 }
 
 /// Otherwise an edit to such a crate would leave stale tapes and articles in the cache.

@@ -17,7 +17,8 @@ fn a_sweep_of_a_dead_site_prints_how_long_it_lived() {
         &DEAD,
         "--vary rate=20 --metric latency_ms_p95",
     ));
-    assert!(text.contains("20  ended early at 3.0 s\n"), "{text}");
+    // Its last answer came just before the crash.
+    assert!(text.contains("20  ended early at 2.9 s\n"), "{text}");
     assert!(
         text.contains("seed 1: the site stopped answering."),
         "{text}"
@@ -41,9 +42,21 @@ fn statistics_of_a_dead_site_keep_their_fields_but_have_no_latency() {
 #[test]
 fn nodes_that_were_silenced_for_a_message_storm_ended_early() {
     let program = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("early-storm.py");
-    let code = "from faultline import Node\n\n\nclass Storm(Node):\n    def on_start(self):\n        \
-                self.on_ping(None)\n\n    def on_ping(self, msg):\n        \
-                for other in 20 * list(self.neighbours):\n            self.send(other, 'ping')\n";
+    let code = "\
+from faultline import Node
+
+
+class Storm(Node):
+    def on_start(self):
+        self.on_ping(None)
+
+    def on_echo(self, msg):
+        self.reply(msg, echo=msg.echo)
+
+    def on_ping(self, msg):
+        for other in 20 * list(self.neighbours):
+            self.send(other, 'ping')
+";
     std::fs::write(&program, code).unwrap();
     let setup = ["lab", "--until", "2s", "--code", program.to_str().unwrap()];
     let flags = "--vary nodes=2,3 --metric latency_ms_p50 --format json --jobs 2";

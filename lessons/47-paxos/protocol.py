@@ -458,3 +458,21 @@ def q_stays_down(cluster: Cluster, within: float = 4) -> None:
     """Q stops starting ballots soon after P's restart, even if Q restarts."""
     times = [e.time for e in cluster.faults() if e.node == "P"]
     require_quiet(cluster, max(times, default=0), within)
+
+
+@checker
+def q_takes_over(cluster: Cluster, within: float = 6) -> None:
+    """Q turns to the acceptors soon after every lasting crash of P."""
+    faults = [e for e in cluster.faults() if e.node == "P"]
+    ends = [e.time for e in faults[1:]] + [cluster.now]
+    tries = [m.time for m in cluster.sent(by="Q") if m.dest in Acceptor.names]
+    for fault, end in zip(faults, ends):
+        deadline = fault.time + within
+        if fault.kind != "crash" or end < deadline:
+            continue
+        if not any(fault.time <= time <= deadline for time in tries):
+            raise Violation(
+                f"P crashed at {fault.time:.1f} s, but Q sent the acceptors "
+                f"nothing in the next {within:g} s.",
+                at=deadline,
+            )

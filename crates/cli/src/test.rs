@@ -70,14 +70,6 @@ fn in_real_time(plan: &Plan, executable: &Executable) -> Result<u8, Stop> {
         overload::allow_for(cluster.time_lost(), &mut outcome);
         // Starting the nodes keeps any machine busy, and a mistake leaves no figures to doubt.
         let workload = outcome.workload.filter(|_| outcome.mistake.is_none());
-        if let Some((start, _)) = workload.filter(|_| std::env::var_os("CALIBRATE").is_some()) {
-            let d = cluster.delays_since(start);
-            eprintln!(
-                "DELAYS {:?}",
-                [0.5, 0.9, 0.95, 0.99, 1.0]
-                    .map(|q| faultline_nodes::quantile(&d, q).map(|s| s.as_millis_f64()))
-            );
-        } // CALIBRATE
         let overload = workload.and_then(|(start, _)| {
             overload::warning(cluster.time_lost(), &cluster.delays_since(start))
         });
@@ -102,7 +94,7 @@ fn publish(plan: &Plan, tested: &Tested, store: Store, status: StatusLine) -> Re
     let (outcome, program) = (&tested.outcome, &plan.program);
     let recording = Recording::new(outcome, &program.name, program.hash()).to_bytes();
     let command = program.replay_command(&store.path(store::RECORDING));
-    let mut report = Report::new(outcome, &program.name)
+    let mut report = Report::new(outcome, &program.title())
         .runs(&tested.runs)
         .command(&command)
         .recording(&recording)
@@ -122,7 +114,7 @@ fn publish(plan: &Plan, tested: &Tested, store: Store, status: StatusLine) -> Re
     let page = store.path(store::REPORT);
     let text = summary::text(plan, tested, &report, &page, &command);
     store.log(&console::strip_ansi_codes(&text));
-    let stored = store.finish(outcome, &recording, &report.html());
+    let stored = store.finish(outcome, &recording, &report);
     drop(status);
     print(&text);
     stored.map(|()| exit::code(outcome))

@@ -7,6 +7,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use faultline_nodes::{Mistake, MistakeKind};
+use faultline_systems::text::shortened;
 use faultline_wasi::Module;
 
 use super::processes::Executable;
@@ -49,6 +50,14 @@ impl Program {
             language,
             kind,
         })
+    }
+
+    /// Its name with its arguments, since the name may be only an interpreter's.
+    pub fn title(&self) -> String {
+        match self.args.is_empty() {
+            true => self.name.clone(),
+            false => format!("{} {}", self.name, shortened(&self.args.join(" "), 60)),
+        }
     }
 
     pub const fn is_wasi(&self) -> bool {

@@ -15,6 +15,7 @@ use std::path::{Path, PathBuf};
 
 use chrono::Local;
 use faultline_nodes::Outcome;
+use faultline_report::Report;
 
 use super::plan::param;
 use super::{Plan, Stop, summary};
@@ -103,7 +104,7 @@ impl Store {
     }
 
     /// Writes the results, and makes this the latest test.
-    pub fn finish(self, outcome: &Outcome, recording: &[u8], report: &str) -> Result<(), Stop> {
+    pub fn finish(self, outcome: &Outcome, recording: &[u8], report: &Report) -> Result<(), Stop> {
         self.write_results(outcome, recording, report)
             .map_err(|why| unwritable(&self.root, &why))?;
         links::link_or_copy(&self.relative(), &self.root.join("latest"));
@@ -114,10 +115,15 @@ impl Store {
         Ok(())
     }
 
-    fn write_results(&self, outcome: &Outcome, recording: &[u8], report: &str) -> io::Result<()> {
-        let results = results::of(outcome).pretty(0);
+    fn write_results(
+        &self,
+        outcome: &Outcome,
+        recording: &[u8],
+        report: &Report,
+    ) -> io::Result<()> {
+        let results = results::of(outcome, &report.headline()).pretty(0);
         fs::write(self.path("results.edn"), format!("{results}\n"))?;
-        fs::write(self.path(REPORT), report)?;
+        fs::write(self.path(REPORT), report.html())?;
         fs::write(self.path(RECORDING), recording)?;
 
         let create = |name| File::create(self.path(name)).map(BufWriter::new);

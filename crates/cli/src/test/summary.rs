@@ -25,7 +25,7 @@ pub fn heading(plan: &Plan) -> String {
     };
     format!(
         "Testing {}: {} on {}, {seeds}, in {} time",
-        one_line(&plan.program.name),
+        one_line(&plan.program.title()),
         param(&plan.test, "workload"),
         pluralise(plan.nodes(), "node"),
         if plan.program.is_wasi() {

@@ -5,6 +5,7 @@
 
 mod caveats;
 mod commands;
+mod cycles;
 mod export;
 mod generator;
 pub mod json;

@@ -144,6 +144,12 @@ impl Story {
         let sent = journal::request(outcome, request)?;
         let response = self.show_call(outcome, sent);
         self.labels.insert(sent, request.label.clone());
+        if let Some(stray) = journal::stray_reply(outcome, request) {
+            self.messages.insert(stray);
+            self.remarks
+                .insert(stray, "Not a reply to the request".into());
+            return Some((sent, Some(stray)));
+        }
         if request.response.is_none() && request.end.is_some() {
             let (message, remark) =
                 response.map_or((sent, "Never answered"), |late| (late, "Too late"));

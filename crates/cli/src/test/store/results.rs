@@ -11,7 +11,7 @@ use crate::test::plan::param;
 
 type Fields = Vec<(&'static str, Edn)>;
 
-pub fn of(outcome: &Outcome) -> Edn {
+pub fn of(outcome: &Outcome, headline: &str) -> Edn {
     Edn::record([
         (
             "perf",
@@ -21,7 +21,7 @@ pub fn of(outcome: &Outcome) -> Edn {
         ("stats", stats(outcome)),
         ("availability", availability(outcome)),
         ("net", net(outcome)),
-        ("workload", workload(outcome)),
+        ("workload", workload(outcome, headline)),
         ("seed", Edn::atom(outcome.test.seed)),
         verdict(outcome.validity()),
     ])
@@ -153,14 +153,19 @@ fn net(outcome: &Outcome) -> Edn {
     ])
 }
 
-fn workload(outcome: &Outcome) -> Edn {
+fn workload(outcome: &Outcome, headline: &str) -> Edn {
     let results = &outcome.results;
+    // The headline of a test that ended early is the reason under `:exceptions`.
+    let reason = match outcome.mistake {
+        None => headline,
+        Some(_) => &results.reason,
+    };
     let mut fields = vec![
         match results.validity {
             Validity::Invalid => section(false, outcome),
             validity => verdict(validity),
         },
-        ("reason", Edn::string(&results.reason)),
+        ("reason", Edn::string(reason)),
     ];
     fields.extend(
         results

@@ -13,7 +13,16 @@ fn a_test_leaves_maelstroms_files_and_a_recording_that_starts_nothing() {
     let reply = folder.call(&format!(
         "test -w echo --node-count 1 {BRIEFLY} --bin sh wrapper"
     ));
-    assert_reply(&reply, 0, &["✓ Valid.", "median", "0.00 per operation"]);
+    assert_reply(
+        &reply,
+        0,
+        &[
+            "Testing sh wrapper: ",
+            "✓ Valid.",
+            "median",
+            "0.00 per operation",
+        ],
+    );
     for (file, part) in [
         (
             "latest/results.edn",
@@ -131,4 +140,18 @@ fn the_sections_of_the_results_agree_with_the_verdict_and_the_exit_code() {
         let agrees = |section: &&str| section == verdict || *section == "true";
         assert!(sections.iter().all(agrees), "{results}");
     });
+}
+
+#[test]
+fn the_results_give_the_same_reason_as_the_terminal() {
+    let folder = folder("same-reason");
+    let program = folder.read("store.py");
+    folder.write("node.py", program.replace("{\"id\":", "{\"id\": None and"));
+    let reply = folder.call(&format!(
+        "test -w unique-ids -n n1 {BRIEFLY} --bin python3 node.py"
+    ));
+    let sentence = "The ID null was given out twice, both times by n1.";
+    assert_reply(&reply, 1, &[sentence]);
+    let results = folder.read("store/latest/results.edn");
+    assert_contains(&results, &[&format!(":reason \"{sentence}\"")]);
 }

@@ -88,11 +88,15 @@ impl Request {
     }
 
     /// One of a transaction's operations in words.
-    pub fn operation_words(&self, (function, key, value): (&str, i64, &Datum)) -> String {
+    pub fn operation_words(
+        &self,
+        (function, key, value): (&str, i64, &Datum),
+        settings: &Settings,
+    ) -> String {
         match function {
             "w" => format!("write k{key}={value}"),
             "append" => format!("append {value} to k{key}"),
-            _ if self.is_ok() => format!("read k{key}={}", abridged(value, 4)),
+            _ if self.is_ok() => format!("read k{key}={}", value_words(value, 4, settings)),
             _ => format!("read k{key}"),
         }
     }
@@ -103,7 +107,9 @@ impl Request {
         let offsets = |word| keyed(self.body.get("offsets"), &|at| format!("{word} {at}"));
         match self.body.kind() {
             "txn" => {
-                let words = self.operations().map(|one| self.operation_words(one));
+                let words = self
+                    .operations()
+                    .map(|one| self.operation_words(one, settings));
                 shortened(&words.take(8).collect::<Vec<_>>().join(", "), 100)
             }
             "send" => {
@@ -127,7 +133,7 @@ impl Request {
     }
 
     /// What came of it, in a few words.
-    pub fn outcome_words(&self) -> String {
+    pub fn outcome_words(&self, settings: &Settings) -> String {
         let body = match &self.outcome {
             Outcome::Pending => return "waiting".into(),
             Outcome::TimedOut => return "timed out".into(),
@@ -146,7 +152,7 @@ impl Request {
                 let messages = pairs.filter_map(|pair| items(Some(pair)).last().cloned());
                 abridged(&Datum::List(messages.collect()), 4)
             }),
-            Some((_, value)) => abridged(value, 5),
+            Some((_, value)) => value_words(value, 5, settings),
         };
         shortened(&words, 48)
     }
@@ -160,6 +166,14 @@ pub fn numbered(history: &History) -> impl DoubleEndedIterator<Item = (usize, &R
 /// The final reads that succeeded.
 pub fn final_reads(history: &History) -> impl Iterator<Item = (usize, &Request)> {
     numbered(history).filter(|(_, request)| request.is_final && request.is_ok())
+}
+
+/// What a response holds, with at most so many items of a list.
+fn value_words(value: &Datum, most: usize, settings: &Settings) -> String {
+    match settings.is_external && !matches!(value, Datum::List(_)) {
+        true => settings.excerpt(value),
+        false => abridged(value, most),
+    }
 }
 
 /// A dictionary as "k1 at 2, k2 at 0".
@@ -189,7 +203,7 @@ pub fn describe(history: &History, place: usize, settings: &Settings) -> String 
         settings.name(request.node),
         seconds(request.start),
         request.words(settings),
-        request.outcome_words()
+        request.outcome_words(settings)
     )
 }
 

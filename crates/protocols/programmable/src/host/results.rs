@@ -11,6 +11,7 @@ use super::Profile;
 use super::finding::Verdict;
 use super::history::{Outcome, Request, transaction_name};
 use super::judge::Judge;
+use super::settings::Settings;
 use super::workload::Workload;
 use crate::latency_chart::{Window, latency_chart};
 
@@ -143,13 +144,15 @@ fn request_row(judge: &Judge, place: usize, per_line: usize) -> [Block; 4] {
     };
     let node = judge.settings.name(request.node);
     let arrow = if is_txn { "" } else { "→\u{a0}" };
-    let words = request.outcome_words().replace("error ", "error\u{a0}");
+    let words = request
+        .outcome_words(&judge.settings)
+        .replace("error ", "error\u{a0}");
     let outcome = text(format!("{arrow}{words}"));
     [
         text(name).strong(),
         text(node.clone()).round().outlined(Tone::Ink).node(node),
         match is_txn {
-            true => operations(request, per_line),
+            true => operations(request, per_line, &judge.settings),
             false => text(request.words(&judge.settings)),
         },
         match request.outcome {
@@ -162,9 +165,13 @@ fn request_row(judge: &Judge, place: usize, per_line: usize) -> [Block; 4] {
 
 /// A transaction's operations in the colours of their keys: reads outlined, and writes filled.
 /// If they do not fit on one line, each line has `per_line` of them.
-fn operations(request: &Request, per_line: usize) -> Block {
+fn operations(request: &Request, per_line: usize, settings: &Settings) -> Block {
     let operation = |one: (&str, i64, _)| {
-        let block = text(request.operation_words(one).replace(' ', "\u{a0}"));
+        let block = text(
+            request
+                .operation_words(one, settings)
+                .replace(' ', "\u{a0}"),
+        );
         let tone = Tone::Series((one.1 - 1) as u8 % 2);
         match one.0 {
             "r" => block.outlined(tone),

@@ -1,7 +1,7 @@
 //! What a response must look like, and what its error code means.
 
 use faultline_runtime::code::Datum;
-use faultline_runtime::text::{listed, shortened};
+use faultline_runtime::text::listed;
 
 use super::Profile;
 use super::finding::{Category, Finding};
@@ -105,7 +105,9 @@ fn validate<P: Profile>(
             .ok_or_else(|| missing::<P>(name, response))?;
         if !test(value, settings) {
             return Err(match name {
-                _ if P::IS_STRICT => format!("{name} must be {expected}, not {}", excerpt(value)),
+                _ if P::IS_STRICT => {
+                    format!("{name} must be {expected}, not {}", settings.excerpt(value))
+                }
                 "messages" => format!("the messages of read_ok are a list, not {value}"),
                 _ => not_a_number(value),
             });
@@ -121,7 +123,7 @@ fn validate<P: Profile>(
         return Ok(());
     }
     has_only(field.map(|field| field.name), response, settings)?;
-    transactions::validate(settings.workload, request, response)
+    transactions::validate(request, response, settings)
 }
 
 /// Apart from its own field, a response may have only `in_reply_to` and a numeric `msg_id`.
@@ -147,10 +149,6 @@ fn missing<P: Profile>(name: &str, response: &Body) -> String {
         "" => format!("its answer has no field {name}"),
         fields => format!("its answer has no field {name}; it has {fields}"),
     }
-}
-
-pub fn excerpt(value: &Datum) -> String {
-    shortened(&value.to_string(), 40)
 }
 
 /// What is wrong with the form of a request's response.

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use faultline_derive::Choice;
-use faultline_runtime::code::Program;
+use faultline_runtime::code::{Datum, Program};
+use faultline_runtime::text::shortened;
 use faultline_runtime::{FromValue, Values};
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::Label;
@@ -46,6 +47,8 @@ pub struct Settings {
     pub is_external: bool,
     /// Whether to overlook the slips of form that 0.3.0 did, so that its recordings replay.
     pub is_lax: bool,
+    /// Writes a value as the program would: in Python, or in JSON.
+    pub spell: fn(&Datum) -> String,
     /// The handlers that every server runs.
     pub program: Option<Rc<dyn Program>>,
     roles: Vec<Role>,
@@ -119,6 +122,7 @@ impl Settings {
             sent_max: 500,
             is_external: false,
             is_lax: false,
+            spell: Datum::to_string,
             program: None,
             roles: vec![Role::Server; nodes as usize],
             names: (first..first + nodes)
@@ -196,6 +200,11 @@ impl Settings {
             true => format!("k{key}"),
             false => register::letter(key).into(),
         }
+    }
+
+    /// A value in a sentence. A text keeps its quotation marks, since "0" is not 0.
+    pub fn excerpt(&self, value: &Datum) -> String {
+        shortened(&(self.spell)(value), 40)
     }
 
     /// When the clients stop sending ordinary requests.

@@ -134,7 +134,9 @@ pub fn safety(history: &History, settings: &Settings, kernel: &Kernel) -> Safety
     let found = match settings.workload {
         Workload::Kafka => kafka::check(history, settings).err(),
         Workload::LinKv => return register::check_recorded(history, settings, kernel),
-        workload if workload.is_transactional() => return transactions::check(history, settings),
+        workload if workload.is_transactional() => {
+            return transactions::check(history, settings, transactions::explain);
+        }
         workload => {
             let mut ledger = Ledger::default();
             for request in history.iter().filter(|one| !one.is_rejected()) {

@@ -93,7 +93,7 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
                 settings.name(request.client),
                 settings.name(request.node),
                 seconds(request.start),
-                request.outcome_words()
+                request.outcome_words(settings)
             ),
             false => describe(history, *place, settings),
         };

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::{counted, grouped, listed};
-use faultline_sim::{NodeId, Time};
+use faultline_sim::{NodeId, Span, Time};
 
 use super::models::{Writers, contents};
 use super::system::Stdio;
@@ -19,6 +19,10 @@ use crate::host::workload::{Workload, register};
 
 /// More nodes than this are counted instead of named.
 const NAMED_MAX: usize = 4;
+/// Failures at the end of a test are an outage if they last this long, or a fifth of the test.
+const OUTAGE_MIN: Span = Span::from_secs(5);
+/// Fewer errors in a row than this may be chance, as among conflicting transactions.
+const ERRORS_MIN: usize = 8;
 
 /// All the caveats as one clause, with the requests that show the first.
 pub fn warning(system: &Stdio) -> Option<Finding> {
@@ -28,6 +32,7 @@ pub fn warning(system: &Stdio) -> Option<Finding> {
         unsent(history, settings),
         unread_nodes(system),
         idle_after_restart(system),
+        lasting_outage(system),
         short_lived_keys(system),
         own_writes(history, settings),
         unshared_writes(history, settings),
@@ -84,8 +89,9 @@ fn malformed(history: &History, settings: &Settings) -> Option<Finding> {
     finding.text = match malformed.count() as u64 + 1 {
         1 => format!("one response was malformed: {}", finding.text),
         count => format!(
-            "{} responses were malformed: {}",
+            "{} responses were malformed, such as one from {}: {}",
             grouped(count),
+            settings.name(history[first].node),
             finding.text
         ),
     };
@@ -125,6 +131,59 @@ fn idle_after_restart(system: &Stdio) -> Option<String> {
     let idle: Vec<NodeId> = idle.map(|(node, _)| *node).collect();
     let names = named(&idle, &system.judge.settings);
     (!idle.is_empty()).then(|| format!("{names} served no request after restarting"))
+}
+
+/// A program that has stopped serving requests, at some nodes or of some type, hides its state.
+fn lasting_outage(system: &Stdio) -> Option<String> {
+    let (history, settings) = (&system.judge.history[..], &*system.judge.settings);
+    let after = |time: Time| match time == Time::ZERO {
+        true => String::new(),
+        false => format!(" after {:.1} s", (time.as_secs_f64() * 10.0).ceil() / 10.0),
+    };
+    if let Some(since) = failing_since(system, |_| true) {
+        return Some(format!("no request succeeded{}", after(since)));
+    }
+    let writes = |request: &Request| request.operations().any(|one| one.0 != "r");
+    if let Some(since) = failing_since(system, writes) {
+        return Some(format!(
+            "no transaction that writes succeeded{}",
+            after(since)
+        ));
+    }
+    let kinds: BTreeSet<&str> = history.iter().map(|one| one.body.kind()).collect();
+    for kind in kinds {
+        if let Some(since) = failing_since(system, |one| one.body.kind() == kind) {
+            return Some(format!("no {kind} request succeeded{}", after(since)));
+        }
+    }
+    let silent = silent_nodes(history, settings);
+    let failing = settings.servers().filter_map(|node| {
+        let since = failing_since(system, |one| one.node == node)?;
+        // Other caveats name these nodes.
+        let has_restarted = system.outages.restarts.get(&node) >= Some(&since);
+        (!has_restarted && !silent.contains(&node)).then_some((node, since))
+    });
+    let (nodes, times): (Vec<NodeId>, Vec<Time>) = failing.unzip();
+    let since = after(times.into_iter().max()?);
+    Some(format!(
+        "{} served no request{since}",
+        named(&nodes, settings)
+    ))
+}
+
+/// When the last of some requests succeeded, if the rest then failed for long enough to matter.
+fn failing_since(system: &Stdio, is_wanted: impl Fn(&Request) -> bool) -> Option<Time> {
+    let (history, settings) = (&system.judge.history[..], &*system.judge.settings);
+    let wanted = || history.iter().filter(|one| is_wanted(one));
+    let failed: Vec<_> = wanted().rev().take_while(|one| !one.is_ok()).collect();
+    let (first, (_, end)) = (failed.last()?, system.workload?);
+    let is_long = first.start + settings.lasts.scaled(0.2).min(OUTAGE_MIN) <= end;
+    let has_timeout = failed
+        .iter()
+        .any(|one| matches!(one.outcome, Outcome::TimedOut));
+    let ends = wanted().filter(|one| one.is_ok()).filter_map(|one| one.end);
+    (is_long && (has_timeout || failed.len() >= ERRORS_MIN))
+        .then(|| ends.max().unwrap_or(Time::ZERO))
 }
 
 /// A store has no final reads, so a write that a fault has lost shows only if its key is still in

@@ -111,7 +111,9 @@ fn rule(system: &Stdio, found: Option<&finding::Finding>) -> String {
         ("Missing value", _) if is_unacknowledged => {
             "A value that any read has returned must reach every node."
         }
-        ("Invented value", _) => "A read may return only values that clients have sent.",
+        ("Invented value", _) => {
+            "A read may return only values that clients have sent, and no node has rejected."
+        }
         ("Impossible total", _) => "A read must return the sum of some of the additions so far.",
         ("Lost write" | UNAVAILABLE, _) => "Some poll must return every acknowledged message.",
         (_, Workload::Echo) => "Every response must repeat its request's text.",

@@ -9,7 +9,7 @@ use super::generator::{Keys, OPERATIONS_PER_GROUP};
 use super::models::{self, Model};
 use super::system::Stdio;
 use super::topology::Topology;
-use super::verdict;
+use super::{cycles, json, verdict};
 use crate::host::client::Client;
 use crate::host::finding::Safety;
 use crate::host::judge::Judge;
@@ -18,7 +18,7 @@ use crate::host::process::{Node, Out};
 use crate::host::server::Server;
 use crate::host::settings::Settings;
 use crate::host::workload::kafka::{self, Consumer};
-use crate::host::workload::{self, Workload};
+use crate::host::workload::{self, Workload, transactions};
 use crate::host::{Checks, Profile};
 
 /// The type of the order to begin the final reads. For `kafka`, it has the `keys` to poll.
@@ -118,6 +118,7 @@ impl Params {
         settings.keys = Keys::per_group(self);
         settings.client_latency = Some(Span::ZERO);
         settings.is_external = true;
+        settings.spell = |value| json::value(value).to_string();
         settings.is_lax = self.is_first_revision();
         settings.consistency = self.consistency.level();
         settings.promise = self.consistency.adjective();
@@ -216,7 +217,10 @@ impl Profile for Stdio {
         if settings.workload == Workload::LinKv {
             return verdict::linearizability(history, settings);
         }
-        match workload::safety(history, settings, kernel) {
+        if !settings.workload.is_transactional() {
+            return workload::safety(history, settings, kernel);
+        }
+        match transactions::check(history, settings, cycles::explain) {
             violated @ Safety::Violated(_) => violated,
             safety if settings.promise == Model::ReadAtomic.adjective() => {
                 models::atomicity(history).map_or(safety, Safety::Violated)

@@ -78,11 +78,15 @@ pub fn due(run: &Scene<Stdio>) -> Option<Time> {
             .all(|(_, one)| !one.is_waiting())
             .then_some(run.now()),
     };
-    Some(step.into_iter().chain(deadline).min()?.max(run.now()))
+    let times = [step, deadline, run.system.setup.next_release()];
+    Some(times.into_iter().flatten().min()?.max(run.now()))
 }
 
 pub fn advance(run: &mut Scene<Stdio>) {
     let (now, settings) = (run.now(), run.config().clone());
+    if run.system.setup.next_release().is_some_and(|at| at <= now) {
+        return run.system.setup.release_overdue(&mut run.world);
+    }
     if let Some((deadline, node, request)) = run.system.setup.next_deadline(run)
         && deadline <= now
     {

@@ -1,10 +1,13 @@
 //! The `init` and `topology` requests that a node must answer whenever it has started.
 
+use std::mem;
+
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::shortened;
 use faultline_sim::{Fault, MessageAction, MessageId, NodeId, Span, Time};
 
 use super::json;
+use super::profile::Params;
 use super::system::{Cluster, inject};
 use super::topology::Topology;
 use crate::host::finding::{Category, Finding};
@@ -16,6 +19,8 @@ use crate::host::workload::Workload;
 const TIMEOUT: Span = Span::from_secs(10);
 /// Maelstrom waits as long for `init`, but only this long for `topology`.
 const MAELSTROMS_TOPOLOGY_TIMEOUT: Span = Span::from_secs(5);
+/// A program may wait to hear from another node before it answers `init`, so holding must end.
+const FIRST_HOLD_MAX: Span = Span::from_secs(5);
 
 /// The numbers are the requests' `msg_id`s.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,14 +38,42 @@ impl Step {
     }
 }
 
+/// How long other nodes' requests are kept from a node that is starting. A program that handles
+/// each line in a thread of its own could otherwise answer one before it knows its name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Hold {
+    Off,
+    /// At the first start, when all the nodes may be waiting for each other's replies.
+    UntilFirstMessage {
+        at_most: Time,
+    },
+    /// After a restart.
+    UntilReady,
+}
+
 #[derive(Clone, Debug)]
 struct Handshake {
     node: NodeId,
     step: Step,
     /// None until the request has been sent.
     deadline: Option<Time>,
-    /// Messages from other nodes that wait until this one is ready.
+    hold: Hold,
     held: Vec<MessageId>,
+}
+
+impl Handshake {
+    /// When the messages that are waiting must be delivered, even if the node stays silent.
+    fn release_time(&self) -> Option<Time> {
+        match self.hold {
+            Hold::UntilFirstMessage { at_most } if !self.held.is_empty() => Some(at_most),
+            _ => None,
+        }
+    }
+
+    fn release(&mut self, world: &mut Cluster) {
+        self.hold = Hold::Off;
+        act_on(&mem::take(&mut self.held), MessageAction::DELIVER, world);
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -57,13 +90,20 @@ pub const fn sender(settings: &Settings) -> NodeId {
 }
 
 impl Setup {
-    pub fn new(topology: Topology, world: &mut Cluster) -> Self {
+    pub fn new(params: &Params, world: &mut Cluster) -> Self {
         let mut setup = Self {
-            topology,
+            topology: params.topology,
             pending: Vec::new(),
             straggler: None,
         };
-        world.config().servers().for_each(|node| setup.begin(node));
+        let at_most = world.now() + FIRST_HOLD_MAX;
+        let hold = match params.is_first_revision() {
+            true => Hold::Off,
+            false => Hold::UntilFirstMessage { at_most },
+        };
+        for node in world.config().servers() {
+            setup.begin(node, hold);
+        }
         setup.send_requests(world);
         setup
     }
@@ -85,7 +125,7 @@ impl Setup {
             Fault::Crash { node } => self.end(node, MessageAction::Drop, world),
             Fault::Restart { node, .. } if node.0 < world.config().nodes => {
                 self.end(node, MessageAction::Drop, world);
-                self.begin(node);
+                self.begin(node, Hold::UntilReady);
                 self.hold_messages(node, world);
             }
             Fault::Resume { node } => {
@@ -124,11 +164,37 @@ impl Setup {
         None
     }
 
-    /// Keeps other nodes' requests from one that has restarted, until it knows who it is. Replies
+    /// A node that has sent a message knows its name.
+    pub fn on_sent(&mut self, node: NodeId, world: &mut Cluster) {
+        for one in self.pending.iter_mut().filter(|one| one.node == node) {
+            if matches!(one.hold, Hold::UntilFirstMessage { .. }) {
+                one.release(world);
+            }
+        }
+    }
+
+    /// When [`Self::release_overdue`] has something to do.
+    pub fn next_release(&self) -> Option<Time> {
+        self.pending
+            .iter()
+            .filter_map(Handshake::release_time)
+            .min()
+    }
+
+    /// Delivers the messages that have waited too long.
+    pub fn release_overdue(&mut self, world: &mut Cluster) {
+        for one in &mut self.pending {
+            if one.release_time().is_some_and(|at| at <= world.now()) {
+                one.release(world);
+            }
+        }
+    }
+
+    /// Keeps other nodes' requests from one that is starting, until it knows who it is. Replies
     /// pass, since it may need them to recover.
     pub fn hold_messages(&mut self, node: NodeId, world: &mut Cluster) {
         let mut all = self.pending.iter_mut();
-        let Some(handshake) = all.find(|one| one.node == node && world.life(node) > 0) else {
+        let Some(handshake) = all.find(|one| one.node == node && one.hold != Hold::Off) else {
             return;
         };
         let flights = world.in_flight().filter(|one| {
@@ -142,11 +208,12 @@ impl Setup {
         handshake.held.extend(ids);
     }
 
-    fn begin(&mut self, node: NodeId) {
+    fn begin(&mut self, node: NodeId, hold: Hold) {
         self.pending.push(Handshake {
             node,
             step: Step::Init,
             deadline: None,
+            hold,
             held: Vec::new(),
         });
     }

@@ -79,7 +79,7 @@ impl Stdio {
             params,
             judge,
             verdict: Verdict::Running,
-            setup: Setup::new(params.topology, &mut world),
+            setup: Setup::new(&params, &mut world),
             phase: Phase::Starting,
             generator: Generator::new(seed, &params),
             outages: Outages::default(),
@@ -139,6 +139,7 @@ fn send_output(run: &mut Scene<Stdio>) {
     system.traffic[from.index()].0 += 1;
     system.on_line(world, from, &Line::Sent(to, body.clone()));
     inject(world, from, to, body.clone());
+    system.setup.on_sent(from, world);
     system.setup.hold_messages(to, world);
     if to == setup::sender(world.config())
         && let Some(finding) = system.setup.on_reply(from, &body, world)

@@ -168,3 +168,32 @@ fn tolerance_that_maelstrom_lacks_is_mentioned() {
     passes_plainly(&answering_after(4));
     warns(&answering_after(6), "n1 took over 5 s to answer topology");
 }
+
+#[test]
+fn an_outage_that_never_ends_is_mentioned() {
+    // From the 30th request on, the nodes reject the requests that a test picks.
+    let failing = |is_rejected: fn(&str, &str) -> bool| {
+        let (mut values, mut count) = (Default::default(), 0);
+        let handler = |(): &mut (), node: &mut Context, kind: &str, body: &Value| {
+            count += 1;
+            let response = match kind {
+                "init" => json!({}),
+                _ if count >= 30 && is_rejected(&node.name, kind) => error(11),
+                _ => register(&mut values, kind, body),
+            };
+            node.reply(response);
+        };
+        let test = test("workload=lin-kv clients=6 rate=20");
+        run(&test, &mut InProcess::new(handler), &mut ()).unwrap()
+    };
+    passes_plainly(&failing(|_, _| false));
+    warns(&failing(|_, _| true), "but no request succeeded after 1.");
+    warns(
+        &failing(|_, kind| kind == "write"),
+        "but no write request succeeded after ",
+    );
+    warns(
+        &failing(|node, _| node == "n2"),
+        "but n2 served no request after ",
+    );
+}

@@ -5,5 +5,7 @@ mod common;
 mod faults;
 mod mistakes;
 mod recording;
+mod sentences;
+mod startup;
 mod strictness;
 mod workloads;

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use faultline_nodes::{Fate, Message, Nemesis, Outcome, Request};
+use faultline_nodes::{Fate, Message, Nemesis, Outcome, Request, Role};
 use faultline_sim::{NodeId, Time};
 
 use crate::body::Body;
@@ -49,6 +49,38 @@ pub fn reply(outcome: &Outcome, index: usize) -> Option<usize> {
         one.to == call.from && is_addressee && Body::new(&one.body).get("in_reply_to") == Some(id)
     };
     Some(index + outcome.messages[index..].iter().position(is_it)?)
+}
+
+/// What a node sent while a request was open, if it looks like the reply but the client could not
+/// take it for one: its `in_reply_to` is wrong, or it went to another client.
+pub fn stray_reply(outcome: &Outcome, request: &Request) -> Option<usize> {
+    let id = Body::new(&request.body).get("msg_id");
+    // The request that a message does answer.
+    let answered = |message: &Message| {
+        let id = Body::new(&message.body).get("in_reply_to");
+        let all = outcome.results.requests.iter();
+        let mut earlier = all.take_while(|one| one.start <= message.sent);
+        earlier.find(|one| one.client == message.to && Body::new(&one.body).get("msg_id") == id)
+    };
+    let is_stray = |message: &Message| match message.to == request.client {
+        // A late reply to an earlier request is in order.
+        true => answered(message).is_none_or(|earlier| earlier.response.is_some()),
+        false => {
+            message.from == request.node
+                && outcome.role(message.to) == Role::Client
+                && message.kind() == format!("{}_ok", request.kind)
+                && Body::new(&message.body).get("in_reply_to") == id
+                && answered(message).is_none_or(|other| other.node != request.node)
+        }
+    };
+    let sent = self::request(outcome, request)?;
+    if request.response.is_some() || reply(outcome, sent).is_some() {
+        return None;
+    }
+    arrival(&outcome.messages[sent])?;
+    let later = outcome.messages[sent..].iter();
+    let mut open = later.take_while(|one| Some(one.sent) < request.end);
+    Some(sent + open.position(is_stray)?)
 }
 
 /// The index among the faults of a node's first crash in a period.

@@ -193,6 +193,7 @@ impl<'a> Register<'a> {
 
     fn blame(&self, story: &mut Story, suspects: Vec<&Request>) -> Option<String> {
         let (first, others) = suspects.split_first()?;
+        let response = story.key;
         for suspect in suspects.iter().take(SHOWN_MAX) {
             if let Some(write) = self.stored(suspect) {
                 story.messages.extend([write.call, write.reply]);
@@ -207,7 +208,23 @@ impl<'a> Register<'a> {
             self.source(value).is_none() && writers.all(|one| ptr::eq(one, *first))
         });
         let is_certain = is_only_source || self.stored(first).is_some();
-        rejected::blame(story, self.outcome, first, is_certain)
+        // A lost update cannot bring back a value that only rejected requests had.
+        let has_rival = found(self.blamed).is_none_or(|value| self.source(value).is_some());
+        if is_certain || !has_rival {
+            return rejected::blame(story, self.outcome, first, is_certain);
+        }
+        let rival = "an update may have been lost or overlooked";
+        let clause = rejected::suspect(story, self.outcome, first, rival);
+        // There are few values, so one of the many rejections of an outage will fit by chance.
+        if self
+            .rejected_updates()
+            .filter(|one| !is_answered(one))
+            .count()
+            > 1
+        {
+            story.key = response;
+        }
+        clause
     }
 
     fn blame_service(&self, story: &mut Story) -> Option<String> {

@@ -40,8 +40,8 @@ pub fn blame(
     let code = show(story, outcome, request, remark)?;
     story.has_cause |= is_certain;
     story.notes.push(format!(
-        "Error {code} promises that the request has had no effect and never will. A node that \
-         cannot be sure of that should answer with error 13, or not at all."
+        "Error {code} promises that the request has had no effect and never will. If a node \
+         cannot be sure of that, it should answer with error 13, or not at all."
     ));
     let (node, label) = (outcome.name(request.node), &request.label);
     Some(match is_certain {
@@ -50,6 +50,17 @@ pub fn blame(
             "“{label}” may have taken effect, although {node} answered it with error {code}"
         ),
     })
+}
+
+/// Like [`blame`] without certainty, where a rival cause, given as a clause, fits as well.
+pub fn suspect(
+    story: &mut Story,
+    outcome: &Outcome,
+    request: &Request,
+    rival: &str,
+) -> Option<String> {
+    let clause = blame(story, outcome, request, false)?;
+    Some(format!("{rival}, or {clause}"))
 }
 
 /// A read of a set returned a value whose addition was rejected.

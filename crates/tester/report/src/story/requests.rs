@@ -1,6 +1,6 @@
 //! Findings that a few requests show, with what the nodes did to serve them.
 
-use faultline_nodes::{Finding, Outcome, Request, Status};
+use faultline_nodes::{Finding, Message, Outcome, Request, Status};
 use faultline_runtime::text::shortened;
 
 use super::store::Store;
@@ -101,7 +101,24 @@ fn failure(outcome: &Outcome, request: &Request) -> String {
         None if journal::request(outcome, request).is_some_and(is_dropped) => {
             format!("that request never reached {node}")
         }
-        None => format!("{node} did not answer in time"),
+        None => match journal::stray_reply(outcome, request) {
+            Some(reply) => misdirection(outcome, request, &outcome.messages[reply]),
+            None => format!("{node} did not answer in time"),
+        },
+    }
+}
+
+/// Why a client did not take a message for the reply to its request.
+fn misdirection(outcome: &Outcome, request: &Request, reply: &Message) -> String {
+    let [node, to, client] = [reply.from, reply.to, request.client].map(|one| outcome.name(one));
+    let id = Body::new(&request.body).text("msg_id");
+    match Body::new(&reply.body).get("in_reply_to") {
+        _ if to != client => format!("{node} sent its reply to {to} instead of {client}"),
+        None => format!("{node} replied without in_reply_to, which must be the request’s msg_id"),
+        Some(given) => format!(
+            "{node} replied with in_reply_to {}, but the request’s msg_id was {id}",
+            shortened(given, 24)
+        ),
     }
 }
 

@@ -126,7 +126,11 @@ fn blame_likeliest(
         return None;
     }
     let fitting = suspects.iter().find(|(_, delta)| *delta == excess);
-    rejected::blame(story, outcome, fitting.or(suspects.first())?.0, false)
+    let rival = match has_opposite {
+        true => "an addition may have been lost or counted twice",
+        false => "an addition may have been counted twice",
+    };
+    rejected::suspect(story, outcome, fitting.or(suspects.first())?.0, rival)
 }
 
 /// Adds the client's request that a write to a service carried out.
@@ -164,7 +168,7 @@ fn show_store(
     story.show_request(outcome, read);
     story.key = Some(stale.reply);
     let (service, key) = (outcome.name(stale.service), shortened(stale.key, 30));
-    Some(format!("{service} gave it a stale value of {key}"))
+    Some(format!("{service} gave it a stale value for the key {key}"))
 }
 
 /// Shows an addition that the node may have missed, and the last that it heard from the others.

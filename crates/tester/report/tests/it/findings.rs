@@ -109,7 +109,7 @@ fn stale_read_through_a_service() {
     let outcome = stored_counter("nodes=5", &[], "seq-kv", "cas");
     assert_eq!(
         headline(&outcome),
-        "n1’s final total is 34, but the acknowledged additions come to 35; seq-kv gave it a stale value of \"total\"."
+        "n1’s final total is 34, but the acknowledged additions come to 35; seq-kv gave it a stale value for the key \"total\"."
     );
     assert_eq!(
         shown(&outcome),
@@ -252,4 +252,45 @@ fn malformed_response() {
     );
     assert_eq!(headline(&outcome), outcome.reason());
     assert_eq!(shown(&outcome), ["c2>n2 generate", "n2>c2 generate_ok 7"]);
+}
+
+#[test]
+fn a_reply_that_the_client_cannot_match_is_not_called_silence() {
+    let to_c1 = |id: Value| {
+        (
+            "c1",
+            json!({ "type": "generate_ok", "id": 7, "in_reply_to": id }),
+        )
+    };
+    for ((client, reply), cause) in [
+        (
+            to_c1(json!("1")),
+            "replied with in_reply_to \"1\", but the request’s msg_id was 1",
+        ),
+        (
+            to_c1(json!(0)),
+            "replied with in_reply_to 0, but the request’s msg_id was 1",
+        ),
+        (
+            ("c1", json!({ "type": "generate_ok", "id": 7 })),
+            "replied without in_reply_to, which must be the request’s msg_id",
+        ),
+        (
+            ("c0", to_c1(json!(1)).1),
+            "sent its reply to c0 instead of c1",
+        ),
+    ] {
+        let test = test("workload=unique-ids nodes=1", &[]);
+        let outcome = outcome(&test, |(): &mut (), node, _, _| {
+            node.send(client, reply.clone())
+        });
+        assert_eq!(
+            headline(&outcome),
+            format!("Unavailable: no generate request succeeded; n1 {cause}.")
+        );
+        assert_eq!(
+            shown(&outcome),
+            ["c1>n1 generate", &format!("n1>{client} generate_ok 7")]
+        );
+    }
 }

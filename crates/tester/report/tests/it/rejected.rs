@@ -153,6 +153,37 @@ fn a_stale_read_is_not_blamed_on_the_requests_that_rightly_failed() {
 }
 
 #[test]
+fn a_write_that_an_outage_lost_is_not_blamed_only_on_a_rejected_one() {
+    let mut suspicions = 0;
+    for snapshot_at in 20..30 {
+        let (mut values, mut snapshot, mut count) = (BTreeMap::new(), BTreeMap::new(), 0);
+        let test = test("workload=lin-kv nodes=1 clients=2 rate=50", &[]);
+        let outcome = outcome(&test, |(): &mut (), node, kind, body| {
+            count += 1;
+            if count == snapshot_at {
+                snapshot = values.clone();
+            }
+            if (snapshot_at + 15..120 + snapshot_at).contains(&count) {
+                values = snapshot.clone();
+                return node.reply(error(11));
+            }
+            node.reply(registers(&mut values, kind, body));
+        });
+        let headline = headline(&outcome);
+        if headline.contains("error 11") {
+            suspicions += 1;
+            let both = "; an update may have been lost or overlooked, or “";
+            assert!(headline.contains(both), "{headline}");
+            let data = data(&Report::new(&outcome, "").html());
+            let mut messages = data["messages"].as_array().unwrap().iter();
+            let selected = messages.find(|one| one["id"] == data["key"]).unwrap();
+            assert_eq!(selected["remark"], "Not linearizable");
+        }
+    }
+    assert!(suspicions > 0);
+}
+
+#[test]
 fn an_addition_to_a_set() {
     for (workload, kind, field, list) in [
         ("broadcast", "broadcast", "message", "messages"),
@@ -184,6 +215,7 @@ fn an_addition_to_a_counter() {
         };
         let outcome = misreporting(&format!("workload={workload}"), ("add", 11), serve);
         assert_blamed(&outcome, 11, "May have taken effect");
+        assert!(headline(&outcome).contains("counted twice, or “add "));
     }
 }
 

@@ -4,7 +4,7 @@ use faultline_runtime::code::Datum;
 
 use crate::host::finding::Finding;
 use crate::host::history::History;
-use crate::host::message::{Body, brief};
+use crate::host::message::Body;
 use crate::host::schema::Field;
 use crate::host::settings::Settings;
 
@@ -21,7 +21,8 @@ pub fn check(history: &History, place: usize, settings: &Settings) -> Option<Fin
     let request = &history[place];
     let (sent, returned) = (request.body.get("echo")?, request.result("echo")?);
     (sent != returned).then(|| {
-        let (node, returned) = (settings.name(request.node), brief(returned));
+        let node = settings.name(request.node);
+        let [sent, returned] = [sent, returned].map(|value| settings.excerpt(value));
         let text = format!("{node} received {sent} but returned {returned}");
         Finding::new("Wrong echo", text, history, &[place])
     })

@@ -174,7 +174,10 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Finding> {
             let sent =
                 int(record.message).and_then(|it| Some((it, sends.get(&(it, hash(key)))?.1)));
             let Some((message, send)) = sent else {
-                let (node, message) = (settings.name(request.node), brief(record.message));
+                let (node, message) = (
+                    settings.name(request.node),
+                    settings.excerpt(record.message),
+                );
                 let key = log_words(key);
                 let text = format!("{node} returned {message}, which nobody had sent to {key}");
                 return fail("Invented message", text, place);

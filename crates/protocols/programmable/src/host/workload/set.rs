@@ -6,7 +6,7 @@ use faultline_sim::{Span, Time};
 use super::{Index, Workload};
 use crate::host::finding::Finding;
 use crate::host::history::{History, Request, final_reads, numbered};
-use crate::host::message::{Body, brief, int, items};
+use crate::host::message::{Body, int, items};
 use crate::host::schema::Field;
 use crate::host::settings::Settings;
 
@@ -52,11 +52,16 @@ impl Offered {
         let was_sent = |value| self.0.get(&(value, 0)).is_some_and(|(at, _)| *at <= end);
         let mut values = items(read.result(elements(settings.workload).name)).iter();
         let value = values.find(|value| !int(value).is_some_and(was_sent))?;
+        let was_rejected = history.iter().any(|one| {
+            let addition = added(settings.workload, &one.body).map(Datum::Int);
+            one.is_rejected() && addition.as_ref() == Some(value)
+        });
+        let why = match was_rejected {
+            true => "whose addition was rejected",
+            false => "which no client had added",
+        };
         let node = settings.name(read.node);
-        let text = format!(
-            "{node} returned {}, which no client had added",
-            brief(value)
-        );
+        let text = format!("{node} returned {}, {why}", settings.excerpt(value));
         Some(Finding {
             figure: int(value).unwrap_or(0),
             ..Finding::new("Invented value", text, history, &[place])

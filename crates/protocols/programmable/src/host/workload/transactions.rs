@@ -3,6 +3,7 @@
 use faultline_derive::Choice;
 use faultline_isolation::{
     Action, Anomaly, Dependency, DependencyKind, Level, Operation, Outcome, ReadFault, Transaction,
+    Verdict,
 };
 use faultline_runtime::code::Datum;
 
@@ -10,7 +11,7 @@ use super::{Index, Workload};
 use crate::host::finding::{Finding, Safety};
 use crate::host::history::{History, Request, final_reads, numbered, transaction_name};
 use crate::host::message::{Body, abridged, int, items};
-use crate::host::schema::{Field, excerpt};
+use crate::host::schema::Field;
 use crate::host::settings::Settings;
 
 pub const TXN: Field = Field::list("txn");
@@ -63,23 +64,27 @@ pub fn request(
 }
 
 /// A response repeats its request's operations, with the reads filled in.
-pub fn validate(workload: Workload, request: &Body, response: &Body) -> Result<(), String> {
+pub fn validate(request: &Body, response: &Body, settings: &Settings) -> Result<(), String> {
     let (sent, done) = (items(request.get("txn")), items(response.get("txn")));
     if sent.len() != done.len() {
         let (sent, done) = (sent.len(), done.len());
         return Err(format!("txn must list all {sent} operations, not {done}"));
     }
+    let is_lists = settings.workload == Workload::TxnListAppend;
     for (sent, done) in sent.iter().zip(done) {
         let is_complete = match (items(Some(sent)), items(Some(done))) {
             (sent @ [.., Datum::None], [function, key, value]) => {
-                let is_lists = workload == Workload::TxnListAppend;
                 (function, key) == (&sent[0], &sent[1])
                     && (*value == Datum::None || matches!(value, Datum::List(_)) == is_lists)
             }
             _ => sent == done,
         };
         if !is_complete {
-            return Err(format!("{} is no result of {sent}", excerpt(done)));
+            let [sent, done] = [sent, done].map(|one| settings.excerpt(one));
+            let result = if is_lists { "list" } else { "value" };
+            return Err(format!(
+                "{sent} came back as {done}, but a node may only fill in the {result} of a read"
+            ));
         }
     }
     Ok(())
@@ -173,7 +178,32 @@ fn groups(history: &History, settings: &Settings) -> Vec<(Vec<usize>, Vec<Transa
     groups
 }
 
-pub fn check(history: &History, settings: &Settings) -> Safety {
+/// An anomaly in the transactions on one group of keys.
+pub struct Violation<'a> {
+    pub anomaly: Anomaly,
+    /// The weakest level that forbids it, unless it was found at read uncommitted.
+    pub level: Option<Level>,
+    /// Whether only real time rules out an order of these transactions.
+    pub is_serializable: bool,
+    pub transactions: &'a [Transaction],
+    /// The transactions' places in the history.
+    pub places: &'a [usize],
+}
+
+/// Which levels allow some transactions, as far as a bounded search can tell.
+fn search(transactions: &[Transaction]) -> Verdict {
+    let mut questions = 0;
+    faultline_isolation::check(transactions, &mut || {
+        questions += 1;
+        questions < QUESTIONS_MAX
+    })
+}
+
+pub fn check(
+    history: &History,
+    settings: &Settings,
+    explain: fn(&Violation, &History) -> Finding,
+) -> Safety {
     let level = match settings.consistency {
         Consistency::ReadUncommitted => None,
         Consistency::ReadCommitted => Some(Level::ReadCommitted),
@@ -185,15 +215,14 @@ pub fn check(history: &History, settings: &Settings) -> Safety {
     let may_diverge = settings.is_external && settings.workload == Workload::TxnListAppend;
     let mut safety = Safety::Kept;
     for (places, transactions) in groups(history, settings) {
-        let mut is_serializable = false;
+        let (mut weakest, mut is_serializable) = (None, false);
         let anomaly = match level {
             None => dirty_write(&transactions, may_diverge).err(),
             Some(level) => {
-                let mut questions = 0;
-                let verdict = faultline_isolation::check(&transactions, &mut || {
-                    questions += 1;
-                    questions < QUESTIONS_MAX
-                });
+                let verdict = search(&transactions);
+                weakest = Level::ALL
+                    .into_iter()
+                    .find(|one| verdict.allows(*one) == Some(false));
                 let is_allowed = verdict.allows(level);
                 is_serializable = verdict.allows(Level::Serializable) == Some(true);
                 if is_allowed.is_none() {
@@ -203,23 +232,23 @@ pub fn check(history: &History, settings: &Settings) -> Safety {
             }
         };
         if let Some(anomaly) = anomaly {
-            let mut finding = explain(&anomaly, &transactions, &places, history);
-            // Real time may have fixed the order of writes without being an edge of the cycle.
-            if is_serializable {
-                finding.name = "Serializable, but not in real-time order".into();
-            }
-            return Safety::Violated(finding);
+            let violation = Violation {
+                anomaly,
+                level: weakest,
+                is_serializable,
+                transactions: &transactions,
+                places: &places,
+            };
+            return Safety::Violated(explain(&violation, history));
         }
     }
     safety
 }
 
-fn explain(
-    anomaly: &Anomaly,
-    transactions: &[Transaction],
-    places: &[usize],
-    history: &History,
-) -> Finding {
+/// Tells the anomaly as the checker found it.
+pub fn explain(violation: &Violation, history: &History) -> Finding {
+    let anomaly = &violation.anomaly;
+    let (transactions, places) = (violation.transactions, violation.places);
     let involved = match anomaly {
         Anomaly::Cycle(cycle) => cycle.iter().map(|one| one.first).collect(),
         Anomaly::Read { reader, key, .. } => {
@@ -240,7 +269,12 @@ fn explain(
     let requests: Vec<_> = involved.iter().map(|one| places[*one]).collect();
     let name = |one: usize| transaction_name(places[one]);
     let text = lost_update(anomaly, name).unwrap_or_else(|| anomaly.text(name));
-    Finding::new(&title(anomaly), text, history, &requests)
+    // Real time may have fixed the order of writes without being an edge of the cycle.
+    let title = match violation.is_serializable {
+        true => "Serializable, but not in real-time order".into(),
+        false => title(anomaly),
+    };
+    Finding::new(&title, text, history, &requests)
 }
 
 /// A lost update between two transactions is easier to follow as one event than as a cycle.

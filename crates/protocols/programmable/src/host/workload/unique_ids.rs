@@ -5,7 +5,7 @@ use faultline_runtime::code::Datum;
 use super::{Index, hash};
 use crate::host::finding::Finding;
 use crate::host::history::History;
-use crate::host::message::{Body, brief};
+use crate::host::message::Body;
 use crate::host::schema::Field;
 use crate::host::settings::Settings;
 
@@ -32,7 +32,7 @@ impl Ids {
         self.0.insert(key, (count + 1, first));
         (count > 0).then(|| {
             let node = settings.name(history[place].node);
-            let text = format!("{node} returned {} again", brief(id));
+            let text = format!("{node} returned {} again", settings.excerpt(id));
             Finding::new("Duplicate ID", text, history, &[first, place])
         })
     }

@@ -1,0 +1,167 @@
+//! Telling a cycle of transactions without claiming more than the history shows.
+//!
+//! No read shows the order of a register's writes, so the checker tries them all, and returns the
+//! cycle that it met in one. Where the history does not bear that order out, the finding names the
+//! few transactions that cannot be ordered instead.
+
+use std::collections::BTreeSet;
+
+use faultline_isolation::{
+    Action, Anomaly, Dependency, DependencyKind, Level, Operation, Transaction, Value,
+};
+use faultline_runtime::text::listed;
+
+use crate::host::finding::Finding;
+use crate::host::history::{History, transaction_name};
+use crate::host::workload::transactions::{self, Violation};
+
+/// How often the checker is run to narrow the transactions down.
+const CHECKS_MAX: usize = 300;
+/// More transactions than this are counted instead of named.
+const NAMED_MAX: usize = 8;
+
+pub fn explain(violation: &Violation, history: &History) -> Finding {
+    let mut finding = transactions::explain(violation, history);
+    let (Anomaly::Cycle(cycle), Some(level)) = (&violation.anomaly, violation.level) else {
+        return finding;
+    };
+    let name = match level {
+        Level::ReadCommitted => "Not read committed (G1)",
+        Level::SnapshotIsolation => "Not snapshot isolated (G-SI)",
+        Level::Serializable => "Not serializable (G2)",
+        Level::Strict => "Not in real-time order",
+    };
+    // A history that snapshot isolation allows has an order without any other kind of cycle.
+    let is_misnamed = level == Level::Serializable && violation.anomaly.name() != "G2";
+    if !is_misnamed && is_evident(cycle, violation.transactions) {
+        // The checker has seen only a part of the history, so it cannot call it serializable.
+        if level == Level::Strict {
+            finding.name = name.into();
+        }
+        return finding;
+    }
+    let needed = fewest(violation.transactions, level).into_iter();
+    let places: Vec<usize> = needed.map(|one| violation.places[one]).collect();
+    let names = match places.len() {
+        ..=NAMED_MAX => listed(places.iter().map(|place| transaction_name(*place)), "and"),
+        count => {
+            let [first, last] = [places[0], places[count - 1]].map(transaction_name);
+            format!("{count} transactions between {first} and {last}")
+        }
+    };
+    let text = match level {
+        Level::Strict => format!("no order of {names} explains both their reads and their times"),
+        _ => format!("no order of {names} explains their reads"),
+    };
+    Finding::new(name, text, history, &places)
+}
+
+/// What a transaction's reads of a key returned.
+fn reads<'a>(transaction: &'a Transaction, key: &'a str) -> impl Iterator<Item = &'a [Value]> {
+    let operations = transaction.operations.iter();
+    operations.filter_map(move |one| match &one.action {
+        Action::Read(Some(found)) if one.key == key => Some(&found[..]),
+        _ => None,
+    })
+}
+
+/// The key and the value of a write or an append.
+fn written(operation: &Operation) -> Option<(&str, &str)> {
+    match &operation.action {
+        Action::Write(value) | Action::Append(value) => Some((&operation.key, value)),
+        Action::Read(_) => None,
+    }
+}
+
+/// Where a read has the first of a transaction's writes to its key.
+fn position(found: &[Value], writer: &Transaction, key: &str) -> Option<usize> {
+    let writes = || writer.operations.iter().filter_map(written);
+    found
+        .iter()
+        .position(|value| writes().any(|write| write == (key, value.as_str())))
+}
+
+fn has_lists(all: &[Transaction]) -> bool {
+    let mut operations = all.iter().flat_map(|one| &one.operations);
+    operations.any(|one| matches!(one.action, Action::Append(_)))
+}
+
+/// Whether a reader can confirm every step of a cycle from the transactions' reads and times.
+fn is_evident(cycle: &[Dependency], all: &[Transaction]) -> bool {
+    let has_lists = has_lists(all);
+    let wrote_before = |first: &Transaction, second: &Transaction, key: &str| {
+        let has_first = |found: &[Value]| position(found, first, key).is_some();
+        let is_listed_before = |found: &[Value]| {
+            let at = |writer| position(found, writer, key).unwrap_or(usize::MAX);
+            at(first) < at(second)
+        };
+        let mut lists = all.iter().flat_map(|one| reads(one, key));
+        match has_lists {
+            true => lists.any(is_listed_before),
+            false => {
+                first.end.is_some_and(|end| end < second.start) || reads(second, key).any(has_first)
+            }
+        }
+    };
+    let next = cycle.iter().cycle().skip(1);
+    cycle.iter().zip(next).all(|(step, next)| {
+        let (first, second) = (&all[step.first], &all[next.first]);
+        let key = step.key.as_deref().unwrap_or_default();
+        let is_shared = |found: &[Value]| reads(second, key).any(|other| other == found);
+        let is_older = |found: &[Value]| {
+            let writer = all.iter().find(|one| position(found, one, key).is_some());
+            writer.is_none_or(|writer| wrote_before(writer, second, key))
+        };
+        match step.kind {
+            DependencyKind::WriteRead | DependencyKind::Time => true,
+            DependencyKind::ReadWrite => has_lists || reads(first, key).any(is_older),
+            // If both updated the same version, one update was lost whichever came first.
+            DependencyKind::WriteWrite => {
+                let is_lost_update = cycle.len() == 2 && step.key == next.key;
+                wrote_before(first, second, key)
+                    || is_lost_update && reads(first, key).any(is_shared)
+            }
+        }
+    })
+}
+
+/// A few transactions that a level forbids on their own. It leaves out ever smaller runs of them.
+fn fewest(all: &[Transaction], level: Level) -> Vec<usize> {
+    let mut kept: Vec<usize> = (0..all.len()).collect();
+    let (mut run, mut start) = (kept.len().div_ceil(2), 0);
+    for _ in 0..CHECKS_MAX {
+        let end = (start + run).min(kept.len());
+        let rest = [&kept[..start], &kept[end..]].concat();
+        let verdict = faultline_isolation::check(&restricted(all, &rest), &mut || false);
+        match verdict.allows(level) {
+            Some(false) => kept = rest,
+            _ => start = end,
+        }
+        if start == kept.len() {
+            if run == 1 {
+                break;
+            }
+            (run, start) = (run.div_ceil(2), 0);
+        }
+    }
+    kept
+}
+
+/// Some of the transactions, without what they read of the others' writes. Whatever a level forbids
+/// among them, it also forbids among all.
+fn restricted(all: &[Transaction], kept: &[usize]) -> Vec<Transaction> {
+    let has_lists = has_lists(all);
+    let operations = kept.iter().flat_map(|one| &all[*one].operations);
+    let writes: BTreeSet<_> = operations.filter_map(written).collect();
+    let mut some: Vec<Transaction> = kept.iter().map(|one| all[*one].clone()).collect();
+    for Operation { key, action } in some.iter_mut().flat_map(|one| &mut one.operations) {
+        if let Action::Read(Some(found)) = action {
+            let length = found.len();
+            found.retain(|value| writes.contains(&(key.as_str(), value.as_str())));
+            if !has_lists && found.len() < length {
+                *action = Action::Read(None);
+            }
+        }
+    }
+    some
+}

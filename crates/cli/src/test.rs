@@ -74,7 +74,10 @@ fn in_real_time(plan: &Plan, executable: &Executable) -> Result<u8, Stop> {
             overload::warning(cluster.time_lost(), &cluster.delays_since(start))
         });
         drop(cluster);
-        runs.push(outcome.summary());
+        let summary = outcome.summary();
+        let overload = overload
+            .map(|warning| overload::with_storm(warning, summary.messages_per_op, plan.nodes()));
+        runs.push(summary);
         let tested = Tested {
             outcome,
             runs: runs.clone(),

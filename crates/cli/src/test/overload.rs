@@ -2,6 +2,7 @@
 
 use faultline_nodes::{Mistake, MistakeKind, Outcome, quantile};
 use faultline_sim::Span;
+use faultline_systems::text::grouped;
 
 /// How much time may be lost before there is a warning, and before a verdict is withheld.
 const NOTICEABLE: Span = Span::from_secs(1);
@@ -10,6 +11,9 @@ const SERIOUS: Span = Span::from_secs(3);
 /// and so is the node at each.
 const USUAL_DELAY_MAX: Span = Span::from_millis(5);
 const DELAY_MAX: Span = Span::from_millis(100);
+
+/// Flooding takes one message per request on each link, so this many on each suggest a loop.
+const MESSAGES_PER_LINK_MAX: f64 = 10.0;
 
 /// The anomalies that slowness alone can cause, by timeouts or by unfinished replication.
 const MAY_BE_SLOWNESS: [&str; 3] = ["Unavailable", "Missing value", "Wrong total"];
@@ -53,6 +57,19 @@ pub fn warning(lost: Span, delays: &[Span]) -> Option<String> {
     })
 }
 
+/// Adds that the program may itself have overloaded the machine. A slow one can keep a storm below
+/// the limit that would end the test.
+pub fn with_storm(warning: String, messages_per_op: f64, nodes: usize) -> String {
+    match messages_per_op > MESSAGES_PER_LINK_MAX * (nodes * nodes) as f64 {
+        true => format!(
+            "{warning}; the cause may be a message storm, since the nodes sent {} messages per \
+             operation",
+            grouped(messages_per_op.round() as u64)
+        ),
+        false => warning,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -73,5 +90,13 @@ mod tests {
         assert!(after(1, 240).unwrap().contains("p95 0 ms, maximum 240 ms"));
         let stalled = warning(Span::from_secs(2), &[]);
         assert!(stalled.unwrap().contains("fell 2 s behind"));
+    }
+
+    #[test]
+    fn only_far_more_messages_than_flooding_needs_suggest_a_storm() {
+        let warning = |messages_per_op, nodes| with_storm("late".into(), messages_per_op, nodes);
+        assert!(warning(1_107.0, 5).ends_with("the nodes sent 1,107 messages per operation"));
+        assert_eq!(warning(20.0, 5), "late");
+        assert_eq!(warning(600.0, 25), "late");
     }
 }

@@ -370,13 +370,13 @@ def job_time(cluster: Cluster) -> float:
 @metric
 def attempts(cluster: Cluster) -> int:
     """Attempts that workers have begun. The job has eight tasks."""
-    return len(cluster.events("began", by=Worker))
+    return cluster.count("began", by=Worker)
 
 
 @metric
 def failed_attempts(cluster: Cluster) -> int:
     """Attempts that gave up because another node did not answer."""
-    return len(cluster.events("failed", by=Worker))
+    return cluster.count("failed", by=Worker)
 
 
 @metric
@@ -427,23 +427,42 @@ def task_colour(task: str) -> str:
     return "blue" if task in MAPS else "green"
 
 
+class Bars:
+    """The attempts in view. A job that drags on scrolls out to the left."""
+
+    def __init__(self) -> None:
+        self.ends: dict[Event, Event | None] = {}  # By an attempt's beginning.
+        self.reported: set[int] = set()
+        self.left = 0
+        self.right = max(8 * WORK, 8)
+
+
+@fold(Bars)
+def visible_bars(bars: Bars, new: NewEvents) -> None:
+    bars.reported.update(msg.attempt for msg in new.received("report"))
+    for e in new.events("began", "done", "failed", "crash", by=Worker):
+        bars.right = max(8 * WORK, 8 * (e.time // 8 + 1))
+        bars.left = max(0, bars.right - max(8 * WORK, 48))
+        for began, end in list(bars.ends.items()):
+            if end and end.time < bars.left:
+                del bars.ends[began]
+            elif not end and began.node == e.node and e.kind != "began":
+                bars.ends[began] = e
+        if e.kind == "began":
+            bars.ends[e] = None
+
+
 def task_bars(cluster: Cluster) -> Timeline:
     """A bar for each attempt, coloured by what has become of it."""
-    began = cluster.events("began", by=Worker)
-    ends = cluster.events("done", "failed", "crash", by=Worker)
-    latest = max((e.time for e in began + ends), default=0)
-    length = max(8 * WORK, 8 * (latest // 8 + 1))
-    bars = Timeline(Worker.names, length=length, start=0, title="Tasks")
+    visible = visible_bars(cluster)
+    length = visible.right - visible.left
+    bars = Timeline(Worker.names, length, start=visible.left, title="Tasks")
     published = cluster.events("published", by=FileSystem)
     accepted = {e.attempt for e in cluster.events("accepted")}
-    reported = {m.attempt for m in cluster.received("report")}
     lost = lost_attempts(cluster)
-    for e in began:
-        end = next(
-            (x for x in ends if x.node == e.node and x.index > e.index), None
-        )
+    for e, end in visible.ends.items():
         if e.task in MAPS:
-            is_used = e.attempt in accepted or e.attempt not in reported
+            is_used = e.attempt in accepted or e.attempt not in visible.reported
         else:
             is_used = any(
                 (p.task, p.worker) == (e.task, e.node) for p in published

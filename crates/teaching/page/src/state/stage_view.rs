@@ -1,6 +1,7 @@
 //! What the stage shows: the mechanism, the results or both.
 
 use faultline_course::Session;
+use faultline_view::View;
 use faultline_view::arrangement::Shown;
 
 use crate::playback::Playback;
@@ -32,14 +33,17 @@ impl StageView {
 
     /// The view.
     pub fn shown(&self, playback: &Playback) -> Shown {
-        if !playback.view(0).has_results() {
+        self.shown_for(playback.session(), &playback.view(0))
+    }
+
+    fn shown_for(&self, session: &Session, view: &View) -> Shown {
+        if !view.has_results() {
             return Shown::Mechanism;
         }
         let chosen = self
             .chosen
             .filter(|shown| self.has_room || *shown != Shown::Both);
-        let staging = || playback.session().staging();
-        chosen.unwrap_or_else(|| staging().shown(self.has_room, self.is_live))
+        chosen.unwrap_or_else(|| session.staging().shown(self.has_room, self.is_live))
     }
 
     /// The pane whose mechanism is shown.
@@ -123,5 +127,7 @@ mod tests {
         );
         view.begin_step();
         assert_eq!(view.shown(&playback), Shown::Result);
+        let shown = view.shown_for(playback.session(), &View::default());
+        assert_eq!(shown, Shown::Mechanism, "it has no results");
     }
 }

@@ -55,8 +55,8 @@ fn a_new_verdict_cannot_be_dismissed_unread() {
     tab.wait_until(|tab| tab.goal().board().is_won())
         .press("Enter");
     assert!(tab.goal().is_main_button_idle(&tab.state));
-    assert!(!tab.rest().press("Enter").state.activity().has_stage());
-    assert_eq!(tab.state.playback().clickable(), None);
+    assert_eq!(tab.rest().step(), 3);
+    assert_eq!(tab.press("Enter").rest().step(), 4);
 }
 
 #[test]
@@ -121,6 +121,7 @@ fn a_goal_is_skipped_or_left_for_another_step() {
     let mut tab = Tab::open(STALE_READ);
     tab.press("d").send(Intent::Step(0)).rest();
     assert!(!tab.state.activity().has_stage() && tab.step() == 1);
+    assert_eq!(tab.state.playback().clickable(), None);
 }
 
 #[test]

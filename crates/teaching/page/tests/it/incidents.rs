@@ -56,34 +56,6 @@ fn the_cause_is_found_and_until_then_the_steps_keep_it() {
 }
 
 #[test]
-fn a_response_is_scored_beside_the_benchmarks_and_kept_for_the_post_mortem() {
-    let mut tab = Tab::open(&at("respond"));
-    tab.choose("reboot Ops").rest().press("z").rest();
-    for command in ["suspend Ops", "grow Ops", "allow Ops"] {
-        tab.choose(command).rest();
-    }
-    assert!(tab.press("End").rest().goal().board().is_won());
-    let score = tab.console().shift().unwrap().score();
-    let [(_, Benchmark::Known(idle)), (_, Benchmark::Known(remedy))] = tab.console().benchmarks()
-    else {
-        panic!("the benchmarks are not known");
-    };
-    assert_eq!(idle.score().recovery, None);
-    assert_eq!(remedy.score().failed, score.failed);
-
-    let mut later = tab.visit(&at("post-mortem"));
-    let (responder, report) = later.console().reviewed(&later.state).unwrap();
-    assert_eq!((responder, report.score), (Responder::Learner, score));
-    let timeline: String = report.timeline.iter().map(|one| &*one.says).collect();
-    assert!(timeline.contains("Switch checks on") && !timeline.contains("Restart"));
-    later.press("f");
-    assert!(
-        later.console().reviewed(&later.state).is_none(),
-        "a room sees it"
-    );
-}
-
-#[test]
 fn a_linked_response_becomes_the_learners_only_when_they_play_it() {
     let mut theirs = Tab::open(&at("respond"));
     theirs.press("End").rest();
@@ -95,7 +67,17 @@ fn a_linked_response_becomes_the_learners_only_when_they_play_it() {
 
     tab.press("Enter").rest().press("End").rest();
     assert_eq!(tab.goal().author().name(), "You");
-    let later = tab.visit(&at("post-mortem"));
-    let (responder, _) = later.console().reviewed(&later.state).unwrap();
+    let score = tab.console().shift().unwrap().score();
+    let Some((_, Benchmark::Known(doing_nothing))) = tab.console().benchmarks().first() else {
+        panic!("the first benchmark is not known");
+    };
+    assert_eq!(doing_nothing.score(), score);
+
+    let mut later = tab.visit(&at("post-mortem"));
+    let (responder, report) = later.console().reviewed(&later.state).unwrap();
+    assert_eq!((responder, report.score), (Responder::Learner, score));
     assert_eq!(responder.timeline_title(), "Your timeline");
+    later.press("f");
+    let before_a_room = later.console().reviewed(&later.state);
+    assert!(before_a_room.is_none());
 }

@@ -49,6 +49,17 @@ fn every_lesson_leads_to_its_end_under_a_new_heading_at_each_step() {
 }
 
 #[test]
+fn a_lesson_that_opens_at_its_last_step_offers_its_ending() {
+    for slug in sample() {
+        let last = COURSE.lesson(slug).unwrap().steps.last().unwrap();
+        let mut tab = Tab::open(&Address::of_step(slug, &last.id));
+        assert_eq!(tab.button(), tab.state.content().ending(), "{slug}");
+        tab.press("Enter");
+        assert_eq!(tab.state.panels().modal(), Some(Modal::Recap), "{slug}");
+    }
+}
+
+#[test]
 fn a_wrong_answer_goes_on_as_well_and_is_corrected() {
     let mut tab = Tab::open("#/05-sharding?step=modulo-cost");
     assert_eq!(tab.metric("modulo", "keys_moved"), "0");

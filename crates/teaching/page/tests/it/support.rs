@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::LazyLock;
+use std::sync::{LazyLock, Mutex, PoisonError};
 use std::task::Poll;
 
 use faultline_course::author::Files;
@@ -43,8 +43,16 @@ pub fn pinned(file: &str) -> String {
     fs::read_to_string(checkout().join("tests/compat").join(file)).unwrap()
 }
 
+/// Each request is recorded once for all tests, because an incident's takes seconds.
 pub fn record(request: &RecordingRequest) -> Recorded {
-    faultline_tapes::engine().record(request).unwrap()
+    static TAPES: Mutex<BTreeMap<Vec<u8>, Vec<u8>>> = Mutex::new(BTreeMap::new());
+    let mut tapes = TAPES.lock().unwrap_or_else(PoisonError::into_inner);
+    let key = postcard::to_allocvec(request).unwrap();
+    let tape = tapes.entry(key).or_insert_with(|| {
+        let recorded = faultline_tapes::engine().record(request).unwrap();
+        postcard::to_allocvec(&recorded).unwrap()
+    });
+    postcard::from_bytes(tape).unwrap()
 }
 
 /// What outlasts a page.

@@ -212,7 +212,9 @@ impl Tab {
     fn complete(&mut self, effect: Effect) {
         match effect {
             Effect::Record => {
-                if let Some(request) = self.session().wanted_recording() {
+                if let Some(mut request) = self.session().wanted_recording() {
+                    // Unlike the worker, this engine could not resume from a streamed part.
+                    request.until = request.until.max(self.session().end().as_nanos());
                     let (playback, recorded) = (self.state.playback_mut(), record(&request));
                     playback.change(|session| session.play(recorded)).unwrap();
                     playback.take_changes();

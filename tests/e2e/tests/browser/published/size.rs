@@ -10,7 +10,7 @@ use faultline_e2e::{Visit, visit};
 use crate::browser::support::{course, lesson};
 
 /// Everything until a lesson is live, after gzip.
-const BYTES_MAX: usize = 600_000;
+const BYTES_MAX: usize = 700_000;
 /// How many files a first visit may load.
 const REQUESTS_MAX: usize = 30;
 

@@ -7,9 +7,12 @@ use std::cell::RefCell;
 use std::pin::Pin;
 use std::sync::OnceLock;
 
-use faultline_course::{Address, Course, Lesson, Run, RunError, SavedRun, Session};
+use faultline_curriculum::{Course, Lesson};
 use faultline_page::link::{LinkContents, expectation};
 use faultline_page::opening::{Extras, first_run};
+use faultline_run::{Run, RunError, SavedRun};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_systems::{SystemInfo, Values};
 use futures_util::future::join3;
 use js_sys::{Promise, Reflect, Uint8Array};

@@ -7,9 +7,10 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::Poll;
 
-use faultline_course::figure::{Figure, Width, shapes};
-use faultline_course::pacing::{Frame, Pacer};
-use faultline_course::{EngineReply, EngineRequest, Recorded, RecordingRequest, Session};
+use faultline_reader::figure::{Figure, Width, shapes};
+use faultline_reader::pacing::{Frame, Pacer};
+use faultline_run::{EngineReply, EngineRequest, Recorded, RecordingRequest};
+use faultline_session::Session;
 use faultline_sim::{Span, Time};
 use futures_util::task::AtomicWaker;
 use js_sys::{Promise, Reflect};

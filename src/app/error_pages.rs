@@ -1,7 +1,8 @@
 //! Pages that explain what cannot be opened, and where to go instead. They are a part of the
 //! program that loads when one of them is wanted.
 
-use faultline_course::{Address, AddressError, RunError};
+use faultline_run::RunError;
+use faultline_sharing::{Address, AddressError};
 use yew::prelude::*;
 
 use super::Site;
@@ -41,7 +42,7 @@ lazy! { error_pages:
 
 /// An address that leads nowhere, with every lesson there is.
 fn nowhere(site: &Site, title: &'static str, why: String) -> Html {
-    let lesson = |lesson: &'static faultline_course::Lesson| {
+    let lesson = |lesson: &'static faultline_curriculum::Lesson| {
         let address = Address::lesson(&lesson.slug).to_string();
         let words = format!("{} {}", lesson.number, lesson.title);
         el("li").child(el("a").set("href", address).text(words))

@@ -23,7 +23,7 @@ pub(crate) mod warm_up;
 
 use std::rc::Rc;
 
-use faultline_course::{Address, AddressError};
+use faultline_sharing::{Address, AddressError};
 pub use faultline_storage::progress;
 use faultline_view::theme::Theme;
 use gloo_events::{EventListener, EventListenerOptions};

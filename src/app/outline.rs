@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_course::outline::{LessonOutline, Outline};
+use faultline_curriculum::outline::{LessonOutline, Outline};
 
 use super::quiz::Asked;
 use crate::content::{Unloaded, fetch};

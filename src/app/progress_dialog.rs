@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use faultline_course::format::text::decode;
+use faultline_run::format::text::decode;
 use faultline_storage::backup::{Backup, MAX_BYTES};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;

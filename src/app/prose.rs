@@ -1,11 +1,12 @@
-//! A lesson's prose as elements. `faultline_course::html` writes them, and escapes every text.
+//! A lesson's prose as elements. `faultline_exports::html` writes them, and escapes every text.
 
-use faultline_course::{Block, Inline, Step, html};
+use faultline_curriculum::{Block, Inline, Step};
+use faultline_exports::html;
 use yew::{Html, Properties, component};
 
 use crate::content::LessonRef;
 
-/// What `faultline_course` has written as HTML; never a text from anywhere else.
+/// What `faultline_exports` has written as HTML; never a text from anywhere else.
 pub fn trusted_html(html: String) -> Html {
     match html.is_empty() {
         true => Html::default(),

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_course::MAX_OPTIONS;
-use faultline_course::html::unbroken;
-use faultline_course::question::Question;
+use faultline_curriculum::MAX_OPTIONS;
+use faultline_curriculum::question::Question;
+use faultline_exports::html::unbroken;
 use yew::prelude::*;
 
 use super::el::{El, button_of, el};

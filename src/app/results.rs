@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use faultline_course::goal::moves_text;
-use faultline_course::outline::LessonOutline;
+use faultline_curriculum::outline::LessonOutline;
+use faultline_goals::moves_text;
 pub use faultline_storage::results::GoalResult;
 use faultline_storage::results::{self, Results};
 

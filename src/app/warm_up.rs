@@ -1,6 +1,6 @@
 //! Spreads the cost of a stage's first frame.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::picture::Stage;
 use faultline_view::{mechanism, sentences};

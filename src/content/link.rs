@@ -3,9 +3,12 @@
 use std::cell::RefCell;
 use std::pin::Pin;
 
-use faultline_course::suite::Feedback;
-use faultline_course::{Address, Lesson, LinkError, Run, RunError, playground};
+use faultline_curriculum::Lesson;
+use faultline_curriculum::suite::Feedback;
 use faultline_page::link::LinkContents;
+use faultline_run::{LinkError, Run, RunError};
+use faultline_session::playground;
+use faultline_sharing::Address;
 use faultline_systems::code::CodeSpec;
 use faultline_systems::{Playground, Scenario, SystemInfo};
 

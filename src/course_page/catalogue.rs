@@ -3,8 +3,8 @@
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use faultline_course::Track;
-use faultline_course::search::{Corpus, Index};
+use faultline_curriculum::Track;
+use faultline_reader::search::{Corpus, Index};
 use faultline_storage::review::Review;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::sync::OnceLock;
 
-use faultline_course::Address;
-use faultline_course::glossary::Term;
+use faultline_curriculum::glossary::Term;
+use faultline_sharing::Address;
 use yew::prelude::*;
 
 use super::loaded::use_loaded;

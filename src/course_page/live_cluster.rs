@@ -3,8 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_course::{Course, Found, Readings, Session, playground};
+use faultline_curriculum::{Course, Found, Readings};
 use faultline_page::playback::Playback;
+use faultline_session::{Session, playground};
 use faultline_sim::Time;
 use faultline_view::mechanism::Focus;
 use faultline_view::theme::Theme;

@@ -14,7 +14,8 @@ mod tile;
 use std::pin::Pin;
 use std::rc::Rc;
 
-use faultline_course::{Address, Lesson};
+use faultline_curriculum::Lesson;
+use faultline_sharing::Address;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The frame of the page that tests the reader's own node, and the way there.
 
-use faultline_course::Address;
+use faultline_sharing::Address;
 use yew::prelude::*;
 
 use super::section;

@@ -1,7 +1,7 @@
 //! What a search has found, and why.
 
-use faultline_course::glossary::Term;
-use faultline_course::search::{Field, Hit};
+use faultline_curriculum::glossary::Term;
+use faultline_reader::search::{Field, Hit};
 use faultline_storage::review::Review;
 use yew::Html;
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_course::Address;
-use faultline_course::outline::LessonOutline;
+use faultline_curriculum::outline::LessonOutline;
+use faultline_sharing::Address;
 use faultline_storage::review::Review;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_course::thumbnail::Thumbnail;
+use faultline_curriculum::thumbnail::Thumbnail;
 use faultline_view::display::DisplayList;
 use faultline_view::theme::Theme;
 use web_sys::{Element, HtmlCanvasElement};

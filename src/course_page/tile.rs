@@ -1,6 +1,6 @@
 //! A lesson on the map: its picture, title, duration, prerequisites and progress.
 
-use faultline_course::Address;
+use faultline_sharing::Address;
 use faultline_storage::review::Review;
 
 use super::review::goals_solved;

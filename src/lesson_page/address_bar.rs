@@ -1,6 +1,6 @@
 //! The browser's address bar, which the page writes only while it shows what the page put there.
 
-use faultline_course::Address;
+use faultline_sharing::Address;
 
 use crate::app::dom;
 

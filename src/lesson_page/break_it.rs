@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_course::{Action, Session};
+use faultline_run::Action;
+use faultline_session::Session;
 use faultline_systems::{COMMON_COMMANDS, CommandSpec, LogEntry, PlacedCommand};
 use faultline_view::Selection;
 use yew::prelude::*;

@@ -1,6 +1,7 @@
 //! *Change it*: the parameters that the lesson shows, and the seed.
 
-use faultline_course::{Panes, Session};
+use faultline_run::Panes;
+use faultline_session::Session;
 use yew::prelude::*;
 
 use super::control::{Shown, control};

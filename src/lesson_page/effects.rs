@@ -1,8 +1,8 @@
 //! Performing the state machine's effects in the browser.
 
-use faultline_course::Session;
 use faultline_page::goal::GoalMessage;
 use faultline_page::{Control, Effect, Message, Region, Timer, address_of};
+use faultline_session::Session;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Storage;

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_view::paint::{preferred_height, title};
 use faultline_view::{Label, Panel, Table, sentences};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! What is measured, as a table. Of thousands of figures it shows the first, and any that the
 //! reader asks for: a table of them all would cost each frame and could not be read.
 
-use faultline_course::Session;
-use faultline_course::early_end::warning;
+use faultline_session::Session;
+use faultline_session::early_end::warning;
 use faultline_systems::{MetricValue, Metrics};
 use faultline_view::Label;
 use web_sys::HtmlInputElement;

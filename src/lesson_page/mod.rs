@@ -37,11 +37,13 @@ mod vote;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_course::walkthrough::Screens;
-use faultline_course::{Address, RunError, SavedRun, Session};
 use faultline_page::opening::Opening;
 use faultline_page::state::Placement;
 use faultline_page::{Control, Environment, LessonState, Message};
+use faultline_reader::walkthrough::Screens;
+use faultline_run::{RunError, SavedRun};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use gloo_events::EventListener;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement, Window};

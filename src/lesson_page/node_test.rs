@@ -11,9 +11,12 @@ mod screen;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_course::{Address, Course, Lesson, Run, Session};
+use faultline_curriculum::{Course, Lesson};
 use faultline_page::Message;
 use faultline_page::opening::Extras;
+use faultline_run::Run;
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_systems::stdio;
 use js_sys::Reflect;
 use wasm_bindgen_futures::spawn_local;

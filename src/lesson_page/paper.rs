@@ -2,8 +2,11 @@
 
 use std::pin::Pin;
 
-use faultline_course::{Course, Lesson, SETTLE_EVENTS, Session, handout};
+use faultline_curriculum::{Course, Lesson};
 use faultline_page::LessonState;
+use faultline_reader::handout;
+use faultline_run::SETTLE_EVENTS;
+use faultline_session::Session;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -3,7 +3,8 @@
 
 use std::sync::OnceLock;
 
-use faultline_course::{Address, Session, playground};
+use faultline_session::{Session, playground};
+use faultline_sharing::Address;
 use faultline_sim::Time;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

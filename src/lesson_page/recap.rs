@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use faultline_course::glossary::Term;
-use faultline_course::incident::Link;
-use faultline_course::outline::{GoalOutline, LessonOutline};
-use faultline_course::{Address, Lesson};
+use faultline_curriculum::glossary::Term;
+use faultline_curriculum::outline::{GoalOutline, LessonOutline};
+use faultline_curriculum::{Lesson, Link};
+use faultline_sharing::Address;
 use faultline_storage::results::{GoalResult, Results};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Beneath the stage: the sentence, and the one black button or the answers in its place.
 
-use faultline_course::Step;
-use faultline_course::suite::Feedback;
+use faultline_curriculum::Step;
+use faultline_curriculum::suite::Feedback;
 use faultline_page::Message;
 use faultline_page::narration::{AnswerFeedback, MainButton, Preface, Text};
 use yew::prelude::*;

@@ -6,8 +6,8 @@
 
 pub mod window;
 
-use faultline_course::Address;
 use faultline_page::LessonState;
+use faultline_sharing::Address;
 use gloo_events::EventListener;
 use js_sys::Uint8Array;
 use serde::Serialize;

@@ -1,8 +1,8 @@
 //! The stage's canvases: a mechanism and a result for each pane.
 
-use faultline_course::Session;
 use faultline_page::LessonState;
 use faultline_page::playback::HasPlayback as _;
+use faultline_session::Session;
 use faultline_view::arrangement::{Shown, has_room_for_both};
 use faultline_view::sentences;
 use web_sys::Element;

@@ -2,11 +2,13 @@
 
 use std::cmp::Ordering;
 
-use faultline_course::outline::GoalOutline;
-use faultline_course::{Address, Session, Step};
+use faultline_curriculum::Step;
+use faultline_curriculum::outline::GoalOutline;
 use faultline_page::Message;
 use faultline_page::narration::StepEntry;
 use faultline_page::state::Modal;
+use faultline_session::Session;
+use faultline_sharing::Address;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! A step's longer text, the stage in words, and the keys.
 
-use faultline_course::Session;
 use faultline_page::keys::{Group, HOT_KEYS, HotKey};
+use faultline_session::Session;
 use faultline_view::sentences;
 use yew::prelude::*;
 

@@ -1,9 +1,10 @@
 //! What a first look at a lesson does without: it loads with the first door that is opened.
 
-use faultline_course::walkthrough::Vote;
-use faultline_course::{Lesson, Panes};
+use faultline_curriculum::Lesson;
 use faultline_page::narration::StepList;
 use faultline_page::state::Modal;
+use faultline_reader::walkthrough::Vote;
+use faultline_run::Panes;
 use web_sys::File;
 use yew::prelude::*;
 

@@ -1,8 +1,9 @@
 //! The line at the top: where one is, and what helps everywhere.
 
-use faultline_course::{Address, Panes};
 use faultline_page::Message;
 use faultline_page::state::Modal;
+use faultline_run::Panes;
+use faultline_sharing::Address;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! A vote on the page: hands are counted one by one or typed, then shown as bars with the answer.
 
-use faultline_course::MAX_OPTIONS;
-use faultline_course::walkthrough::Vote;
+use faultline_curriculum::MAX_OPTIONS;
+use faultline_reader::walkthrough::Vote;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_course::sweep::{Curves, Field, Form, Plan};
-use faultline_course::{Address, Session};
 use faultline_page::address_of;
+use faultline_session::Session;
+use faultline_sharing::Address;
+use faultline_sweeps::{Curves, Field, Form, Plan};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

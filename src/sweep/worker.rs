@@ -5,8 +5,8 @@
 
 use std::pin::Pin;
 
-use faultline_course::sweep::{SeedResult, perform};
-use faultline_course::{EngineReply, EngineRequest, ProgramError};
+use faultline_run::{EngineReply, EngineRequest, ProgramError};
+use faultline_sweeps::{SeedResult, perform};
 use js_sys::{Promise, Uint8Array};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

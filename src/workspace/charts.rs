@@ -12,8 +12,8 @@ mod table;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_course::Session;
-use faultline_course::samples::Samples;
+use faultline_session::Session;
+use faultline_session::samples::Samples;
 use faultline_sim::{Span, Time};
 use faultline_systems::MetricSpec;
 use yew::prelude::*;
@@ -348,7 +348,7 @@ impl Charts {
         let sampled = self.sampled.borrow();
         ctx.props().workspace.player.read(|session| {
             let mut file = File::new();
-            faultline_course::export::table(session, sampled.samples.table(), file.text());
+            faultline_exports::table(session, sampled.samples.table(), file.text());
             file.save(&download::name(session, "over-time", "csv"), "text/csv")
         })
     }

@@ -1,7 +1,7 @@
 //! Learner code in the page: the editor, and having runs recorded by the engine.
 //!
 //! The page's own program carries no engine. A run with a program is recorded by a Web Worker
-//! ([`engine`]), and the session plays what comes back (`faultline_course::Session::play`).
+//! ([`engine`]), and the session plays what comes back (`faultline_session::Session::play`).
 
 mod designs;
 mod editor;
@@ -22,7 +22,8 @@ mod unrun;
 mod waiting;
 pub mod wire;
 
-use faultline_course::{ProgramError, Session};
+use faultline_run::ProgramError;
+use faultline_session::Session;
 use faultline_storage::draft::Draft;
 use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlTextAreaElement};

@@ -1,6 +1,7 @@
 //! Several runs side by side: what each is called, and how the figures of two differ.
 
-use faultline_course::{Difference, Panes, Session};
+use faultline_run::Panes;
+use faultline_session::{Difference, Session};
 use faultline_systems::MetricValue;
 use faultline_view::Label;
 

@@ -2,8 +2,9 @@
 
 use std::cell::RefCell;
 
-use faultline_course::console::{Completion, Console, Entry};
-use faultline_course::{Address, MAX_END, Session};
+use faultline_reader::console::{Completion, Console, Entry};
+use faultline_session::{MAX_END, Session};
+use faultline_sharing::Address;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;

@@ -1,9 +1,10 @@
 //! Looking for faults that break what must hold: the engine tries run after run in its worker, and
 //! what it finds is put on the timeline.
 
-use faultline_course::explore::{ExploreRequest, Explored};
-use faultline_course::puzzle::Puzzles;
-use faultline_course::{EngineReply, EngineRequest, Session, TimedCommand};
+use faultline_attempts::Puzzles;
+use faultline_run::explore::{ExploreRequest, Explored};
+use faultline_run::{EngineReply, EngineRequest, TimedCommand};
+use faultline_session::Session;
 use faultline_sim::FaultKind;
 use faultline_systems::PropertyReport;
 use faultline_systems::text::grouped;

@@ -9,7 +9,7 @@ mod tools;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_systems::{Lab, LogEntry};
 use faultline_view::{Label, Selection};
 use gloo_events::{EventListener, EventListenerOptions};

@@ -8,7 +8,7 @@ mod layout;
 
 use std::rc::Rc;
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_systems::{PlacedCommand, PropertyState};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};

@@ -13,8 +13,8 @@ use std::any::Any;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use faultline_course::Session;
 use faultline_page::playback::{HasPlayback, Playback, STEP_EVERY_MS, Tick};
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_view::View;
 use faultline_view::display::{DisplayList, Size};

@@ -1,8 +1,11 @@
 //! *Break it yourself*: something that must hold, to be broken with as few faults as can be.
 
-use faultline_course::explore::Counterexample;
-use faultline_course::puzzle::{Puzzle, Puzzles, Tried};
-use faultline_course::{Action, Address, Run, Session};
+use faultline_attempts::{Puzzles, Tried};
+use faultline_curriculum::puzzle::Puzzle;
+use faultline_run::explore::Counterexample;
+use faultline_run::{Action, Run};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_sim::FaultKind;
 use faultline_systems::PropertyReport;
 

@@ -7,9 +7,9 @@ mod story;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_course::export::{Export, Format};
-use faultline_course::story::Story;
-use faultline_course::{Address, Session};
+use faultline_exports::{Export, Format};
+use faultline_session::Session;
+use faultline_sharing::{Address, Story};
 use faultline_sim::Span;
 use faultline_view::svg::escaped;
 use wasm_bindgen::JsCast;

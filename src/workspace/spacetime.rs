@@ -16,7 +16,7 @@ mod tools;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_view::Selection;
 use gloo_events::EventListener;
 use web_sys::HtmlCanvasElement;

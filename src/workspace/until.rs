@@ -1,6 +1,6 @@
 //! Run until: a metric or a property, how to compare, and with what.
 
-use faultline_course::{Check, Comparison, Found, Readings};
+use faultline_curriculum::{Check, Comparison, Found, Readings};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Beside the stage: the checklist, the controls and the rules.
 
-use faultline_course::goal::{Kind, Line, Mark, moves_text};
-use faultline_course::html::unbroken;
+use faultline_exports::html::unbroken;
+use faultline_goals::{Kind, Line, Mark, moves_text};
 use faultline_view::Topology;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_course::goal::{Chart, Dial, Offer};
+use faultline_goals::{Chart, Dial, Offer};
 use faultline_view::theme::Theme;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_course::Session;
-use faultline_course::goal::Goal;
+use faultline_goals::Goal;
 use faultline_page::goal::{LessonGoals, Records};
+use faultline_session::Session;
 use faultline_storage::results::GoalResult;
 use faultline_storage::{Full, Store};
 use futures_util::future::join;

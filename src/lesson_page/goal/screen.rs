@@ -1,7 +1,7 @@
 //! A goal's heading and words, and how its parts make up the page.
 
-use faultline_course::goal::{Kind, Mark, Verdict};
-use faultline_course::html::{self, unbroken};
+use faultline_exports::html::{self, unbroken};
+use faultline_goals::{Kind, Mark, Verdict};
 use faultline_page::Message;
 use faultline_page::goal::ActiveGoal;
 use yew::prelude::*;

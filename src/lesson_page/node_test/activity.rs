@@ -4,10 +4,11 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_course::{Run, Session};
 use faultline_page::activity::Activity;
 use faultline_page::playback::{HasPlayback as _, Playback};
 use faultline_page::{LessonState, Message};
+use faultline_run::Run;
+use faultline_session::Session;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 

@@ -1,6 +1,6 @@
 //! Calls to the `SteppedRun` of static/test/stepped-run.js.
 
-use faultline_course::Run;
+use faultline_run::Run;
 use js_sys::{Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

@@ -1,8 +1,8 @@
 //! A run and its tape, as crates/tester/nodes-worker/src/replay.rs writes them. A tape can have a million
 //! turns, so it is read and played a slice at a time.
 
-use faultline_course::recording::{Recorded, RecordedPane};
-use faultline_course::{Run, Session};
+use faultline_run::{Recorded, RecordedPane, Run};
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::code::Tape;
 use js_sys::Uint8Array;

@@ -1,6 +1,6 @@
 //! What surrounds a test's stage. static/test defines `<run-verdict>` and `<node-log>`.
 
-use faultline_course::{Session, playground};
+use faultline_session::{Session, playground};
 use faultline_view::Selection;
 use yew::prelude::*;
 

@@ -6,11 +6,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_course::early_end::EarlyEnds;
-use faultline_course::statistics::{Histogram, Summary};
-use faultline_course::sweep::{SeedResult, Sweep, metrics};
-use faultline_course::{Address, RecordingRequest, Run, Session};
+use faultline_run::{RecordingRequest, Run};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_sim::Time;
+use faultline_sweeps::statistics::{Histogram, Summary};
+use faultline_sweeps::{EarlyEnds, SeedResult, Sweep, metrics};
 use faultline_systems::MetricSpec;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Bar, Chart};

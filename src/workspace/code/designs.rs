@@ -1,7 +1,7 @@
 //! The reader's last designs, where a system compares what programs build.
 
-use faultline_course::Session;
-use faultline_course::designs::{Design, Designs};
+use faultline_run::designs::{Design, Designs};
+use faultline_session::Session;
 use faultline_storage::Store as _;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::grouped;

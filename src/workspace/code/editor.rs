@@ -8,7 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlScriptElement};
 use yew::Callback;
 
-use faultline_course::{MAX_CODE_BYTES, ProgramError};
+use faultline_run::{MAX_CODE_BYTES, ProgramError};
 
 use super::address;
 use crate::app::dom;

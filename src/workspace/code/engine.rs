@@ -5,7 +5,7 @@
 
 use std::cell::RefCell;
 
-use faultline_course::{EngineReply, EngineRequest, ProgramError, Recorded, RecordingRequest};
+use faultline_run::{EngineReply, EngineRequest, ProgramError, Recorded, RecordingRequest};
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 

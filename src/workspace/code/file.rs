@@ -1,7 +1,6 @@
 //! Which file the editor holds. A lesson with a protocol has two, each with a history of its own.
 
-use faultline_course::Session;
-use faultline_course::session::is_protocol;
+use faultline_session::{Session, is_protocol};
 use faultline_storage::history;
 use faultline_systems::{SystemInfo, protocol};
 

@@ -3,8 +3,8 @@
 
 use std::cell::{Cell, RefCell};
 
-use faultline_course::ProgramError;
-use faultline_course::designs::Design;
+use faultline_run::ProgramError;
+use faultline_run::designs::Design;
 use yew::Callback;
 
 /// How the last run of a program went.

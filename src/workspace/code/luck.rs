@@ -1,7 +1,6 @@
 //! Was that luck? What a program comes to with other seeds.
 
-use faultline_course::early_end::EarlyEnds;
-use faultline_course::sweep::{SeedResult, metrics};
+use faultline_sweeps::{EarlyEnds, SeedResult, metrics};
 use faultline_systems::SystemInfo;
 use faultline_systems::text::listed;
 
@@ -73,7 +72,7 @@ fn spans(info: &SystemInfo, tally: &Tally) -> Option<El> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_course::samples::Number;
+    use faultline_session::samples::Number;
     use faultline_systems::MetricValue;
 
     use super::*;

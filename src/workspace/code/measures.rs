@@ -1,8 +1,8 @@
 //! Measuring a program: beside the learner's earlier designs, beside the built-in algorithms, and
 //! with other seeds. The code for all that loads when it is first needed.
 
-use faultline_course::Session;
-use faultline_course::designs::Design;
+use faultline_run::designs::Design;
+use faultline_session::Session;
 use faultline_systems::SystemInfo;
 use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;

@@ -1,6 +1,6 @@
 //! The line of the program behind what is selected: it sent that message, or created that node.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_view::Selection;
 
 use crate::workspace::faults::has_python_nodes;

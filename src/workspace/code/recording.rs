@@ -1,6 +1,7 @@
 //! Having a run recorded, and playing or undoing it when the outcome arrives.
 
-use faultline_course::{ProgramError, Session};
+use faultline_run::ProgramError;
+use faultline_session::Session;
 use faultline_systems::text::counted;
 use yew::Callback;
 

@@ -1,7 +1,8 @@
 //! The workspace's tabs, and their panels. The lesson page draws the Task panel, and the style
 //! sheet shows that while its tab is selected.
 
-use faultline_course::{ProgramError, Session};
+use faultline_run::ProgramError;
+use faultline_session::Session;
 use yew::prelude::*;
 
 use super::{Code, Layout, Msg};

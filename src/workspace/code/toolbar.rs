@@ -1,6 +1,6 @@
 //! The bars above and beneath the editor: the file's name and buttons, and the status.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_systems::protocol;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_course::{EngineReply, EngineRequest};
+use faultline_run::{EngineReply, EngineRequest};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::{Object, Reflect, Uint8Array};

@@ -1,6 +1,6 @@
 //! Showing on the stage what can be clicked during a goal.
 
-use faultline_course::goal::Subject;
+use faultline_goals::Subject;
 use faultline_view::display::{DisplayList, TargetKind};
 use faultline_view::paint::node_name;
 

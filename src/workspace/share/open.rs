@@ -3,10 +3,11 @@
 
 use std::error::Error;
 
-use faultline_course::export::MAX_FILE_BYTES;
-use faultline_course::format::text::decode;
-use faultline_course::{Address, SavedRun, link_in};
+use faultline_exports::MAX_FILE_BYTES;
 use faultline_page::link::{FINGERPRINTS_SINCE, predates_fingerprints};
+use faultline_run::format::text::decode;
+use faultline_run::{SavedRun, link_in};
+use faultline_sharing::Address;
 use js_sys::{JSON, Reflect, Uint8Array};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;

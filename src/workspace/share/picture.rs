@@ -1,6 +1,6 @@
 //! The picture of a pane as a file.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::picture::Stage;
 use faultline_view::svg;

@@ -3,8 +3,9 @@
 mod folder;
 pub mod kept;
 
-use faultline_course::story::{MAX_NOTE, MAX_STORY_STEPS, Story, StoryStep};
-use faultline_course::{Address, MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE, Session};
+use faultline_curriculum::{MAX_OPTION, MAX_OPTIONS, MAX_SENTENCE, MAX_TITLE};
+use faultline_session::Session;
+use faultline_sharing::{Address, MAX_NOTE, MAX_STORY_STEPS, Story, StoryStep};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
@@ -129,7 +130,7 @@ impl Component for Editor {
             Msg::Undo => story = undo.unwrap_or(story),
             Msg::Export => {
                 // The index lacks the lesson's settings, and a story that is shown has its own title.
-                let base = faultline_course::Lesson {
+                let base = faultline_curriculum::Lesson {
                     title: base.title.clone(),
                     ..lesson.0.entry()
                 };

@@ -1,6 +1,6 @@
 //! The diagram itself: what it knows of the run, what it shows of it, and its two canvases.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::{PlacedCommand, SpaceTimeModel, Window};
 use faultline_view::display::{Bounds, DisplayList, Point, Size, Stroke, TargetKind};

@@ -4,7 +4,7 @@
 
 use std::any::Any;
 
-use faultline_course::puzzle::Puzzle;
+use faultline_curriculum::puzzle::Puzzle;
 
 use crate::door::Door;
 use crate::incident::briefing;

@@ -1,6 +1,6 @@
 //! What can be done to what is selected: by the inspector's buttons and by keys alike.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_systems::commands::Names;
 use faultline_systems::{MessageEnd, MessageReport, NodeReport, SystemInfo};
 use faultline_view::{NodeStatus, Selection};

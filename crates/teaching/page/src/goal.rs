@@ -4,9 +4,10 @@ mod active;
 
 use std::rc::Rc;
 
-use faultline_course::goal::Goal;
-use faultline_course::puzzle::Puzzle;
-use faultline_course::{Run, Session};
+use faultline_curriculum::puzzle::Puzzle;
+use faultline_goals::Goal;
+use faultline_run::Run;
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_storage::results::GoalResult;
 use faultline_storage::{Full, Store};

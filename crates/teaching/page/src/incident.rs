@@ -4,8 +4,8 @@ mod benchmarks;
 pub(crate) mod briefing;
 mod evidence;
 
-use faultline_course::goal::Kind;
-use faultline_course::incident::{Incident, Report, Shift};
+use faultline_goals::Kind;
+use faultline_incidents::{Incident, Report, Shift};
 use faultline_sim::Span;
 use faultline_storage::incidents;
 use faultline_view::Selection;

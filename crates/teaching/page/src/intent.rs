@@ -1,8 +1,9 @@
 //! What the reader wants. The stage, the diagram, the log, the charts and the inspector all speak
 //! this language, so that each is linked with all others.
 
-use faultline_course::puzzle::Puzzle;
-use faultline_course::{Action, Check, Run};
+use faultline_curriculum::Check;
+use faultline_curriculum::puzzle::Puzzle;
+use faultline_run::{Action, Run};
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 

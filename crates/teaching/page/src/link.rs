@@ -1,7 +1,10 @@
 //! Reading the run or story in an address. The published site loads [`read`] on demand.
 
-use faultline_course::option_order::OptionOrder;
-use faultline_course::{Address, Lesson, LinkError, SavedRun, Session};
+use faultline_curriculum::Lesson;
+use faultline_curriculum::option_order::OptionOrder;
+use faultline_run::{LinkError, SavedRun};
+use faultline_session::Session;
+use faultline_sharing::Address;
 
 /// The first version of links and run files that has fingerprints.
 pub const FINGERPRINTS_SINCE: u8 = 3;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_course::Panes;
-use faultline_course::suite::Feedback;
-use faultline_course::walkthrough::Screens;
+use faultline_curriculum::suite::Feedback;
+use faultline_reader::walkthrough::Screens;
+use faultline_run::Panes;
 use faultline_storage::progress::Progress;
 
 use crate::Timer;

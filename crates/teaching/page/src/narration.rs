@@ -1,9 +1,9 @@
 //! What the page says about the stage: its heading, the text beneath it, and the main button.
 
-use faultline_course::html::unbroken;
-use faultline_course::suite::Feedback;
-use faultline_course::walkthrough::Onward;
-use faultline_course::{Inline, Step};
+use faultline_curriculum::suite::Feedback;
+use faultline_curriculum::{Inline, Step};
+use faultline_exports::html::unbroken;
+use faultline_reader::walkthrough::Onward;
 
 use crate::keys::Press;
 use crate::state::LeadIn;

@@ -1,7 +1,10 @@
 //! What a lesson's page begins with.
 
-use faultline_course::option_order::OptionOrder;
-use faultline_course::{Address, Lesson, Run, SavedRun, Session};
+use faultline_curriculum::Lesson;
+use faultline_curriculum::option_order::OptionOrder;
+use faultline_run::{Run, SavedRun};
+use faultline_session::Session;
+use faultline_sharing::Address;
 use serde::Deserialize;
 
 use crate::activity::Activity;

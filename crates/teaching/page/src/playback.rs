@@ -5,8 +5,8 @@ mod viewed;
 
 use std::rc::Rc;
 
-use faultline_course::goal::Subject;
-use faultline_course::{Search, SearchGoal, SearchResult, Session};
+use faultline_goals::Subject;
+use faultline_session::{Search, SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
 use faultline_view::View;
 use faultline_view::mechanism::Focus;

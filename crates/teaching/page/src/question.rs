@@ -1,7 +1,7 @@
 //! The question within a step's narration. The sentences around it describe the stage before the
 //! answer, so they are untrue beside a vote's result.
 
-use faultline_course::Inline;
+use faultline_curriculum::Inline;
 
 const ABBREVIATIONS: [&str; 5] = ["e.g.", "i.e.", " vs.", " cf.", " al."];
 const CLOSERS: [char; 5] = ['\u{201d}', '\u{2019}', '"', '\'', ')'];

@@ -1,7 +1,8 @@
 //! What the speaker view is told. It holds no run, so this is all that it can show.
 
-use faultline_course::walkthrough::{Onward, Vote};
-use faultline_course::{Block, Step, html};
+use faultline_curriculum::{Block, Step};
+use faultline_exports::html;
+use faultline_reader::walkthrough::{Onward, Vote};
 use faultline_sim::Status;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;

@@ -12,8 +12,9 @@ mod status;
 
 use std::collections::VecDeque;
 
-use faultline_course::walkthrough::Walkthrough;
-use faultline_course::{Lesson, Session};
+use faultline_curriculum::Lesson;
+use faultline_reader::walkthrough::Walkthrough;
+use faultline_session::Session;
 
 use crate::activity::ActivitySlot;
 use crate::playback::{HasPlayback, Playback};

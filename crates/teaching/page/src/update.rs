@@ -13,8 +13,8 @@ mod time;
 
 use std::collections::VecDeque;
 
-use faultline_course::Address;
-use faultline_course::walkthrough::{Onward, Request, Walkthrough};
+use faultline_reader::walkthrough::{Onward, Request, Walkthrough};
+use faultline_sharing::Address;
 
 use crate::activity::{ActivitySlot, Entry};
 use crate::door::Door;

@@ -1,7 +1,7 @@
 //! Beneath the console during an act: the task, and the causes, actions or settings to choose from.
 
-use faultline_course::goal::{Board, Kind, Offer};
-use faultline_course::html::unbroken;
+use faultline_exports::html::unbroken;
+use faultline_goals::{Board, Kind, Offer};
 use faultline_page::goal::ActiveGoal;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Looking back: the table of scores, and the post-mortem.
 
-use faultline_course::incident::{Entry, EntryKind, Score};
+use faultline_incidents::{Entry, EntryKind, Score};
 use faultline_page::incident::Benchmark;
 use faultline_sim::Time;
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_course::goal::Kind;
-use faultline_course::html::unbroken;
-use faultline_course::incident::{Entry, EntryKind, Level, LogLine, Reading};
+use faultline_exports::html::unbroken;
+use faultline_goals::Kind;
+use faultline_incidents::{Entry, EntryKind, Level, LogLine, Reading};
 use faultline_page::Message;
 use faultline_page::incident::{Evidence, EvidenceTab};
 use faultline_view::theme::Theme;

@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::task::Poll;
 
-use faultline_course::{EngineReply, EngineRequest, Recorded, RecordingRequest};
 use faultline_page::incident::Recorder;
+use faultline_run::{EngineReply, EngineRequest, Recorded, RecordingRequest};
 use yew::Callback;
 
 use crate::workspace::code::wire::{Heard, Wire};

@@ -1,8 +1,8 @@
 //! How the console's parts make up the page, with the alert above them and the clock beneath.
 
-use faultline_course::goal::{Kind, Mark};
-use faultline_course::html::unbroken;
-use faultline_course::incident::{Entry, EntryKind, Health, Incident, Score, Shift};
+use faultline_exports::html::unbroken;
+use faultline_goals::{Kind, Mark};
+use faultline_incidents::{Entry, EntryKind, Health, Incident, Score, Shift};
 use faultline_page::goal::ActiveGoal;
 use faultline_page::incident::IncidentConsole;
 use faultline_sim::Time;

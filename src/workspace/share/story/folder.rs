@@ -4,9 +4,8 @@
 use std::error::Error;
 use std::io::{Cursor, Write};
 
-use faultline_course::Lesson;
-use faultline_course::author::MAX_ARCHIVE_BYTES as MAX_BYTES;
-use faultline_course::story::Story;
+use faultline_curriculum::Lesson;
+use faultline_sharing::{MAX_ARCHIVE_BYTES as MAX_BYTES, Story};
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, File};

@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use faultline_course::Lesson;
-use faultline_course::story::Story;
+use faultline_curriculum::Lesson;
+use faultline_sharing::Story;
 use faultline_systems::SystemInfo;
 
 use crate::app::storage;

@@ -6,8 +6,9 @@ mod words;
 
 use std::rc::Rc;
 
-use faultline_course::Run;
-use faultline_course::goal::{Board, Goal, Input, Kind, Offer, Play, Subject};
+use faultline_attempts::{Input, Play};
+use faultline_goals::{Board, Goal, Kind, Offer, Subject};
+use faultline_run::Run;
 use faultline_sim::Time;
 use faultline_storage::history;
 use faultline_storage::results::GoalResult;

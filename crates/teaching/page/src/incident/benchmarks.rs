@@ -2,9 +2,11 @@
 
 use std::task::Poll;
 
-use faultline_course::goal::Goal;
-use faultline_course::incident::{Incident, Shift, benchmarks};
-use faultline_course::{Course, Recorded, RecordingRequest, Run, Session};
+use faultline_curriculum::Course;
+use faultline_goals::Goal;
+use faultline_incidents::{Incident, Shift, benchmarks};
+use faultline_run::{Recorded, RecordingRequest, Run};
+use faultline_session::Session;
 use faultline_systems::SystemInfo;
 
 /// Records the benchmarks apart from the page's run, so that no action waits for them.

@@ -1,7 +1,7 @@
 //! How the cursor moves from one frame to the next.
 
-use faultline_course::Session;
-use faultline_course::pacing::{Frame, Pacer};
+use faultline_reader::pacing::{Frame, Pacer};
+use faultline_session::Session;
 use faultline_sim::Time;
 
 use super::{EVENTS_PER_FRAME, STEP_EVERY_MS, Tick};

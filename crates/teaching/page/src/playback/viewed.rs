@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_view::View;
 
 /// A session that keeps the views of its panes until something may have changed it: the stage and

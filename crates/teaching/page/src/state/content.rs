@@ -1,6 +1,6 @@
 //! What is being shown, which never changes while the page is open.
 
-use faultline_course::Lesson;
+use faultline_curriculum::Lesson;
 
 use crate::opening::Extras;
 

@@ -1,7 +1,8 @@
 //! The outcome of an exercise's tests, and a failed test on the stage.
 
-use faultline_course::suite::Feedback;
-use faultline_course::{Run, Session};
+use faultline_curriculum::suite::Feedback;
+use faultline_run::Run;
+use faultline_session::Session;
 
 use crate::intent::Tested;
 

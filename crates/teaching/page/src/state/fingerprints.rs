@@ -1,6 +1,7 @@
 //! Whether a link still replays as it did for its author.
 
-use faultline_course::{SavedRun, Session};
+use faultline_run::SavedRun;
+use faultline_session::Session;
 
 use crate::Notice;
 

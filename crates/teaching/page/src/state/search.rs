@@ -1,6 +1,7 @@
 //! Running forward until a condition holds, or to the next notable event.
 
-use faultline_course::{Check, SearchGoal, SearchResult};
+use faultline_curriculum::Check;
+use faultline_session::{SearchGoal, SearchResult};
 use faultline_sim::Time;
 
 use crate::clock;

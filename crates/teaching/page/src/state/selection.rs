@@ -1,6 +1,7 @@
 //! What the reader points at on the stage, and the panes that their changes go to.
 
-use faultline_course::{Panes, Session};
+use faultline_run::Panes;
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_view::Selection;
 use faultline_view::display::Rect;

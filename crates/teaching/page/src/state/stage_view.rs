@@ -1,6 +1,6 @@
 //! What the stage shows: the mechanism, the results or both.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;
 
@@ -95,7 +95,8 @@ impl StageView {
 
 #[cfg(test)]
 mod tests {
-    use faultline_course::{Course, Run};
+    use faultline_curriculum::Course;
+    use faultline_run::Run;
 
     use super::*;
 

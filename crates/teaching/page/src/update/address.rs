@@ -1,6 +1,7 @@
 //! Keeping the run in the address bar.
 
-use faultline_course::{Address, Session};
+use faultline_session::Session;
+use faultline_sharing::Address;
 
 use crate::state::Placement;
 use crate::{Effect, LessonState, Timer};

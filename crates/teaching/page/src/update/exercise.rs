@@ -1,8 +1,8 @@
 //! An exercise in its lesson: running its program, the outcome of its tests, and a failed test on
 //! the stage.
 
-use faultline_course::Run;
-use faultline_course::suite::Feedback;
+use faultline_curriculum::suite::Feedback;
+use faultline_run::Run;
 
 use crate::door::Door;
 use crate::intent::Tested;

@@ -1,6 +1,6 @@
 //! Teaching a class: presenter mode, the remote control, the speaker view and votes.
 
-use faultline_course::walkthrough::{Onward, Request};
+use faultline_reader::walkthrough::{Onward, Request};
 
 use crate::door::Door;
 use crate::keys::Press;

@@ -1,7 +1,9 @@
 //! What each hot-key, or the button for it, does.
 
-use faultline_course::walkthrough::Request;
-use faultline_course::{Address, Panes, Session};
+use faultline_reader::walkthrough::Request;
+use faultline_run::Panes;
+use faultline_session::Session;
+use faultline_sharing::Address;
 use faultline_sim::Time;
 
 use crate::activity::Entry;

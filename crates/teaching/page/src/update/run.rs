@@ -1,6 +1,7 @@
 //! The reader's own changes to the run: commands, parameters and scenarios.
 
-use faultline_course::{Action, Run, RunError, Session};
+use faultline_run::{Action, Run, RunError};
+use faultline_session::Session;
 use faultline_sim::Time;
 
 use crate::LessonState;

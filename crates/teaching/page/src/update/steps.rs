@@ -1,7 +1,9 @@
 //! How the lesson goes on: from the moment of one step to that of the next, and back.
 
-use faultline_course::walkthrough::{Arrival, Onward};
-use faultline_course::{RunError, Session, plain};
+use faultline_curriculum::plain;
+use faultline_reader::walkthrough::{Arrival, Onward};
+use faultline_run::RunError;
+use faultline_session::Session;
 use faultline_sim::Span;
 use faultline_storage::progress::LessonProgress;
 

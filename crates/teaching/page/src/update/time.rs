@@ -1,6 +1,6 @@
 //! Time on the page: playing into the first step, pausing, and running on in the playground.
 
-use faultline_course::Session;
+use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_view::sentences;
 

@@ -1,7 +1,8 @@
 //! What the learner's clicks and keys mean during a goal.
 
-use faultline_course::Session;
-use faultline_course::goal::{Input, Kind, Subject};
+use faultline_attempts::Input;
+use faultline_goals::{Kind, Subject};
+use faultline_session::Session;
 use faultline_storage::results::GoalResult;
 use faultline_view::Selection;
 use faultline_view::display::Rect;

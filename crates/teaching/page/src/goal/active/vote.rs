@@ -1,6 +1,6 @@
 //! A goal's decision put to the room. The answer with the most hands is played.
 
-use faultline_course::goal::Kind;
+use faultline_goals::Kind;
 
 use super::ActiveGoal;
 use crate::{Control, Effect, LessonState};

@@ -1,6 +1,6 @@
 //! How a goal stands, in words.
 
-use faultline_course::goal::{Board, Kind, Mark, Subject, Verdict};
+use faultline_goals::{Board, Kind, Mark, Subject, Verdict};
 use faultline_sim::Span;
 
 use super::{ActiveGoal, Author};

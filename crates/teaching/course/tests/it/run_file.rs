@@ -153,7 +153,10 @@ fn each_fault_has_its_own_answer() {
         (&with("\"1s\"", "\"soon\""), "\"soon\" is not a time"),
         (&with("\"1s\"", "1"), "expected a string at line 16"),
         (&with("\"at\": \"1s\", ", ""), "missing field `at`"),
-        (&with("\"1m\"", "\"1000000001s\""), "ns are allowed"),
+        (
+            &with("\"1m\"", "\"1000000001s\""),
+            "the latest time allowed is 1000000s",
+        ),
         (&with("crash A", "crash\\nA"), "control character"),
         (&with("crash A", "crash\nA"), "control character"),
         (

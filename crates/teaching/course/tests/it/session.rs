@@ -116,7 +116,7 @@ fn what_cannot_be_opened_says_why() {
             commands: commands(&[(5, "crash A"), (9, "explode")]),
             ..of("sharding")
         },
-        "at 9ns: 'explode'",
+        "at 0.009us: 'explode'",
     );
     check(
         Run {

@@ -128,7 +128,11 @@ fn results_may_come_in_any_order_and_a_failed_run_is_a_gap() {
     curves.record(2, Ok(vec![("messages_sent".into(), Number::Int(7))]));
     curves.record(0, Err("no node 2".into()));
     assert_eq!(Vec::from_iter(curves.pending()), [1]);
-    assert_eq!(curves.csv(), "nodes,messages_sent\r\n1,\r\n2,\r\n3,7\r\n");
+    assert_eq!(
+        curves.csv(),
+        "nodes,messages_sent,ended_early,ended_early_at_ms,ended_early_because\r\n\
+         1,,1,,no node 2\r\n2,,0,,\r\n3,7,0,,\r\n"
+    );
     assert_eq!(curves.failure().unwrap(), "with nodes=1, seed 1: no node 2");
     assert!(curves.chart(None).lines()[0].points()[0].1.is_infinite());
 

@@ -57,22 +57,25 @@ fn start(system: &str, set: &[(&str, &str)]) -> Lab {
 }
 
 #[test]
-fn a_late_frame_of_a_playground_allocates_no_more_than_an_early_one() {
+fn a_frame_after_an_hour_allocates_more_only_for_its_charts() {
+    // Charts gain points until they reach their limit, which takes the quiet systems an hour.
+    const FULL_CHARTS_BYTES: u64 = 700_000;
     for system in registry() {
         let (title, mut lab) = playground::scenarios(system).swap_remove(0);
-        let [early, late] = [60, 600].map(|at| frame_bytes(&mut lab, Time::from_secs(at)));
+        let [early, late] = [60, 3_500].map(|at| frame_bytes(&mut lab, Time::from_secs(at)));
+        let name = system.name;
         assert!(
-            late < 3 * early,
-            "{}, {title}: {early}, {late}",
-            system.name
+            late < early + FULL_CHARTS_BYTES,
+            "{name}, {title}: {early}, {late}"
         );
     }
 }
 
 #[test]
 fn a_run_ten_times_as_long_allocates_ten_times_as_much() {
-    for system in ["kv", "raft", "rpc", "transactions"] {
-        let [short, long] = [60, 600].map(|until| {
+    // Raft's history spells out the whole chat for each read, until that history is full.
+    for (system, seconds) in [("kv", 60), ("raft", 600), ("rpc", 60), ("transactions", 60)] {
+        let [short, long] = [seconds, 10 * seconds].map(|until| {
             let mut lab = start(system, &[]);
             allocated(|| {
                 for second in 1..=until {

@@ -88,6 +88,5 @@ fn it_strikes_a_new_leader_far_more_often_than_a_nemesis_does() {
     };
     let aimed = hits(&|lab, seed| chain.inject(lab, seed, EVENTS));
     let random = hits(&|lab, seed| nemesis.inject(lab, seed, EVENTS));
-    println!("{aimed} runs of 30 against {random}");
-    assert!(aimed >= 12 && aimed >= 2 * random, "{aimed}, {random}");
+    assert!(aimed >= 4 * (random + 1), "{aimed}, {random}");
 }

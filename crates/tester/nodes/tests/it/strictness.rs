@@ -284,10 +284,10 @@ fn a_stopped_node_excuses_only_the_echoes_of_that_time() {
 
 #[test]
 fn a_log_whose_final_polls_fail_is_invalid() {
-    let right = log(|_| true);
+    let (right, mut count) = (log(|_| true), 0);
     let outcome = shared(&test("workload=kafka"), |logs: &mut Lists, kind, body| {
-        let logs_asked = body["offsets"].as_object().map_or(0, |all| all.len());
-        match kind == "poll" && logs_asked > 2 {
+        count += 1;
+        match kind == "poll" && count > 80 {
             true => error(11),
             false => right(logs, kind, body),
         }

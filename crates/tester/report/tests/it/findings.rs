@@ -114,8 +114,10 @@ fn stale_read_through_a_service() {
     assert_eq!(
         shown(&outcome),
         [
+            "c5>n5 add 1",
             "n5>seq-kv cas total 34 → 35",
             "seq-kv>n5 cas_ok",
+            "n5>c5 add_ok",
             "c1>n1 read",
             "n1>seq-kv read total",
             "seq-kv>n1 read_ok 34",
@@ -127,9 +129,27 @@ fn stale_read_through_a_service() {
 #[test]
 fn a_stale_total_shows_the_addition_that_it_missed_and_no_harmless_fault() {
     let partition = [(1_000, "partition n1"), (6_000, "heal")];
-    let outcome = stored_counter("nodes=5", &partition, "seq-kv", "fenced");
+    // The fence fails only if seq-kv happens to show the same old state twice.
+    let outcome = (10..60)
+        .map(|rate| {
+            stored_counter(
+                &format!("nodes=5 rate={rate}"),
+                &partition,
+                "seq-kv",
+                "fenced",
+            )
+        })
+        .find(|outcome| outcome.results.finding.is_some())
+        .unwrap();
     assert!(headline(&outcome).contains("seq-kv gave it a stale value"));
-    assert_eq!(shown(&outcome), [""]);
+    let shown = shown(&outcome);
+    let kinds: Vec<_> = shown
+        .iter()
+        .filter_map(|one| one.split(' ').nth(1))
+        .collect();
+    let addition = ["add", "cas", "cas_ok", "add_ok"];
+    let read = ["read", "read", "read_ok", "cas", "cas_ok", "read_ok"];
+    assert_eq!(kinds, [&addition[..], &read[..]].concat(), "{shown:?}");
     let data = data(&Report::new(&outcome, "").html());
     assert_eq!(data["faults"][0]["matters"], false);
 }

@@ -75,13 +75,10 @@ fn registers(values: &mut BTreeMap<String, Value>, kind: &str, body: &Value) -> 
 #[test]
 fn an_update_of_a_register() {
     let mut failures = 0;
-    for (rate, unlucky) in [
-        (40, "write"),
-        (50, "write"),
-        (60, "cas"),
-        (70, "cas"),
-        (80, "cas"),
-    ] {
+    for (rate, unlucky) in (40..=130)
+        .step_by(10)
+        .zip(["write", "cas"].into_iter().cycle())
+    {
         let settings = format!("workload=lin-kv clients=6 rate={rate}");
         let outcome = misreporting(&settings, (unlucky, 14), registers);
         // The next write may hide the update before anyone sees it.
@@ -117,14 +114,22 @@ fn proxy(
 #[test]
 fn an_update_that_a_service_stored() {
     let test = test("workload=lin-kv clients=6 rate=50", &[]);
-    let mut is_first = true;
-    let outcome = proxy(&test, "lin-kv", |request, response| {
-        let has_changed = response["type"] == "cas_ok" && request["from"] != request["to"];
-        match has_changed && std::mem::take(&mut is_first) {
-            true => error(14),
-            false => response,
-        }
-    });
+    let misreporting = |unlucky: u32| {
+        let mut count = 0;
+        proxy(&test, "lin-kv", |request, response| {
+            let has_changed = response["type"] == "cas_ok" && request["from"] != request["to"];
+            count += u32::from(has_changed);
+            match has_changed && count == unlucky {
+                true => error(14),
+                false => response,
+            }
+        })
+    };
+    // The next write may hide the update before anyone sees it.
+    let mut outcomes = (1..=10).map(misreporting);
+    let outcome = outcomes
+        .find(|one| one.validity() != Validity::Valid)
+        .unwrap();
     assert_blamed(&outcome, 14, "Took effect anyway");
     assert!(headline(&outcome).ends_with("with error 14, yet it took effect."));
     assert!(

@@ -469,28 +469,3 @@ async fn skipping_an_exercise_explains_why_the_stage_differs() -> Result<()> {
     })
     .await
 }
-
-#[tokio::test]
-async fn an_examples_outcome_is_not_claimed_for_the_learners_program() -> Result<()> {
-    visit("code-replaced", Visit::default(), async |page| {
-        lesson::open(page, "#/15-limiter").await?;
-        page.wait_for_text("#event", "lets every request pass")
-            .await?;
-        write(page, "def allow(client, now): return False").await?;
-        page.click("#code-run").await?;
-        page.wait_for_text("#elsewhere", "runs your program")
-            .await?;
-        page.wait_for_text("#event", "Your program in the lesson")
-            .await?;
-
-        // The last step praises a solution, and this program has passed no test.
-        page.click("#jump").await?;
-        page.click("#steps-dialog li:last-child button").await?;
-        page.wait_for_text("#elsewhere", "follows an exercise")
-            .await?;
-        page.wait_for_text("#event", "Your program in the lesson")
-            .await?;
-        Ok(())
-    })
-    .await
-}

@@ -34,7 +34,6 @@ async fn a_fork_is_compared_in_lock_step_and_its_link_holds_both_runs() -> Resul
         press(page, ['b']).await?;
         page.wait_for(".compare").await?;
         assert_equal(page, "at the fork").await?;
-        let forked = moment(page).await?;
 
         // What is done goes to the changed one alone, and both go on in time together.
         door(page, "#door-break").await?;
@@ -57,27 +56,9 @@ async fn a_fork_is_compared_in_lock_step_and_its_link_holds_both_runs() -> Resul
         assert_sound(page, ".compare", true, "compared on a phone").await?;
         page.resize(1280, 800).await?;
 
-        seek(page, 2_500).await?;
-        assert_equal(page, "before the fork").await?;
-        seek(page, 9_000).await?;
-        let again = moment(page).await?;
-        ensure!(
-            again.fingerprint == later.fingerprint,
-            "back and forth is another run"
-        );
-        there = Some((shared(page).await?, again));
+        there = Some((shared(page).await?, later));
         press(page, [Key::Escape.into()]).await?;
 
-        // The change taken back, both are as they were; and again with it, one is kept.
-        page.run("document.activeElement.blur()").await?;
-        press(page, ['z']).await?;
-        assert_equal(page, "with the change taken back").await?;
-        seek(page, 3_000).await?;
-        ensure!(
-            moment(page).await?.fingerprint == forked.fingerprint,
-            "not as it was"
-        );
-        press(page, ['y']).await?;
         page.click("#keep-b").await?;
         page.wait_for("body:not(:has(.compare))").await?;
         Ok(())

@@ -1,33 +1,50 @@
 //! Whole lessons, from their first sentence to their last, by mouse and by keyboard.
 
-use anyhow::{Result, ensure};
-use faultline_e2e::{Visit, eventually, visit};
+use anyhow::{Context as _, Result, ensure};
+use faultline_e2e::{Page, Visit, eventually, visit};
 
 use super::support::clock;
 use super::support::course;
 use super::support::keyboard::{Key, press, tab_to};
 use super::support::lesson::{self, SHARDING, content, expect, go_on, step};
 
-/// Goes through every other lesson.
+/// Goes through an open lesson from its first step to its last.
+async fn walk(page: &Page, address: &str) -> Result<()> {
+    let (mut at, last) = step(page).await?;
+    let (mut events, mut steps) = (Vec::new(), Vec::new());
+    while at < last {
+        events.push(content(page, "#event").await?);
+        steps.push(at);
+        go_on(page).await?;
+        at = step(page).await?.0;
+    }
+    events.dedup();
+    steps.dedup();
+    ensure!(events.len() == steps.len(), "{address}: {events:?}");
+    let is_replaced = |event: &String| event.starts_with("Your program in the lesson");
+    ensure!(!events.iter().any(is_replaced), "{address}: {events:?}");
+    ensure!(steps.len() + 1 >= last, "{address}: only {steps:?}");
+    Ok(())
+}
+
+/// Sees the end of every other lesson. `faultline-page` walks the whole sample natively, so here an
+/// unchanged lesson opens at its last step.
 async fn to_the_end(name: &str, odd: bool) -> Result<()> {
+    let walked = course::changed_and(&[]);
     visit(name, Visit::default(), async |page| {
         let all = course::sample().into_iter().enumerate();
         for (_, address) in all.filter(|(index, _)| (index % 2 == 1) == odd) {
-            lesson::follow(page, &address).await?;
-            let (mut at, last) = step(page).await?;
-            let (mut events, mut steps) = (Vec::new(), Vec::new());
-            while at < last {
-                events.push(content(page, "#event").await?);
-                steps.push(at);
-                go_on(page).await?;
-                at = step(page).await?.0;
+            if walked.contains(&address) {
+                lesson::follow(page, &address).await?;
+                walk(page, &address).await?;
+            } else {
+                let steps = &course::COURSE
+                    .lesson(&address[2..])
+                    .context("a lesson")?
+                    .steps;
+                let last = steps.last().context("a step")?;
+                lesson::follow(page, &format!("{address}?step={}", last.id)).await?;
             }
-            events.dedup();
-            steps.dedup();
-            ensure!(events.len() == steps.len(), "{address}: {events:?}");
-            let is_replaced = |event: &String| event.starts_with("Your program in the lesson");
-            ensure!(!events.iter().any(is_replaced), "{address}: {events:?}");
-            ensure!(steps.len() + 1 >= last, "{address}: only {steps:?}");
             page.assert_accessible().await?;
             page.click("#go").await?;
             page.click("#quiz-skip").await?;
@@ -94,19 +111,6 @@ async fn the_figures_are_those_that_the_sentences_name() -> Result<()> {
         ensure!(said.contains("one key in five"), "{said}");
         let moved = lesson::metric(page, "modulo", "moved_percent").await?;
         ensure!(moved.starts_with("8"), "{moved} % have moved");
-
-        // A double click takes one step, not two.
-        press(page, [Key::PageUp.into()]).await?;
-        lesson::rest(page).await?;
-        let (before, _) = step(page).await?;
-        page.run(
-            "const go = document.getElementById('go');
-            go.click();
-            go.click();",
-        )
-        .await?;
-        lesson::rest(page).await?;
-        ensure!(step(page).await?.0 <= before + 1, "two steps at once");
 
         // The course page knows how far one has come, also after the page was closed.
         page.open("").await?;

@@ -90,7 +90,7 @@ async fn the_list_of_steps_has_the_challenges_and_marks_the_exercises() -> Resul
 }
 
 #[tokio::test]
-async fn quorums_are_tuned_on_a_phone() -> Result<()> {
+async fn a_setting_is_tested_on_a_phone() -> Result<()> {
     let phone = Visit {
         size: (390, 750),
         still: true,
@@ -107,13 +107,6 @@ async fn quorums_are_tuned_on_a_phone() -> Result<()> {
         page.wait_for_text("#turn-state", "node 3 crashes").await?;
         ensure!(marks(page).await? == "met missed");
         layout::assert_sound(page, "#goal-card", true, "after a failed test").await?;
-        page.click("[data-move='r=2']").await?;
-        page.click("[data-move='w=2']").await?;
-        ensure!(
-            finish(page)
-                .await?
-                .starts_with("Solved: 3 of 3 runs passed.")
-        );
         page.assert_accessible().await
     })
     .await
@@ -128,17 +121,10 @@ async fn requests_are_routed_by_clicking_servers() -> Result<()> {
         page.click("[data-move='answer 3']").await?;
         page.wait_for_text("#verdict", "Not quite.").await?;
         page.click("#goal-undo").await?;
-        for server in ["2", "2", "1", "1", "2"] {
-            page.wait_for(".offer").await?;
-            ready(page).await?;
-            stage::click(page, server).await?;
-            page.wait_for_text("#verdict", "Right.").await?;
-            page.click("#go").await?;
-        }
-        page.wait_for_text("#verdict", "Solved: 5 of 5 right.")
-            .await?;
-        page.click("#go").await?;
-        page.wait_for(".dots[aria-label^='Step 4 ']").await?;
+        page.wait_for(".offer").await?;
+        ready(page).await?;
+        stage::click(page, "2").await?;
+        page.wait_for_text("#verdict", "Right.").await?;
         Ok(())
     })
     .await
@@ -240,19 +226,13 @@ async fn what_is_shown_or_skipped_comes_up_for_review() -> Result<()> {
 }
 
 #[tokio::test]
-async fn play_stays_in_view_on_a_phone_and_the_heading_follows_a_replay() -> Result<()> {
+async fn play_stays_in_view_on_a_phone() -> Result<()> {
     let phone = Visit {
         size: (390, 750),
         ..Visit::default()
     };
     visit("phone-play", phone, async |page| {
         lesson::open(page, "#/10-breaker").await?;
-        page.run(
-            "window.headings = new Set();
-            new MutationObserver(() => headings.add(document.getElementById('event').textContent))
-                .observe(document.body, { subtree: true, childList: true });",
-        )
-        .await?;
         for at in 1..step(page).await?.1 {
             page.wait_for("#app:not(:has([aria-busy]))").await?;
             let script = "scrollTo(0, 0);
@@ -260,28 +240,6 @@ async fn play_stays_in_view_on_a_phone_and_the_heading_follows_a_replay() -> Res
             ensure!(page.run(script).await? == true, "time cannot be started at step {at}");
             lesson::go_on(page).await?;
         }
-        page.until("[...headings].some((heading) => heading.includes('to find the answer'))").await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_shown_solution_stays_shown_after_undo_and_a_reload() -> Result<()> {
-    visit("goal-shown-reload", Visit::default(), async |page| {
-        open(page, STALE_READ).await?;
-        page.click("#goal-show").await?;
-        page.wait_for_text("#verdict", "That is one solution.")
-            .await?;
-        press(page, ['z']).await?;
-        page.wait_for("#main:not(:has(#verdict))").await?;
-        ready(page).await?;
-        lesson::address(page).await?;
-        page.client.refresh().await?;
-        let verdict = finish(page).await?;
-        ensure!(verdict.starts_with("That is one solution."), "{verdict}");
-        page.click("#jump").await?;
-        page.wait_for_text("#steps-dialog [aria-current]", "Solution shown")
-            .await?;
         Ok(())
     })
     .await

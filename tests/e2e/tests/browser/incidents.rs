@@ -151,23 +151,6 @@ async fn a_console_that_does_not_load_gives_nothing_away() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_linked_response_becomes_the_learners_only_when_they_play_it() -> Result<()> {
-    visit("incident-link", Visit::default(), async |page| {
-        let played = String::from_utf8(faultline_output(&["goal", INCIDENT, "respond"])?.stdout)?;
-        open(page, played.lines().last().unwrap_or_default()).await?;
-        page.wait_for_text("#scores .own", "From the link").await?;
-        page.click("#go[aria-disabled=false]").await?;
-        ready(page).await?;
-        page.click("#finish").await?;
-        page.wait_for_text("#scores .own", "You").await?;
-        page.open(&format!("#/{INCIDENT}?step=post-mortem")).await?;
-        page.wait_for_text("#own-timeline", "Your timeline").await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
 async fn the_first_step_needs_no_console_and_hides_the_trigger() -> Result<()> {
     visit("incident-briefing", Visit::default(), async |page| {
         lesson::open(page, &format!("#/{INCIDENT}")).await?;

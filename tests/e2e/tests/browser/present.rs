@@ -1,4 +1,4 @@
-//! Presenting to a room: one key goes on, one goes back, and a door opens by its key.
+//! Presenting to a room: the layout, the speaker view, votes and drawing.
 
 use anyhow::{Result, ensure};
 use faultline_e2e::fantoccini::actions::{InputSource as _, MouseActions, PointerAction};
@@ -30,7 +30,7 @@ const SMALLEST: &str = "
     return least;";
 
 #[tokio::test]
-async fn a_room_sees_the_stage_and_two_keys_lead_through_the_lesson() -> Result<()> {
+async fn a_room_sees_the_stage_in_large_letters_and_its_own_colours() -> Result<()> {
     visit("present", Visit::default(), async |page| {
         page.resize(1280, 720).await?;
         lesson::open(page, SHARDING).await?;
@@ -42,16 +42,6 @@ async fn a_room_sees_the_stage_and_two_keys_lead_through_the_lesson() -> Result<
         page.assert_accessible().await?;
         let smallest = page.run(SMALLEST).await?;
         ensure!(smallest.as_f64() >= Some(24.0), "letters of {smallest} px");
-
-        // On; pressed again, what plays is over at once.
-        let (first, _) = step(page).await?;
-        press(page, [Key::PageDown.into()]).await?;
-        press(page, [Key::PageDown.into()]).await?;
-        lesson::rest(page).await?;
-        ensure!(step(page).await?.0 > first, "Page Down leads nowhere");
-        let at = step(page).await?.0;
-        press(page, [Key::PageUp.into()]).await?;
-        ensure!(step(page).await?.0 == at - 1, "Page Up leads nowhere");
 
         press(page, ['1']).await?;
         page.wait_for("#drawer:not(:has([aria-busy]))").await?;

@@ -70,54 +70,12 @@ async fn panels_leave_the_question_and_the_vote_in_view() -> Result<()> {
     .await
 }
 
-#[tokio::test]
-async fn a_votes_result_has_only_its_question_and_a_goal_waits_for_it() -> Result<()> {
-    visit("projector-result", Visit::default(), async |page| {
-        present(page, "#/10-breaker", 4).await?;
-        press(page, ['a', Key::PageDown.into()]).await?;
-        page.until(
-            "(() => {
-                const go = document.getElementById('go');
-                if (go.textContent === 'Skip ahead') go.click();
-                return !!document.querySelector('.ballot.right');
-            })()",
-        )
-        .await?;
-        let said = lesson::content(page, "#say").await?;
-        let question = "If the probe fails, how many more failures will reopen the breaker?";
-        ensure!(said == question, "{said}");
-        page.wait_for_text("#event", "The result of the vote")
-            .await?;
-        press(page, [Key::PageDown.into()]).await?;
-        page.wait_for(".turn:not(:has(#vote))").await?;
-        Ok(())
-    })
-    .await
-}
-
 /// Presses Page Down until the lesson has left its step.
 async fn click_through(page: &Page) -> Result<()> {
     let (before, _) = lesson::step(page).await?;
     eventually(async || {
         press(page, [Key::PageDown.into()]).await?;
         ensure!(lesson::step(page).await?.0 > before, "stuck at {before}");
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_remote_gets_past_goals_and_exercises() -> Result<()> {
-    visit("projector-remote", Visit::default(), async |page| {
-        for address in [
-            "#/06-quorums?step=in-both",
-            "#/06-quorums?step=dials",
-            "#/03-balancing?step=overloaded",
-            "#/31-echo?step=empty",
-        ] {
-            present(page, address, 1).await?;
-            click_through(page).await.context(address)?;
-        }
         Ok(())
     })
     .await

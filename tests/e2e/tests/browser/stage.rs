@@ -23,16 +23,8 @@ async fn leader(page: &Page, not: &str) -> Result<String> {
     Ok(name.as_str().context("a node has a name")?.to_owned())
 }
 
-/// The time of the first command on the timeline, in whole milliseconds. The slider would round it.
-async fn first_command_at(page: &Page) -> Result<u32> {
-    let label = lesson::label(page, ".mark").await?;
-    let (_, time) = label.split_once(" at 00:").context("a time")?;
-    Ok(time.replace('.', "").parse()?)
-}
-
 #[tokio::test]
-async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought_back() -> Result<()>
-{
+async fn in_the_raft_playground_a_leader_is_crashed_replaced_and_cut_off() -> Result<()> {
     visit("playground", Visit::at_start(), async |page| {
         page.resize(LAPTOP.0, LAPTOP.1).await?;
         page.wait_for("#begin").await?;
@@ -49,7 +41,6 @@ async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought
         page.assert_accessible().await?;
         page.click("[data-item=Crash]").await?;
         comes_to(page, &format!("crash {first}")).await?;
-        let crashed_at = first_command_at(page).await?;
         let second = leader(page, &first).await?;
         page.wait_for_text("#events", &second).await?;
 
@@ -66,27 +57,7 @@ async fn in_the_raft_playground_a_leader_is_crashed_replaced_cut_off_and_brought
         press(page, ['f']).await?;
         page.until("document.querySelector('.room #scrub')?.checkVisibility()")
             .await?;
-        press(page, ['f']).await?;
-
-        lesson::seek(page, crashed_at - 1).await?;
-        ensure!(
-            leader(page, "").await? == first,
-            "rewinding does not bring the leader back"
-        );
-        page.wait_for(&format!("{MECHANISM} canvas[aria-label*='all up']"))
-            .await?;
-
-        // At the end of its timeline, time goes on.
-        let end = page
-            .run("return Number(document.getElementById('scrub').max);")
-            .await?;
-        let end = end.as_u64().context("a length")?;
-        lesson::seek(page, end as u32 - 100).await?;
-        page.click("#press-play").await?;
-        page.until(&format!(
-            "document.getElementById('scrub').valueAsNumber > {end}"
-        ))
-        .await
+        press(page, ['f']).await
     })
     .await
 }

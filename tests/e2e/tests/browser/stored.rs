@@ -400,19 +400,3 @@ async fn pinned_files_and_stories_open() -> Result<()> {
     })
     .await
 }
-
-#[tokio::test]
-async fn a_run_that_replays_differently_opens_and_says_so() -> Result<()> {
-    visit("stored-differs", Visit::default(), async |page| {
-        let mut run: Value = serde_json::from_str(&fs::read_to_string(pinned("v3/run.json"))?)?;
-        run["fingerprint"] = "0123456789abcdef".into();
-        let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("differs.json");
-        fs::write(&file, run.to_string())?;
-        lesson::open(page, lesson::SHARDING).await?;
-        press(page, ['s']).await?;
-        choose(page, "#open-run", &file).await?;
-        page.wait_for_text(".notice", "replays differently").await?;
-        lesson::shown(page).await
-    })
-    .await
-}

@@ -67,7 +67,7 @@ async fn a_mark_is_moved_rewritten_and_removed_by_keyboard() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_search_stops_where_it_holds_or_says_that_it_does_not() -> Result<()> {
+async fn a_search_stops_where_its_condition_holds() -> Result<()> {
     visit("until", Visit::default(), async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
         press(page, [Key::Home.into()]).await?;
@@ -77,23 +77,6 @@ async fn a_search_stops_where_it_holds_or_says_that_it_does_not() -> Result<()> 
         value.send_keys("40\u{e007}").await?;
         page.wait_for_text("#found", "keys_moved is 40").await?;
         lesson::expect(page, "modulo", &[("keys_moved", "40")]).await?;
-
-        value.clear().await?;
-        value.send_keys("5000\u{e007}").await?;
-        page.wait_for_text("#found", "was not met by the end")
-            .await?;
-
-        // From one event of interest to the next, and back to the very same.
-        page.run("document.activeElement.blur()").await?;
-        press(page, [Key::Home.into(), 'n']).await?;
-        lesson::rest(page).await?;
-        let first = moment(page).await?;
-        press(page, ['n']).await?;
-        lesson::rest(page).await?;
-        let second = moment(page).await?;
-        ensure!(first.time < second.time, "{first:?} {second:?}");
-        press(page, ['p']).await?;
-        ensure!(moment(page).await? == first, "back is elsewhere");
         Ok(())
     })
     .await

@@ -466,7 +466,7 @@ def q_takes_over(cluster: Cluster, within: float = 6) -> None:
     faults = [e for e in cluster.faults() if e.node == "P"]
     ends = [e.time for e in faults[1:]] + [cluster.now]
     tries = [m.time for m in cluster.sent(by="Q") if m.dest in Acceptor.names]
-    for fault, end in zip(faults, ends):
+    for fault, end in zip(faults, ends, strict=False):
         deadline = fault.time + within
         if fault.kind != "crash" or end < deadline:
             continue

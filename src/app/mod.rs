@@ -3,6 +3,7 @@
 mod backup_offer;
 pub mod dialog;
 pub mod dom;
+mod draft;
 pub mod el;
 pub mod error_pages;
 pub mod header;

@@ -60,7 +60,7 @@ fn seed(props: &DoorProps) -> Html {
         .id("seed")
         .set("inputmode", "numeric")
         .set("size", "9")
-        .value(seed.to_string())
+        .value_until_edited("seed", seed.to_string())
         .on_change(on_type);
     let dice = el("button")
         .class("btn")

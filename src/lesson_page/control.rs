@@ -200,7 +200,7 @@ fn number(
         .set("aria-label", format!("{}, exact value", spec.label))
         .set_some("aria-invalid", invalid.then_some("true"))
         .set_some("aria-errormessage", invalid.then(|| format!("{id}-fault")))
-        .value(value.to_string())
+        .value_until_edited(id.to_owned(), value.to_string())
         .on_change(on_type);
     let unit = (!spec.unit.is_empty()).then(|| el("span").class("unit").text(spec.unit));
     let head = heading(spec, id, undo).child(field).child_some(unit);

@@ -184,7 +184,7 @@ impl WhatIf {
                 .class("field")
                 .set("autocapitalize", "off")
                 .set("spellcheck", "false")
-                .value(self.form.get(field).to_owned())
+                .value_until_edited(format!("{field:?}"), self.form.get(field).to_owned())
                 .on_change(set.reform(|event: Event| {
                     event.target_unchecked_into::<HtmlInputElement>().value()
                 }));

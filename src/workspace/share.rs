@@ -522,7 +522,7 @@ impl Share {
             .id("save-every")
             .set("type", "text")
             .set("size", "7")
-            .value(self.every.clone())
+            .value_until_edited("save-every", self.every.clone())
             .on_change(on_type);
         el("label").class("row").text("every").child(field)
     }

@@ -242,7 +242,10 @@ fn step(ctx: &Context<Editor>, index: usize, step: &StoryStep) -> El {
         .class("number")
         .id(id("time"))
         .set("size", "7")
-        .value(clock::typed(step.moment.at / 1_000_000 * 1_000_000))
+        .value_until_edited(
+            id("time"),
+            clock::typed(step.moment.at / 1_000_000 * 1_000_000),
+        )
         .on_change(
             ctx.link()
                 .callback(move |event: Event| msg(Edit::Time(typed(&event)))),

@@ -189,3 +189,25 @@ async fn the_clock_takes_a_time() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn playback_does_not_wipe_out_a_number_that_is_being_typed() -> Result<()> {
+    const FIELD: &str = "document.querySelector('#param-timeout_randomness-number')";
+    visit("typing", Visit::default(), async |page| {
+        lesson::open(page, "#/raft").await?;
+        page.run(&format!("{FIELD}.focus(); {FIELD}.select();"))
+            .await?;
+        page.keys("37").await?;
+        // This draws the page again, as playback does several times a second.
+        page.run("document.querySelector('#press-forward').click();")
+            .await?;
+        page.updated().await?;
+        let typed = page.run(&format!("return {FIELD}.value;")).await?;
+        ensure!(typed == "37", "the field holds {typed}");
+        press(page, [char::from(Key::Enter)]).await?;
+        page.wait_for("#param-timeout_randomness[aria-valuetext='37 %']")
+            .await?;
+        Ok(())
+    })
+    .await
+}

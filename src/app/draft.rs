@@ -1,0 +1,38 @@
+//! What the reader has typed into a field, and not yet confirmed.
+//!
+//! Yew puts a field's value back on every render, so during playback it would wipe that out.
+
+use std::cell::RefCell;
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::el::El;
+
+thread_local! {
+    /// The field that is being typed in, with its name.
+    static EDITED: RefCell<Option<(AttrValue, HtmlInputElement)>> = const { RefCell::new(None) };
+}
+
+impl El {
+    /// What a text field holds, except while the reader is typing in it. The name tells it from
+    /// the page's other fields.
+    pub fn value_until_edited(
+        self,
+        name: impl Into<AttrValue>,
+        value: impl Into<AttrValue>,
+    ) -> Self {
+        let name = name.into();
+        let draft = EDITED.with_borrow(|edited| {
+            let (own, field) = edited.as_ref()?;
+            (*own == name && field.is_connected()).then(|| field.value())
+        });
+        let begin = move |event: InputEvent| {
+            EDITED.set(Some((name.clone(), event.target_unchecked_into())));
+        };
+        self.value(draft.map_or_else(|| value.into(), AttrValue::from))
+            .on_input(Callback::from(begin))
+            .on_change(Callback::from(|_| EDITED.set(None)))
+            .on_blur(Callback::from(|_| EDITED.set(None)))
+    }
+}

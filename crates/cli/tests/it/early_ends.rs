@@ -18,7 +18,11 @@ fn a_sweep_of_a_dead_site_prints_how_long_it_lived() {
         "--vary rate=20 --metric latency_ms_p95",
     ));
     // Its last answer came just before the crash.
-    assert!(text.contains("20  ended early at 2.9 s\n"), "{text}");
+    let is_row = |line: &str| {
+        line.split_whitespace()
+            .eq("20 ended early at 2.9 s".split(' '))
+    };
+    assert!(text.lines().any(is_row), "{text}");
     assert!(
         text.contains("seed 1: the site stopped answering."),
         "{text}"

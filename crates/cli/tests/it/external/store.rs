@@ -62,20 +62,25 @@ fn a_test_leaves_maelstroms_files_and_a_recording_that_starts_nothing() {
 
 #[test]
 fn the_history_command_agrees_with_the_verdict() {
+    // Registers hide the order of their writes, so a long history now and then takes the search
+    // exponential time. Its usual budget would also make the result depend on the machine's speed.
     let workloads = [
-        ("lin-kv", "linearizable"),
-        ("txn-list-append", "strict"),
-        ("txn-rw-register", "strict"),
+        ("lin-kv", "linearizable", 200),
+        ("txn-list-append", "strict", 200),
+        ("txn-rw-register", "strict", 60),
     ];
-    each_at_once(&workloads, |(workload, verdict)| {
+    each_at_once(&workloads, |(workload, verdict, rate)| {
         let folder = folder(workload);
         for (nodes, is_valid) in [(1, true), (2, false)] {
             let reply = folder.call(&format!(
-                "test -w {workload} --bin store.py --node-count {nodes} --concurrency 2n {BRIEFLY}"
+                "test -w {workload} --bin store.py --node-count {nodes} --concurrency 2n \
+                 --time-limit 1 --rate {rate}"
             ));
             assert_reply(&reply, i32::from(!is_valid), &[]);
             for file in ["history.edn", "history.txt", "jepsen.log"] {
-                let checked = folder.call(&format!("history store/latest/{file} --format json"));
+                let checked = folder.call(&format!(
+                    "history store/latest/{file} --budget 5m --format json"
+                ));
                 assert_eq!(checked.json()[verdict], is_valid, "{file}: {checked:?}");
             }
         }

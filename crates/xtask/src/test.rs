@@ -2,7 +2,6 @@
 
 use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
-use std::thread;
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
@@ -49,10 +48,10 @@ pub struct Options {
 enum Step {
     /// Formatting.
     Fmt,
-    /// Lints.
-    Clippy,
     /// ESLint and tsc for JavaScript; ruff and mypy for Python.
     Scripts,
+    /// Lints.
+    Clippy,
     /// Compiles the native tests and the site at the same time, which keeps all cores busy.
     Compile,
     /// Native tests, documentation examples included.
@@ -132,25 +131,22 @@ fn run_steps(
     scope: Option<&Scope>,
 ) -> Result<()> {
     let mut steps = Steps::new(options.keep_going);
-    let without_tools = wanted.iter().take_while(|step| !step.needs_tools());
-    let (early, late) = wanted.split_at(without_tools.count());
-    // Fetching the tools is mostly waiting, so the steps that need none run meanwhile.
-    thread::scope(|threads| {
-        let setup = threads.spawn(|| set_up(context, late, options.browser));
-        for step in early {
-            let perform = || step.perform(context, options, scope);
-            steps.run(step.name(), step.expectation(), &step.again(), perform)?;
-        }
-        if late.is_empty() {
-            return Ok(());
-        }
-        let expectation = "tools (up to four minutes the first time, then a second)";
+    // What is missing should be said now rather than after minutes of other steps.
+    if wanted.iter().any(|step| step.needs_tools()) {
+        let expectation = "tools (four minutes the first time, then a second)";
         steps.run("setup", expectation, "cargo xtask test", || {
-            setup.join().unwrap_or_else(|panic| resume_unwind(panic))
-        })
-    })?;
+            wanted
+                .iter()
+                .try_for_each(|step| step.prepare(context, options.browser))
+        })?;
+    }
     let mut lint = None;
-    for step in late {
+    for step in wanted {
+        let name = step.name();
+        let again = match step.native() {
+            Some(native) => native.to_owned(),
+            None => format!("cargo xtask test {name}"),
+        };
         let perform = || match step {
             // The browser tests wait often enough for the lint to run in their pauses.
             Step::Native if wanted.contains(&Step::E2e) => {
@@ -160,7 +156,7 @@ fn run_steps(
             }
             _ => step.perform(context, options, scope),
         };
-        let result = steps.run(step.name(), step.expectation(), &step.again(), perform);
+        let result = steps.run(name, step.expectation(), &again, perform);
         // After a failure too, because the lint may name its cause.
         if let Some(lint) = lint.take_if(|_| *step == Step::E2e || result.is_err()) {
             let expectation = "the lessons' lint, which has run in the background at low priority";
@@ -174,21 +170,7 @@ fn run_steps(
     steps.finish()
 }
 
-/// Provides the tools of these steps. What is missing is said at once, not after minutes of others.
-fn set_up(context: &Context, steps: &[Step], browser: Browser) -> Result<()> {
-    steps
-        .iter()
-        .try_for_each(|step| step.prepare(context, browser))
-        .inspect_err(|error| println!("\n== setup FAILED: {error:#}"))
-}
-
 impl Step {
-    /// The command that repeats this step alone.
-    fn again(self) -> String {
-        let through_xtask = || format!("cargo xtask test {}", self.name());
-        self.native().map_or_else(through_xtask, str::to_owned)
-    }
-
     fn name(self) -> &'static str {
         match self {
             Self::Fmt => "fmt",

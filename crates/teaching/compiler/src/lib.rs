@@ -11,6 +11,7 @@
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 
 mod course_file;
+mod deeper;
 mod draft;
 mod figures;
 mod glossary;
@@ -40,6 +41,7 @@ use glossary::Glossary;
 use protocol::Checks;
 
 pub use course_file::title_problem;
+pub use deeper::deeper_step_of;
 #[cfg(feature = "python")]
 pub use goals::{
     goals_of,

@@ -219,7 +219,7 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
             solution: folder.program(&text(&entry.solution)),
             checks: entry.checks.iter().map(check).collect(),
             staging: Staging {
-                view: entry.view,
+                view: entry.view.unwrap_or_else(|| manifest.default_view()),
                 mechanism_first: entry.mechanism_first,
                 reveal: texts(&entry.reveal),
                 follow: text(&entry.follow),

@@ -17,8 +17,10 @@ pub type Text = Spanned<String>;
 /// Names with values, each with its place.
 pub type Settings = BTreeMap<Text, Spanned<Scalar>>;
 
-/// The only `format` that a lesson may state; the two before it had no such field.
-pub const FORMAT: u32 = 3;
+/// The first `format` that a lesson may state; the two before it had no such field.
+pub const STRICT_FORMAT: u32 = 3;
+/// The `format` in which a step shows one picture, and lint checks its text against that picture.
+pub const ONE_PICTURE_FORMAT: u32 = 5;
 
 /// All of `lesson.toml`.
 #[derive(serde::Deserialize)]
@@ -60,6 +62,20 @@ impl Manifest {
     /// Whether lint also checks its terms, its feedback and the source of every number.
     pub fn is_strict(&self) -> bool {
         self.format.is_some()
+    }
+
+    /// Whether it is in [`ONE_PICTURE_FORMAT`].
+    pub fn shows_one_picture(&self) -> bool {
+        self.format.as_ref().map(|format| *format.get_ref()) == Some(ONE_PICTURE_FORMAT)
+    }
+
+    /// What a step without a `view` shows.
+    pub fn default_view(&self) -> Shown {
+        if self.shows_one_picture() {
+            Shown::Mechanism
+        } else {
+            Shown::Both
+        }
     }
 
     /// What all buttons do.
@@ -155,8 +171,10 @@ pub struct StepEntry {
     pub action: ActionEntry,
     #[serde(default)]
     pub checks: Vec<CheckEntry>,
+    /// This step and all later ones are the optional "Go deeper" part.
     #[serde(default)]
-    pub view: Shown,
+    pub deeper: bool,
+    pub view: Option<Shown>,
     #[serde(default)]
     pub mechanism_first: bool,
     #[serde(default)]

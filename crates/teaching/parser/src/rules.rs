@@ -13,7 +13,7 @@ use toml::Spanned;
 
 use crate::diagnostic::{Diagnostics, Source};
 use crate::folder::Folder;
-use crate::manifest::{FORMAT, Manifest, Text};
+use crate::manifest::{Manifest, ONE_PICTURE_FORMAT, STRICT_FORMAT, Text};
 use crate::sweeps_file;
 use text::is_one_sentence;
 
@@ -113,17 +113,21 @@ pub fn check_alone(manifest: &Manifest, folder: &Folder, diagnostics: &mut Diagn
     if let Some(format) = manifest
         .format
         .as_ref()
-        .filter(|one| *one.get_ref() != FORMAT)
+        .filter(|one| ![STRICT_FORMAT, ONE_PICTURE_FORMAT].contains(one.get_ref()))
     {
         rules.at(
             format,
-            format!("this version reads only format {FORMAT} and lessons that specify no format"),
+            format!(
+                "this version reads only format {STRICT_FORMAT}, format {ONE_PICTURE_FORMAT} and \
+                 lessons that specify no format"
+            ),
         );
     }
     for run in std::iter::once(&manifest.opening).chain(&manifest.reference) {
         rules.run(run);
     }
     rules.steps(&sweeps_file::steps_in(folder));
+    rules.deeper();
     rules.failures();
     for run in manifest.runs() {
         rules.times(run.at.iter().chain(run.timeline.iter().map(|one| &one.at)));

@@ -81,11 +81,46 @@ impl Rules<'_, '_> {
             }
             let mut with_next = steps[index..].iter().take(2);
             let changes_chart = with_next.any(|step| charted.contains(&step.id));
-            self.step(step, index + 1 == count, changes_chart);
+            let changes_view = steps
+                .get(index + 1)
+                .is_some_and(|next| self.restages(step, next));
+            self.step(step, index + 1 == count, changes_chart || changes_view);
         }
     }
 
-    fn step(&mut self, step: &StepEntry, is_last: bool, changes_chart: bool) {
+    /// Whether the next step shows another picture of the same run, or begins the optional part.
+    fn restages(&self, step: &StepEntry, next: &StepEntry) -> bool {
+        let default = self.manifest.default_view();
+        self.manifest.shows_one_picture()
+            && (next.deeper
+                || !next.reveal.is_empty()
+                || next.follow != step.follow
+                || next.view.unwrap_or(default) != step.view.unwrap_or(default))
+    }
+
+    /// Checks where the optional part of the lesson begins.
+    pub fn deeper(&mut self) {
+        let manifest = self.manifest;
+        let steps = manifest.steps.get_ref();
+        for (index, step) in steps.iter().enumerate().filter(|(_, step)| step.deeper) {
+            let earlier = &steps[..index];
+            let message = match earlier.last() {
+                _ if !manifest.shows_one_picture() => "deeper needs format = 5",
+                None => "the first step cannot have deeper, because no main lesson would be left",
+                Some(_) if earlier.iter().any(|other| other.deeper) => {
+                    "only one step may have deeper, which also covers all the steps after it"
+                }
+                Some(closing) if closing.by_code || !closing.options.is_empty() => {
+                    "the step before deeper closes the main lesson, so it must have a plain \
+                     button, without options or by_code"
+                }
+                Some(_) => continue,
+            };
+            self.at(&step.id, message);
+        }
+    }
+
+    fn step(&mut self, step: &StepEntry, is_last: bool, changes_picture: bool) {
         let asks = !step.options.is_empty();
         if step.shuffle.is_some() && !asks {
             self.at(&step.id, "only a step with options can have shuffle");
@@ -105,8 +140,8 @@ impl Rules<'_, '_> {
         if let Some(button) = &step.button {
             self.text("a button's text", button, MAX_BUTTON);
         }
-        // Showing a chart, or putting one away, is enough for a button to do.
-        if !step.by_code && (!changes_chart || step.action.run.is_some()) {
+        // Showing another picture is enough for a button to do.
+        if !step.by_code && (!changes_picture || step.action.run.is_some()) {
             self.action(&step.id, &step.action);
         }
         if !step.checks.is_empty() && step.checks.iter().all(|check| check.already) {

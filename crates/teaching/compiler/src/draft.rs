@@ -1,8 +1,9 @@
 //! A lesson between reading and linting.
 
 use faultline_curriculum::Lesson;
-use faultline_parser::Source;
+use faultline_goals::Goal;
 use faultline_parser::manifest::Manifest;
+use faultline_parser::{Diagnostics, Source};
 
 /// A lesson as read, with where its parts stand in its files.
 pub(crate) struct Draft<'a> {
@@ -12,4 +13,16 @@ pub(crate) struct Draft<'a> {
     pub md: Source<'a>,
     /// Programs that must not do what a step asks for.
     pub wrong_programs: Vec<Source<'a>>,
+    pub goals: Vec<Goal>,
+    /// Whether its goal shows an incident's dashboards in place of the stage.
+    pub is_incident: bool,
+}
+
+impl Draft<'_> {
+    /// Reports a mismatch between a step's text and its picture, at the step's heading.
+    pub fn fault_step(&self, index: usize, problem: &str, diagnostics: &mut Diagnostics) {
+        let id = &self.lesson.steps[index].id;
+        let at = self.md.text.find(&format!("{{#{id}}}")).unwrap_or_default();
+        diagnostics.add(&self.md, at..at, format!("in step {id:?}, {problem}"));
+    }
 }

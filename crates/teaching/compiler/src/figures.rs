@@ -1,15 +1,20 @@
 //! Checks the numbers in a step's text against the run.
 
+mod drawn;
+
 use faultline_curriculum::{Block, Found, Readings, Step, plain};
 use faultline_parser::Diagnostics;
 use faultline_parser::manifest::FigureEntry;
 use faultline_run::{Action, Run};
 use faultline_session::Session;
 use faultline_sim::Span;
+use faultline_sweeps::Curves;
 use faultline_view::sentences;
 
 use crate::draft::Draft;
+use crate::painted::Painted;
 use crate::screens;
+use drawn::DrawnCheck;
 
 /// A number as it is written.
 #[derive(Clone, Debug, PartialEq)]
@@ -106,22 +111,26 @@ pub(crate) struct Charted {
     pub labels: Vec<String>,
     /// Texts whose numbers it may quote.
     pub sources: Vec<String>,
+    pub curves: Curves,
 }
 
 /// Follows a lesson from step to step, since a step may look back at the one before.
 #[derive(Default)]
 pub(crate) struct FigureCheck {
     before: Vec<Number>,
+    drawn: DrawnCheck,
 }
 
 impl FigureCheck {
     /// Checks the declared figures of the step that a session is at and, in a lesson of format 3,
-    /// that every other number in its text has a source.
+    /// that every other number in its text has a source. Given its picture, it holds the headline
+    /// and the narration to that.
     pub fn step(
         &mut self,
         draft: &Draft,
         session: &Session,
         chart: Option<&Charted>,
+        painted: Option<&Painted>,
         diagnostics: &mut Diagnostics,
     ) {
         let index = session.step_index();
@@ -146,11 +155,21 @@ impl FigureCheck {
             }
             known.extend(numbers(constant.get_ref()));
         }
+        let unchecked = match painted {
+            Some(painted) => {
+                for problem in self.drawn.step(entry, &draft.lesson.steps[index], painted) {
+                    draft.fault_step(index, &problem, diagnostics);
+                }
+                known.extend(drawn::drawn(&painted.laptop));
+                asides_at(&draft.lesson.steps, index)
+            }
+            None => text,
+        };
         let has_source = |number: &Number| {
             let mut sources = known.iter().chain(&self.before);
             sources.any(|source| number.quotes(source))
         };
-        for number in numbers(&text) {
+        for number in numbers(&unchecked) {
             if draft.manifest.is_strict() && !has_source(&number) {
                 let message = format!(
                     "the number {} in this step's text is neither on the stage nor in the run's \
@@ -220,12 +239,28 @@ pub(crate) fn text_at(steps: &[Step], index: usize) -> String {
     parts.join("\n")
 }
 
+/// The part of that which is neither headline nor narration.
+fn asides_at(steps: &[Step], index: usize) -> String {
+    let mut parts: Vec<String> = steps[index].why.iter().map(Block::plain).collect();
+    parts.extend(steps[..index].last().map(|before| plain(&before.feedback)));
+    parts.join("\n")
+}
+
 /// The numbers on the stage, in the run's set-up, and in what the step's button will do.
 fn sources(session: &Session, step: &Step) -> Vec<Number> {
     let mut texts = screens::mechanism_texts(session);
-    for (pane, view) in screens::views(session).iter().enumerate() {
+    for view in &screens::views(session) {
         texts.extend(sentences::headline(view));
         texts.extend(sentences::panel(&view.stage.clone().into()));
+    }
+    texts.extend(given(session, step));
+    texts.iter().flat_map(|text| numbers(text)).collect()
+}
+
+/// The run's set-up, and what the step's button will do.
+fn given(session: &Session, step: &Step) -> Vec<String> {
+    let mut texts: Vec<String> = Vec::new();
+    for pane in 0..session.pane_count() {
         let values = session.lab(pane).values();
         let params = session.system().params.iter();
         texts.extend(params.filter_map(|spec| Some(values.get(spec.name)?.to_string())));
@@ -251,7 +286,7 @@ fn sources(session: &Session, step: &Step) -> Vec<Number> {
     texts.extend(set.iter().map(|(_, value)| value.clone()));
     texts.extend(commands.iter().chain([play, code]).cloned());
     texts.extend(step.checks.iter().map(|check| check.says.clone()));
-    texts.iter().flat_map(|text| numbers(text)).collect()
+    texts
 }
 
 fn set_up(run: &Run) -> Vec<String> {

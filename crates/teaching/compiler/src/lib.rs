@@ -17,13 +17,16 @@ mod figures;
 mod glossary;
 #[cfg(feature = "python")]
 mod goals;
+mod mentions;
 pub mod migrate;
 mod options;
 #[cfg(feature = "python")]
 mod outline;
+mod painted;
 mod play;
 mod protocol;
 mod questions;
+mod scene;
 pub mod screens;
 mod selection;
 mod still;
@@ -49,6 +52,7 @@ pub use goals::{
 };
 pub use options::arrange_options;
 pub use questions::questions_of;
+pub use scene::Scene;
 pub use selection::Selection;
 pub use still::still;
 pub use sweeps::sweeps_of;
@@ -75,6 +79,15 @@ pub fn lint_watching(
     files: &Files,
     engine: Option<&dyn Engine>,
     watch: &mut dyn FnMut(&Session),
+) -> Vec<Diagnostic> {
+    lint_scenes(files, engine, &mut |scene| watch(scene.session))
+}
+
+/// [`lint`], calling back with the picture of every step that it plays.
+pub fn lint_scenes(
+    files: &Files,
+    engine: Option<&dyn Engine>,
+    watch: &mut dyn FnMut(&Scene),
 ) -> Vec<Diagnostic> {
     let selection = Selection::new(files.clone(), Files::new());
     lint_lessons(&selection, &|_| true, engine, watch)
@@ -118,7 +131,7 @@ impl Selection {
         engine: Option<&dyn Engine>,
         watch: &mut dyn FnMut(&Session),
     ) -> Vec<Diagnostic> {
-        lint_lessons(self, is_wanted, engine, watch)
+        lint_lessons(self, is_wanted, engine, &mut |scene| watch(scene.session))
     }
 }
 
@@ -126,7 +139,7 @@ fn lint_lessons(
     selection: &Selection,
     is_wanted: &dyn Fn(&str) -> bool,
     engine: Option<&dyn Engine>,
-    watch: &mut dyn FnMut(&Session),
+    watch: &mut dyn FnMut(&Scene),
 ) -> Vec<Diagnostic> {
     let mut diagnostics = Diagnostics::default();
     let (course, drafts, glossary) = read(selection, &mut diagnostics);
@@ -215,7 +228,12 @@ fn read<'a>(
         }
         lesson.suites = suites::read(folder, &lesson, diagnostics).into();
         #[cfg(feature = "python")]
-        goals::read(files, &lesson, diagnostics);
+        let goals = goals::read(files, &lesson, diagnostics)
+            .into_iter()
+            .map(|(goal, _)| goal)
+            .collect();
+        #[cfg(not(feature = "python"))]
+        let goals = Vec::new();
         #[cfg(feature = "python")]
         goals::incident::check(selection, &lesson, diagnostics);
         questions::read(files, &lesson, diagnostics);
@@ -229,6 +247,8 @@ fn read<'a>(
             toml: folder.toml,
             md: folder.md,
             wrong_programs: folder.wrong_programs(),
+            goals,
+            is_incident: files.contains_key(&format!("{}/{}", folder.slug, folder::INCIDENT)),
         });
     }
     let lessons: Vec<_> = drafts.iter().map(|draft| draft.lesson.clone()).collect();

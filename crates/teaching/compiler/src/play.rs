@@ -1,6 +1,7 @@
 //! Playing a lesson through: whether its steps do what they promise, and whether the stage shows
 //! what their sentences name.
 
+use faultline_attempts::Headless;
 use faultline_curriculum::puzzle::{Attempt, Puzzle};
 use faultline_curriculum::{Course, Lesson};
 use faultline_parser::Diagnostics;
@@ -15,7 +16,9 @@ use toml::Spanned;
 
 use crate::draft::Draft;
 use crate::figures::{Charted, FigureCheck};
-use crate::screens;
+use crate::painted::Painted;
+use crate::scene::Scene;
+use crate::{mentions, screens};
 
 /// Events one button may take; a browser takes seconds for that many.
 const MAX_EVENTS: u64 = 20_000_000;
@@ -30,7 +33,7 @@ pub(crate) fn play(
     draft: &Draft,
     charts: &[Charted],
     engine: Option<&dyn Engine>,
-    watch: &mut dyn FnMut(&Session),
+    watch: &mut dyn FnMut(&Scene),
     diagnostics: &mut Diagnostics,
 ) {
     let Lesson {
@@ -57,10 +60,38 @@ pub(crate) fn play(
     let mut figures = FigureCheck::default();
     for (index, step) in draft.manifest.steps.get_ref().iter().enumerate() {
         let chart = charts.iter().find(|chart| chart.step == index);
-        rehearsal.names_what_is_there(&session, index, chart);
         rehearsal.stages_what_is_there(&session, step);
-        figures.step(draft, &session, chart, rehearsal.diagnostics);
-        watch(&session);
+        let goal = draft
+            .goals
+            .iter()
+            .find(|goal| goal.id == *step.id.get_ref());
+        let has_dashboards = draft.is_incident && goal.is_some();
+        let checks_picture = draft.manifest.shows_one_picture() && !has_dashboards;
+        // A goal that does not open is reported when it is proved.
+        let attempt = goal
+            .filter(|_| checks_picture)
+            .and_then(|goal| Headless::open(course, goal, &goal.start, engine).ok());
+        let scene = Scene {
+            session: &session,
+            goal: goal.zip(attempt.as_ref().map(Headless::session)),
+            sweep: chart,
+        };
+        let painted = checks_picture.then(|| Painted::of(&scene));
+        if let Some(painted) = &painted {
+            for problem in mentions::problems(&draft.lesson, painted) {
+                draft.fault_step(index, &problem, rehearsal.diagnostics);
+            }
+        } else {
+            rehearsal.names_what_is_there(&session, index, chart);
+        }
+        figures.step(
+            draft,
+            &session,
+            chart,
+            painted.as_ref(),
+            rehearsal.diagnostics,
+        );
+        watch(&scene);
         if !rehearsal.step(&mut session, step) {
             // What follows would be faulted for this step's sake.
             return;

@@ -8,7 +8,8 @@ use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::text::readable;
 use faultline_view::arrangement::{Arrangement, NARROW, Shown, has_room_for_both};
-use faultline_view::display::{DisplayList, Geometry, Rect, Size};
+use faultline_view::display::{DisplayList, Rect, Size};
+use faultline_view::mechanism::Focus;
 use faultline_view::paint::paint_untitled;
 use faultline_view::picture::{Stage, legend};
 use faultline_view::{View, legibility, mechanism};
@@ -128,9 +129,18 @@ impl Screen {
 
     /// Paints the views of a session's panes.
     pub fn paint(&self, session: &Session, views: &[View], shown: Shown) -> Vec<Canvas> {
+        self.paint_focused(session, views, shown, &session.focus())
+    }
+
+    pub(crate) fn paint_focused(
+        &self,
+        session: &Session,
+        views: &[View],
+        shown: Shown,
+        focus: &Focus,
+    ) -> Vec<Canvas> {
         let stacked = session.lesson().is_some_and(|lesson| lesson.stacked);
         let places = Arrangement::new(self.stage(session), shown, views.len(), stacked);
-        let focus = session.focus();
         let canvas = |name: &str, rect: Rect, magnified: f32| Canvas {
             name: name.to_owned(),
             rect,
@@ -146,7 +156,7 @@ impl Screen {
         if let Some(rect) = places.mechanism {
             let mut canvas = canvas("mechanism", rect, self.magnified);
             let view = &views[session.followed_pane()];
-            mechanism::paint(view, canvas.size, &focus, &mut canvas.list);
+            mechanism::paint(view, canvas.size, focus, &mut canvas.list);
             canvases.insert(0, canvas);
         }
         canvases
@@ -169,14 +179,7 @@ pub(crate) fn mechanism_texts(session: &Session) -> Vec<String> {
         &session.focus(),
         &mut list,
     );
-    let texts = list
-        .shapes()
-        .iter()
-        .filter_map(|shape| match &shape.geometry {
-            Geometry::Text(text) => Some(list.str(text.content).to_owned()),
-            _ => None,
-        });
-    texts.collect()
+    crate::scene::texts(&list)
 }
 
 /// The followed pane at a few moments before the cursor, each with a message in flight if one is
@@ -230,7 +233,7 @@ pub fn faults(session: &Session) -> Vec<String> {
 }
 
 /// The stage beside a goal's checklist.
-const GOAL_SCREENS: [Screen; 3] = [
+pub(crate) const GOAL_SCREENS: [Screen; 3] = [
     screen("laptop", (785.0, 785.0), 390.0, 1.0),
     screen("phone", (358.0, 358.0), 340.0, 1.0),
     screen("presenter", (530.0, 530.0), 270.0, 1.13),

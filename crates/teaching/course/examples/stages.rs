@@ -3,22 +3,28 @@
 //! `cargo run -p faultline-course --example stages -- target/stages 09-bully [dark]` writes, for
 //! each step, `09-bully-<step>.svg` with the stage on a laptop, a phone and a projector, and
 //! `09-bully-<step>-motion.svg` with the mechanism at earlier moments.
+//! `09-bully-sheet-<n>.svg` has four steps, each with its text and the picture that it shows.
 
 use std::error::Error;
 use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
-use faultline_course::author::screens::{self, SCREENS};
-use faultline_course::author::{Files, goals_of, lint_watching};
+use faultline_compiler::{Scene, lint_scenes};
+use faultline_course::author::screens::{self, Canvas, SCREENS};
+use faultline_course::author::{Files, goals_of};
 use faultline_course::{Course, Session};
+use faultline_curriculum::plain;
 use faultline_script::{Limits, Python};
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
 use faultline_view::svg::{self, Description};
 use faultline_view::theme::Theme;
 
-const SHEET_WIDTH: f32 = 1_620.0;
+const SHEET_WIDTH: f32 = 1_680.0;
+const STEPS_PER_SHEET: usize = 4;
+/// Characters in a line of narration.
+const LINE_LENGTH: usize = 170;
 const GAP: f32 = 12.0;
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -34,9 +40,11 @@ fn main() -> Result<(), Box<dyn Error>> {
         limits: Limits::default(),
         progress: &|_| {},
     };
-    let mut sheets = Vec::new();
+    let (mut sheets, mut steps) = (Vec::new(), Vec::new());
     let files = lesson_files(slug)?;
-    let mut watch = |session: &Session| {
+    let mut watch = |scene: &Scene| {
+        let session = scene.session;
+        steps.push(as_shown(scene, theme));
         if let Some(lesson) = session.lesson().filter(|_| session.step_index() == 0) {
             for goal in goals_of(&files, lesson) {
                 for fault in screens::goal_faults(&Course::of(lesson.clone()), &goal, Some(&engine))
@@ -52,12 +60,18 @@ fn main() -> Result<(), Box<dyn Error>> {
         sheets.push((format!("{name}.svg"), stages(session, theme)));
         sheets.push((format!("{name}-motion.svg"), motion(session, theme)));
     };
-    let faults = lint_watching(&files, Some(&engine), &mut watch);
+    let faults = lint_scenes(&files, Some(&engine), &mut watch);
     for fault in faults
         .iter()
         .filter(|fault| fault.file.starts_with(slug) || !fault.file.contains('/'))
     {
         println!("{fault}");
+    }
+    for (index, some) in steps.chunks(STEPS_PER_SHEET).enumerate() {
+        sheets.push((
+            format!("{slug}-sheet-{}.svg", index + 1),
+            sheet(&some.concat()),
+        ));
     }
     fs::create_dir_all(output)?;
     for (name, sheet) in sheets {
@@ -95,6 +109,66 @@ fn lesson_files(slug: &str) -> Result<Files, Box<dyn Error>> {
     Ok(files)
 }
 
+/// A step's text, then its picture on a laptop and on a phone.
+fn as_shown(scene: &Scene, theme: &Theme) -> Vec<(Size, String)> {
+    let mut tiles = Vec::from_iter(caption(scene.session));
+    for screen in scene.screens() {
+        let (size, canvases) = scene.paint(&screen);
+        tiles.push((size, tile(&canvases, theme)));
+    }
+    tiles
+}
+
+fn caption(session: &Session) -> Option<(Size, String)> {
+    let step = session.current_step()?;
+    let (number, narration) = (session.step_index() + 1, plain(&step.say));
+    let action = if step.options.is_empty() {
+        step.action.label.clone()
+    } else {
+        step.options.join(" | ")
+    };
+    let mut lines = vec![format!("{number}. {}  #{}", step.event, step.id)];
+    let mut line = String::new();
+    let text = format!(
+        "{narration} ({} characters) [{action}]",
+        narration.chars().count()
+    );
+    for word in text.split_whitespace() {
+        if line.len() + word.len() > LINE_LENGTH {
+            lines.push(std::mem::take(&mut line));
+        }
+        line.extend([word, " "]);
+    }
+    lines.push(line);
+    let size = Size::new(SHEET_WIDTH - 2.0 * GAP, 22.0 * lines.len() as f32 + 6.0);
+    let mut body = format!(
+        "<rect width='{}' height='{}' fill='#eee'/>",
+        size.width, size.height
+    );
+    for (index, line) in lines.iter().enumerate() {
+        let weight = if index == 0 { "bold" } else { "normal" };
+        let _ = write!(
+            body,
+            "<text x='8' y='{}' font-family='sans-serif' font-size='17' font-weight='{weight}'>{}</text>",
+            20 + 22 * index,
+            svg::escaped(line)
+        );
+    }
+    Some((size, body))
+}
+
+fn tile(canvases: &[Canvas], theme: &Theme) -> String {
+    let mut tile = String::new();
+    for canvas in canvases {
+        let picture = svg::write(&canvas.list, canvas.size, theme, Description::default());
+        let (x, y) = (canvas.rect.x, canvas.rect.y);
+        let scale = canvas.rect.width / canvas.size.width;
+        let place = format!("translate({x} {y}) scale({scale})");
+        let _ = write!(tile, "<g transform='{place}'>{picture}</g>");
+    }
+    tile
+}
+
 fn stages(session: &Session, theme: &Theme) -> String {
     let views = screens::views(session);
     let mut tiles = Vec::new();
@@ -106,15 +180,8 @@ fn stages(session: &Session, theme: &Theme) -> String {
             _ => &[],
         };
         for shown in wanted {
-            let mut tile = String::new();
-            for canvas in screen.paint(session, &views, *shown) {
-                let picture = svg::write(&canvas.list, canvas.size, theme, Description::default());
-                let (x, y) = (canvas.rect.x, canvas.rect.y);
-                let scale = canvas.rect.width / canvas.size.width;
-                let place = format!("translate({x} {y}) scale({scale})");
-                let _ = write!(tile, "<g transform='{place}'>{picture}</g>");
-            }
-            tiles.push((screen.stage(session), tile));
+            let canvases = screen.paint(session, &views, *shown);
+            tiles.push((screen.stage(session), tile(&canvases, theme)));
         }
     }
     sheet(&tiles)

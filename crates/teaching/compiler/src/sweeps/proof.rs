@@ -51,7 +51,7 @@ pub(crate) fn prove(
                 diagnostics.add(&source, span, message);
             }
         }
-        charts.push(charted(step, &entry, &curves));
+        charts.push(charted(step, &entry, curves));
     }
     charts
 }
@@ -79,7 +79,7 @@ fn check(figure: &Figure, text: &str, curves: &Curves, system: &SystemInfo) -> R
     }
 }
 
-fn charted(step: usize, entry: &Entry, curves: &Curves) -> Charted {
+fn charted(step: usize, entry: &Entry, curves: Curves) -> Charted {
     let (plan, chart) = (curves.plan(), curves.chart(None));
     let mut labels = vec![curves.x_label(), curves.y_label()];
     labels.extend(chart.lines().iter().map(|line| line.label().to_owned()));
@@ -115,5 +115,6 @@ fn charted(step: usize, entry: &Entry, curves: &Curves) -> Charted {
         step,
         labels,
         sources,
+        curves,
     }
 }

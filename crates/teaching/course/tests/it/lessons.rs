@@ -152,14 +152,14 @@ fn a_lesson_runs_the_same_without_its_lesson() {
     }
 }
 
-/// Format 3 is what makes lint check a lesson's terms, feedback and figures.
+/// Format 5 is what makes lint check a lesson's terms, feedback, figures and pictures.
 #[test]
 fn every_lesson_is_held_to_the_strict_rules() {
     let files = lessons();
     for lesson in course().lessons {
         let manifest = &files[&format!("{}/lesson.toml", lesson.slug)];
         assert!(
-            manifest.lines().any(|line| line == "format = 3"),
+            manifest.lines().any(|line| line == "format = 5"),
             "{}",
             lesson.slug
         );

@@ -1,0 +1,121 @@
+//! Checks that the measurements in a step's headline and narration are in its picture, in format 5.
+
+use faultline_curriculum::Step;
+use faultline_parser::manifest::StepEntry;
+
+use super::{Number, Unit, given, numbers};
+use crate::mentions::visible_text;
+use crate::painted::{Contents, Painted};
+
+/// Follows a lesson from step to step, since a step may look back at the one before.
+#[derive(Default)]
+pub(super) struct DrawnCheck {
+    drawn_before: Vec<Number>,
+    given_before: Vec<Number>,
+}
+
+impl DrawnCheck {
+    pub fn step(&mut self, entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<String> {
+        let text = visible_text(step);
+        let given = unmeasured(entry, step, painted);
+        // A declared figure is a measurement, even if some setting has the same value.
+        let figures = entry
+            .figures
+            .iter()
+            .map(|figure| figure.says.get_ref().as_str());
+        let measured: Vec<_> = figures
+            .filter(|says| text.contains(*says))
+            .flat_map(numbers)
+            .collect();
+        let (mut laptop, phone) = (drawn(&painted.laptop), drawn(&painted.phone));
+        let mut problems = Vec::new();
+        for number in numbers(&text) {
+            let is_given = !measured.contains(&number)
+                && given
+                    .iter()
+                    .chain(&self.given_before)
+                    .any(|one| number.restates(one));
+            if is_given || number.is_among(&self.drawn_before) {
+                continue;
+            }
+            let Some(why) = painted.lacks(&|contents: &Contents| number.is_among(&drawn(contents)))
+            else {
+                continue;
+            };
+            let similar = laptop.iter().find(|one| {
+                (one.unit == Unit::None) == (number.unit == Unit::None)
+                    && (number.quotes(one) || one.quotes(&number))
+            });
+            let advice = match similar.filter(|_| !number.is_among(&laptop)) {
+                Some(one) => format!(
+                    "if it is the picture's {}, write it that way",
+                    one.written()
+                ),
+                None => "quote what this step's picture shows, or move the sentence to a later \
+                         paragraph, which goes under Why?"
+                    .to_owned(),
+            };
+            let problem = format!(
+                "the text has the number {}, but {why}; {advice}",
+                number.written()
+            );
+            if !problems.contains(&problem) {
+                problems.push(problem);
+            }
+        }
+        laptop.retain(|number| number.is_among(&phone));
+        (self.drawn_before, self.given_before) = (laptop, given);
+        problems
+    }
+}
+
+/// The numbers in a picture.
+pub(super) fn drawn(contents: &Contents) -> Vec<Number> {
+    // A number and its unit may be painted one after the other, in different styles.
+    let mut found = numbers(&contents.texts.join(" "));
+    found.extend(contents.texts.iter().flat_map(|text| numbers(text)));
+    found
+}
+
+/// The numbers that need no label: the set-up, constants, a goal's rules and a sweep's points.
+fn unmeasured(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<Number> {
+    let scene = painted.scene;
+    let mut texts = given(scene.session, step);
+    texts.extend(entry.constants.iter().map(|one| one.get_ref().clone()));
+    if let Some((goal, session)) = scene.goal {
+        texts.extend(given(session, step));
+        texts.extend(goal.rules.iter().cloned());
+    }
+    if let Some(sweep) = scene.sweep {
+        texts.extend(sweep.sources.iter().cloned());
+    }
+    texts.iter().flat_map(|text| numbers(text)).collect()
+}
+
+impl Number {
+    /// Whether one of these has the same value and the same unit.
+    fn is_among(&self, others: &[Number]) -> bool {
+        others
+            .iter()
+            .any(|other| other.value == self.value && other.unit == self.unit)
+    }
+
+    /// Whether it is a given value, perhaps in another unit of time, but not rounded.
+    fn restates(&self, given: &Number) -> bool {
+        let exact = Number {
+            tolerance: 1e-9,
+            ..self.clone()
+        };
+        exact.quotes(given)
+    }
+
+    fn written(&self) -> String {
+        let unit = match self.unit {
+            Unit::None => "",
+            Unit::Percent => "%",
+            Unit::Seconds => " s",
+            Unit::Milliseconds => " ms",
+        };
+        format!("{}{unit}", self.text)
+    }
+}

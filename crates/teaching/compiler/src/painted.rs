@@ -1,0 +1,111 @@
+//! What can be read in a step's picture, on a laptop and on a phone.
+
+use faultline_view::View;
+use faultline_view::arrangement::Shown;
+use faultline_view::display::TargetKind;
+
+use crate::scene::{Scene, texts};
+use crate::screens::{self, Screen};
+
+/// What one view has on one screen.
+#[derive(Default)]
+pub(crate) struct Contents {
+    pub texts: Vec<String>,
+    /// The names of the nodes that it draws as such.
+    pub nodes: Vec<String>,
+    /// Those of the narration's bold words that change how it is painted.
+    pub highlighted: Vec<String>,
+}
+
+impl Contents {
+    fn of(scene: &Scene, screen: &Screen, views: &[View], shown: Shown) -> Self {
+        let paint = |marks: &[String]| {
+            let canvases = scene.paint_as(screen, views, shown, marks).into_iter();
+            canvases.map(|canvas| canvas.list).collect::<Vec<_>>()
+        };
+        let mut marks = scene.session.focus().marks;
+        let mut contents = Self::default();
+        for list in paint(&marks) {
+            contents.texts.extend(texts(&list));
+            let nodes = list
+                .targets()
+                .iter()
+                .filter(|one| one.kind == TargetKind::Node);
+            contents
+                .nodes
+                .extend(nodes.map(|one| list.str(one.id).to_owned()));
+        }
+        if !marks.is_empty() {
+            let plain = paint(&[]);
+            marks.retain(|words| paint(std::slice::from_ref(words)) != plain);
+        }
+        contents.highlighted = marks;
+        contents
+    }
+
+    /// The first text that has these whole words in it.
+    pub fn text_with(&self, wanted: &str) -> Option<&String> {
+        let wanted = words(wanted);
+        self.texts.iter().find(|text| {
+            !wanted.is_empty()
+                && words(text)
+                    .windows(wanted.len())
+                    .any(|some| some == wanted.as_slice())
+        })
+    }
+}
+
+/// A text without its case and punctuation.
+pub(crate) fn words(text: &str) -> Vec<String> {
+    let words = text.split(|c: char| !c.is_alphanumeric());
+    words
+        .filter(|word| !word.is_empty())
+        .map(str::to_lowercase)
+        .collect()
+}
+
+/// A step's picture on both screens.
+pub(crate) struct Painted<'a> {
+    pub scene: &'a Scene<'a>,
+    pub views: Vec<View>,
+    pub laptop: Contents,
+    pub phone: Contents,
+}
+
+impl<'a> Painted<'a> {
+    pub fn of(scene: &'a Scene<'a>) -> Self {
+        let views = screens::views(scene.staged());
+        let [laptop, phone] = scene
+            .screens()
+            .map(|screen| Contents::of(scene, &screen, &views, scene.shown(&screen)));
+        Self {
+            scene,
+            views,
+            laptop,
+            phone,
+        }
+    }
+
+    /// Says where something is drawn instead, unless both screens have it.
+    pub fn lacks(&self, has: &dyn Fn(&Contents) -> bool) -> Option<&'static str> {
+        match (has(&self.laptop), has(&self.phone)) {
+            (true, true) => None,
+            (true, false) => Some("it is drawn on a laptop but not on a phone"),
+            (false, true) => Some("it is drawn on a phone but not on a laptop"),
+            (false, false) if self.scene.sweep.is_some() => Some("it is not in the sweep's chart"),
+            (false, false) => {
+                let [laptop, _] = self.scene.screens();
+                let mut choices = laptop.choices(self.scene.staged()).into_iter();
+                let other = choices.find(|shown| {
+                    *shown != Shown::Both
+                        && has(&Contents::of(self.scene, &laptop, &self.views, *shown))
+                });
+                Some(match other {
+                    Some(Shown::Result) => "it is drawn only in the results (view = \"result\")",
+                    Some(_) => "it is drawn only in the mechanism (view = \"mechanism\")",
+                    None => "it is not drawn",
+                })
+            }
+        }
+    }
+}

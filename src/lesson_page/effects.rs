@@ -9,7 +9,7 @@ use web_sys::Storage;
 use yew::Context;
 
 use super::tools::CodeTools;
-use super::{LessonPage, Msg, OpenLesson, goal, top};
+use super::{LessonPage, Msg, OpenLesson, goal, phone, top};
 use crate::app::dom;
 use crate::app::part::Lazy as _;
 use crate::content::link;
@@ -62,7 +62,7 @@ impl LessonPage {
                 "#popover",
                 "#stages .pane:not([hidden]) .target[aria-pressed=true]",
             ),
-            Effect::RefocusMainButton => dom::focus_from("#goal-card", "#go"),
+            Effect::RefocusMainButton => dom::focus_from(":is(#goal-card, #goal-controls)", "#go"),
             Effect::Reveal(region) => reveal(region),
             Effect::CloseMenu => top::close_menu(),
             Effect::LeaveMenu => {
@@ -95,6 +95,7 @@ impl LessonPage {
 
             Effect::SaveProgress(progress) => site.on_progress.emit((&data.slug, progress)),
             Effect::SavePinnedPanel(panel) => door::pin(panel),
+            Effect::SaveShowsTools(shows) => door::save_shows_tools(shows),
             Effect::SaveVote(vote) => save_vote(vote.as_deref()),
 
             Effect::Record | Effect::PrepareRecorder => match self.code_tools {
@@ -165,8 +166,8 @@ fn reveal(region: Region) {
         Region::Stage => dom::show_soon("#stages"),
         Region::Editor => dom::show_soon(".code-body"),
         Region::PartitionControls => dom::reveal_soon("#drawer section:has(#divide)"),
-        Region::MainButton if dom::matches("(max-width: 719px)") => {
-            dom::show_soon(".go > :first-child");
+        Region::MainButton if phone::is_phone() => {
+            dom::show_soon(".go");
         }
         Region::MainButton => {}
         Region::Hint => dom::show_soon("#hint"),

@@ -15,7 +15,7 @@ use super::ink::Ink;
 use super::playground::{self, Playground};
 use super::tools::Tools;
 use super::view::PageView;
-use crate::app::el::{El, el};
+use crate::app::el::{El, button_of, el};
 use crate::app::part::Part;
 use crate::workspace::door::Door;
 use crate::workspace::intent::Intent;
@@ -31,6 +31,8 @@ impl PageView<'_> {
         let activity = self.component.draw_activity.and_then(|draw| draw(self));
         let activity = activity.unwrap_or_default();
         let is_briefing = state.activity().is_briefing();
+        // An activity with a strip of its own, such as an incident, lays out the whole page itself.
+        let fills_phone = self.fills_phone() && activity.strip.is_none();
         let (marks, doors) = activity
             .strip
             .or(is_briefing.then(Default::default))
@@ -63,6 +65,8 @@ impl PageView<'_> {
         let main = self
             .main()
             .class_if(class, state.is_presenting(), "room")
+            .flag("data-tools-hidden", !state.shows_tools())
+            .flag("data-fills-phone", fills_phone)
             .child_some(state.is_presenting().then(|| self.spoken_title()))
             .child(above)
             .child(
@@ -157,7 +161,21 @@ impl PageView<'_> {
         let protocol = state.shows_protocol().then_some(Door::Code);
         let open = state.panels().open().or(protocol);
         let on_door = self.link.callback(Message::TogglePanel);
-        strip::doors(open, state.code_door_caption(), &on_door).into()
+        let doors = strip::doors(open, state.code_door_caption(), &on_door);
+        let toggle = state.can_hide_tools().then(|| self.tools_toggle().into());
+        let toggle: Html = toggle.unwrap_or_default();
+        html! { <>{ doors }{ toggle }</> }
+    }
+
+    fn tools_toggle(&self) -> El {
+        let words = match self.state.shows_tools() {
+            true => "Hide tools",
+            false => "Explore this run",
+        };
+        button_of("btn", words)
+            .id("tools")
+            .state("aria-expanded", self.state.shows_tools())
+            .on_click(self.link.callback(|_| Message::ToggleTools))
     }
 
     /// What a presenter draws on.
@@ -199,7 +217,7 @@ impl PageView<'_> {
     }
 
     fn heading(&self) -> Html {
-        let has_switch = !self.state.activity().is_briefing();
+        let has_switch = self.state.shows_view_switch() && !self.state.activity().is_briefing();
         el("div")
             .class("event")
             .child(el("h2").id("event").text(self.state.heading()))

@@ -17,6 +17,7 @@ mod measured;
 pub mod node_test;
 mod panels;
 mod paper;
+mod phone;
 mod playground;
 mod program;
 mod recap;
@@ -104,6 +105,10 @@ pub struct LessonPage {
     paper: Option<Html>,
     /// What is to have the focus once it is on the page.
     pending_focus: Option<Control>,
+    /// A phone has a goal's parts in another order.
+    is_phone: bool,
+    /// The index of the step that was drawn last.
+    drawn_step: usize,
     time: NodeRef,
     scrub: NodeRef,
     stages: Stages,
@@ -222,6 +227,8 @@ impl Component for LessonPage {
             way_back: crate::sweep::take_way_back(),
             paper: None,
             pending_focus: None,
+            is_phone: phone::is_phone(),
+            drawn_step: 0,
             time: NodeRef::default(),
             scrub: NodeRef::default(),
             stages: Stages::default(),
@@ -260,6 +267,10 @@ impl Component for LessonPage {
             return;
         };
         self.update_key_mode(ctx, lesson);
+        let step = lesson.state.borrow().session().step_index();
+        if std::mem::replace(&mut self.drawn_step, step) != step {
+            phone::rewind_text();
+        }
         let time = self.time.cast::<Element>();
         if let (Some(time), Some(scrub)) = (time, self.scrub.cast::<HtmlInputElement>()) {
             lesson.player.attach_clock(time, scrub);
@@ -292,7 +303,8 @@ impl Component for LessonPage {
             }
             Msg::Resized => {
                 let has_room = self.stages.has_room();
-                return self.send(ctx, Message::Resized { has_room });
+                let was_phone = std::mem::replace(&mut self.is_phone, phone::is_phone());
+                return self.send(ctx, Message::Resized { has_room }) || was_phone != self.is_phone;
             }
             Msg::Speaker(window, press) => {
                 let is_new = self.speaker.connect(window);
@@ -389,6 +401,7 @@ impl LessonPage {
             address: address.clone(),
             fragment: self.address_bar.take_opening(),
             is_presenting: site.room,
+            shows_tools: door::shows_tools(),
             pinned_panel: door::pinned(),
             requested_panel: door::take_requested(),
             saved_vote: effects::saved_vote(),

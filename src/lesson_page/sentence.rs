@@ -69,11 +69,11 @@ impl PageView<'_> {
         go: El,
     ) -> Html {
         let is_tab = self.state.shows_workspace();
-        // In the workspace the words scroll, and the button stays in view.
+        // In the workspace and on a phone the words scroll, and the button stays in view.
         let steps = self.step_picker(step).child_some(self.standing(step));
         let words = el("div")
             .class("words")
-            .set_some("tabindex", is_tab.then_some("0"))
+            .set_some("tabindex", (is_tab || self.fills_phone()).then_some("0"))
             .child_some(preface)
             .child(told);
         el("section")

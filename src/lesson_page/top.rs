@@ -62,7 +62,7 @@ impl PageView<'_> {
             )
             .on_click(self.link.callback(|_| Message::TogglePanel(Door::Words)));
         el("header")
-            .class("top")
+            .class_if("top", !self.state.shows_tools(), "brief")
             .child(home)
             .child(title)
             .child(el("span").class("space"))
@@ -159,7 +159,10 @@ impl PageView<'_> {
             .child(el("summary").class("plain").id("more-toggle").text("More"))
             .child(
                 el("ul")
-                    .child_some(self.playground_link().map(narrow))
+                    .child_some(
+                        self.playground_link()
+                            .map(|link| narrow(link.id("more-playground"))),
+                    )
                     .child_some(
                         (!self.state.content().is_playground())
                             .then(|| always(self.what_if_button(""))),

@@ -41,6 +41,15 @@ impl<'a> PageView<'a> {
         LessonRef(self.state.lesson())
     }
 
+    /// Whether the step has a phone's screen to itself, on which only its text scrolls.
+    pub fn fills_phone(&self) -> bool {
+        let state = self.state;
+        self.component.is_phone
+            && state.can_hide_tools()
+            && state.panels().open().is_none()
+            && !(state.shows_workspace() || state.is_presenting())
+    }
+
     /// A click that does what a hot-key does.
     pub fn presses(&self, press: Press) -> Callback<MouseEvent> {
         self.link.callback(move |_| Message::Press(press))

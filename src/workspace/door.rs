@@ -1,4 +1,4 @@
-//! Which panel a lesson opens with.
+//! Which tools and which panel a lesson opens with.
 
 use std::cell::Cell;
 
@@ -8,6 +8,8 @@ use crate::app::storage;
 
 /// Where the device keeps the panel that is always open; empty for none.
 const PINNED: &str = "faultline.door";
+/// Where it keeps whether the tools are "shown" or "hidden".
+const TOOLS: &str = "faultline.tools";
 
 thread_local! {
     static REQUESTED: Cell<Option<Door>> = const { Cell::new(None) };
@@ -31,4 +33,14 @@ pub fn pinned() -> Option<Door> {
 /// Keeps what is always open from now on.
 pub fn pin(door: Option<Door>) {
     storage::write(PINNED, door.and_then(Door::name).unwrap_or_default());
+}
+
+/// Whether the reader left the tools in sight.
+pub fn shows_tools() -> bool {
+    storage::read(TOOLS, |value| Some(value == "shown"))
+}
+
+/// Keeps that for the next lesson.
+pub fn save_shows_tools(shows_tools: bool) {
+    storage::write(TOOLS, if shows_tools { "shown" } else { "hidden" });
 }

@@ -44,13 +44,10 @@ impl GoalView<'_> {
             self.active.board(),
             self.active.goal().kind() == Kind::Break,
         );
-        let question = board
-            .question
-            .as_ref()
-            .map(|words| el("p").id("question").text(unbroken(words)));
-        let dials = board.dials.iter().map(|dial| match &board.chart {
-            Some(chart) => dials::charted(dial, chart, theme, on_move),
-            None => dials::view(dial, on_move),
+        let has_controls = !self.page.fills_phone();
+        let dials = board.dials.iter().filter_map(|dial| match &board.chart {
+            Some(chart) => Some(dials::charted(dial, chart, theme, on_move)),
+            None => has_controls.then(|| dials::view(dial, on_move)),
         });
         let rules = self
             .active
@@ -74,16 +71,30 @@ impl GoalView<'_> {
             .set("aria-label", "Your goal")
             .set("tabindex", "0")
             .child(self.checklist().child_some(is_break.then(|| self.tally())))
-            .child(
-                el("div")
-                    .class("asking")
-                    .child(slot(question))
-                    .child(slot(self.buttons(on_move))),
-            )
+            .child(slot(has_controls.then(|| self.asking())))
             .child(el("div").class("dials").children(dials))
             .child(slot(coaching))
             .child(slot(rules))
             .child(slot(is_break.then(|| self.list(cluster, on_move))))
+    }
+
+    /// The choices and settings, which a phone keeps in view while the rest of the card scrolls.
+    pub fn controls(&self) -> El {
+        let (board, on_move) = (self.active.board(), self.on_move());
+        let dials = board.dials.iter().map(|dial| dials::view(dial, &on_move));
+        el("div")
+            .id("goal-controls")
+            .child(self.asking())
+            .child(el("div").class("dials").children(dials))
+    }
+
+    fn asking(&self) -> El {
+        let question = self.active.board().question.as_ref();
+        let question = question.map(|words| el("p").id("question").text(unbroken(words)));
+        el("div")
+            .class("asking")
+            .child(slot(question))
+            .child(slot(self.buttons(&self.on_move())))
     }
 
     pub fn checklist(&self) -> El {

@@ -43,6 +43,7 @@ impl GoalView<'_> {
             );
         let card = self
             .card(&view.cluster)
+            .flag("data-challenge", goal.is_challenge())
             .set_some("aria-busy", active.is_busy(page.state).then_some("true"));
         let preface = match self.hint() {
             None if !goal.is_challenge() => page
@@ -50,8 +51,16 @@ impl GoalView<'_> {
                 .map(|line| line.flag("data-read", !active.is_untouched())),
             hint => hint,
         };
-        let go = el("div").child(self.actions());
-        let sentence = page.sentence_frame(index, preface, self.told(), go);
+        let (told, card, controls) = match page.fills_phone() {
+            true => (
+                el("div").child(self.told()).child(card),
+                None,
+                Some(self.controls()),
+            ),
+            false => (self.told(), Some(card), None),
+        };
+        let go = el("div").child(slot(controls)).child(self.actions());
+        let sentence = page.sentence_frame(index, preface, told, go);
         Screen {
             class: match goal.kind() {
                 Kind::Tune => "lesson turn turn-tune",
@@ -61,7 +70,7 @@ impl GoalView<'_> {
             top: None,
             strip: None,
             heading: heading.into(),
-            card: card.flag("data-challenge", goal.is_challenge()).into(),
+            card: slot(card),
             sentence: html! { <>{ sentence }{ slot(self.ballots()) }</> },
             menu: slot(self.menu(&view.cluster)),
         }

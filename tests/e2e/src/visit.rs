@@ -27,6 +27,8 @@ pub struct Visit {
     /// Whether the page may keep itself on the device. It loads all of the site to do so, which
     /// most tests have no use for: as a rule the visitor is one who pays for every byte.
     pub keeps: bool,
+    /// Whether the visitor has pressed *Explore this run* before, since most tests use the tools.
+    pub has_tools: bool,
 }
 
 impl Default for Visit {
@@ -40,6 +42,7 @@ impl Default for Visit {
             still: false,
             at_start: false,
             keeps: false,
+            has_tools: true,
         }
     }
 }
@@ -57,6 +60,14 @@ impl Visit {
 /// What a browser says whose user wants to save data.
 const SAVES_DATA: &str = "Object.defineProperty(NetworkInformation.prototype, 'saveData', \
                           { get: () => true });";
+
+/// Gives the setting a default without storing it, because some tests compare all that is stored.
+const HAS_TOOLS: &str = "{
+    const { getItem } = Storage.prototype;
+    Storage.prototype.getItem = function (key) {
+        return getItem.call(this, key) ?? (key === 'faultline.tools' ? 'shown' : null);
+    };
+}";
 
 /// Runs the test, and checks that the console is empty
 /// and that no other host was asked for anything.
@@ -135,6 +146,9 @@ where
         .await?;
         if !visit.keeps {
             page.before_load(SAVES_DATA).await?;
+        }
+        if visit.has_tools {
+            page.before_load(HAS_TOOLS).await?;
         }
         page.before_load(include_str!("timers.js")).await?;
         if is_development()? {

@@ -43,6 +43,8 @@ pub enum Effect {
     SaveProgress(LessonProgress),
     /// Remembers which panel is always open.
     SavePinnedPanel(Option<Door>),
+    /// Remembers whether a lesson's tools are in sight.
+    SaveShowsTools(bool),
     /// Keeps the vote for as long as the tab is open, so that a reload loses no hands.
     SaveVote(Option<String>),
     /// Has the run's program recorded.

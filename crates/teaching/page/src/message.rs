@@ -38,6 +38,8 @@ pub enum Message {
     SetTargetPanes(Panes),
     /// A panel's button was pressed.
     TogglePanel(Door),
+    /// *Explore this run* or *Hide tools* was pressed.
+    ToggleTools,
     /// The open panel is to be always open, or no longer.
     PinPanel(bool),
     /// A dialog is to open, or to close.

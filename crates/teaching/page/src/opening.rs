@@ -45,6 +45,8 @@ pub struct Opening {
     pub fragment: String,
     /// Presenter mode lasts from one lesson to the next.
     pub is_presenting: bool,
+    /// Whether the reader left a lesson's tools in sight.
+    pub shows_tools: bool,
     /// The panel that the reader has always open.
     pub pinned_panel: Option<Door>,
     /// The panel that the previous lesson wanted this one to open with.

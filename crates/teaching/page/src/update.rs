@@ -10,6 +10,7 @@ mod press;
 mod run;
 mod steps;
 mod time;
+mod tools;
 
 use std::collections::VecDeque;
 
@@ -62,7 +63,7 @@ impl LessonState {
         let pinned = opening
             .pinned_panel
             .filter(|door| !is_presenting && (*door != Door::Code || has_code_panel));
-        let mut panels = Panels::new(opening.requested_panel, pinned);
+        let mut panels = Panels::new(opening.requested_panel, pinned, opening.shows_tools);
         let has_sweep = Address::sweep_in(&fragment).is_some();
         panels.set_modal(has_sweep.then_some(Modal::WhatIf));
 
@@ -194,6 +195,7 @@ impl LessonState {
             Message::SetSeed(seed) => _ = self.try_change(|session| session.set_seed(seed)),
             Message::SetTargetPanes(panes) => self.selection.set_target(panes),
             Message::TogglePanel(door) => self.toggle_panel(door),
+            Message::ToggleTools => self.toggle_tools(),
             Message::PinPanel(is_pinning) => self.pin_panel(is_pinning),
             Message::ShowModal(modal) => self.show_modal(modal),
             Message::Changed => self.follow_playback(),

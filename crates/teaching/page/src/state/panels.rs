@@ -28,16 +28,19 @@ pub struct Panels {
     pinned: Option<Door>,
     /// Whichever panel the reader opens becomes the pinned one.
     is_pinning: bool,
+    /// The reader has pressed *Explore this run*.
+    wants_tools: bool,
     is_exploring: bool,
     modal: Option<Modal>,
 }
 
 impl Panels {
-    pub(crate) fn new(requested: Option<Door>, pinned: Option<Door>) -> Self {
+    pub(crate) fn new(requested: Option<Door>, pinned: Option<Door>, wants_tools: bool) -> Self {
         Self {
             open: requested.or(pinned),
             pinned,
             is_pinning: pinned.is_some(),
+            wants_tools,
             ..Self::default()
         }
     }
@@ -65,6 +68,14 @@ impl Panels {
     /// Whether a panel other than a text is open.
     pub(crate) fn has_tools_open(&self) -> bool {
         self.open.is_some_and(|door| !door.is_text())
+    }
+
+    pub(crate) fn wants_tools(&self) -> bool {
+        self.wants_tools
+    }
+
+    pub(crate) fn set_wants_tools(&mut self, wants_tools: bool) {
+        self.wants_tools = wants_tools;
     }
 
     pub(crate) fn leaves_sweep_in_view(&self) -> bool {

@@ -52,6 +52,16 @@ impl StageView {
         chosen.unwrap_or_else(|| session.followed_pane())
     }
 
+    /// Whether the stage shows another picture than the one that the step's text is about.
+    pub(crate) fn differs_from_step(&self, playback: &Playback) -> bool {
+        let as_written = Self {
+            has_room: self.has_room,
+            ..Self::default()
+        };
+        let picture = |view: &Self| (view.shown(playback), view.followed(playback.session()));
+        picture(self) != picture(&as_written)
+    }
+
     /// Returns whether that is news.
     pub(crate) fn set_has_room(&mut self, has_room: bool) -> bool {
         std::mem::replace(&mut self.has_room, has_room) != has_room

@@ -2,6 +2,7 @@
 
 use faultline_session::Session;
 use faultline_sim::Time;
+use faultline_view::arrangement::Shown;
 use faultline_view::sentences;
 
 use crate::LessonState;
@@ -38,7 +39,9 @@ impl LessonState {
                 self.lead_in = LeadIn::Over;
                 if let Some((from, to)) = self.session().lead_in() {
                     self.lead_in = LeadIn::Playing;
-                    self.stage_view.set_live(true);
+                    // The step's text is already there, so its picture must be too.
+                    let is_about_results = self.session().staging().view == Shown::Result;
+                    self.stage_view.set_live(!is_about_results);
                     self.playback.change(|session| session.seek(from, u64::MAX));
                     self.playback.play_until(to);
                 }

@@ -10,3 +10,4 @@ mod presenting;
 mod steps;
 mod support;
 mod time;
+mod tools;

@@ -60,6 +60,7 @@ pub fn record(request: &RecordingRequest) -> Recorded {
 pub struct Device {
     storage: RefCell<BTreeMap<String, String>>,
     pub progress: RefCell<Progress>,
+    pub shows_tools: Cell<bool>,
     pub pinned_panel: Cell<Option<Door>>,
     pub vote: RefCell<Option<String>>,
     /// The number of commands in each solved puzzle.

@@ -94,6 +94,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
         address,
         fragment,
         is_presenting: false,
+        shows_tools: device.shows_tools.get(),
         pinned_panel: device.pinned_panel.get(),
         requested_panel: None,
         saved_vote: device.vote.borrow().clone(),
@@ -198,6 +199,7 @@ impl Tab {
                 Effect::SaveProgress(news) => {
                     self.device.add_progress(&self.state.lesson().slug, news);
                 }
+                Effect::SaveShowsTools(shows) => self.device.shows_tools.set(shows),
                 Effect::SavePinnedPanel(door) => self.device.pinned_panel.set(door),
                 Effect::SaveVote(vote) => *self.device.vote.borrow_mut() = vote,
                 Effect::Record

@@ -1,0 +1,15 @@
+//! What a phone's layout needs beyond `static/page/phone.css`.
+
+use crate::app::dom;
+
+/// Whether the window is as narrow as that style sheet asks.
+pub fn is_phone() -> bool {
+    dom::matches("(max-width: 719px)")
+}
+
+/// Scrolls the text beneath the stage back to its start.
+pub fn rewind_text() {
+    if let Ok(Some(words)) = dom::document().query_selector(".sentence > .words") {
+        words.set_scroll_top(0);
+    }
+}

@@ -67,25 +67,6 @@ async fn every_other_lesson_leads_to_its_end() -> Result<()> {
 }
 
 #[tokio::test]
-async fn the_first_button_shows_on_a_small_phone() -> Result<()> {
-    let phone = Visit {
-        size: (360, 640),
-        still: true,
-        ..Visit::default()
-    };
-    visit("first-button", phone, async |page| {
-        lesson::open(page, "#/01-nodes").await?;
-        let script = "const top = (it) => document.querySelector(it).getBoundingClientRect().top;
-            return top('#go') + 10 < top('.strip');";
-        ensure!(page.run(script).await? == true, "the strip hides it");
-        go_on(page).await?;
-        ensure!(step(page).await?.0 == 2);
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
 async fn the_figures_are_those_that_the_sentences_name() -> Result<()> {
     visit("sharding", Visit::default(), async |page| {
         lesson::open_with_figures(page, SHARDING).await?;

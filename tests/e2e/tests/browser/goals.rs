@@ -224,23 +224,3 @@ async fn what_is_shown_or_skipped_comes_up_for_review() -> Result<()> {
     })
     .await
 }
-
-#[tokio::test]
-async fn play_stays_in_view_on_a_phone() -> Result<()> {
-    let phone = Visit {
-        size: (390, 750),
-        ..Visit::default()
-    };
-    visit("phone-play", phone, async |page| {
-        lesson::open(page, "#/10-breaker").await?;
-        for at in 1..step(page).await?.1 {
-            page.wait_for("#app:not(:has([aria-busy]))").await?;
-            let script = "scrollTo(0, 0);
-                return document.querySelector('.turn #go, #press-play').getBoundingClientRect().bottom <= innerHeight;";
-            ensure!(page.run(script).await? == true, "time cannot be started at step {at}");
-            lesson::go_on(page).await?;
-        }
-        Ok(())
-    })
-    .await
-}

@@ -1,0 +1,123 @@
+//! A step as a newcomer meets it: few controls, and all that matters on one screen.
+
+use anyhow::{Context as _, Result, ensure};
+use faultline_e2e::{Page, Visit, visit};
+use serde_json::json;
+
+use super::support::course::{self, COURSE};
+use super::support::layout::assert_sound;
+use super::support::lesson::{self, SHARDING};
+
+const PHONES: [(u32, u32); 2] = [(390, 750), (360, 640)];
+
+fn newcomer(size: (u32, u32)) -> Visit {
+    Visit {
+        size,
+        still: true,
+        has_tools: false,
+        ..Visit::default()
+    }
+}
+
+/// The ids of the controls in sight, apart from those in the picture and on the timeline.
+async fn controls(page: &Page) -> Result<Vec<String>> {
+    let script = "return [...document.querySelectorAll('#app :is(a, button, select, summary)[id]')]
+        .filter((one) => one.checkVisibility() && !one.closest('#stages, .timeline, #say'))
+        .map((one) => one.id);";
+    serde_json::from_value(page.run(script).await?).context("a list of ids")
+}
+
+#[tokio::test]
+async fn the_tools_wait_behind_one_button_that_remembers() -> Result<()> {
+    visit("calm-tools", newcomer((1366, 680)), async |page| {
+        lesson::open(page, SHARDING).await?;
+        assert_eq!(
+            controls(page).await?.join(" "),
+            "title article more-toggle why go jump press-play tools"
+        );
+        assert_sound(page, "body", false, "without the tools").await?;
+        page.assert_accessible().await?;
+
+        page.click("#more-toggle").await?;
+        let menu = controls(page).await?.join(" ");
+        let moved = "more-undo more-compare more-words more-help";
+        ensure!(
+            menu.contains(moved) && menu.contains("more-playground"),
+            "{menu}"
+        );
+        page.click("#more-toggle").await?;
+
+        page.click("#tools").await?;
+        page.wait_for("#tools[aria-expanded=true]:focus").await?;
+        lesson::open(page, "#/10-breaker").await?;
+        page.click("#door-change").await?;
+        page.wait_for("#drawer").await?;
+        page.click("#tools").await?;
+        page.wait_for("[data-tools-hidden]:not(:has(#drawer))")
+            .await?;
+        Ok(())
+    })
+    .await
+}
+
+async fn fit_faults(page: &Page) -> Result<Vec<String>> {
+    lesson::frames(page).await?;
+    let script = format!("{} return fitFaults();", include_str!("support/fit.js"));
+    serde_json::from_value(page.run(&script).await?).context("a list of faults")
+}
+
+async fn use_fingers(page: &Page) -> Result<()> {
+    let touch = json!({ "enabled": true });
+    page.devtools("Emulation.setTouchEmulationEnabled", touch)
+        .await?;
+    Ok(())
+}
+
+/// The three lessons have every kind of step between them; a full sweep takes all the others too.
+#[tokio::test]
+async fn every_step_fits_a_phone() -> Result<()> {
+    visit("calm-phone", newcomer(PHONES[0]), async |page| {
+        use_fingers(page).await?;
+        let mut faults = Vec::new();
+        for address in course::changed_and(&["10-breaker", "13-hash", "91-table-errors"]) {
+            for step in &COURSE.lesson(&address[2..]).context("a lesson")?.steps {
+                let address = format!("{address}?step={}", step.id);
+                lesson::follow(page, &address).await?;
+                for (width, height) in PHONES {
+                    page.resize(width, height).await?;
+                    let found = fit_faults(page).await?.into_iter();
+                    faults.extend(found.map(|fault| format!("{address} at {width} px: {fault}")));
+                }
+            }
+        }
+        ensure!(faults.is_empty(), "{}", faults.join("\n"));
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_step_that_does_not_fit_is_noticed() -> Result<()> {
+    visit("calm-broken", newcomer(PHONES[1]), async |page| {
+        use_fingers(page).await?;
+        lesson::open(page, SHARDING).await?;
+        assert_sound(page, "body", true, "on a small phone").await?;
+        page.assert_accessible().await?;
+        for (style, expected) in [
+            ("margin-top: 200px", "the main button is cut off"),
+            (
+                "position: fixed; inset: 80px 0 auto; height: 200px",
+                "the picture is covered",
+            ),
+        ] {
+            page.run(&format!(
+                "document.querySelector('.go').style.cssText = {style:?};"
+            ))
+            .await?;
+            let faults = fit_faults(page).await?.join("\n");
+            ensure!(faults.contains(expected), "{style}: {faults}");
+        }
+        Ok(())
+    })
+    .await
+}

@@ -10,12 +10,14 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
+use faultline_assembler::{Cache, Maker};
 use faultline_compiler::{Scene, lint_scenes};
 use faultline_course::author::screens::{self, Canvas, SCREENS};
 use faultline_course::author::{Files, goals_of};
 use faultline_course::{Course, Session};
 use faultline_curriculum::plain;
-use faultline_script::{Limits, Python};
+use faultline_lessons::disk::FileSystem;
+use faultline_tapes::SharedEngine;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
 use faultline_view::svg::{self, Description};
@@ -34,11 +36,11 @@ fn main() -> Result<(), Box<dyn Error>> {
         [output, slug, theme] if theme == "dark" => (Path::new(output), slug, &Theme::DARK),
         _ => return Err("usage: stages <output folder> <lesson> [dark]".into()),
     };
-    let engine = Python {
-        systems: faultline_systems::registry(),
-        name: "program",
-        limits: Limits::default(),
-        progress: &|_| {},
+    // This engine records each run only once, and leaves out the test suites, which draw nothing.
+    let cache = Cache::new(&FileSystem, Some(output.join("tapes")));
+    let engine = Maker {
+        engine: &SharedEngine,
+        cache: &cache,
     };
     let (mut sheets, mut steps) = (Vec::new(), Vec::new());
     let files = lesson_files(slug)?;

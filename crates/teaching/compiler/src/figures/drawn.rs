@@ -89,6 +89,15 @@ fn unmeasured(entry: &StepEntry, step: &Step, painted: &Painted) -> Vec<Number> 
     if let Some(sweep) = scene.sweep {
         texts.extend(sweep.sources.iter().cloned());
     }
+    if let Some(lesson) = scene.session.lesson().filter(|lesson| lesson.has_protocol) {
+        // A whole protocol contains almost every small number, so only its constants count.
+        let protocol = lesson.protocol();
+        texts.retain(|text| text.as_str() != protocol);
+        let constants = protocol
+            .lines()
+            .filter(|line| line.starts_with(char::is_uppercase));
+        texts.extend(constants.map(str::to_owned));
+    }
     texts.iter().flat_map(|text| numbers(text)).collect()
 }
 

@@ -37,7 +37,7 @@ fn files(old: &str, new: &str) -> Files {
             .replacen(old, new, 1)
             .replace("TRACK", "goals")
             .replace("SYSTEM", "template-shop")
-            .replace("format = 3", "")
+            .replace("format = 5", "")
             .replace("10-breaker", "60-shop");
         (format!("60-shop/{name}"), text)
     }));

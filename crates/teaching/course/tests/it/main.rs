@@ -8,6 +8,7 @@ mod failover_incidents;
 mod feedback;
 mod forks;
 mod format3;
+mod format5;
 mod fuzz;
 mod goals;
 mod incident;

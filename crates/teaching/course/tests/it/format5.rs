@@ -1,0 +1,148 @@
+//! What format 5 adds to a lesson: one picture that shows what the text says, and an optional part.
+
+use faultline_compiler::deeper_step_of;
+use faultline_course::author::{Files, compile, lint};
+use faultline_view::arrangement::Shown;
+
+use crate::lessons::engine;
+
+const TOML: &str = "60-battery/lesson.toml";
+const MD: &str = "60-battery/lesson.md";
+const GOALS: &str = "60-battery/goals.toml";
+
+/// A file, some of its text, and what replaces that.
+type Edit<'a> = (&'a str, &'a str, &'a str);
+
+fn files(edits: &[Edit]) -> Files {
+    let files = [
+        ("course.toml", include_str!("tiny/course.toml")),
+        (
+            "glossary.toml",
+            "[[terms]]\nname = \"node\"\ndefinition = \"A computer.\"",
+        ),
+        (TOML, include_str!("format5/lesson.toml")),
+        (MD, include_str!("format5/lesson.md")),
+        (GOALS, include_str!("format5/goals.toml")),
+        (
+            "60-battery/sweeps.toml",
+            include_str!("format5/sweeps.toml"),
+        ),
+        (
+            "60-battery/protocol.py",
+            include_str!("format5/protocol.py"),
+        ),
+    ];
+    let mut files = Files::from(files.map(|(path, text)| (path.to_owned(), text.to_owned())));
+    for &(file, from, to) in edits {
+        let text = files.get_mut(file).unwrap();
+        assert!(text.contains(from), "{file} has no {from:?}");
+        *text = text.replacen(from, to, 1);
+    }
+    files
+}
+
+fn faults(edits: &[Edit]) -> String {
+    let faults = lint(&files(edits), Some(&engine()));
+    Vec::from_iter(faults.iter().map(ToString::to_string)).join("\n")
+}
+
+#[test]
+fn the_mechanism_is_the_default_and_the_optional_part_is_found() {
+    let lesson = compile(&files(&[])).unwrap().lessons.remove(0);
+    assert_eq!(lesson.steps[0].staging.view, Shown::Mechanism);
+    assert_eq!(
+        deeper_step_of(&files(&[]), &lesson).as_deref(),
+        Some("goal")
+    );
+    assert_eq!(
+        deeper_step_of(&files(&[(TOML, "deeper = true", "")]), &lesson),
+        None
+    );
+}
+
+#[test]
+fn each_rule_has_a_lesson_that_breaks_it() {
+    assert_eq!(faults(&[]), "");
+    let figure = "\"nodes\"\nfigures = [{ says = \"16 cells\", metric = \"cell_count\" }]";
+    let question = "options = [\"Yes\", \"No\"]\nanswer = \"No\"";
+    for (file, from, to, wanted) in [
+        (
+            MD,
+            "**Charging**",
+            "**Charge remaining**",
+            "only in the results",
+        ),
+        (MD, "**62.5%**", "**Charging**", "only in the mechanism"),
+        (MD, "**Charging**", "**Battery**", "it is not drawn"),
+        (
+            MD,
+            "after 37 cycles",
+            "after 37 **cycles**",
+            "a whole label",
+        ),
+        (MD, "**Limit**", "**Charging**", "not in the sweep's chart"),
+        (GOALS, "view = \"result\"", "", "only in the results"),
+        (
+            TOML,
+            "\"nodes\"",
+            "\"nodes\"\nview = \"both\"",
+            "not on a phone",
+        ),
+        (MD, "plugged in", "at 62.5%", "62.5%, but it is drawn only"),
+        (MD, "**62.5%**", "63%", "the picture's 62.5%"),
+        (MD, "after 37 cycles", "after 37 s", "the number 37 s"),
+        (
+            MD,
+            "Watch the",
+            "After 37 cycles, watch the",
+            "the number 37",
+        ),
+        (TOML, "\"nodes\"", figure, "the number 16"),
+        (MD, "about 63%", "about 73%", "the number 73"),
+        (MD, "have left", "have left node B", "names node B"),
+        (
+            MD,
+            "Both are plugged in",
+            "Two batteries",
+            "the lesson's title",
+        ),
+        (
+            MD,
+            "Some of the charge is gone",
+            "Charge remaining",
+            "a title in",
+        ),
+        (TOML, "view = \"result\"", "", "does nothing"),
+        (TOML, "format = 5", "format = 3", "needs format = 5"),
+        (
+            TOML,
+            "\"nodes\"",
+            "\"nodes\"\ndeeper = true",
+            "the first step",
+        ),
+        (
+            TOML,
+            "\"sweep\"",
+            "\"sweep\"\ndeeper = true",
+            "only one step",
+        ),
+        (TOML, "button = \"Go on\"", question, "a plain button"),
+    ] {
+        let found = faults(&[(file, from, to)]);
+        assert!(found.contains(wanted), "{from} -> {to}: {found}");
+    }
+}
+
+#[test]
+fn format_3_accepts_what_any_view_shows() {
+    let edits = [
+        (TOML, "format = 5", "format = 3"),
+        (TOML, "deeper = true", ""),
+        (TOML, "\"nodes\"", "\"nodes\"\ndo.play = \"100ms\""),
+        (TOML, "\"results\"", "\"results\"\ndo.play = \"100ms\""),
+        (MD, "**62.5%**", "node B **Charging** at 63%"),
+    ];
+    assert_eq!(faults(&edits), "");
+    let course = compile(&files(&edits)).unwrap();
+    assert_eq!(course.lessons[0].steps[0].staging.view, Shown::Both);
+}

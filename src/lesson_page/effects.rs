@@ -12,7 +12,7 @@ use super::tools::CodeTools;
 use super::{LessonPage, Msg, OpenLesson, goal, phone, top};
 use crate::app::dom;
 use crate::app::part::Lazy as _;
-use crate::content::link;
+use crate::content::{fetch, link};
 use crate::workspace::popover::FIRST_ITEM;
 use crate::workspace::{door, share};
 
@@ -25,12 +25,14 @@ const SPEAKER_VIEW_BLOCKED: &str =
 pub struct Timers {
     address: Option<Timeout>,
     goal: Option<Timeout>,
+    question: Option<Timeout>,
 }
 
 impl Timers {
     fn set(&mut self, timer: Timer, timeout: Option<Timeout>) {
         match timer {
             Timer::Address => self.address = timeout,
+            Timer::Question => self.question = timeout,
             Timer::Goal => self.goal = timeout,
         }
     }
@@ -123,6 +125,10 @@ impl LessonPage {
                 let console = goal::load_incident(&data.slug, page.callback(|()| Message::Changed));
                 spawn_local(async move { page.send_message(Msg::Activity(console.await.ok())) });
             }
+            Effect::LoadQuestions => spawn_local(async move {
+                let questions = fetch(&format!("{}.questions.bin", data.slug)).await;
+                page.send_message(Message::QuestionsLoaded(questions.ok()));
+            }),
             Effect::DecodeFeedback(code) => spawn_local(async move {
                 // Damaged feedback is left out, since the run is still worth seeing.
                 if let Ok(reader) = link::load().await
@@ -181,7 +187,8 @@ pub fn link_to(session: &Session) -> String {
     dom::base_address() + &address_of(session).unwrap_or_default()
 }
 
-fn tab_storage() -> Option<Storage> {
+/// What outlasts a reload, but not the tab.
+pub fn tab_storage() -> Option<Storage> {
     dom::window().session_storage().ok().flatten()
 }
 

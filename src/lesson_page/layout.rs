@@ -101,7 +101,7 @@ impl PageView<'_> {
         let modal = modal.map(|modal| self.modal(modal)).unwrap_or_default();
         let paper = self.component.paper.clone().unwrap_or_default();
         let way_back = self.component.way_back.clone();
-        html! { <>{ way_back }{ top }{ main }{ said }{ modal }{ paper }</> }
+        html! { <>{ way_back }{ top }{ main }{ said }{ modal }{ self.blank() }{ paper }</> }
     }
 
     /// In somebody else's page only the stage is seen; a screen reader hears what it is of.
@@ -196,18 +196,17 @@ impl PageView<'_> {
     }
 
     fn vote(&self) -> Option<Html> {
-        let (vote, right) = self.state.walkthrough().shown_vote(self.state.session())?;
-        let (vote, on_press) = (vote.clone(), self.link.callback(Message::Press));
-        let content = Callback::from(move |tools: &'static Tools| {
-            (tools.vote)(&vote, right, &on_press).into()
-        });
+        let (tally, on_press) = (self.state.tally()?, self.link.callback(Message::Press));
+        let content =
+            Callback::from(move |tools: &'static Tools| (tools.vote)(&tally, &on_press).into());
         Some(html! { <Part<Tools> {content} /> })
     }
 
     fn room_keys(&self) -> Html {
+        let note = self.state.presenter().note();
         let (is_voting, on_press) = (self.state.is_voting(), self.link.callback(Message::Press));
         let content = Callback::from(move |tools: &'static Tools| {
-            (tools.room_keys)(is_voting, on_press.clone())
+            (tools.room_keys)(is_voting, note, on_press.clone())
         });
         el("aside")
             .class("room-keys")

@@ -9,6 +9,7 @@ mod change_it;
 mod commands;
 mod control;
 mod effects;
+mod ending;
 mod figures;
 mod goal;
 mod ink;
@@ -117,7 +118,8 @@ pub struct LessonPage {
     timers: Timers,
     /// Shared with the listener for keys.
     key_mode: Rc<Cell<keys::Mode>>,
-    _listeners: [EventListener; 5],
+    _listeners: [EventListener; 4],
+    _keys: [EventListener; 3],
 }
 
 /// The state machine, and the player that gives its playback frames.
@@ -216,7 +218,6 @@ impl Component for LessonPage {
             listen("fullscreenchange", || Message::FullScreenChanged.into()),
             listen("printing", || Msg::Printing(true)),
             listen("afterprint", || Msg::Printing(false)),
-            keys::listen(key_mode.clone(), link.callback(Message::Press)),
             speaker::listen(link.callback(|(window, press)| Msg::Speaker(window, press))),
         ];
         let mut page = Self {
@@ -235,6 +236,7 @@ impl Component for LessonPage {
             address_bar: AddressBar::new(),
             speaker: SpeakerLink::default(),
             timers: Timers::default(),
+            _keys: keys::listen(key_mode.clone(), link.callback(Message::Press)),
             key_mode,
             _listeners: listeners,
         };
@@ -449,10 +451,8 @@ impl LessonPage {
     }
 
     fn update_key_mode(&self, ctx: &Context<Self>, lesson: &OpenLesson) {
-        self.key_mode.set(keys::Mode {
-            letters: ctx.props().site.letter_keys,
-            voting: lesson.state.borrow().is_voting(),
-        });
+        self.key_mode
+            .set(lesson.state.borrow().key_mode(ctx.props().site.letter_keys));
     }
 
     fn update_speaker_view(&self) {

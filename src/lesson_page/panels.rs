@@ -1,10 +1,11 @@
 //! The frames of the panel beneath the stage, and of the dialog over the page.
 
 use faultline_page::Message;
-use faultline_page::state::Modal;
+use faultline_page::state::{Modal, Slide};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::ending;
 use super::tools::{DoorProps, ModalProps, Tools};
 use super::view::PageView;
 use crate::app::dialog::Dialog;
@@ -12,6 +13,7 @@ use crate::app::el::el;
 use crate::app::part::Part;
 use crate::app::prose::Definitions;
 use crate::workspace::door::{Door, Tab};
+use crate::workspace::keys::Press;
 
 impl PageView<'_> {
     /// What is open beneath the stage. *Break it* has a place of its own, in which a search outlives
@@ -90,7 +92,38 @@ impl PageView<'_> {
             .into()
     }
 
+    /// It is a dialog so that it covers the other dialogs too.
+    pub(super) fn blank(&self) -> Html {
+        if !self.state.presenter().is_blank() {
+            return Html::default();
+        }
+        let (content, on_close) = (
+            Html::default(),
+            self.link.callback(|()| Message::Press(Press::Blank)),
+        );
+        html! { <Dialog id="blank" title="The screen is blank" {content} {on_close} /> }
+    }
+
+    fn ending(&self, slide: Slide) -> Html {
+        let title = match slide {
+            Slide::Recap { .. } => "Recap",
+            _ => "Check yourself",
+        };
+        let props = ending::Props {
+            lesson: self.lesson(),
+            slide,
+            on_press: self.link.callback(Message::Press),
+        };
+        let content = Callback::from(move |tools: &'static Tools| (tools.ending)(props.clone()));
+        let content = html! { <><Part<Tools> {content} />{ self.definitions() }</> };
+        let on_close = self.link.callback(|()| Message::ShowModal(None));
+        html! { <Dialog id="ending" {title} {content} {on_close} /> }
+    }
+
     pub(super) fn modal(&self, modal: Modal) -> Html {
+        if let Some(slide) = self.state.slide() {
+            return self.ending(slide);
+        }
         let (id, title) = match modal {
             Modal::Recap => ("recap-dialog", self.state.content().ending()),
             Modal::Steps => ("steps-dialog", "Go to a step"),

@@ -1,6 +1,6 @@
 //! A step's longer text, the stage in words, and the keys.
 
-use faultline_page::keys::{Group, HOT_KEYS, HotKey};
+use faultline_page::keys::{Group, HOT_KEYS, HotKey, REMOTE_KEYS};
 use faultline_session::Session;
 use faultline_view::sentences;
 use yew::prelude::*;
@@ -63,7 +63,10 @@ pub fn keys() -> El {
 }
 
 fn group((group, title): (Group, &'static str)) -> El {
-    let lines = HOT_KEYS.iter().filter(|line| line.group == group);
+    let lines = HOT_KEYS
+        .iter()
+        .chain(REMOTE_KEYS)
+        .filter(|line| line.group == group);
     el("table")
         .class("keys")
         .child(el("caption").class("label").text(title))

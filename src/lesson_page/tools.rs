@@ -3,13 +3,13 @@
 use faultline_curriculum::Lesson;
 use faultline_page::narration::StepList;
 use faultline_page::state::Modal;
-use faultline_reader::walkthrough::Vote;
+use faultline_page::tally::Tally;
 use faultline_run::Panes;
 use web_sys::File;
 use yew::prelude::*;
 
 use super::{
-    break_it, change_it, figures, paper, recap, room_keys, speaker, step_picker, text, vote,
+    break_it, change_it, ending, figures, paper, recap, room_keys, speaker, step_picker, text, vote,
 };
 use crate::app::el::El;
 use crate::app::part::Lazy;
@@ -72,12 +72,14 @@ pub struct Tools {
     pub progress: fn(&Site, bool) -> Html,
     /// Saves a backup; false if the browser cannot.
     pub backup: fn(&Progress) -> bool,
-    /// Presenter mode's keys, during a vote or otherwise.
-    pub room_keys: fn(bool, Callback<Press>) -> Html,
+    /// Presenter mode's keys, during a vote or otherwise, with why the last one did nothing.
+    pub room_keys: fn(bool, Option<&'static str>, Callback<Press>) -> Html,
+    /// The closing questions and the recap in presenter mode.
+    pub ending: fn(ending::Props) -> Html,
     /// The speaker's window, with letter keys or without.
     pub speaker: fn(bool) -> Html,
     /// A vote's choices, with the right one once it is known.
-    pub vote: fn(&Vote, Option<usize>, &Callback<Press>) -> El,
+    pub vote: fn(&Tally, &Callback<Press>) -> El,
     /// Opens a run file, or says why not.
     pub open: fn(File, Callback<String>),
     /// A program's version history, with what to call on restoring and on closing.
@@ -92,6 +94,7 @@ static TOOLS: Tools = Tools {
     backup: progress_dialog::save,
     speaker: speaker::window::content,
     room_keys: room_keys::content,
+    ending: ending::content,
     vote: vote::view,
     open: share::open,
     history: code::history_dialog,

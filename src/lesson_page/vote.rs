@@ -1,23 +1,19 @@
 //! A vote on the page: hands are counted one by one or typed, then shown as bars with the answer.
 
-use faultline_curriculum::MAX_OPTIONS;
-use faultline_reader::walkthrough::Vote;
+use faultline_page::tally::Tally;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::app::el::{El, button_of, el};
 use crate::workspace::keys::Press;
 
-/// The choices: to be counted or, with the index of the right one, as bars.
-pub fn view(vote: &Vote, right: Option<usize>, on_press: &Callback<Press>) -> El {
-    ballots(&vote.choices, right, on_press)
-}
-
-pub fn ballots(choices: &[(String, u32)], right: Option<usize>, on_press: &Callback<Press>) -> El {
+/// The choices: to be counted or, once the vote has closed, as bars.
+pub fn view(tally: &Tally, on_press: &Callback<Press>) -> El {
+    let choices = &tally.choices;
     let all: u32 = choices.iter().map(|(_, hands)| hands).sum();
-    let choice = |(index, (words, hands)): (usize, &(String, u32))| match right {
-        Some(right) => bar(words, *hands, all, right == index),
-        None => counter(index, words, *hands, on_press),
+    let choice = |(index, (words, hands)): (usize, &(String, u32))| match tally.is_open {
+        true => counter(index, words, *hands, on_press),
+        false => bar(words, *hands, all, tally.right == Some(index)),
     };
     el("section")
         .class("vote")
@@ -38,15 +34,11 @@ fn counter(index: usize, words: &str, hands: u32, on_press: &Callback<Press>) ->
         digits.retain(|letter| letter.is_ascii_digit());
         Press::Hands(index, digits.parse().unwrap_or_default())
     };
-    // Enter and Escape hand the keys back to the lesson, and a remote control works from here too.
-    let onward = on_press.clone();
-    let key = move |event: KeyboardEvent| {
-        let key = event.key();
-        if matches!(key.as_str(), "Enter" | "Escape" | "PageDown") {
+    // Enter and Escape hand the keys back to the lesson, and do nothing else.
+    let key = |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | "Escape") {
+            event.prevent_default();
             let _ = event.target_unchecked_into::<HtmlElement>().blur();
-        }
-        if key == "PageDown" {
-            onward.emit(Press::Onward);
         }
     };
     let field = el("input")
@@ -63,14 +55,13 @@ fn counter(index: usize, words: &str, hands: u32, on_press: &Callback<Press>) ->
         .on_input(on_press.reform(typed))
         .on_key_down(Callback::from(key));
     let count = el("span").child(field).text(unit(hands));
-    let sign = el("span").text(match index {
-        ..MAX_OPTIONS => format!("key {}", index + 1),
-        _ => String::new(),
-    });
+    let sign = (index < 9).then(|| el("kbd").text(format!("key {}", index + 1)));
+    // Tab goes from total to total: on a button, the digits of the next one would count as hands.
+    let button = button_of("", words.to_owned()).set("tabindex", "-1");
     el("div")
         .class("ballot")
-        .child(button_of("", words.to_owned()).on_click(on_press.reform(hand)))
-        .child(el("span").class("hands").children([count, sign]))
+        .child(button.on_click(on_press.reform(hand)))
+        .child(el("span").class("hands").child(count).child_some(sign))
 }
 
 fn bar(words: &str, hands: u32, all: u32, is_right: bool) -> El {

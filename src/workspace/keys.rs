@@ -1,75 +1,144 @@
 //! Listening for hot-keys, where nothing else on the page needs them.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-pub use faultline_page::keys::Press;
-use faultline_page::keys::{hand, meaning};
-use gloo_events::{EventListener, EventListenerOptions};
+use faultline_page::keys::{Key, Keyboard};
+pub use faultline_page::keys::{Mode, Press};
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent};
+use web_sys::{Element, Event, KeyboardEvent};
 use yew::Callback;
 
 use crate::app::dom;
 
-/// On what the meaning of a key depends.
-#[derive(Clone, Copy, Default)]
-pub struct Mode {
-    /// Single letters, digits and signs mean something.
-    pub letters: bool,
-    /// Digits count hands.
-    pub voting: bool,
-}
-
-/// Tells what the keys of this window mean, until it is dropped.
-pub fn listen(mode: Rc<Cell<Mode>>, on_press: Callback<Press>) -> EventListener {
-    let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&dom::document(), "keydown", options, move |event| {
-        if let Some(press) = event.dyn_ref().and_then(|event| read(event, mode.get())) {
-            event.prevent_default();
-            on_press.emit(press);
-        }
-    })
-}
-
-/// What a key press means, if it means anything: not within fields, nor where the focused
-/// element has a use for the key itself, nor while a dialog is open. Single letters, digits and
-/// signs can be switched off, for who speaks to the computer.
-fn read(event: &KeyboardEvent, mode: Mode) -> Option<Press> {
-    if event.ctrl_key() || event.meta_key() || event.alt_key() || event.default_prevented() {
-        return None;
-    }
-    // It has the keys to itself, wherever in it the focus is.
-    if dom::document()
-        .query_selector("dialog[open]")
-        .is_ok_and(|dialog| dialog.is_some())
-    {
-        return None;
-    }
-    let name = on_latin_keys(event.key(), &event.code());
-    // The browser closes an open definition by itself.
-    let definition = || {
-        dom::document()
-            .query_selector(":popover-open")
-            .ok()
-            .flatten()
+/// Tells what the keys of this window mean, until the listeners are dropped.
+pub fn listen(mode: Rc<Cell<Mode>>, on_press: Callback<Press>) -> [EventListener; 3] {
+    let reader = Rc::new(Reader {
+        mode,
+        on_press,
+        keyboard: RefCell::default(),
+        clicked: RefCell::default(),
+    });
+    let on = |name: &'static str, phase, handle: fn(&Reader, &Event)| {
+        let (reader, options) = (
+            Rc::clone(&reader),
+            EventListenerOptions {
+                phase,
+                passive: false,
+            },
+        );
+        EventListener::new_with_options(&dom::document(), name, options, move |event| {
+            handle(&reader, event)
+        })
     };
-    if name == "Escape" && definition().is_some() {
-        return None;
+    [
+        on(
+            "pointerdown",
+            EventListenerPhase::Capture,
+            Reader::note_click,
+        ),
+        on("keydown", EventListenerPhase::Capture, Reader::read_remote),
+        on("keydown", EventListenerPhase::Bubble, Reader::read_hot_key),
+    ]
+}
+
+struct Reader {
+    mode: Rc<Cell<Mode>>,
+    on_press: Callback<Press>,
+    keyboard: RefCell<Keyboard>,
+    /// The button that has the focus only because it was clicked.
+    clicked: RefCell<Option<Element>>,
+}
+
+impl Reader {
+    fn note_click(&self, event: &Event) {
+        let button = target_of(event).and_then(|one| one.closest("button").ok().flatten());
+        self.clicked.replace(button);
     }
-    let is_sign = name.chars().count() == 1 && name != " ";
-    if is_sign && !mode.letters {
-        return None;
+
+    /// A remote control works wherever the focus is. Fields, the log, the charts and the stage
+    /// would keep its keys for themselves.
+    fn read_remote(&self, event: &Event) {
+        let (Some(key), mode) = (key_of(event), self.mode.get()) else {
+            return;
+        };
+        let is_remote = match key.name.as_str() {
+            "Tab" => return drop(self.clicked.take()),
+            "F5" => true,
+            "PageDown" | "PageUp" => exists(".room, .speaker") && !has_dialog(),
+            _ => false,
+        };
+        if let Some(press) = mode.meaning(&key).filter(|_| is_remote) {
+            event.stop_propagation();
+            dom::focus("main");
+            self.send(event, &key, press);
+        }
     }
-    let target = event
-        .target()
-        .and_then(|target| target.dyn_into::<HtmlElement>().ok());
-    if target.is_some_and(|target| keeps(&target, &name)) {
-        return None;
+
+    /// Other keys mean nothing where the focused element or a dialog has a use for them.
+    fn read_hot_key(&self, event: &Event) {
+        let (Some(key), mode) = (key_of(event), self.mode.get()) else {
+            return;
+        };
+        let Some(press) = mode.meaning(&key) else {
+            return;
+        };
+        // The browser closes an open definition by itself.
+        let closes_definition = press == Press::Close && exists(":popover-open");
+        if event.default_prevented() || closes_definition || has_dialog() && press != Press::Blank {
+            return;
+        }
+        let Some(target) = target_of(event).filter(|target| keeps(target, &key.name, press)) else {
+            return self.send(event, &key, press);
+        };
+        let was_clicked = self.clicked.borrow().as_ref() == Some(&target);
+        let is_in_room = mode.has_remote && target.matches("button") == Ok(true);
+        let is_main = is_in_room && target.id() == "go";
+        if (was_clicked || is_main) && (press == Press::Play || is_in_room) {
+            // After a click on Back, Space is meant to play rather than to go back once more.
+            self.send(event, &key, press);
+        } else if is_in_room && !self.keyboard.borrow_mut().accepts(&key, press, mode) {
+            event.prevent_default();
+        }
     }
-    hand(&event.code(), event.shift_key())
-        .filter(|_| mode.voting)
-        .or_else(|| meaning(&name))
+
+    fn send(&self, event: &Event, key: &Key, press: Press) {
+        event.prevent_default();
+        let is_meant = self
+            .keyboard
+            .borrow_mut()
+            .accepts(key, press, self.mode.get());
+        if is_meant {
+            self.on_press.emit(press);
+        }
+    }
+}
+
+fn exists(selector: &str) -> bool {
+    matches!(dom::document().query_selector(selector), Ok(Some(_)))
+}
+
+/// Whether a dialog has the keys to itself. Those of presenter mode leave them to the lesson.
+fn has_dialog() -> bool {
+    exists("dialog[open]:not(#ending)") && !exists("#blank")
+}
+
+fn target_of(event: &Event) -> Option<Element> {
+    event.target()?.dyn_into().ok()
+}
+
+/// None for the browser's own shortcuts.
+fn key_of(event: &Event) -> Option<Key> {
+    let event = event.dyn_ref::<KeyboardEvent>()?;
+    let is_modified = event.ctrl_key() || event.meta_key() || event.alt_key();
+    (!is_modified).then(|| Key {
+        name: on_latin_keys(event.key(), &event.code()),
+        code: event.code(),
+        has_shift: event.shift_key(),
+        is_held: event.repeat(),
+        at_ms: event.time_stamp(),
+    })
 }
 
 /// The letter that Latin keyboards have on the key, where this one has a letter of another script
@@ -82,21 +151,23 @@ fn on_latin_keys(name: String, code: &str) -> String {
 }
 
 /// Whether an element needs the key for itself.
-fn keeps(target: &HtmlElement, key: &str) -> bool {
+fn keeps(target: &Element, key: &str, press: Press) -> bool {
+    if target.matches(".vote input") == Ok(true) {
+        // A total is digits, so the panels' letters and a remote control work from there.
+        let is_arrow_back = press == Press::Backward && key != "Backspace";
+        return !(is_arrow_back
+            || matches!(
+                press,
+                Press::Door(_) | Press::Advance | Press::Blank | Press::Recount
+            ));
+    }
     let selector = match key {
         " " | "Enter" => "button, a, summary, input, select, textarea, [role=application]",
-        "ArrowLeft" | "ArrowRight" | "Home" | "End" => {
+        "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" | "Home" | "End" => {
             "input, select, textarea, pre, [role=tab], [contenteditable]"
         }
         "PageDown" | "PageUp" | "Backspace" => "input, select, textarea",
         "Escape" if target.matches("#console-line, .room .drawer input") == Ok(true) => {
-            return false;
-        }
-        // A vote's totals are digits, so the panels' letters can work from there.
-        _ if matches!(meaning(key), Some(Press::Door(_)))
-            && key.bytes().all(|byte| byte.is_ascii_alphabetic())
-            && target.matches(".vote input") == Ok(true) =>
-        {
             return false;
         }
         // A slider takes no letters, a field does.

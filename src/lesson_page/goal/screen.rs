@@ -4,6 +4,7 @@ use faultline_exports::html::{self, unbroken};
 use faultline_goals::{Kind, Mark, Verdict};
 use faultline_page::Message;
 use faultline_page::goal::ActiveGoal;
+use faultline_page::tally::Tally;
 use yew::prelude::*;
 
 use super::card::{for_device, sign, slot};
@@ -135,9 +136,9 @@ impl GoalView<'_> {
     }
 
     fn ballots(&self) -> Option<El> {
-        let choices = self.active.ballots();
+        let tally = Tally::open(self.active.ballots())?;
         let on_press = self.page.link.callback(Message::Press);
-        (!choices.is_empty()).then(|| vote::ballots(&choices, None, &on_press))
+        Some(vote::view(&tally, &on_press))
     }
 }
 

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_page::speaker::Cue;
+use faultline_page::speaker::{Cue, Stopwatch};
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
@@ -15,12 +15,14 @@ use crate::app::dialog::Dialog;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::prose::trusted_html;
+use crate::lesson_page::effects::tab_storage;
 use crate::lesson_page::{text, vote};
 use crate::workspace::clock;
 use crate::workspace::door::{Door, Tab};
 use crate::workspace::keys::{self, Mode, Press};
 
 const TITLE: &str = "Speaker view";
+const STOPWATCH_KEY: &str = "faultline.stopwatch";
 /// Between two questions to the lesson; after so many without an answer it is gone.
 const ASK_EVERY_MS: u32 = 500;
 const UNANSWERED_MAX: u32 = 10;
@@ -38,9 +40,10 @@ struct Props {
 struct Speaker {
     cue: Option<Box<Cue>>,
     unanswered: u32,
-    begun_ms: f64,
+    stopwatch: Stopwatch,
     shows_keys: bool,
-    _listeners: [EventListener; 2],
+    _keys: [EventListener; 3],
+    _cues: EventListener,
     _ask: Interval,
 }
 
@@ -66,19 +69,23 @@ impl Component for Speaker {
         let link = ctx.link().clone();
         // Here digits are always hands: the first may come before the news that the vote has begun.
         let mode = Mode {
-            letters: ctx.props().letters,
-            voting: true,
+            has_letters: ctx.props().letters,
+            has_vote: true,
+            has_remote: true,
+            has_steps: true,
         };
+        let saved = tab_storage().and_then(|storage| storage.get_item(STOPWATCH_KEY).ok()?);
         link.send_message(Msg::Ask);
         Self {
             cue: None,
             unanswered: 0,
-            begun_ms: dom::clock_ms(),
+            stopwatch: saved
+                .as_deref()
+                .and_then(Stopwatch::resume)
+                .unwrap_or_default(),
             shows_keys: false,
-            _listeners: [
-                keys::listen(Rc::new(Cell::new(mode)), link.callback(Msg::Press)),
-                listen(link.callback(|(_, cue)| Msg::Cue(cue))),
-            ],
+            _keys: keys::listen(Rc::new(Cell::new(mode)), link.callback(Msg::Press)),
+            _cues: listen(link.callback(|(_, cue)| Msg::Cue(cue))),
             _ask: Interval::new(ASK_EVERY_MS, move || link.send_message(Msg::Ask)),
         }
     }
@@ -93,17 +100,20 @@ impl Component for Speaker {
                 }
             }
             Msg::Cue(mut cue) => {
+                if self.stopwatch.follow(&cue.title, now_ms()) {
+                    self.save_stopwatch();
+                }
                 if let Some(old) = self.cue.take() {
-                    if old.title != cue.title {
-                        self.begun_ms = dom::clock_ms();
-                    }
                     cue.stage = cue.stage.or(old.stage);
                 }
                 (self.cue, self.unanswered) = (Some(cue), 0);
             }
             Msg::Press(Press::Help) => self.shows_keys = !self.shows_keys,
             Msg::Press(press) => return tell(Some(press)),
-            Msg::ResetClock => self.begun_ms = dom::clock_ms(),
+            Msg::ResetClock => {
+                self.stopwatch.reset(now_ms());
+                self.save_stopwatch();
+            }
         }
         true
     }
@@ -129,27 +139,33 @@ impl Component for Speaker {
             let (content, on_close) = (Html::from(text::keys()), on_press.reform(|()| Press::Help));
             html! { <Dialog id="help-dialog" title="Keyboard shortcuts" {content} {on_close} /> }
         });
-        // After a click, Enter leads on rather than pressing the same button again.
-        let let_go = Callback::from(|event: MouseEvent| {
-            if event.detail() > 0 {
-                dom::focus("main");
-            }
-        });
         main.class("speaker")
-            .on_click(let_go)
             .child(self.head(ctx, cue))
             .child(shown(cue, &on_press))
             .child(notes(cue))
+            // Outside the columns, which scroll, the totals are always in view.
+            .child(
+                el("div").child_some(cue.vote.as_ref().map(|tally| vote::view(tally, &on_press))),
+            )
             .child(buttons(cue, &on_press))
             .child_some(keys)
             .into()
     }
 }
 
+fn now_ms() -> u64 {
+    js_sys::Date::now() as u64
+}
+
 impl Speaker {
+    fn save_stopwatch(&self) {
+        if let Some(storage) = tab_storage() {
+            let _ = storage.set_item(STOPWATCH_KEY, &self.stopwatch.saved());
+        }
+    }
+
     fn head(&self, ctx: &Context<Self>, cue: &Cue) -> El {
-        let seconds = (dom::clock_ms() - self.begun_ms) as u64 / 1_000;
-        let (date, (index, count)) = (js_sys::Date::new_0(), cue.place);
+        let (seconds, date) = (self.stopwatch.seconds(now_ms()), js_sys::Date::new_0());
         let spent = el("b")
             .id("clock")
             .set("role", "timer")
@@ -161,7 +177,7 @@ impl Speaker {
             el("span")
                 .class("space")
                 .id("place")
-                .text(format!("Step {} of {count}", index + 1)),
+                .text(cue.place.clone()),
             spent,
             el("span").text(format!(
                 "of {} min. Time now: {hours:02}:{minutes:02}",
@@ -180,20 +196,33 @@ fn column(name: &'static str) -> El {
 /// What the room sees.
 fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
     let hint = match &cue.vote {
-        Some((_, None)) => {
+        Some(tally) if tally.is_open => {
             "Type each total, or press 1 to 4 to add a vote; with Shift, to remove one."
         }
+        _ if cue.is_ending => "Esc returns to the stage, and keeps the votes.",
         _ if cue.is_full_screen => "To draw, drag on the stage in the other window.",
         _ => "Move the other window to the projector, then press F in it to go full screen.",
     };
-    column("Audience view")
-        .child(el("h2").text(format!(
+    let caption = if cue.is_blank {
+        "The screen is blank. Press B to bring it back.".to_owned()
+    } else if cue.is_ending {
+        "Audience view".to_owned()
+    } else {
+        format!(
             "Audience view, {} into the run",
             clock::seconds(cue.time_ns)
-        )))
+        )
+    };
+    column("Audience view")
+        .flag("data-blank", cue.is_blank)
+        .child(el("h2").text(caption))
         .child(el("h3").id("event").text(cue.now.event.clone()))
-        .child_some(cue.stage.clone().map(trusted_html))
-        .child(nodes(cue, on_press))
+        .child_some(
+            cue.stage
+                .clone()
+                .filter(|_| !cue.is_ending)
+                .map(trusted_html),
+        )
         .child(
             el("div")
                 .class("prose")
@@ -205,11 +234,7 @@ fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
                 .clone()
                 .map(|words| el("p").child(el("b").text(words))),
         )
-        .child_some(
-            cue.vote
-                .as_ref()
-                .map(|(vote, right)| vote::view(vote, *right, on_press)),
-        )
+        .child_some((!cue.is_ending).then(|| nodes(cue, on_press)))
         .child(el("p").class("muted").text(hint))
 }
 
@@ -240,6 +265,7 @@ fn notes(cue: &Cue) -> El {
             .child(
                 el("p")
                     .class("muted")
+                    .flag("hidden", options.len() < 2)
                     .text(format!("Options: {}", options.join(" \u{b7} "))),
             )
     });
@@ -251,7 +277,7 @@ fn notes(cue: &Cue) -> El {
                     .class("prose")
                     .child(trusted_html(next.say.clone())),
             ),
-        None => part("next", "Next").child(el("p").text("This is the last step.")),
+        None => part("next", "Next").child(el("p").text("This is the end of the lesson.")),
     };
     column("Speaker notes")
         .child_some(answer)
@@ -273,22 +299,23 @@ fn buttons(cue: &Cue, on_press: &Callback<Press>) -> El {
         let door = Door::Inside(tab);
         button("btn", words, Press::Door(door)).state("aria-pressed", cue.door == Some(door))
     });
+    let run = [
+        button("btn", "Play/pause (K)", Press::Play),
+        button("btn", "View (U)", Press::View),
+    ];
+    // The black button keeps its place, so that a click too many lands on nothing else.
+    let onward = match &cue.onward {
+        Some((words, press)) => button("black", words, *press),
+        None => button_of("black", "No more steps").flag("disabled", true),
+    };
+    let offer = cue.offer.as_ref();
     el("footer")
         .class("row")
         .child(button("btn", "Back", Press::Backward).id("back"))
-        .child_some(
-            cue.onward
-                .as_ref()
-                .map(|(words, press)| button("black", words, *press).id("go")),
-        )
-        .child_some(
-            cue.offer
-                .as_ref()
-                .map(|(words, press)| button("btn", words, *press).id("offer")),
-        )
+        .child(onward.id("go"))
+        .child_some(offer.map(|(words, press)| button("btn", words, *press).id("offer")))
         .child(el("span").class("space"))
-        .child(button("btn", "Play/pause (K)", Press::Play))
-        .child(button("btn", "Cluster or results (U)", Press::View))
-        .children(tabs)
+        .children(run.into_iter().chain(tabs).filter(|_| !cue.is_ending))
+        .child(button("btn", "Blank (B)", Press::Blank).state("aria-pressed", cue.is_blank))
         .child(button("btn", "Shortcuts", Press::Help))
 }

@@ -59,7 +59,7 @@ pub struct ActivitySlot {
     /// The latest entry, until the activity has seen it.
     entry: Option<Entry>,
     has_stage: bool,
-    is_voting: bool,
+    decision: Option<Vec<u32>>,
     is_briefing: bool,
 }
 
@@ -86,9 +86,9 @@ impl ActivitySlot {
         }
     }
 
-    /// Whether a goal's question is put to the room.
-    pub(crate) fn is_voting(&self) -> bool {
-        self.is_voting
+    /// While a goal waits for a decision, the hands for its choices; empty without a vote.
+    pub(crate) fn decision(&self) -> Option<&[u32]> {
+        self.decision.as_deref()
     }
 
     /// Notes a new step. A download that has failed gets another chance.
@@ -111,8 +111,8 @@ impl ActivitySlot {
         self.has_stage = has_stage;
     }
 
-    pub(crate) fn set_voting(&mut self, is_voting: bool) {
-        self.is_voting = is_voting;
+    pub(crate) fn set_decision(&mut self, decision: Option<Vec<u32>>) {
+        self.decision = decision;
     }
 }
 

@@ -58,6 +58,9 @@ pub enum Effect {
     LoadGoals,
     /// Likewise for an [`IncidentConsole`](crate::incident::IncidentConsole).
     LoadIncident,
+    /// Loads the closing questions, and answers with
+    /// [`Message::QuestionsLoaded`](crate::Message::QuestionsLoaded).
+    LoadQuestions,
     /// Decodes a grader's feedback, and answers with [`Message::Graded`](crate::Message::Graded)
     /// unless it is damaged.
     DecodeFeedback(String),
@@ -125,6 +128,8 @@ pub enum Region {
 pub enum Timer {
     /// Until the address is written.
     Address,
+    /// Until a presenter can have seen a question that has just appeared.
+    Question,
     /// Until a goal goes on by itself.
     Goal,
 }

@@ -148,15 +148,18 @@ impl Activity for LessonGoals {
         if !page.activity.has_stage() {
             self.end(page);
         }
-        let is_voting = self.active().is_some_and(ActiveGoal::is_voting);
-        page.activity.set_voting(is_voting);
+        page.activity
+            .set_decision(self.active().and_then(ActiveGoal::decision));
     }
 
     fn cue(&self, page: &LessonState) -> Option<ActivityCue> {
         let active = self.active()?;
         let hints = active.goal().hints.join(" ");
         Some(ActivityCue {
-            button: active.main_button(page),
+            button: active.remote_button(page),
+            ballots: active.ballots(),
+            answer: active.next_answer().map(|offer| offer.label.clone()),
+            can_vote: active.can_vote() && !active.is_voting(),
             status: format!("{} Hints: {hints}", active.status()),
         })
     }

@@ -1,8 +1,11 @@
-//! The keys: one table, from which both the handler and the help are made.
+//! The keys: two tables, from which both the handler and the help are made.
+
+mod keyboard;
 
 use serde::{Deserialize, Serialize};
 
 use crate::door::{Door, Tab};
+pub use keyboard::{Key, Keyboard, Mode};
 
 /// What a key or a button does.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -37,12 +40,18 @@ pub enum Press {
     Again,
     /// Full screen for a room, and back.
     Present,
+    /// Back to presenter mode and full screen, but never out of them.
+    Resume,
+    /// Blank the projected screen, or bring it back.
+    Blank,
     /// On to the next lesson.
     NextLesson,
     /// The speaker's window.
     Speaker,
     /// Put the step's question to the room.
     Vote,
+    /// Count its hands again from zero.
+    Recount,
     /// A hand more or less for a choice, by its index.
     Hand(usize, i32),
     /// The number of hands for a choice, as it was typed.
@@ -170,8 +179,17 @@ pub const HOT_KEYS: &[HotKey] = &[
     key(View, &["Escape"], &["Esc"], Press::Close, "Close the open menu or panel"),
     key(Room, &["f"], &["F"], Press::Present, "Presenter mode (full screen)"),
     key(Room, &["r"], &["R"], Press::Speaker, "Speaker view, with notes"),
-    key(Room, &["a"], &["A"], Press::Vote, "Take an audience vote on the question"),
+    key(Room, &["a"], &["A"], Press::Vote, "Take an audience vote; Shift+A starts it again"),
     key(Room, &["d"], &["D"], Press::Solve, "Run the solution to a goal or a coding exercise"),
+];
+
+/// The keys that mean something else in presenter mode, because remote controls send them.
+#[rustfmt::skip]
+pub const REMOTE_KEYS: &[HotKey] = &[
+    key(Room, &["ArrowRight", "ArrowDown"], &["→", "↓"], Press::Advance, "Continue; Shift+→ goes forward one event"),
+    key(Room, &["ArrowLeft", "ArrowUp"], &["←", "↑"], Press::Backward, "Previous step; Shift+← goes back one event"),
+    key(Room, &["b", "."], &["B", "."], Press::Blank, "Blank the screen; Shift+B compares"),
+    key(Room, &["F5"], &["F5"], Press::Resume, "Return to full screen, instead of reloading"),
 ];
 
 const fn key(
@@ -190,26 +208,14 @@ const fn key(
     }
 }
 
-/// What a key means, by the name that the browser reports.
+/// What a key means outside presenter mode, by the name that the browser reports.
 pub fn meaning(name: &str) -> Option<Press> {
-    let name = match name.len() {
-        1 => name.to_ascii_lowercase(),
-        _ => name.to_owned(),
-    };
-    let mut lines = HOT_KEYS.iter();
-    lines
-        .find(|line| line.keys.contains(&name.as_str()))
-        .map(|line| line.press)
+    look_up(HOT_KEYS, name)
 }
 
-/// The hand that a key counts during a vote. It goes by the key's code, because with Shift each
-/// keyboard has other signs there.
-pub fn hand(code: &str, has_shift: bool) -> Option<Press> {
-    let digit = code
-        .trim_start_matches("Digit")
-        .trim_start_matches("Numpad");
-    let choice = ["1", "2", "3", "4"].iter().position(|one| *one == digit)?;
-    Some(Press::Hand(choice, if has_shift { -1 } else { 1 }))
+fn look_up(table: &[HotKey], name: &str) -> Option<Press> {
+    let has_name = |line: &&HotKey| line.keys.iter().any(|key| key.eq_ignore_ascii_case(name));
+    table.iter().find(has_name).map(|line| line.press)
 }
 
 #[cfg(test)]

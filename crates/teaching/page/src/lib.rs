@@ -8,6 +8,7 @@
 //! | --- | --- |
 //! | what the page remembers | [`state`]: one small type for each concern |
 //! | what a key or a button does | [`keys`], then `update` |
+//! | what a key must not do before a class | `update/safeguards.rs` |
 //! | what the page says | [`narration`], and [`speaker`] for the speaker view |
 //! | how time runs | [`playback`] |
 //! | something that takes the page over | [`activity`], as [`goal`] and [`incident`] do |
@@ -29,6 +30,7 @@ pub mod playback;
 mod question;
 pub mod speaker;
 pub mod state;
+pub mod tally;
 mod update;
 
 pub use effect::{Control, Effect, Notice, Region, Timer};

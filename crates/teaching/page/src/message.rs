@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_curriculum::question::Question;
 use faultline_curriculum::suite::Feedback;
 use faultline_reader::walkthrough::Screens;
 use faultline_run::Panes;
@@ -67,6 +68,8 @@ pub enum Message {
     RecorderLoaded,
     /// The lesson's goals or incident have loaded, or have failed to.
     ActivityLoaded(Option<Box<dyn Activity>>),
+    /// The closing questions have loaded, or have failed to.
+    QuestionsLoaded(Option<Vec<Question>>),
     /// The grader's feedback in the address, as it stands there and decoded.
     Graded(String, Box<Feedback>),
 }

@@ -1,16 +1,23 @@
 //! What the speaker view is told. It holds no run, so this is all that it can show.
 
+mod stopwatch;
+
+use faultline_curriculum::question::Question;
 use faultline_curriculum::{Block, Step};
 use faultline_exports::html;
-use faultline_reader::walkthrough::{Onward, Vote};
+use faultline_reader::walkthrough::Onward;
 use faultline_sim::Status;
 use faultline_view::arrangement::Shown;
 use faultline_view::display::Size;
+use faultline_view::svg::escaped;
 use serde::{Deserialize, Serialize};
 
 use crate::LessonState;
 use crate::door::Door;
 use crate::keys::Press;
+use crate::state::Slide;
+use crate::tally::Tally;
+pub use stopwatch::Stopwatch;
 
 /// The stage in the speaker view, in pixels.
 const PICTURE: Size = Size {
@@ -20,6 +27,7 @@ const PICTURE: Size = Size {
 };
 /// The most nodes that get a button there.
 const NODES_MAX: usize = 9;
+const ASK_THE_ROOM: (&str, Press) = ("Ask the room (A)", Press::Vote);
 const OFF_SCRIPT: &str =
     "You have changed the run, so this step's text is hidden from the audience.";
 
@@ -30,8 +38,8 @@ pub struct Cue {
     pub title: String,
     /// How long it should take.
     pub minutes: u32,
-    /// The step's index, and how many there are.
-    pub place: (usize, usize),
+    /// Where in it the room is, such as "Step 2 of 11".
+    pub place: String,
     /// The current step.
     pub now: StepNotes,
     /// The one after it.
@@ -48,8 +56,12 @@ pub struct Cue {
     pub onward: Option<(String, Press)>,
     /// What else the step offers.
     pub offer: Option<(String, Press)>,
-    /// The vote, with the right choice once that is shown.
-    pub vote: Option<(Vote, Option<usize>)>,
+    /// The vote.
+    pub vote: Option<Tally>,
+    /// Whether the projected screen is black.
+    pub is_blank: bool,
+    /// Whether a closing question or the recap covers the stage.
+    pub is_ending: bool,
     /// The open panel.
     pub door: Option<Door>,
     /// The first few nodes: the name of each, and whether it is down.
@@ -59,7 +71,7 @@ pub struct Cue {
 }
 
 /// What there is to say at a step.
-#[derive(Deserialize, PartialEq, Serialize)]
+#[derive(Default, Deserialize, PartialEq, Serialize)]
 pub struct StepNotes {
     /// Its heading.
     pub event: String,
@@ -74,6 +86,23 @@ pub struct StepNotes {
 }
 
 impl StepNotes {
+    fn titled(event: &str) -> Self {
+        Self {
+            event: event.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    fn of_question(question: &Question) -> Self {
+        Self {
+            event: "Check yourself".to_owned(),
+            say: html::element("p", &escaped(&question.ask)),
+            notes: html::element("p", &escaped(&question.why)),
+            options: question.options.clone(),
+            answer: question.answer,
+        }
+    }
+
     fn of(step: &Step) -> Self {
         let feedback = (!step.feedback.is_empty()).then(|| Block::Paragraph(step.feedback.clone()));
         Self {
@@ -92,38 +121,85 @@ pub struct ActivityCue {
     pub button: String,
     /// How it stands.
     pub status: String,
+    /// During a vote, each choice with its hands.
+    pub ballots: Vec<(String, u32)>,
+    /// The solution's choice in the decision that is due.
+    pub answer: Option<String>,
+    /// Whether a vote could begin now.
+    pub can_vote: bool,
 }
 
 impl LessonState {
     /// What the speaker view is to show now.
     pub fn cue(&self, is_full_screen: bool) -> Cue {
+        let cue = self.step_cue(is_full_screen);
+        match self.slide() {
+            Some(slide) => self.ending_cue(&slide, cue),
+            None => cue,
+        }
+    }
+
+    fn ending_cue(&self, slide: &Slide, step: Cue) -> Cue {
+        let recap = StepNotes {
+            say: html::blocks(&self.lesson().remember),
+            ..StepNotes::titled("Recap")
+        };
+        let questions = self.ending.remaining().iter().map(StepNotes::of_question);
+        let mut notes = questions.chain([recap]);
+        let (place, onward, offer, vote) = match slide {
+            Slide::Loading => return step,
+            Slide::Question(question) => (
+                question.caption(),
+                Some((question.main_button(), Press::Advance)),
+                question.can_vote().then_some(ASK_THE_ROOM),
+                question.tally(),
+            ),
+            // It is not the black button, so that one click too many stays in the lesson.
+            Slide::Recap { .. } => {
+                let next = self
+                    .content
+                    .next_lesson()
+                    .map(|_| ("Next lesson", Press::NextLesson));
+                ("Recap".to_owned(), None, next, None)
+            }
+        };
+        Cue {
+            place,
+            now: notes.next().unwrap_or_default(),
+            next: notes.next(),
+            onward: onward.map(owned),
+            offer: offer.map(owned),
+            vote,
+            is_ending: true,
+            ..step
+        }
+    }
+
+    fn step_cue(&self, is_full_screen: bool) -> Cue {
         let (lesson, session) = (self.lesson(), self.session());
         let index = self.walkthrough.narrated_step(session);
         let (step, next) = (&lesson.steps[index], lesson.steps.get(index + 1));
         let activity = self.activity.loaded().and_then(|one| one.cue(self));
         let onward = match (self.walkthrough.onward(session), next) {
             _ if self.activity.has_stage() => {
-                activity.as_ref().map(|cue| (&*cue.button, Press::Onward))
+                activity.as_ref().map(|cue| (&*cue.button, Press::Advance))
             }
             _ if self.content.is_playground() => None,
             (Onward::Return, _) => Some(("Back to the lesson", Press::Onward)),
             (Onward::Skip(_), _) => Some(("Skip ahead", Press::Onward)),
             (Onward::CloseVote | Onward::Continue, _) => Some(("Continue", Press::Onward)),
             (_, None) if self.content.is_story() => Some(("Start again", Press::Again)),
-            (_, None) => self
-                .content
-                .next_lesson()
-                .map(|_| ("Next lesson", Press::NextLesson)),
+            (_, None) => Some((self.content.ending(), Press::Onward)),
             _ if step.options.is_empty() => Some((&*step.action.label, Press::Onward)),
             _ => Some(("Show the answer", Press::Onward)),
         };
         let status = self
-            .status
-            .refusal()
+            .presenter
+            .note()
+            .or(self.status.refusal())
             .or(activity.as_ref().map(|cue| &*cue.status))
             .or(self.is_off_script().then_some(OFF_SCRIPT))
             .or(self.exercise.summary(session));
-        let owned = |(words, press): (&str, Press)| (words.to_owned(), press);
         let stage = || match self.stage_view.shown(&self.playback) {
             Shown::Result => html::stage(session, PICTURE),
             _ => html::mechanism(session, self.stage_view.followed(session), PICTURE),
@@ -131,20 +207,32 @@ impl LessonState {
         let lab = session.lab(session.followed_pane());
         let nodes = lab.kernel().ids().zip(lab.node_names()).take(NODES_MAX);
         let is_down = |node| lab.kernel().status(node) == Some(Status::Down);
-        let vote = self.walkthrough.shown_vote(session);
+        let (mut now, mut offer, mut vote) =
+            (StepNotes::of(step), self.presenter_action(), self.tally());
+        if let Some(activity) = &activity {
+            (now.options, now.answer) = (Vec::from_iter(activity.answer.clone()), 0);
+            offer = activity.can_vote.then_some(ASK_THE_ROOM).or(offer);
+            vote = Tally::open(activity.ballots.clone());
+        }
+        let ending = self
+            .content
+            .is_course_lesson()
+            .then(|| StepNotes::titled(self.content.ending()));
         Cue {
             title: lesson.title.clone(),
             minutes: lesson.minutes,
-            place: (index, lesson.steps.len()),
-            now: StepNotes::of(step),
-            next: next.map(StepNotes::of),
+            place: format!("Step {} of {}", index + 1, lesson.steps.len()),
+            now,
+            next: next.map(StepNotes::of).or(ending),
             notes: html::blocks(&lesson.notes),
             stage: (!session.needs_recording()).then(stage),
             status: status.map(str::to_owned),
             time_ns: session.now().as_nanos(),
             onward: onward.map(owned),
-            offer: self.presenter_action().map(owned),
-            vote: vote.map(|(vote, right)| (vote.clone(), right)),
+            offer: offer.map(owned),
+            vote,
+            is_blank: self.presenter.is_blank(),
+            is_ending: false,
             door: self.panels.open(),
             nodes: nodes
                 .map(|(node, name)| (name.to_string(), is_down(node)))
@@ -152,4 +240,8 @@ impl LessonState {
             is_full_screen,
         }
     }
+}
+
+fn owned((words, press): (&str, Press)) -> (String, Press) {
+    (words.to_owned(), press)
 }

@@ -2,9 +2,11 @@
 
 mod content;
 mod editor;
+mod ending;
 mod exercise;
 mod fingerprints;
 mod panels;
+mod presenter;
 mod search;
 mod selection;
 mod stage_view;
@@ -21,9 +23,13 @@ use crate::playback::{HasPlayback, Playback};
 use crate::{Effect, Environment, Message};
 pub use content::{Content, Placement};
 pub(crate) use editor::EditorState;
+pub(crate) use ending::Ending;
+pub use ending::{ClosingQuestion, Slide};
 pub(crate) use exercise::ExerciseState;
 pub(crate) use fingerprints::Fingerprints;
 pub use panels::{Modal, Panels};
+pub use presenter::Presenter;
+pub(crate) use presenter::Stop;
 pub(crate) use search::SearchState;
 pub use selection::{Popover, SelectionState};
 pub use stage_view::{StageView, ViewChoice};
@@ -35,6 +41,8 @@ pub struct LessonState {
     pub(crate) playback: Playback,
     /// Steps, answers, votes and presenting.
     pub(crate) walkthrough: Walkthrough,
+    pub(crate) presenter: Presenter,
+    pub(crate) ending: Ending,
     pub(crate) lead_in: LeadIn,
     pub(crate) activity: ActivitySlot,
     pub(crate) panels: Panels,
@@ -114,6 +122,11 @@ impl LessonState {
         self.search.outcome()
     }
 
+    /// Whether the screen is blank, and what the presenter is told.
+    pub fn presenter(&self) -> &Presenter {
+        &self.presenter
+    }
+
     /// Whether the page is in presenter mode.
     pub fn is_presenting(&self) -> bool {
         self.walkthrough.presenting
@@ -126,7 +139,10 @@ impl LessonState {
 
     /// Whether the digits count hands, on a step's question or a goal's.
     pub fn is_voting(&self) -> bool {
-        self.activity.is_voting() || self.walkthrough.is_voting(self.session())
+        self.activity
+            .decision()
+            .is_some_and(|hands| !hands.is_empty())
+            || self.walkthrough.is_voting(self.session()) && !self.walkthrough.is_playing()
     }
 
     /// Whether a sweep's chart has the stage. It gives way whenever the reader turns to the run.

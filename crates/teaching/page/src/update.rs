@@ -2,12 +2,14 @@
 
 pub(crate) mod address;
 mod editor;
+mod ending;
 mod exercise;
 mod intent;
 mod panels;
 mod presenting;
 mod press;
 mod run;
+mod safeguards;
 mod steps;
 mod time;
 mod tools;
@@ -22,7 +24,7 @@ use crate::door::Door;
 use crate::keys::Press;
 use crate::opening::Opening;
 use crate::playback::Playback;
-use crate::state::{Content, Fingerprints, LeadIn, Modal, Panels, Placement};
+use crate::state::{Content, Ending, Fingerprints, LeadIn, Modal, Panels, Placement};
 use crate::{Effect, Environment, LessonState, Message, Notice, Timer};
 
 impl LessonState {
@@ -59,6 +61,10 @@ impl LessonState {
             walkthrough.resume_vote(&session, vote);
         }
 
+        let ending = opening
+            .saved_vote
+            .and_then(|vote| Ending::resume(&lesson.slug, &vote));
+
         let has_code_panel = lesson.code.is_some() && !lesson.has_protocol;
         let pinned = opening
             .pinned_panel
@@ -86,6 +92,8 @@ impl LessonState {
             ),
             playback: Playback::new(session, lesson.speed),
             walkthrough,
+            presenter: Default::default(),
+            ending: ending.unwrap_or_default(),
             lead_in: if stands_still {
                 LeadIn::Over
             } else {
@@ -141,16 +149,21 @@ impl LessonState {
         while let Some(message) = self.next_message() {
             // The speaker view asks often enough for what merely plays.
             let merely_plays = matches!(message, Message::Changed) && self.playback.is_playing();
-            looks_different |= self.dispatch(message);
+            looks_different |= self
+                .safeguard(message)
+                .is_none_or(|message| self.dispatch(message));
             if !merely_plays {
                 has_news = true;
                 self.check_fingerprints();
             }
         }
+        self.load_ending_if_wanted();
+        self.watch_for_stop();
         if has_news {
             self.emit(Effect::UpdateSpeakerView);
+            let vote = self.walkthrough.saved_vote(self.session());
             self.emit(Effect::SaveVote(
-                self.walkthrough.saved_vote(self.session()),
+                vote.or_else(|| self.ending.saved_vote(&self.lesson().slug)),
             ));
         }
         self.request_recording();
@@ -203,6 +216,11 @@ impl LessonState {
                 self.write_address();
                 return false;
             }
+            Message::Timer(Timer::Question) => {
+                self.presenter.settle();
+                return false;
+            }
+            Message::QuestionsLoaded(questions) => self.ending.receive(questions),
             Message::Resized { has_room } => return self.stage_view.set_has_room(has_room),
             Message::FullScreenChanged => self.request_presenting(Request::ScreenChanged),
             Message::SpeakerConnected => self.set_presenting(true),

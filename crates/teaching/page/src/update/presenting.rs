@@ -3,17 +3,47 @@
 use faultline_reader::walkthrough::{Onward, Request};
 
 use crate::door::Door;
-use crate::keys::Press;
+use crate::keys::{Mode, Press};
 use crate::{Control, Effect, LessonState};
 
 impl LessonState {
+    /// What the keys mean now, with letter keys or without.
+    pub fn key_mode(&self, has_letters: bool) -> Mode {
+        let has_ballots = self.walkthrough.shown_vote(self.session()).is_some();
+        Mode {
+            has_letters,
+            has_vote: has_ballots || self.is_voting() || self.shows_ending(),
+            has_remote: self.is_presenting() || self.presenter.is_interrupted(),
+            has_steps: self.is_presenting() && !self.content.is_playground(),
+        }
+    }
+
     pub(super) fn request_presenting(&mut self, request: Request) {
         let screens = self.environment.screens;
         let is_presenting = screens.is_presenting_after(request, self.is_presenting());
         if is_presenting && matches!(request, Request::Toggle) {
             self.emit(Effect::EnterFullScreen);
         }
+        if self.is_presenting() && !is_presenting && !matches!(request, Request::Toggle) {
+            // A learner's ending would open instead, with the presenter's own results in it.
+            if self.shows_ending() {
+                return;
+            }
+            self.presenter.set_interrupted(true);
+        }
         self.set_presenting(is_presenting);
+    }
+
+    pub(super) fn resume_presenting(&mut self) {
+        self.emit(Effect::EnterFullScreen);
+        self.set_presenting(true);
+    }
+
+    pub(super) fn blank_screen(&mut self) {
+        if !self.is_presenting() {
+            self.resume_presenting();
+        }
+        self.presenter.set_blank(true);
     }
 
     pub(super) fn set_presenting(&mut self, is_presenting: bool) {
@@ -21,6 +51,10 @@ impl LessonState {
             return;
         }
         self.walkthrough.presenting = is_presenting;
+        self.presenter.set_blank(false);
+        if is_presenting {
+            self.presenter.set_interrupted(false);
+        }
         // That is for the speaker alone.
         self.panels.close_if(|door| door == Door::Why);
         self.emit(Effect::Present(is_presenting));
@@ -30,7 +64,7 @@ impl LessonState {
     pub(super) fn press_from_speaker(&mut self, press: Press) {
         match press {
             // A browser gives the whole screen only for a key in the window itself.
-            Press::Present => self.set_presenting(true),
+            Press::Present | Press::Resume => self.set_presenting(true),
             Press::Share | Press::Speaker => {}
             // As a message, so that a goal hears of it first.
             press => self.inbox.push_back(press.into()),
@@ -76,7 +110,17 @@ impl LessonState {
         self.emit(Effect::Focus(Control::Page));
     }
 
+    pub(super) fn recount(&mut self) {
+        if self.is_voting() {
+            self.walkthrough.close_vote();
+        }
+        self.begin_vote();
+    }
+
     pub(super) fn count_hand(&mut self, choice: usize, change: i32) {
+        if !self.is_voting() {
+            return;
+        }
         let session = self.playback.session();
         if let Some((words, hands)) = self.walkthrough.count(session, choice, change) {
             self.status.announce(format!("{words}: {hands}"));
@@ -93,6 +137,9 @@ impl LessonState {
 
     /// Sets a choice's count to one that was typed.
     pub(super) fn set_hands(&mut self, choice: usize, hands: u16) {
+        if !self.is_voting() {
+            return;
+        }
         let session = self.playback.session();
         self.walkthrough.count(session, choice, i32::MIN);
         self.walkthrough.count(session, choice, hands.into());

@@ -5,6 +5,7 @@ use faultline_run::Panes;
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_sim::Time;
+use faultline_view::Selection;
 
 use crate::activity::Entry;
 use crate::door::Door;
@@ -98,8 +99,11 @@ impl LessonState {
             Press::Close => self.escape(),
 
             Press::Present => self.request_presenting(Request::Toggle),
+            Press::Resume => self.resume_presenting(),
+            Press::Blank => self.blank_screen(),
             Press::Speaker => self.emit(Effect::OpenSpeakerView),
             Press::Vote => self.begin_vote(),
+            Press::Recount => self.recount(),
             Press::Hand(choice, change) => self.count_hand(choice, change),
             Press::Hands(choice, hands) => self.set_hands(choice, hands),
             Press::Solve => self.demonstrate_solution(),
@@ -128,7 +132,7 @@ impl LessonState {
 
     fn undo_or_redo(&mut self, change: fn(&mut Session) -> bool, done: &str, nothing: &str) {
         // It might lead to the answer, and lose the hands.
-        if self.walkthrough.is_voting(self.session()) {
+        if self.walkthrough.is_voting(self.session()) && !self.is_off_script() {
             return;
         }
         let step = self.session().step_index();
@@ -144,7 +148,11 @@ impl LessonState {
     fn compare(&mut self) {
         self.playback.pause();
         let last = self.session().pane_count() - 1;
-        let pane = self.selection.selected().pane.min(last);
+        let selected = self.selection.selected();
+        let pane = match selected.what {
+            Selection::None => self.stage_view.followed(self.session()),
+            _ => selected.pane.min(last),
+        };
         self.try_change(|session| session.fork(pane));
         // The next thing that a reader wants is to change something in one of them.
         self.selection.set_target(Panes::Only(1));

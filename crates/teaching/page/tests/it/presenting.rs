@@ -99,7 +99,7 @@ fn the_speaker_drives_and_alone_knows_the_answer() {
     }
     assert_says(tab.rest().preface(), "The answer was “Three”.");
     assert!(tab.effects.contains(&Effect::UpdateSpeakerView));
-    assert_eq!(tab.state.cue(false).place.0, 2);
+    assert_says(tab.state.cue(false).place, "Step 3 of");
 
     tab.send(Message::SpeakerPress(Press::Toggle(0)));
     assert_says(

@@ -27,6 +27,18 @@ enum MainAction {
     Elect(String),
 }
 
+/// What a remote control does, which cannot make moves.
+enum RemoteAction {
+    /// Hurries the solution along.
+    Hurry,
+    /// Answers one decision with this command, so that the room can think about the next.
+    Answer(String),
+    ShowSolution,
+    Leave,
+    /// Whatever the black button does.
+    Main,
+}
+
 impl ActiveGoal {
     pub(in crate::goal) fn handle(
         &mut self,
@@ -80,8 +92,15 @@ impl ActiveGoal {
         let kind = self.goal.kind();
         match press {
             Press::Advance if page.is_presenting() => self.advance_by_remote(page),
+            Press::Onward if page.is_presenting() && self.decision().is_some() => {
+                self.advance_by_remote(page)
+            }
             Press::Onward | Press::Advance => self.go_onward(page),
             Press::Vote => self.begin_vote(page),
+            Press::Recount => {
+                self.close_vote();
+                self.begin_vote(page);
+            }
             Press::Hand(choice, change) => {
                 self.count(page, choice, |hands| hands.saturating_add_signed(change));
                 page.refocus_after_hand();
@@ -202,21 +221,52 @@ impl ActiveGoal {
         }
     }
 
-    /// A remote control cannot make moves. Where the black button would wait for one or go round in
-    /// a circle, it shows the solution, and then hurries that along.
+    fn remote_action(&self, page: &LessonState) -> RemoteAction {
+        let is_decision = self.goal.kind() == Kind::Decide;
+        let is_lost = self.board.verdict.is_some() && !self.board.is_won();
+        let is_stuck = match self.main_action(page) {
+            MainAction::StopShowing => return RemoteAction::Hurry,
+            MainAction::Choose => true,
+            // An attempt without a move could only be lost.
+            MainAction::Run(_) if self.is_untouched && !is_decision => true,
+            _ => is_lost,
+        };
+        let can_show = !self.goal.solution.is_empty() && self.author != Author::Solution;
+        match self.next_answer() {
+            _ if !is_stuck => RemoteAction::Main,
+            Some(offer) => RemoteAction::Answer(offer.command.clone()),
+            // Every decision has had its feedback already.
+            None if can_show && !is_decision => RemoteAction::ShowSolution,
+            None => RemoteAction::Leave,
+        }
+    }
+
+    /// What the remote control does next, for the speaker view's black button.
+    pub(in crate::goal) fn remote_button(&self, page: &LessonState) -> String {
+        let label = match self.remote_action(page) {
+            RemoteAction::Hurry => "Skip ahead",
+            RemoteAction::Answer(_) => "Show the answer",
+            RemoteAction::ShowSolution => "Show the solution",
+            RemoteAction::Leave => "Continue",
+            RemoteAction::Main => return self.main_button(page),
+        };
+        label.to_owned()
+    }
+
     fn advance_by_remote(&mut self, page: &mut LessonState) {
         if self.is_busy(page) || self.is_verdict_new() {
             return;
         }
-        let is_lost = self.board.verdict.is_some() && !self.board.is_won();
-        let is_stuck = is_lost || matches!(self.main_action(page), MainAction::Choose);
-        let can_show = !self.goal.solution.is_empty() && self.author != Author::Solution;
-        match self.play.is_following() {
-            true if page.playback.is_playing() => skip_ahead(page),
-            true => self.continue_showing(page),
-            false if !is_stuck => self.go_onward(page),
-            false if can_show => self.show_solution(page),
-            false => self.leave(page),
+        match self.remote_action(page) {
+            RemoteAction::Hurry if page.playback.is_playing() => skip_ahead(page),
+            RemoteAction::Hurry => self.continue_showing(page),
+            RemoteAction::Answer(command) => {
+                self.act(page, Input::Move(command));
+                self.note_solution_shown(page);
+            }
+            RemoteAction::ShowSolution => self.show_solution(page),
+            RemoteAction::Leave => self.leave(page),
+            RemoteAction::Main => self.go_onward(page),
         }
     }
 
@@ -269,6 +319,10 @@ impl ActiveGoal {
         }
         self.act(page, Input::Restart);
         self.play.follow(&self.goal.solution);
+        self.note_solution_shown(page);
+    }
+
+    fn note_solution_shown(&mut self, page: &mut LessonState) {
         (self.author, self.shows_hint) = (Author::Solution, false);
         self.save_result(page, GoalResult::Shown);
         self.records

@@ -1,6 +1,6 @@
 //! A goal's decision put to the room. The answer with the most hands is played.
 
-use faultline_goals::Kind;
+use faultline_goals::{Kind, Offer};
 
 use super::ActiveGoal;
 use crate::{Control, Effect, LessonState};
@@ -16,12 +16,35 @@ impl ActiveGoal {
         !self.hands.is_empty()
     }
 
+    /// While a decision is due, the hands that have been counted for it.
+    pub(in crate::goal) fn decision(&self) -> Option<Vec<u32>> {
+        let asks = matches!(self.goal.kind(), Kind::Decide | Kind::Diagnose);
+        let is_due = asks && !self.board.offers.is_empty() && !self.play.is_following();
+        is_due.then(|| self.hands.clone())
+    }
+
+    pub(in crate::goal) fn can_vote(&self) -> bool {
+        self.goal.kind() == Kind::Decide && self.decision().is_some()
+    }
+
+    /// What the solution chooses in the decision that is due.
+    pub(in crate::goal) fn next_answer(&self) -> Option<&Offer> {
+        let command = self
+            .goal
+            .solution
+            .get(self.board.moves)
+            .filter(|_| self.can_vote())?;
+        self.board
+            .offers
+            .iter()
+            .find(|offer| offer.command == *command)
+    }
+
     pub(super) fn begin_vote(&mut self, page: &mut LessonState) {
-        let choices = self.board.offers.len();
-        if self.goal.kind() != Kind::Decide || choices == 0 || self.play.is_following() {
+        if !self.can_vote() {
             return page.status.refuse("Votes cannot be counted here.");
         }
-        self.hands.resize(choices, 0);
+        self.hands.resize(self.board.offers.len(), 0);
         page.status.clear_refusal();
         page.emit(Effect::Focus(Control::Page));
     }

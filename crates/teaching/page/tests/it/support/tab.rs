@@ -14,7 +14,7 @@ use faultline_page::activity::Activity;
 use faultline_page::goal::{ActiveGoal, GoalMessage, LessonGoals};
 use faultline_page::incident::IncidentConsole;
 use faultline_page::intent::{Intent, Selected};
-use faultline_page::keys::{self, Press};
+use faultline_page::keys::{Key, Keyboard, Press};
 use faultline_page::link::{self, LinkContents};
 use faultline_page::narration::{MainButton, Narration, Preface, Text};
 use faultline_page::opening::{Extras, Opening, first_run};
@@ -44,6 +44,9 @@ pub struct Tab {
     /// When each running timer is due.
     timers: Vec<(Timer, u32)>,
     now_ms: u32,
+    keyboard: Keyboard,
+    /// When the last key went down. Keys have a clock of their own, so that no frame need pass.
+    key_ms: f64,
 }
 
 /// What the page's loader makes of an address.
@@ -171,6 +174,8 @@ impl Tab {
             pending: VecDeque::new(),
             timers: Vec::new(),
             now_ms: 0,
+            keyboard: Keyboard::default(),
+            key_ms: 0.0,
         };
         tab.perform(effects);
         tab
@@ -205,6 +210,7 @@ impl Tab {
                 Effect::Record
                 | Effect::LoadGoals
                 | Effect::LoadIncident
+                | Effect::LoadQuestions
                 | Effect::DecodeFeedback(_) => self.pending.push_back(effect),
                 _ => {}
             }
@@ -226,6 +232,11 @@ impl Tab {
             Effect::DecodeFeedback(code) => {
                 let feedback = Feedback::from_link(&code).unwrap();
                 self.send(Message::Graded(code, Box::new(feedback)));
+            }
+            Effect::LoadQuestions => {
+                let questions =
+                    (!self.is_offline).then(|| questions_of(&FILES, self.state.lesson()));
+                self.send(Message::QuestionsLoaded(questions));
             }
             download => {
                 let activity = (!self.is_offline).then(|| self.download(&download));
@@ -306,11 +317,27 @@ impl Tab {
     /// Presses keys, by the names that browsers give them, with spaces between.
     pub fn press(&mut self, names: &str) -> &mut Self {
         for name in names.split(' ') {
-            let hand = keys::hand(&format!("Digit{name}"), false);
-            let hand = hand.filter(|_| self.state.is_voting());
-            self.send(hand.or(keys::meaning(name)).unwrap());
+            self.key_down(name, 1_000.0, false);
         }
         self
+    }
+
+    /// A key such as `a`, `Space` or `Shift+F5` goes down, or repeats, so long after the last one.
+    pub fn key_down(&mut self, name: &str, after_ms: f64, is_held: bool) -> &mut Self {
+        self.key_ms += after_ms;
+        let bare = name.trim_start_matches("Shift+");
+        let key = Key {
+            name: bare.replace("Space", " "),
+            code: format!("Digit{bare}"),
+            has_shift: bare != name,
+            is_held,
+            at_ms: self.key_ms,
+        };
+        let mode = self.state.key_mode(self.environment.has_letter_keys);
+        match mode.meaning(&key) {
+            Some(press) if self.keyboard.accepts(&key, press, mode) => self.send(press),
+            _ => self,
+        }
     }
 
     /// Clicks a node or a message on the stage. Only a message's name has a full stop.

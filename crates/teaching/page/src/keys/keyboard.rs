@@ -1,0 +1,92 @@
+//! From a key to a [`Press`]: what it means at the moment, and whether it was meant at all.
+
+use super::{Press, REMOTE_KEYS, look_up, meaning};
+
+/// A second press within this time is a bouncing button or a nervous thumb.
+const DOUBLE_PRESS_MS: f64 = 350.0;
+
+/// A key that has gone down.
+#[derive(Clone, Debug, Default)]
+pub struct Key {
+    /// The name that the browser reports.
+    pub name: String,
+    /// Its place on the keyboard, such as `Digit1`.
+    pub code: String,
+    /// Shift is down too.
+    pub has_shift: bool,
+    /// It is repeating, because it has not been released.
+    pub is_held: bool,
+    /// When it went down, which on a busy page is well before it is handled.
+    pub at_ms: f64,
+}
+
+/// What the meaning of a key depends on.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Mode {
+    /// Single letters, digits and signs mean something.
+    pub has_letters: bool,
+    /// A vote is on the screen, so digits open no panels.
+    pub has_vote: bool,
+    /// Keys may come from a remote control.
+    pub has_remote: bool,
+    /// There are steps for its arrows to go through.
+    pub has_steps: bool,
+}
+
+impl Mode {
+    /// What a key means.
+    pub fn meaning(self, key: &Key) -> Option<Press> {
+        let is_sign = key.name.chars().count() == 1 && key.name != " ";
+        if is_sign && !self.has_letters {
+            return None;
+        }
+        if let Some(hand) = hand(key).filter(|_| self.has_vote) {
+            return Some(hand);
+        }
+        let remote = look_up(REMOTE_KEYS, &key.name).filter(|press| match press {
+            Press::Resume => true,
+            // French keyboards need Shift for a full stop.
+            Press::Blank => !key.has_shift || key.name == ".",
+            _ => !key.has_shift && self.has_steps,
+        });
+        match remote.filter(|_| self.has_remote).or(meaning(&key.name))? {
+            Press::Vote if key.has_shift => Some(Press::Recount),
+            press => Some(press),
+        }
+    }
+}
+
+/// It goes by the key's code, because with Shift each keyboard has other signs there.
+fn hand(key: &Key) -> Option<Press> {
+    let digit = key
+        .code
+        .trim_start_matches("Digit")
+        .trim_start_matches("Numpad");
+    let choice = digit.parse::<usize>().ok()?.checked_sub(1)?;
+    Some(Press::Hand(choice, if key.has_shift { -1 } else { 1 }))
+}
+
+/// The recent keys of one window.
+#[derive(Debug, Default)]
+pub struct Keyboard {
+    last: Option<(Press, f64)>,
+}
+
+impl Keyboard {
+    /// Whether a press counts. Before a class, a key that is held or pressed twice acts only once.
+    pub fn accepts(&mut self, key: &Key, press: Press, mode: Mode) -> bool {
+        use Press::{Advance, Back, Backward, Blank, Close, Forward, Onward};
+        if !(mode.has_remote || mode.has_vote) || matches!(press, Forward | Back) {
+            return true;
+        }
+        let is_again =
+            |(last, at_ms): (Press, f64)| last == press && key.at_ms - at_ms < DOUBLE_PRESS_MS;
+        let is_double = matches!(press, Advance | Backward | Blank | Close | Onward)
+            && self.last.is_some_and(is_again);
+        if key.is_held || is_double {
+            return false;
+        }
+        self.last = Some((press, key.at_ms));
+        true
+    }
+}

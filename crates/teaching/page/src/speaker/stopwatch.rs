@@ -1,0 +1,43 @@
+//! How long a lesson has been presented for.
+
+/// It goes by the wall clock, so that it can be saved and go on after a reload.
+#[derive(Debug, Default)]
+pub struct Stopwatch {
+    lesson: String,
+    begun_ms: u64,
+}
+
+impl Stopwatch {
+    /// Reads what [`Self::saved`] wrote.
+    pub fn resume(saved: &str) -> Option<Self> {
+        let (begun_ms, lesson) = saved.split_once(' ')?;
+        Some(Self {
+            lesson: lesson.to_owned(),
+            begun_ms: begun_ms.parse().ok()?,
+        })
+    }
+
+    /// As a line of text.
+    pub fn saved(&self) -> String {
+        format!("{} {}", self.begun_ms, self.lesson)
+    }
+
+    /// Starts again if this is another lesson, and returns whether it is.
+    pub fn follow(&mut self, lesson: &str, now_ms: u64) -> bool {
+        let is_new = self.lesson != lesson;
+        if is_new {
+            (self.lesson, self.begun_ms) = (lesson.to_owned(), now_ms);
+        }
+        is_new
+    }
+
+    /// Starts again.
+    pub fn reset(&mut self, now_ms: u64) {
+        self.begun_ms = now_ms;
+    }
+
+    /// The whole seconds since it started.
+    pub fn seconds(&self, now_ms: u64) -> u64 {
+        now_ms.saturating_sub(self.begun_ms) / 1_000
+    }
+}

@@ -1,0 +1,71 @@
+//! What presenter mode remembers between two keys.
+
+/// Something that the room needs time to read.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Stop {
+    /// The question of the step at an index.
+    Question(usize),
+    /// A goal's decision.
+    Decision,
+    /// The result of a vote.
+    Result,
+    /// The closing question at an index.
+    Closing(usize),
+}
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct Presenter {
+    is_blank: bool,
+    is_interrupted: bool,
+    stop: Option<Stop>,
+    is_stop_new: bool,
+    note: Option<&'static str>,
+}
+
+impl Presenter {
+    /// Whether the projected screen is black.
+    pub fn is_blank(&self) -> bool {
+        self.is_blank
+    }
+
+    /// Why the last key did nothing.
+    pub fn note(&self) -> Option<&'static str> {
+        self.note
+    }
+
+    /// Whether Escape has ended presenter mode. A remote's start button sends that and F5 in turn.
+    pub(crate) fn is_interrupted(&self) -> bool {
+        self.is_interrupted
+    }
+
+    pub(crate) fn is_stop_new(&self) -> bool {
+        self.is_stop_new
+    }
+
+    pub(crate) fn set_blank(&mut self, is_blank: bool) {
+        self.is_blank = is_blank;
+    }
+
+    pub(crate) fn set_interrupted(&mut self, is_interrupted: bool) {
+        self.is_interrupted = is_interrupted;
+    }
+
+    pub(crate) fn set_note(&mut self, note: Option<&'static str>) {
+        self.note = note;
+    }
+
+    /// Returns whether the stop has just appeared before a room.
+    pub(crate) fn arrive(&mut self, stop: Option<Stop>, is_presenting: bool) -> bool {
+        if std::mem::replace(&mut self.stop, stop) == stop {
+            return false;
+        }
+        self.is_stop_new = stop.is_some() && is_presenting;
+        self.is_stop_new
+    }
+
+    /// The presenter has seen the stop by now.
+    pub(crate) fn settle(&mut self) {
+        self.is_stop_new = false;
+    }
+}

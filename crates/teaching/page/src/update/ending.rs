@@ -1,0 +1,62 @@
+//! Leading a room through the closing questions and the recap.
+
+use crate::keys::Press;
+use crate::state::{Modal, Slide};
+use crate::{Control, Effect, LessonState};
+
+impl LessonState {
+    /// What a room sees in place of a learner's closing questions and recap.
+    pub fn slide(&self) -> Option<Slide> {
+        self.shows_ending().then(|| self.ending.slide())
+    }
+
+    pub(crate) fn shows_ending(&self) -> bool {
+        self.is_presenting() && self.panels.modal() == Some(Modal::Recap)
+    }
+
+    pub(super) fn load_ending_if_wanted(&mut self) {
+        let has_questions = !self.content.extras().questions.is_empty();
+        if self.shows_ending() && has_questions && self.ending.request() {
+            self.emit(Effect::LoadQuestions);
+        }
+    }
+
+    /// Returns whether the press is dealt with. None may change the run behind the slide.
+    pub(super) fn press_in_ending(&mut self, press: Press) -> bool {
+        let is_recap = matches!(self.ending.slide(), Slide::Recap { .. });
+        match press {
+            Press::Onward | Press::Advance if is_recap => {
+                self.tell_presenter("This is the end of the lesson.");
+            }
+            Press::Onward | Press::Advance => self.ending.go_onward(),
+            Press::End => self.ending.skip_questions(),
+            Press::Backward if self.ending.go_backward() => {}
+            // The ending keeps its place and its hands for when it is opened again.
+            Press::Backward | Press::Close => {
+                self.panels.set_modal(None);
+                self.emit(Effect::Focus(Control::Page));
+            }
+            Press::Vote => _ = self.ending.vote(),
+            Press::Recount => self.ending.vote().unwrap_or_default().fill(0),
+            Press::Hand(choice, change) => {
+                self.count_closing(choice, |hands| hands.saturating_add_signed(change));
+            }
+            Press::Hands(choice, hands) => self.count_closing(choice, |_| hands.into()),
+            Press::Blank
+            | Press::Help
+            | Press::NextLesson
+            | Press::Present
+            | Press::Resume
+            | Press::Speaker
+            | Press::Theme => return false,
+            _ => {}
+        }
+        true
+    }
+
+    fn count_closing(&mut self, choice: usize, change: impl Fn(u32) -> u32) {
+        if let Some(hands) = self.ending.vote().and_then(|all| all.get_mut(choice)) {
+            *hands = change(*hands);
+        }
+    }
+}

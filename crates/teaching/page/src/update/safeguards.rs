@@ -1,0 +1,155 @@
+//! Before a room, a slip of the thumb must not reveal an answer or lose a vote. Every press passes
+//! through here before a goal or the lesson hears of it.
+
+use faultline_reader::walkthrough::Onward;
+use faultline_sim::Time;
+
+use crate::keys::Press;
+use crate::state::{LeadIn, Stop};
+use crate::{Effect, LessonState, Message, Timer};
+
+/// A press this soon after a question appears was meant to skip what was playing before it.
+const SETTLE_MS: u32 = 800;
+
+const KEEPS_ANSWER: &str = "That could give the answer away. Page ↓ continues.";
+const KEEPS_VOTES: &str = "That would lose the votes. Page ↓ continues, and Shift+A clears them.";
+
+impl LessonState {
+    /// Returns the message, unless it is withheld or has been dealt with.
+    pub(super) fn safeguard(&mut self, message: Message) -> Option<Message> {
+        let Message::Press(press) = message else {
+            return Some(message);
+        };
+        self.presenter.set_note(None);
+        let is_taken = self.is_presenting() && self.takes_before_room(press);
+        (!is_taken).then_some(message)
+    }
+
+    fn takes_before_room(&mut self, press: Press) -> bool {
+        use Press::{Advance, Backward, Close, Compare, Join, Onward, Play, Redo, Solve, Undo};
+        if self.presenter.is_blank() {
+            // Nobody could see what the key did, so it only brings the picture back.
+            self.presenter.set_blank(false);
+            return true;
+        }
+        let leads_on = matches!(press, Advance | Onward);
+        if leads_on && self.presenter.is_stop_new() {
+            return true;
+        }
+        self.presenter.settle();
+        if self.shows_ending() {
+            return self.press_in_ending(press);
+        }
+        let stop = self.stop();
+        match press {
+            Backward | Solve | Undo if self.has_hands() => self.tell_presenter(KEEPS_VOTES),
+            Close if self.has_hands() && !self.has_something_open() => {
+                self.tell_presenter(KEEPS_VOTES)
+            }
+            Compare | Join | Redo if stop.is_some() => self.tell_presenter(KEEPS_ANSWER),
+            Undo if stop.is_some() && !self.activity.has_stage() => {
+                self.tell_presenter(KEEPS_ANSWER)
+            }
+            Play if stop == Some(Stop::Decision) => self.tell_presenter(KEEPS_ANSWER),
+            // The room has yet to see what the first question is about.
+            _ if leads_on
+                && self.lead_in == LeadIn::Playing
+                && self.walkthrough.awaits_answer(self.session()) =>
+            {
+                self.playback
+                    .seek(Time::from_nanos(self.lesson().opening.at));
+            }
+            _ => return self.moves_within_horizon(press),
+        }
+        true
+    }
+
+    /// Takes the presses that could move time past the [horizon](Self::horizon).
+    fn moves_within_horizon(&mut self, press: Press) -> bool {
+        use Press::{End, Extend, Forward, Next, Play};
+        let moves = matches!(press, End | Extend | Forward | Next)
+            || press == Play && !self.playback.is_playing();
+        let Some(horizon) = moves.then(|| self.horizon()).flatten() else {
+            return false;
+        };
+        match press {
+            _ if self.session().now() >= horizon => self.tell_presenter(KEEPS_ANSWER),
+            Play => {
+                self.close_popover();
+                self.stage_view.set_live(true);
+                self.playback.play_until(horizon);
+            }
+            End => self.playback.seek(horizon),
+            Forward => {
+                self.playback.step(true);
+                if self.session().now() > horizon {
+                    self.playback.seek(horizon);
+                }
+            }
+            _ => self.tell_presenter(KEEPS_ANSWER),
+        }
+        true
+    }
+
+    /// The time after which the run on the stage may answer a question that is still to be asked.
+    fn horizon(&self) -> Option<Time> {
+        if self.activity.has_stage() || !self.is_narrated() {
+            return None;
+        }
+        if let Onward::Skip(until) = self.walkthrough.onward(self.session()) {
+            return Some(until);
+        }
+        let (lesson, current) = (self.lesson(), self.session().step_index());
+        for (index, step) in lesson.steps.iter().enumerate().skip(current) {
+            if !step.options.is_empty() {
+                return Some(Time::from_nanos(lesson.moment(index).at));
+            }
+            if step.by_code || step.action.run.is_some() || !step.action.from.is_empty() {
+                break;
+            }
+        }
+        None
+    }
+
+    fn stop(&self) -> Option<Stop> {
+        let (walkthrough, session) = (&self.walkthrough, self.session());
+        if self.shows_ending() {
+            self.ending.open_question().map(Stop::Closing)
+        } else if self.activity.has_stage() {
+            self.activity.decision().map(|_| Stop::Decision)
+        } else if walkthrough.shows_bars(session) {
+            Some(Stop::Result)
+        } else {
+            let asks = !session.current_step()?.options.is_empty();
+            let is_moving = walkthrough.is_playing() || self.is_leading_in();
+            (asks && !is_moving && self.is_narrated()).then(|| Stop::Question(session.step_index()))
+        }
+    }
+
+    pub(super) fn watch_for_stop(&mut self) {
+        if self.presenter.arrive(self.stop(), self.is_presenting()) {
+            self.emit(Effect::StartTimer(Timer::Question, SETTLE_MS));
+        }
+    }
+
+    /// Whether hands have been counted in a vote whose result is still to come.
+    fn has_hands(&self) -> bool {
+        match self.walkthrough.shown_vote(self.session()) {
+            _ if self.is_off_script() => false,
+            Some((vote, None)) => vote.choices.iter().any(|(_, hands)| *hands > 0),
+            _ => self
+                .activity
+                .decision()
+                .is_some_and(|hands| hands.iter().any(|one| *one > 0)),
+        }
+    }
+
+    fn has_something_open(&self) -> bool {
+        self.selection.is_engaged() || self.panels.open().is_some()
+    }
+
+    pub(super) fn tell_presenter(&mut self, note: &'static str) {
+        self.presenter.set_note(Some(note));
+        self.status.announce(note);
+    }
+}

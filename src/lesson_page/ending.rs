@@ -1,0 +1,92 @@
+//! The end of a lesson on a projector: one closing question at a time, then the recap.
+
+use faultline_exports::html::unbroken;
+use faultline_page::state::{ClosingQuestion, Slide};
+use yew::prelude::*;
+
+use super::vote;
+use crate::app::el::{El, button_of, el};
+use crate::app::{dom, outline};
+use crate::content::LessonRef;
+use crate::workspace::keys::Press;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    pub lesson: LessonRef,
+    pub slide: Slide,
+    pub on_press: Callback<Press>,
+}
+
+pub fn content(props: Props) -> Html {
+    html! { <Ending ..props /> }
+}
+
+#[component]
+fn Ending(props: &Props) -> Html {
+    let shown = match &props.slide {
+        Slide::Question(one) => Some((one.place, one.has_vote, one.answer.is_some())),
+        _ => None,
+    };
+    // On a button or a link, Enter and Space would press that.
+    use_effect_with(shown, |_| dom::focus("slide"));
+    let redraw = use_force_update();
+    use_effect_with((), move |()| {
+        // The recap's links to goals and to the next lesson are made from it.
+        wasm_bindgen_futures::spawn_local(async move {
+            if outline::load().await.is_ok() {
+                redraw.force_update();
+            }
+        });
+    });
+    let slide = el("div").id("slide").set("tabindex", "-1");
+    match &props.slide {
+        Slide::Loading => slide.child(el("p").class("loading").text("Loading\u{2026}")),
+        Slide::Question(one) => slide.child(question(one, &props.on_press)),
+        Slide::Recap { lacks_questions } => {
+            let words = "The questions did not load. Check your connection, then go back a step to try again.";
+            slide
+                .child_some(lacks_questions.then(|| el("p").set("role", "alert").text(words)))
+                .child(crate::app::prose::blocks(&props.lesson.0.remember))
+        }
+    }
+    .into()
+}
+
+fn question(question: &ClosingQuestion, on_press: &Callback<Press>) -> El {
+    let right = question.answer.as_ref().map(|(right, _)| *right);
+    let option = |(index, (words, _)): (usize, &(String, u32))| {
+        let is_right = right == Some(index);
+        el("li")
+            .class_if("ballot", is_right, "right")
+            .child(el("b").text(unbroken(words)))
+            .child_some(is_right.then(|| el("span").text("\u{2713}")))
+    };
+    let options = match question.tally() {
+        Some(tally) => vote::view(&tally, on_press),
+        None => el("ol")
+            .class("vote")
+            .children(question.choices.iter().enumerate().map(option)),
+    };
+    let why = question.answer.as_ref().map(|(_, why)| unbroken(why));
+    let button = |class, words: &'static str, press: Press| {
+        button_of(class, words).on_click(on_press.reform(move |_| press))
+    };
+    let buttons = el("div")
+        .class("row")
+        .child(button("black", question.main_button(), Press::Advance))
+        .child(button("btn", "Ask the room (A)", Press::Vote).flag("hidden", !question.can_vote()))
+        .child(el("span").class("space"))
+        .child(
+            el("span")
+                .class("muted")
+                .id("slide-place")
+                .text(question.caption()),
+        )
+        .child(button("btn quiet", "Skip to the recap", Press::End));
+    el("div").class("closing").children([
+        el("h3").text(unbroken(&question.ask)),
+        options,
+        el("p").set("role", "status").text(why.unwrap_or_default()),
+        buttons,
+    ])
+}

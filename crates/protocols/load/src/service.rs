@@ -10,6 +10,7 @@ mod client;
 mod commands;
 mod console;
 mod events;
+mod figures;
 mod load;
 mod mechanism;
 mod picture;
@@ -43,7 +44,7 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use crate::recorders::Rates;
+use crate::recorders::{Count, Rates};
 use balancer::Balancer;
 use client::Client;
 use commands::{COMMANDS, SERVERS_MAX};
@@ -137,6 +138,8 @@ pub struct Service {
     load: Load,
     /// Successful requests, second by second.
     succeeded: Rates<1>,
+    throughputs: Sampled<f64>,
+    timeouts: Count,
     roster: events::Roster,
     journal: Journal,
 }
@@ -243,6 +246,8 @@ impl Service {
             by_hand: None,
             load: Load::new(),
             succeeded: Rates::new(Span::from_secs(1), 1),
+            throughputs: Sampled::new(LATENCIES_EVERY),
+            timeouts: Count::default(),
             roster: events::Roster::default(),
             journal: Journal::default(),
         };
@@ -266,16 +271,19 @@ impl Service {
 
     /// Answers a second in the moving window.
     fn throughput(&self, now: Time) -> f64 {
-        let window = self.settings.window.as_secs_f64().min(now.as_secs_f64());
-        match f64::from(self.answers.counts(now, 1)[0]) {
-            0.0 => 0.0,
-            answers => answers / window,
-        }
+        per_second(&self.answers, self.settings.window, now)
     }
 
     /// What the last request by hand was answered, if it was.
     fn last_reply(&self) -> Option<&Reply> {
         self.by_hand.as_ref()?.reply.as_ref()
+    }
+}
+
+fn per_second(answers: &Shares, window: Span, now: Time) -> f64 {
+    match f64::from(answers.counts(now, 1)[0]) {
+        0.0 => 0.0,
+        count => count / window.as_secs_f64().min(now.as_secs_f64()),
     }
 }
 
@@ -437,6 +445,9 @@ impl System for Service {
     fn on_line(&mut self, world: &World<Node>, _: NodeId, ended: &Ended) {
         events::on_ended(&mut self.journal, world, ended);
         let (now, latency) = (world.now(), ended.latency);
+        if ended.reply.is_none() {
+            self.timeouts.record(now, self.timeouts.value() + 1);
+        }
         let is_refused = ended
             .reply
             .as_ref()
@@ -500,6 +511,8 @@ impl System for Service {
         self.latest.record(now, || latencies.recent(now));
         self.load.record(world);
         self.succeeded.record(now, [world.counter("requests_ok")]);
+        self.throughputs
+            .record(now, || per_second(&self.answers, self.settings.window, now));
         self.roster.observe(&mut self.journal, world);
     }
 

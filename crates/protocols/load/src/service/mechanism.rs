@@ -6,13 +6,14 @@ mod calls;
 mod crowd;
 mod lanes;
 mod queue;
+mod readout;
 mod workers;
 
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::traffic::Discipline;
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
-use faultline_sim::{Flight, NodeId};
+use faultline_sim::{Flight, NodeId, Span};
 use faultline_view::display::Point;
 use faultline_view::mechanism::{Diagram, Pen, TextStyle};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
@@ -23,6 +24,7 @@ use super::settings::Pace;
 use super::{Member, Service, balancer as balancer_of, client};
 use balancer::Routing;
 use calls::Exchange;
+use readout::Readout;
 use workers::Workers;
 
 /// Up to this many servers each have a colour and, where they fit, a lane.
@@ -43,7 +45,11 @@ struct Lane {
     abandoned: u32,
     /// All of its requests, served or waiting.
     active: u32,
+    /// The most that it has had at once.
+    peak: u32,
     share: f32,
+    /// The median latency of its responses, while it is running.
+    latency: Option<Span>,
     /// None where the queue tells the whole story.
     workers: Option<Workers>,
     exchange: Option<Exchange>,
@@ -55,6 +61,7 @@ pub(super) struct Flow {
     /// How many servers there are, drawn or not.
     servers: usize,
     routing: Option<Routing>,
+    readout: Option<Readout>,
     is_fifo: bool,
     /// The client only makes the calls that a user asks for.
     by_hand: bool,
@@ -78,13 +85,20 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
             true => given_up(run, one).saturating_sub(one.active() - queued),
             false => 0,
         };
+        let latencies = run.system.of_server(one.id).filter(|_| is_few && !one.down);
+        let median_ms = latencies.and_then(|all| all.quantile(0.5));
         Lane {
             name: one.name.clone(),
-            tone: Tone::Series(if is_few { index as u8 % 6 } else { 0 }),
+            tone: match one.server.is_rejecting {
+                true => Tone::Bad,
+                false => Tone::Series(if is_few { index as u8 % 6 } else { 0 }),
+            },
             queued,
             abandoned,
             active: one.active(),
+            peak: one.server.peak,
             share: one.share as f32,
+            latency: median_ms.map(|ms| Span::from_millis(1).scaled(ms)),
             workers: shows_workers.then(|| Workers::of(run, one)),
             exchange: (by_hand && is_few).then(|| Exchange::with(run, one)),
         }
@@ -93,6 +107,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
         lanes: drawn.iter().enumerate().map(lane).collect(),
         servers: members.len(),
         routing: Routing::of(run, drawn),
+        readout: (settings.arrivals == Pace::Closed).then(|| Readout::of(run, drawn)),
         is_fifo,
         by_hand,
     };
@@ -196,7 +211,8 @@ fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNo
     let first = first.filter(|_| is_alone && lane.workers.is_none());
     let is_only = run.node_count() == settings.first_server().0 + 1;
     TopologyNode {
-        role: if is_only { "Server" } else { "" }.into(),
+        // A number would only raise the question of where the others are.
+        label: if is_only { "Server" } else { "" }.into(),
         tone: lane.tone,
         state: state.into(),
         filled: member.active() > 0,
@@ -211,6 +227,9 @@ impl Diagram for Flow {
         // The queues here also show which requests have timed out, so they replace the plain ones.
         let mut cluster = cluster.clone();
         cluster.nodes.iter_mut().for_each(|node| node.queue = None);
+        if !pen.shows("timeouts") {
+            cluster.nodes[0].caption = Label::default();
+        }
         // Health checks leave all at once, so they only show once they have fanned out.
         let shows_health = pen.shows("health") && self.servers <= LANES_MAX;
         cluster
@@ -226,11 +245,13 @@ impl Diagram for Flow {
     fn describe(&self) -> Vec<String> {
         let routing = self.routing.as_ref();
         let mut said = routing.map_or_else(Vec::new, |routing| routing.describe(&self.lanes));
+        said.extend(self.readout.as_ref().map(Readout::describe));
         if self.servers > LANES_MAX {
             let (drawn, longest) = (self.lanes.len(), self.most_active());
             said.push(format!(
-                "The busiest of {drawn} servers has {}.",
-                requests(longest)
+                "The busiest of {drawn} servers has {}, and the peak so far is {}.",
+                requests(longest),
+                self.peak()
             ));
             return said;
         }
@@ -242,7 +263,7 @@ impl Diagram for Flow {
                 self.queued_as()
             );
             if lane.abandoned > 0 {
-                sentence += &format!(" and {} timed out", lane.abandoned);
+                sentence += &format!(" and {} more timed out", lane.abandoned);
             }
             if routing.is_some() {
                 sentence += &format!(", and gets {:.0}% of the traffic", lane.share * 100.0);
@@ -259,7 +280,17 @@ impl Diagram for Flow {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        &["memory", "workers", "policy", "picks", "shares", "health"]
+        &[
+            "memory",
+            "workers",
+            "policy",
+            "picks",
+            "shares",
+            "health",
+            "timeouts",
+            "tail",
+            "throughput",
+        ]
     }
 }
 
@@ -267,6 +298,10 @@ impl Flow {
     /// What the requests in a queue are doing. Under processor sharing, none of them waits.
     fn queued_as(&self) -> &'static str {
         if self.is_fifo { "waiting" } else { "active" }
+    }
+
+    fn peak(&self) -> u32 {
+        self.lanes.iter().map(|lane| lane.peak).max().unwrap_or(0)
     }
 
     fn most_active(&self) -> u32 {

@@ -15,7 +15,7 @@ use super::load::FOLLOWED;
 use super::process::Ended;
 use super::questions::request;
 use super::settings::Pace;
-use super::{Member, Service, client, mechanism, members};
+use super::{Member, Service, client, figures, mechanism, members};
 use crate::charts::{self, failure_tone, over_time, stacked};
 
 /// Up to this many servers each have a row in the table. More are a crowd.
@@ -23,12 +23,11 @@ const ROWS_MAX: usize = 12;
 /// How many of the latest responses the table lists, and how many requests the chart shows.
 const ANSWERS_MAX: usize = 8;
 const BARS_MAX: usize = 5;
-/// The headline's throughput is the mean over this many seconds.
-const THROUGHPUT_SECONDS: usize = 3;
 
 pub(super) fn view(run: &Scene<Service>) -> View {
     let (arrivals, members) = (run.config().arrivals, members(run));
     let latency = || charts::latency(run, &run.system.latest, &run.system.latencies);
+    let mut legend = Block::default();
     let (headline, charts) = match (arrivals, &members[..]) {
         (Pace::None, _) => (answered(run), chart(latest_requests(run))),
         (Pace::Closed, [only]) => (median(run), stacked(slowdown(run, only), [latency()])),
@@ -36,17 +35,21 @@ pub(super) fn view(run: &Scene<Service>) -> View {
         (_, crowd) if crowd.len() > ROWS_MAX => {
             (peak(run, crowd), stacked(load(run, crowd), [latency()]))
         }
-        (_, few) => (tail(run), stacked(latency(), [load(run, few)])),
+        (_, few) if few.iter().any(|one| one.down) => (
+            lost(run),
+            stacked(timeouts(run), [latency(), load(run, few)]),
+        ),
+        (_, few) => {
+            legend = text("p95: only 1 request in 20 is slower.");
+            (tail(run), stacked(latency(), [load(run, few)]))
+        }
     };
     let [ok, sent] = ["requests_ok", "requests_sent"].map(|name| grouped(run.counter(name)));
     let brief = text(format!("{ok} of {sent} requests have succeeded."));
     let (cluster, flow) = mechanism::build(run, &members);
     View {
         headline,
-        legend: match arrivals {
-            Pace::Poisson | Pace::Even => text("p95: only 1 request in 20 is slower."),
-            Pace::Closed | Pace::None => text("Latency is the wait for a response."),
-        },
+        legend,
         stage: Picture::new(either([charts, brief])),
         cluster,
         mechanism: Mechanism::new(flow),
@@ -58,12 +61,21 @@ pub(super) fn view(run: &Scene<Service>) -> View {
     }
 }
 
-/// The median and the p95 latency of the whole run, in words.
-fn percentiles(run: &Scene<Service>) -> [String; 2] {
-    match run.system.latencies.percentiles() {
-        Some(all) => [all.p50, all.p95].map(seconds),
-        None => ["–", "–"].map(String::from),
-    }
+/// A large figure with its name, and a detail beneath. The text alternative adds the latency of the
+/// whole run, which the metrics report and lessons may quote.
+fn headline(run: &Scene<Service>, value: &str, name: &str, detail: &str) -> Block {
+    let whole = run.system.latencies.percentiles().map(|all| {
+        let [median, p95] = [all.p50, all.p95].map(seconds);
+        format!(". Over the whole run, the median latency is {median} and the p95 is {p95}")
+    });
+    figure(value)
+        .and(name)
+        .strong()
+        .and(format!("\n{detail}"))
+        .says(format!(
+            "{value} {name}, {detail}{}",
+            whole.unwrap_or_default()
+        ))
 }
 
 fn answered(run: &Scene<Service>) -> Block {
@@ -73,42 +85,41 @@ fn answered(run: &Scene<Service>) -> Block {
 }
 
 fn median(run: &Scene<Service>) -> Block {
-    let [median, _] = percentiles(run);
+    let [median, _] = figures::latencies(run);
     figure(median).and("latency")
 }
 
 fn tail(run: &Scene<Service>) -> Block {
-    let [median, p95] = percentiles(run);
+    let [median, p95] = figures::latencies(run);
     let timeouts = run.counter("timeouts");
-    let rest = match timeouts {
+    let detail = match timeouts {
         0 => format!("median {median}"),
         count => format!("{} timed out", grouped(count)),
     };
-    figure(p95)
-        .and("p95 latency")
-        .strong()
-        .and(" so\u{a0}far\n")
-        .and(rest)
-        .tone(failure_tone(timeouts > 0))
+    headline(run, &p95, "p95 latency", &detail).tone(failure_tone(timeouts > 0))
+}
+
+/// A crash costs too few requests for a percentile to show it reliably.
+fn lost(run: &Scene<Service>) -> Block {
+    let [lost, sent] = ["timeouts", "requests_sent"].map(|name| grouped(run.counter(name)));
+    headline(run, &lost, "timed out", &format!("of {sent} sent"))
 }
 
 fn peak(run: &Scene<Service>, members: &[Member]) -> Block {
-    let [_, p95] = percentiles(run);
+    let [_, p95] = figures::latencies(run);
     let peak = members.iter().map(|one| one.server.peak).max().unwrap_or(0);
-    figure(grouped(peak.into()))
-        .and("peak queue length")
-        .strong()
-        .and(format!("\np95 latency {p95}"))
+    headline(
+        run,
+        &grouped(peak.into()),
+        "peak queue length",
+        &format!("p95 latency {p95}"),
+    )
 }
 
 fn pace(run: &Scene<Service>) -> Block {
-    let [median, p95] = percentiles(run);
-    let throughput =
-        libm::round(run.system.succeeded.mean(0, THROUGHPUT_SECONDS, run.now())) as u64;
-    figure(grouped(throughput))
-        .and("requests/s")
-        .strong()
-        .and(format!("\nmedian latency {median}, p95 {p95}"))
+    let [median, p95] = figures::latencies(run);
+    let detail = format!("median latency {median}, p95 {p95}");
+    headline(run, &figures::throughput(run), "requests/s", &detail)
 }
 
 /// A server's colour, as in the mechanism.
@@ -142,22 +153,32 @@ fn load(run: &Scene<Service>, members: &[Member]) -> Chart {
 }
 
 fn throughput(run: &Scene<Service>) -> Chart {
-    let points = run.system.succeeded.line(0, run.now());
+    let (system, now) = (&run.system, run.now());
+    let mut average = system.throughputs.line(|sample| Some(*sample));
+    average.push((now.as_secs_f64(), system.throughput(now)));
     over_time(run, Axis::new("Throughput", "requests per second").whole())
-        .line(Line::new("", Tone::Series(0), points).area())
+        .line(Line::new("Each second", Tone::Muted, system.succeeded.line(0, now)).area())
+        .line(Line::new("Average", Tone::Series(0), average))
+}
+
+fn timeouts(run: &Scene<Service>) -> Chart {
+    let points = run.system.timeouts.line(run.now());
+    over_time(run, Axis::new("Timeouts", "so far").whole().including(2.0))
+        .line(Line::new("", Tone::Bad, points).steps().area())
 }
 
 /// How long a request takes beside the others of its batch, and the computing that it needs.
 fn slowdown(run: &Scene<Service>, only: &Member) -> Chart {
-    let settings = run.config();
-    let slowness = settings.slowness(only.server.load_factor(only.id, settings));
-    let (work, [median, _]) = (settings.work.scaled(slowness), percentiles(run));
+    let (work, [median, _]) = (figures::work(run, only), figures::latencies(run));
     Chart::new(Axis::new("", ""), Axis::new("Time per request", "seconds"))
         .row("Computing", Tone::Hair, work.as_secs_f64(), &seconds(work))
         .row(
             "Latency",
             tone(0),
-            run.system.percentiles().p50.as_secs_f64(),
+            figures::percentiles(run)
+                .unwrap_or_default()
+                .p50
+                .as_secs_f64(),
             &median,
         )
 }

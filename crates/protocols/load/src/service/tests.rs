@@ -8,6 +8,7 @@ use faultline_sim::Time;
 use super::{Service, members};
 use crate::testing::{expect_told, peak_and_last};
 
+mod figures;
 mod mechanism;
 
 fn run(set: &str, commands: &str, until: &str) -> Lab {

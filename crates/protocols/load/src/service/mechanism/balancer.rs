@@ -10,6 +10,9 @@ use crate::service::policy::{Policy, Worker};
 use crate::service::process::BALANCER;
 use crate::service::{Member, Service, balancer};
 
+/// This many picks of one server in a row are ringed when a lesson points to the picks.
+const CLUMP_MIN: usize = 3;
+
 /// The balancer's entry for one server.
 pub struct Entry {
     /// The figure that the policy goes by, if it has one.
@@ -158,9 +161,9 @@ impl Routing {
         let (head, rows) = within.inset(3.0, unit * 0.3).split_top(unit * 2.4);
         let names = ["Load balancer", "Balancer"];
         if !pen.shows("policy") || self.entries.is_empty() {
-            return pen.text_within(&names, within.center(), title, head.width - 4.0);
+            return pen.text_within(&names, within.center(), title, head.width - 2.0);
         }
-        pen.text_within(&names, head.at(0.5, 0.27), title, head.width - 4.0);
+        pen.text_within(&names, head.at(0.5, 0.27), title, head.width - 2.0);
         let heading = pen.small(Tone::Muted).centered();
         pen.text(self.wording()[2], head.at(0.5, 0.72), heading);
         let pitch = rows.height / lanes.len() as f32;
@@ -189,6 +192,17 @@ impl Routing {
         let (left, pitch) = (label.right() + pen.unit * 0.5, pen.unit * 1.45);
         let room = ((row.right() - left) / pitch) as usize;
         let latest = &self.picks[self.picks.len().saturating_sub(room)..];
+        let mut start = left;
+        for clump in latest.chunk_by(|one, next| one == next) {
+            let width = clump.len() as f32 * pitch;
+            if clump.len() >= CLUMP_MIN && pen.is_marked("Latest picks") {
+                let around = Rect::new(start, row.y, width, row.height);
+                let (fill, edge) = (Paint::new(Tone::Mark, 0.35), pen.outline(Tone::Ink));
+                pen.list
+                    .rect(around, row.height / 2.0, Some(fill), Some(edge));
+            }
+            start += width;
+        }
         for (place, lane) in latest.iter().map(|pick| &lanes[*pick]).enumerate() {
             let at = Point::new(left + (place as f32 + 0.5) * pitch, row.center().y);
             let tint = Some(Paint::new(lane.tone, 0.2));

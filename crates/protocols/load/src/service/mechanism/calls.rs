@@ -80,6 +80,14 @@ impl Exchange {
         let [code, meaning, more] = &self.outcome;
         let needed = bold.width(code) + bold.width(meaning) + unit * 0.6;
         let mut at = Point::new(within.x, within.y + unit * 0.65);
+        if self.request.is_empty() {
+            return pen.text_within(
+                &["no request yet", ""],
+                at,
+                pen.small(Tone::Muted),
+                within.width,
+            );
+        }
         let is_stacked = within.height >= unit * 2.4;
         let room = within.width - if is_stacked { 0.0 } else { needed + unit * 0.5 };
         let verb = self.request.split(' ').next().unwrap_or_default();
@@ -105,13 +113,13 @@ fn tally(questions: &[Question]) -> [String; 3] {
         ("404", 0),
         ("503", 0),
         ("timeout", 0),
-        ("open", 0),
+        ("waiting", 0),
     ];
     for question in questions {
         let ending = match &question.over {
             Some((_, Some(body))) => status(body)[0],
             Some((_, None)) => "timeout",
-            None => "open",
+            None => "waiting",
         };
         for (name, count) in &mut counts {
             *count += u32::from(name.starts_with(ending));

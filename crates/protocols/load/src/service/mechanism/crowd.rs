@@ -1,7 +1,7 @@
 //! A large cluster: the servers in a row above the balancer, each under a column that is its queue.
 
 use faultline_runtime::text::grouped;
-use faultline_view::display::{Paint, Point, Rect, Stroke};
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Callout, ClusterLayout, Pen, Side};
 use faultline_view::{Label, Tone, Topology};
 
@@ -14,7 +14,8 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let (unit, count) = (pen.unit, flow.lanes.len());
     let (title, area) = pen.area.split_top(unit * 1.5);
     let (heading, area) = area.split_top(unit * 1.5);
-    let (chart, below) = area.split_top(area.height * 0.6);
+    let area = area.split_top(unit * 1.4).1;
+    let (chart, below) = area.split_top(area.height * 0.62);
     let pitch = chart.width / count as f32;
     let radius = (pitch * 0.38).min(unit);
     let x = |index: usize| chart.x + (index as f32 + 0.5) * pitch;
@@ -39,17 +40,29 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         }
     }
 
-    let longest = flow.most_active();
+    let longest = flow.peak();
     let step = chart.height / longest.max(SCALE_MIN).next_power_of_two() as f32;
     let entries = flow.routing.as_ref().map_or(&[][..], |one| &one.entries);
     for (index, lane) in flow.lanes.iter().enumerate() {
         let is_candidate = entries.get(index).is_some_and(|entry| entry.is_candidate);
-        let ground = match is_candidate {
-            true => Paint::new(lane.tone, 0.22),
-            false => Paint::new(Tone::Muted, 0.07),
-        };
-        let tray = Rect::new(x(index) - radius, chart.y, 2.0 * radius, chart.height);
-        pen.list.rect(tray, radius.min(4.0), Some(ground), None);
+        if is_candidate {
+            let route = layout.route(1, (first + index) as u32);
+            pen.list
+                .segments(route, Stroke::new(lane.tone, unit * 0.25));
+        }
+        let height = lane.peak as f32 * step;
+        let peak = Rect::new(
+            x(index) - radius,
+            chart.bottom() - height,
+            2.0 * radius,
+            height,
+        );
+        pen.list.rect(
+            peak,
+            radius.min(4.0),
+            Some(Paint::new(lane.tone, 0.18)),
+            None,
+        );
         let at = |place: f32| Point::new(x(index), chart.bottom() - place * step);
         if step >= 5.0 && radius >= 4.0 {
             let dots = (0..lane.active).map(|place| at(place as f32 + 0.5));
@@ -61,6 +74,14 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             pen.list.segments([(at(0.0), at(lane.active as f32))], bar);
         }
     }
+    if let Some(index) = flow
+        .lanes
+        .iter()
+        .position(|lane| lane.peak == longest && longest > 0)
+    {
+        let top = Point::new(x(index), chart.bottom() - longest as f32 * step);
+        paint_peak(longest, top, chart, pen);
+    }
     pen.reserve(chart);
     let name = Callout::new(layout.spots[0].rect(), Side::Left);
     pen.callout(name.line("Client", pen.small(Tone::Ink).bold()));
@@ -70,14 +91,15 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         all if all > count => format!("{count} of {}", grouped(all as u64)),
         all => all.to_string(),
     };
-    let (quiet, bold) = (pen.small(Tone::Muted), pen.small(Tone::Ink).bold());
-    pen.text(
+    let quiet = pen.small(Tone::Muted);
+    let named = pen.text(
         &format!("Requests at {servers} servers"),
         heading.at(0.0, 0.5),
         quiet,
     );
-    let longest = format!("busiest has {longest}");
-    pen.text(&longest, heading.at(1.0, 0.5), bold.right());
+    let key = ["dark: now, pale: peak so far", "pale: peak", ""];
+    let room = heading.right() - named.right() - unit;
+    pen.text_within(&key, heading.at(1.0, 0.5), quiet.right(), room);
     if let Some(routing) = &flow.routing {
         routing.paint_title(title, pen);
         let decision = routing.decision(&flow.lanes).unwrap_or_default();
@@ -85,4 +107,15 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         let wordings = [&*decision, &decision.replace("server ", ""), ""];
         pen.text_within(&wordings, at, pen.small(Tone::Ink), below.right() - at.x);
     }
+}
+
+/// A line across the columns at the highest peak, labelled above the column that reached it.
+fn paint_peak(peak: u32, top: Point, chart: Rect, pen: &mut Pen) {
+    let level = (Point::new(chart.x, top.y), Point::new(chart.right(), top.y));
+    pen.list
+        .segments([level], Stroke::new(Tone::Muted, 1.0).dashed(Dash::Dashed));
+    let words = format!("peak of {}", grouped(peak.into()));
+    let style = pen.scaled(1.2, Tone::Ink).bold().centered();
+    let label = Rect::around(top, style.width(&words) / 2.0 + 2.0, 0.0).kept_within(chart);
+    pen.text(&words, label.center().moved(0.0, -pen.unit * 0.8), style);
 }

@@ -4,11 +4,13 @@ use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side};
 use faultline_view::{Label, NodeStatus, Tone, Topology};
 
-use super::{Flow, LANES_MAX, Lane, calls, queue};
+use super::{Flow, LANES_MAX, Lane, Readout, calls, queue};
 
 /// The least height of a lane, and the height from which it has room for captions, in units.
 const LOWEST: f32 = 1.5;
 const CAPTIONED: f32 = 4.2;
+/// From this height, a lane has room for a deep tray and a longer label.
+const SPACIOUS: f32 = 6.2;
 /// The height of a row of headings, in units.
 const HEADING: f32 = 1.5;
 
@@ -37,7 +39,7 @@ impl Columns {
         let is_balanced = flow.routing.is_some();
         let is_stacked = is_balanced && area.width < 31.0 * unit;
         let client = width(!is_stacked, if flow.by_hand { 7.0 } else { 5.6 });
-        let balancer = width(is_balanced, if pen.is_narrow() { 7.0 } else { 7.8 });
+        let balancer = width(is_balanced, if pen.is_narrow() { 7.3 } else { 7.8 });
         // The status stands beneath the server, or beside it in a low lane.
         let beside = match pitch >= CAPTIONED * unit {
             true => (radius * 1.2 + unit * 0.8).max(unit * 2.9),
@@ -59,7 +61,15 @@ impl Columns {
         .map(|(is_shown, weight)| if is_shown { weight } else { 0.0 });
         let mut widths = weights.map(|weight| free * weight / weights.iter().sum::<f32>());
         // Text needs its room; on a narrow canvas the links give way.
-        let lack = (width(has_inside, if flow.by_hand { 11.2 } else { 10.5 }) - widths[2]).max(0.0);
+        let lack = match (has_inside, flow.by_hand) {
+            (false, _) => 0.0,
+            // Without the memory there is only a line of text, so the links take the rest.
+            (_, true) if !pen.shows("memory") => {
+                unit * if pen.is_narrow() { 9.4 } else { 16.0 } - widths[2]
+            }
+            (_, true) => (unit * 11.2 - widths[2]).max(0.0),
+            (_, false) => (unit * 10.5 - widths[2]).max(0.0),
+        };
         (widths[0], widths[2]) = (widths[0] - lack, widths[2] + lack);
         let [links, tray, inside, share] = widths;
         let first_hop = links * (hops - 1.0) / hops;
@@ -80,6 +90,13 @@ impl Columns {
 pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let (unit, count) = (pen.unit, flow.lanes.len() as f32);
     let mut area = pen.area;
+    if let Some(readout) = &flow.readout {
+        let least = (count * LOWEST + 9.0) * unit;
+        area = readout.paint(area, least, pen);
+    }
+    // A batch waits for its slowest server, so there the latencies say more than the shares.
+    let is_uneven = flow.readout.as_ref().is_some_and(Readout::is_uneven);
+    let slowest = flow.lanes.iter().filter_map(|lane| lane.latency).max();
     let is_roomy = |area: Rect| area.height >= (count * (CAPTIONED + 0.2) + 2.0 * HEADING) * unit;
     let mut title = None;
     if let Some(routing) = &flow.routing {
@@ -153,12 +170,19 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             Side::Right
         };
         let (x, width) = columns.tray;
-        let height = (width * 0.085).min(radius * 1.3).max(unit * 1.2);
+        let height = match pitch >= SPACIOUS * unit {
+            true => radius * 1.45,
+            false => (width * 0.085).min(radius * 1.3).max(unit * 1.2),
+        };
         let tray = Rect::new(x, spot.center.y - height / 2.0, width, height);
         spot.tray = (width > 0.0).then_some(tray);
         if columns.is_stacked && !is_captioned {
             let state = &mut cluster.nodes[first + index].state;
             *state = state.trim_end_matches("er").into();
+        }
+        let node = &mut cluster.nodes[first + index];
+        if flow.by_hand && count > 1.0 && pitch >= SPACIOUS * unit && node.state.is_empty() {
+            node.role = "Server".into();
         }
         if radius < unit {
             // Neighbouring arcs would run into each other.
@@ -196,7 +220,10 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         }
         if let (x, width @ 1.0..) = columns.share {
             let place = Rect::new(x, spot.center.y - pitch / 2.0, width, pitch);
-            queue::paint_share(lane, count, place, pen);
+            match is_uneven {
+                true => queue::paint_latency(lane, slowest.unwrap_or_default(), place, pen),
+                false => queue::paint_share(lane, count, place, pen),
+            }
         }
         if let (x, width @ 1.0..) = columns.inside {
             let height = (pitch - unit * 0.4).min(unit * if count > 1.0 { 11.0 } else { 24.0 });
@@ -204,7 +231,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             match &lane.exchange {
                 Some(exchange) if !pen.shows("memory") => {
                     let line = Rect::new(x, spot.center.y - unit * 1.4, width, unit * 2.8);
-                    exchange.paint(line, if pen.is_narrow() { 0.0 } else { 1.1 }, pen);
+                    exchange.paint(line, if pen.is_narrow() { 0.0 } else { 1.4 }, pen);
                 }
                 _ => paint_inside(lane, place, pen),
             }
@@ -219,7 +246,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     for (words, (x, width)) in [
         (queue, columns.tray),
         (workers, columns.inside),
-        ("Share", columns.share),
+        (if is_uneven { "Takes" } else { "Share" }, columns.share),
     ] {
         if width > 0.0 && headings.height > 0.0 {
             let at = Point::new(x, headings.center().y);
@@ -250,12 +277,13 @@ fn paint_inside(lane: &Lane, panel: Rect, pen: &mut Pen) {
     let margin = (panel.height * 0.04).clamp(2.0, unit * 0.6);
     let inner = panel.inset(unit * 0.4, margin);
     let Some(exchange) = &lane.exchange else {
-        let (line, rest) = inner.split_top((inner.height * 0.14).clamp(unit * 1.3, unit * 2.2));
+        let (line, rest) = inner.split_top((inner.height * 0.18).clamp(unit * 1.3, unit * 3.0));
         workers.paint_cores(line.inset(2.0, 0.0), lane.tone, pen);
         return workers.paint(rest, lane.tone, false, pen);
     };
     let is_narrow = inner.width < 17.0 * unit && inner.height >= 4.4 * unit;
     let (head, rest) = inner.split_top(unit * if is_narrow { 2.6 } else { 1.4 });
     workers.paint(rest, lane.tone, true, pen);
-    exchange.paint(head.inset(2.0, 0.0), 0.0, pen);
+    let scale = if inner.width >= 28.0 * unit { 1.1 } else { 0.0 };
+    exchange.paint(head.inset(2.0, 0.0), scale, pen);
 }

@@ -1,11 +1,16 @@
-//! A server's queue, and its share of the traffic.
+//! A server's queue, and its share of the traffic or its latency.
 
+use faultline_runtime::panels::seconds;
 use faultline_runtime::text::grouped;
+use faultline_sim::Span;
 use faultline_view::Tone;
-use faultline_view::display::{Point, Rect};
+use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 
 use super::{LANES_MAX, Lane, phrase};
+
+/// Dots that are closer than this, in pixels, cannot be told apart.
+const PITCH_MIN: f32 = 4.5;
 
 /// A tray with a dot for each request, and a cross for each whose caller has timed out. What does
 /// not fit is counted at its open end, unless a caption counts it all.
@@ -16,22 +21,45 @@ pub fn paint_tray(lane: &Lane, tray: Rect, has_caption: bool, pen: &mut Pen) {
     let mut shown = lane.queued;
     pen.queue(tray, 0, lane.tone);
     if shown > slots_in(tray.width) {
+        if has_caption {
+            return paint_packed(lane, tray.inset(1.0, 1.0), pen);
+        }
         let style = pen.small(Tone::Ink).bold();
         let room = style.width(&format!("+{shown}")) + 3.0;
         shown = slots_in(tray.width - room);
         let free = slot(shown).x + pitch * 0.4 - tray.x;
         let cover = tray.inset(0.0, 1.0).split_left(free).0;
         pen.list.rect(cover, 0.0, Some(Tone::Paper.into()), None);
-        let more = match has_caption {
-            true => "…".into(),
-            false => format!("+{}", lane.queued - shown),
-        };
+        let more = format!("+{}", lane.queued - shown);
         pen.text(&more, tray.at(0.0, 0.5).moved(1.0, 0.0), style);
     }
     let crosses = (lane.abandoned * shown).div_ceil(lane.queued.max(1));
     for index in 0..crosses {
         pen.badge(slot(index), pitch * 0.42, Badge::Cross, Tone::Bad);
     }
+    let fill = Some(lane.tone.area().into());
+    pen.list
+        .circles((crosses..shown).map(slot), pitch * 0.4, fill, None);
+}
+
+/// A long queue in several rows of smaller dots, so that it also looks long.
+fn paint_packed(lane: &Lane, tray: Rect, pen: &mut Pen) {
+    let slots = |rows: u32| rows * (tray.width * rows as f32 / tray.height) as u32;
+    let most = ((tray.height / PITCH_MIN) as u32).max(2);
+    let rows = (2..most)
+        .find(|rows| slots(*rows) >= lane.queued)
+        .unwrap_or(most);
+    let (pitch, shown) = (tray.height / rows as f32, lane.queued.min(slots(rows)));
+    let slot = |index: u32| {
+        let (column, row) = ((index / rows) as f32 + 0.5, (index % rows) as f32 + 0.5);
+        Point::new(tray.right() - column * pitch, tray.y + row * pitch)
+    };
+    pen.list.rect(tray, 0.0, Some(Tone::Paper.into()), None);
+    let (crosses, arm) = ((lane.abandoned * shown).div_ceil(lane.queued), pitch * 0.28);
+    let cross = |at: Point| [arm, -arm].map(|dy| (at.moved(-arm, -dy), at.moved(arm, dy)));
+    let stroke = Stroke::new(Tone::Bad, pitch * 0.18);
+    pen.list
+        .segments((0..crosses).map(slot).flat_map(cross), stroke);
     let fill = Some(lane.tone.area().into());
     pen.list
         .circles((crosses..shown).map(slot), pitch * 0.4, fill, None);
@@ -62,8 +90,8 @@ pub fn paint_caption(
         // The client's count of timeouts also includes requests that have left the server.
         let count = grouped(lane.abandoned.into());
         let wordings = [
-            &*format!("{count} timed out but still here"),
-            &format!("{count} abandoned"),
+            &*format!("plus {count} timed out but still here"),
+            &format!("+{count} timed out"),
             "",
         ];
         if within.width < pen.unit * 12.5 && within.height >= 2.1 * line {
@@ -75,21 +103,34 @@ pub fn paint_caption(
     }
 }
 
-/// The share as a figure and a bar: one above the other if there is the height, else in a line.
 pub fn paint_share(lane: &Lane, servers: f32, within: Rect, pen: &mut Pen) {
-    let (unit, left) = (pen.unit, within.at(0.0, 0.5));
+    // A full bar is three fair shares, so that the bars of many servers can still be compared.
+    let filled = lane.share * (servers / 3.0).max(1.0);
     let percent = format!("{:.0}%", lane.share * 100.0);
+    paint_gauge(&percent, filled, lane.tone, within, pen);
+}
+
+/// A server's latency, as a part of the slowest server's.
+pub fn paint_latency(lane: &Lane, slowest: Span, within: Rect, pen: &mut Pen) {
+    if let Some(latency) = lane.latency {
+        let filled = latency.as_secs_f64() / slowest.as_secs_f64();
+        paint_gauge(&seconds(latency), filled as f32, lane.tone, within, pen);
+    }
+}
+
+/// A figure and a bar: one above the other if there is the height, else in a line.
+fn paint_gauge(words: &str, filled: f32, tone: Tone, within: Rect, pen: &mut Pen) {
+    let (unit, left) = (pen.unit, within.at(0.0, 0.5));
     let bar = if within.height >= unit * 2.6 {
-        let fitting = (within.height * 0.2).min(within.width / 2.7) / unit;
+        let fitting = (within.height * 0.2).min(within.width / 2.9) / unit;
         let style = pen.scaled(fitting.clamp(1.0, 1.5), Tone::Ink);
-        pen.text(&percent, left.moved(0.0, -style.size * 0.55), style.bold());
+        pen.text(words, left.moved(0.0, -style.size * 0.55), style.bold());
         Rect::new(left.x, left.y + unit * 0.2, within.width, unit * 0.7)
     } else {
         let (style, figure) = (pen.small(Tone::Ink).bold().right(), unit * 2.6);
-        pen.text(&percent, left.moved(figure, 0.0), style);
+        pen.text(words, left.moved(figure, 0.0), style);
         let (x, y) = (left.x + figure + 4.0, left.y - unit * 0.3);
         Rect::new(x, y, within.right() - x, unit * 0.6)
     };
-    // A full bar is three fair shares, so that the bars of many servers can still be compared.
-    pen.bar(bar, lane.share * (servers / 3.0).max(1.0), lane.tone);
+    pen.bar(bar, filled, tone);
 }

@@ -84,14 +84,15 @@ impl Workers {
             _ => format!("{busy} of {cores} cores"),
         };
         let (bold, quiet) = (pen.small(Tone::Ink).bold(), pen.small(Tone::Muted));
-        phrase(pen, &[(&words, bold), ("busy", quiet)], row.at(0.0, 0.5));
-        let left = row.x + bold.width("20 of 20 cores busy") + pen.unit * 0.4;
-        let pitch = ((row.right() - left) / cores as f32).min(row.height * 0.8);
+        let beside = bold.width("20 of 20 cores busy") + pen.unit * 0.4;
+        let (line, row) = match row.width < 2.0 * beside && row.height >= pen.unit * 2.4 {
+            true => row.split_top(row.height / 2.0),
+            false => row.split_left(beside.min(row.width)),
+        };
+        phrase(pen, &[(&words, bold), ("busy", quiet)], line.at(0.0, 0.5));
+        let pitch = (row.width / cores as f32).min(row.height * 0.8);
         for core in (0..cores).filter(|_| pitch >= 4.0) {
-            let at = Point::new(
-                row.right() - ((cores - core) as f32 - 0.5) * pitch,
-                row.center().y,
-            );
+            let at = Point::new(row.x + (core as f32 + 0.5) * pitch, row.center().y);
             let fill = if core < busy { tone.area() } else { Tone::Hair };
             let square = Rect::around(at, pitch * 0.4, pitch * 0.4);
             pen.list.rect(square, pitch * 0.12, Some(fill.into()), None);
@@ -131,6 +132,22 @@ impl Workers {
                 .rect(card, (gap * 2.5).min(unit * 0.4), paper, Some(edge));
             card = card.inset(gap.min(1.5), gap.min(1.5));
             let line = unit * 1.1;
+            if memory && worker.load == 0 && worker.keys <= 1 && card.height >= 2.6 * line {
+                let (heading, rest) = card.split_top(line * 1.1);
+                let (long, short) = (format!("Worker {}", index + 1), format!("W{}", index + 1));
+                let names = match pen.shows("workers") {
+                    true => [&*long, &short, ""],
+                    false => ["Memory", "", ""],
+                };
+                pen.text_within(
+                    &names,
+                    heading.center(),
+                    pen.small(Tone::Muted).centered(),
+                    card.width,
+                );
+                worker.paint_entry(rest, pen);
+                continue;
+            }
             // What a worker holds matters more than its name, and its requests more than either.
             let free = card.height - if worker.load > 0 { line } else { 0.0 };
             let mut lines = (free / line) as usize;
@@ -164,6 +181,31 @@ impl Worker {
         match self.keys {
             0 => "empty".to_owned(),
             keys => pluralise(keys, "key"),
+        }
+    }
+
+    /// Its only value in large type, after its key if there is room.
+    fn paint_entry(&self, within: Rect, pen: &mut Pen) {
+        let (middle, quiet) = (within.center(), pen.small(Tone::Muted).centered());
+        let Some((key, value)) = self.memory.first() else {
+            return pen.text_within(&["empty", ""], middle, quiet, within.width);
+        };
+        let scale = (within.height * 0.55 / pen.unit).min(2.0);
+        let (plain, large) = (
+            pen.scaled(scale * 0.6, Tone::Ink),
+            pen.scaled(scale, Tone::Ink).bold(),
+        );
+        let key = format!("{key} =");
+        let width = plain.width(&key) + plain.size * 0.34 + large.width(value);
+        if width <= within.width {
+            phrase(
+                pen,
+                &[(&key, plain), (value, large)],
+                middle.moved(-width / 2.0, 0.0),
+            );
+        } else {
+            let style = pen.small(Tone::Ink).bold().centered();
+            pen.text_within(&[value, &self.amount(), ""], middle, style, within.width);
         }
     }
 

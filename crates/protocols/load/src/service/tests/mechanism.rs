@@ -2,6 +2,7 @@
 
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{illegible, seek};
+use faultline_view::Tone;
 
 use super::run;
 
@@ -46,6 +47,12 @@ fn round_robin_queues_requests_at_the_slow_server() {
     assert!(queues[..2] == [0, 0] && queues[2] > 15, "{queues:?}");
     assert_eq!(&*nodes[4].state, "10× slower");
     expect_described(&lab, "gets 33% of the traffic");
+}
+
+#[test]
+fn a_server_that_returns_errors_has_the_colour_of_failure() {
+    let server = run("", "1s reject 2", "2s").view().cluster.nodes.remove(3);
+    assert_eq!((&*server.state, server.tone), ("failing", Tone::Bad));
 }
 
 #[test]

@@ -1,0 +1,41 @@
+//! A figure in large type agrees with the chart beside it, and with the mechanism.
+
+use faultline_runtime::panels::seconds;
+use faultline_runtime::testing::{expect_said, number};
+use faultline_sim::Span;
+
+use super::mechanism::expect_described;
+use super::run;
+use crate::testing::peak_and_last;
+
+#[test]
+fn the_p95_is_where_its_line_ends_after_a_recovery() {
+    let lab = run(
+        "policy=round-robin rate=30 window=2s",
+        "1s slow 3 10; 5s slow 3 1",
+        "15s",
+    );
+    let (_, last) = peak_and_last(&lab, "Recent latency", "p95");
+    assert!(last < 0.5 && number(&lab, "latency_ms_p95") > 1_000.0);
+    let p95 = seconds(Span::from_secs(1).scaled(last));
+    expect_said(&lab, &[&format!("{p95} p95 latency")]);
+}
+
+#[test]
+fn the_throughput_is_the_metric_in_every_view() {
+    let lab = run("phase=4 window=5s", "9s crash 2", "19s");
+    let metric = number(&lab, "throughput_per_s");
+    assert_eq!(peak_and_last(&lab, "Throughput", "Average").1, metric);
+    let words = format!("{metric:.0} requests/s");
+    expect_said(&lab, &[&words]);
+    expect_described(&lab, &words);
+}
+
+#[test]
+fn a_crash_is_measured_in_timeouts() {
+    let lab = run("rate=20", "1s crash 2", "10s");
+    let lost = number(&lab, "timeouts");
+    assert!(lost > 0.0);
+    assert_eq!(peak_and_last(&lab, "Timeouts", "").1, lost);
+    expect_said(&lab, &[&format!("{lost} timed out, of")]);
+}

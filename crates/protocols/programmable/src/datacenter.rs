@@ -428,10 +428,14 @@ impl System for DataCenter {
                     outcome: None,
                     crashed: Vec::new(),
                     spent: LiteMap::new(),
+                    abandoned: LiteMap::new(),
                     before: ["requests_sent", "requests_ok"].map(|name| world.counter(name)),
                 });
             }
             (Line::Finished(user), _) => increment(&mut self.saved, user),
+            (Line::Abandoned(_), Some(attempt)) if attempt.ended.is_none() => {
+                increment(&mut attempt.abandoned, node);
+            }
             (Line::Complete(_), Some(attempt)) if attempt.ended.is_none() => {
                 attempt.ended = Some(now);
                 attempt.outcome = outcome;

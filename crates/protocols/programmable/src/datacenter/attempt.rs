@@ -8,7 +8,7 @@ use std::rc::Rc;
 use faultline_sim::{NodeId, Span, Time, World};
 use litemap::LiteMap;
 
-use super::process::{CONNECTIONS, HANDLE, Node, SAVE};
+use super::process::{CONNECTIONS, HANDLE, Node, SAVE, SAVE_MAX};
 use super::program::Kind;
 use super::users::{HOT_USER, User};
 use super::{DataCenter, crashes};
@@ -39,6 +39,8 @@ pub struct Attempt {
     /// How machines spent their time, in each incarnation, because a crash loses their own count.
     /// A worker works, saves and waits; a database only saves.
     pub spent: LiteMap<(NodeId, u32), [Span; 3]>,
+    /// How many saves each worker gave up, because no database answered.
+    pub abandoned: LiteMap<NodeId, u32>,
 }
 
 /// A request that arrived at a full queue.
@@ -140,6 +142,12 @@ impl Attempt {
             let lives = self.spent.iter().filter(|((node, _), _)| *node == id);
             lives.fold(0.0, |sum, (_, spent)| sum + spent[place].as_secs_f64()) * 100.0 / lasted
         })
+    }
+
+    /// For how much of it a worker has waited in vain, which does not count as being busy.
+    pub fn stuck_percent(&self, id: NodeId, now: Time) -> f64 {
+        let saves = f64::from(self.abandoned.get(&id).copied().unwrap_or(0));
+        saves * SAVE_MAX.as_secs_f64() * 100.0 / self.lasted(now).as_secs_f64().max(0.001)
     }
 
     pub fn busy_percent(&self, id: NodeId, now: Time) -> f64 {

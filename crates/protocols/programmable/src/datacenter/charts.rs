@@ -49,7 +49,8 @@ pub fn utilisation(run: &Scene<DataCenter>, attempt: Option<&Attempt>, most: usi
         .iter()
         .fold(empty.placeholder("No work done yet"), |chart, (id, _)| {
             let spent = attempt.map_or([0.0; 3], |one| one.spent_percent(*id, run.now()));
-            chart.lane(&run.name(*id), stacked(spent))
+            let stuck = attempt.map_or(0.0, |one| one.stuck_percent(*id, run.now()));
+            chart.lane(&run.name(*id), stacked(spent, stuck))
         })
 }
 
@@ -60,12 +61,17 @@ fn keep_busiest(machines: &mut Vec<(NodeId, f64)>, count: usize) {
     machines.sort_by_key(|one| one.0);
 }
 
-fn stacked(spent: [f64; 3]) -> Vec<Stretch> {
+fn stacked(spent: [f64; 3], stuck: f64) -> Vec<Stretch> {
     let mut busy: f64 = 0.0;
-    let parts = Does::ALL.iter().zip(spent).filter_map(|(does, spent)| {
+    let looks = Does::ALL.map(|does| (does.word(), does.tone()));
+    let parts = looks
+        .into_iter()
+        .zip(spent)
+        .chain([(("stuck", Tone::Bad), stuck)]);
+    let parts = parts.filter_map(|((word, tone), spent)| {
         let from = busy;
         busy = (busy + spent).min(100.0);
-        (busy > from).then(|| Stretch::new(from, busy, does.word(), does.tone()))
+        (busy > from).then(|| Stretch::new(from, busy, word, tone))
     });
     parts.collect()
 }

@@ -24,7 +24,7 @@ pub const CONNECTIONS: u32 = 2;
 /// Where machines fail: how often a balancer asks who runs, and how long a worker waits for a
 /// database.
 const CHECK_EVERY: Span = Span::from_millis(200);
-const SAVE_MAX: Span = Span::from_millis(400);
+pub const SAVE_MAX: Span = Span::from_millis(400);
 /// How much longer a worker waits for the second replica once the first has saved.
 const REPLICA_MAX: Span = Span::from_millis(60);
 /// How often a worker retransmits an unacknowledged save.

@@ -32,6 +32,16 @@ fn a_machine_that_crashes_leaves_its_users_without_an_answer() {
 }
 
 #[test]
+fn a_worker_whose_database_is_down_is_charted_as_stuck() {
+    let is_stuck = |commands| {
+        let lab = play::<DataCenter>("rate=2", commands, "5s", 1);
+        says(&lab.view(), "stuck")
+    };
+    assert!(is_stuck("1s crash DB1"));
+    assert!(!is_stuck(""));
+}
+
+#[test]
 fn the_stage_shows_the_least_traffic_that_was_too_much() {
     let commands = "45s simulate W1 40; 50s simulate W1 30; 60s simulate W1 10";
     let lab = play::<DataCenter>("", commands, "58s", 1);

@@ -36,7 +36,7 @@ impl Exchange {
             None if waited > silent => words(["silence", &format!("for {}", seconds(waited)), ""]),
             None => words(["", "waiting", ""]),
             Some((_, None)) => match late_answer(run, first) {
-                Some(_) => words(["silence", "→ late reply", ""]),
+                Some(_) => words(["silence →", "late reply", ""]),
                 None => words(["silence", "→ timeout", ""]),
             },
             Some((took, Some(body))) => {

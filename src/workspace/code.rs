@@ -113,6 +113,8 @@ struct Code {
     unrun: Option<String>,
     /// The editor opened with such edits, and has not been used since.
     is_resumed: bool,
+    /// The text came in a link, and has not been touched.
+    is_from_link: bool,
     shows_history: bool,
     host: NodeRef,
     editor: Option<Editor>,
@@ -243,6 +245,7 @@ impl Component for Code {
             draft: draft(file, &text),
             unrun: None,
             is_resumed,
+            is_from_link: text == running && !workspace.presenting && file.is_from_link(&running),
             file,
             reads_protocol: false,
             shows_history: false,
@@ -356,6 +359,7 @@ impl Component for Code {
         // The editor also reports a text that we have just given it.
         let is_edit = matches!(&msg, Msg::Text(text) if *text != self.text);
         if is_replaced || is_edit || matches!(msg, Msg::Run) {
+            self.is_from_link = false;
             (self.refused, self.is_resumed) = (None, false);
         }
         if is_replaced || matches!(msg, Msg::Run | Msg::Opened(_) | Msg::GoTo(..)) {
@@ -627,6 +631,7 @@ impl Code {
     }
 
     fn display(&mut self, text: String) {
+        self.is_from_link = false;
         (self.refused, self.is_resumed) = (None, false);
         self.text = text;
         if let Some(editor) = &self.editor {

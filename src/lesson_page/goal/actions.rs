@@ -2,6 +2,7 @@
 
 use faultline_page::Message;
 use faultline_page::goal::{Author, GoalMessage};
+use yew::MouseEvent;
 
 use super::screen::GoalView;
 use crate::app::el::{El, button_of, el};
@@ -34,7 +35,7 @@ impl GoalView<'_> {
                 },
                 GoalMessage::Skip,
             ));
-        } else if active.author() == Author::Solution {
+        } else if active.author() == Author::Solution || active.is_shared() {
             buttons.push(own("goal-again", "Try it yourself", GoalMessage::Restart));
         } else {
             buttons.push(own("goal-again", "Play again", GoalMessage::Restart));
@@ -48,10 +49,16 @@ impl GoalView<'_> {
                     .set("title", "A link to your solution, to share or hand in"),
             );
         }
+        // On a phone it takes the place of the answer, where a double tap would skip the feedback.
+        let follows_answer = page.fills_phone() && active.board().feedback.is_some();
+        let on_click = page.link.batch_callback(move |event: MouseEvent| {
+            (!follows_answer || event.detail() < 2).then_some(Message::Press(Press::Onward))
+        });
         let onward = button_of("black", active.main_button(page.state))
             .id("go")
             .state("aria-disabled", active.is_main_button_idle(page.state))
-            .on_click(page.presses(Press::Onward));
+            .flag("data-quiet", active.awaits_first_move())
+            .on_click(on_click);
         el("div")
             .class("turn-actions")
             .child(el("div").children(buttons))

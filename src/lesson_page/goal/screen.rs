@@ -113,7 +113,7 @@ impl GoalView<'_> {
             link.text("\u{2713} Open your solution")
         });
         let outcome = match active.outcome() {
-            Some((heading, outcome)) => Some(verdict(heading, outcome)),
+            Some((heading, outcome)) => Some(verdict(heading, outcome, active.was_only_watched())),
             None => active
                 .demonstration(state)
                 .map(|words| el("p").id("showing").set("aria-live", "polite").text(words)),
@@ -142,9 +142,10 @@ impl GoalView<'_> {
     }
 }
 
-fn verdict(heading: &str, verdict: &Verdict) -> El {
+fn verdict(heading: &str, verdict: &Verdict, was_only_watched: bool) -> El {
     let (class, mark) = match verdict.is_won {
         true => ("won", Mark::Met),
+        false if was_only_watched => ("watched", Mark::Open),
         false => ("lost", Mark::Missed),
     };
     el("p")

@@ -22,7 +22,7 @@ pub enum Event {
     Opened(Result<String, String>),
     /// The tests' outcome for the text as it stands: whether they passed, and a summary.
     Tested(bool, String),
-    /// A failed test is to be shown: its address and a heading, on a line each.
+    /// A failed test is to be shown: its address, a heading and its finding, on a line each.
     Show(String),
     Continue,
     Download,

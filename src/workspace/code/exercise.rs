@@ -48,12 +48,17 @@ impl Code {
         let link = ctx.link().clone();
         spawn_local(async move {
             let (address, heading) = test.split_once('\n').unwrap_or_default();
+            let (heading, found) = heading.split_once('\n').unwrap_or((heading, ""));
             let Ok(Some(run)) = content::run_in(address, lesson).await else {
                 return link.send_message(Msg::Unloaded);
             };
             // The text may have been edited since the test, and must stay.
             kept::brought(&run.code);
-            workspace.intend(Intent::Counterexample(Box::new(run), heading.to_owned()));
+            workspace.intend(Intent::Counterexample(
+                Box::new(run),
+                heading.to_owned(),
+                found.to_owned(),
+            ));
         });
     }
 }

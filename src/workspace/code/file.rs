@@ -94,6 +94,11 @@ impl File {
             || examples.any(|example| example.code == text)
     }
 
+    /// Whether a program that the page opens with is neither the lesson's nor the learner's latest.
+    pub fn is_from_link(self, running: &str) -> bool {
+        self.takes(running) && !self.is_given(running) && running != self.written()
+    }
+
     /// What *Reset* goes back to.
     pub fn original(self) -> String {
         match &self.lesson.0.code {

@@ -8,7 +8,6 @@ use yew::Callback;
 use super::engine::{self, Outcome};
 use super::{designs, kept};
 use crate::app::dom;
-use crate::workspace::door::Door;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::player::Player;
 
@@ -149,7 +148,7 @@ fn give_up(player: &Player, on_intent: &Callback<Intent>, said: String) {
     if tab.is_none() && !said.is_empty() {
         on_intent.emit(Intent::Say(said));
     }
-    on_intent.emit(Intent::Show(Door::Code));
+    on_intent.emit(Intent::ProgramFailed);
 }
 
 /// False if there was no change to take back.

@@ -220,7 +220,12 @@ impl Code {
                     ("", _) => "Edits are saved as you type.",
                     (said, _) => said,
                 };
-                line.text(format!("{said} {}", tip.unwrap_or_default()))
+                let origin = if self.is_from_link {
+                    "This program was shared in a link. "
+                } else {
+                    ""
+                };
+                line.text(format!("{origin}{said} {}", tip.unwrap_or_default()))
             }
         }
     }

@@ -159,6 +159,12 @@ impl Play {
         Ok(())
     }
 
+    /// Whether [`Input::Onward`] would bring the verdict, with no further chance to act.
+    #[doc(hidden)]
+    pub fn is_last_chance(&self, session: &Session) -> bool {
+        !self.is_busy(session) && self.game.is_last_chance(session)
+    }
+
     /// Whether Undo would do something.
     pub fn can_undo(&self, session: &Session) -> bool {
         !self.history.is_empty() || self.before_last_move(session).is_some()

@@ -257,6 +257,11 @@ impl Game for Breaking {
             .map(|attempt| self.next_stop(attempt, session, false)))
     }
 
+    fn is_last_chance(&self, session: &dyn GoalSession) -> bool {
+        let attempt = self.attempt.as_ref();
+        attempt.is_some_and(|attempt| self.next_stop(attempt, session, false) >= attempt.end)
+    }
+
     fn board(&self, session: &dyn GoalSession) -> Board {
         let Some(Attempt {
             replay,

@@ -19,6 +19,10 @@ pub trait Game {
     fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String>;
     /// Presses the button that leads on.
     fn onward(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String>;
+    /// Whether that button would bring the verdict, with no further chance to act.
+    fn is_last_chance(&self, _session: &dyn GoalSession) -> bool {
+        false
+    }
     /// The session is about to go back to an earlier run.
     fn forget(&mut self) {}
     /// How the attempt stands at the session's cursor.

@@ -1,5 +1,6 @@
 //! *Tune it*: the learner chooses settings, which must meet the checklist in several runs.
 
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use faultline_curriculum::theory::prediction;
@@ -47,6 +48,17 @@ pub struct Plot {
     pub label: String,
     pub target: f64,
     pub is_ceiling: bool,
+}
+
+impl Trial {
+    /// How much goes wrong in it. A crash counts for more than any number of other changes.
+    fn severity(&self) -> (usize, usize) {
+        let crashes = self
+            .commands
+            .iter()
+            .filter(|one| one.text.starts_with("crash "));
+        (crashes.count(), self.commands.len() + self.params.len())
+    }
 }
 
 impl Plot {
@@ -213,12 +225,29 @@ impl Tuning {
         })
     }
 
-    /// The trial to replay: one that failed if any did, and the one on the chart if possible.
+    /// The trial to replay: one that failed if any did, or else the hardest. Where there is a
+    /// chart, its worst result decides.
     fn replayed(&self, results: &[TrialResult]) -> usize {
         let failed = (0..results.len()).filter(|trial| !results[*trial].outcome.is_won());
+        let mut hardest_first: Vec<_> = (0..results.len()).collect();
+        hardest_first.sort_by_key(|trial| Reverse(self.terms.trials[*trial].severity()));
         self.worst(results, failed)
-            .or_else(|| self.worst(results, 0..results.len()))
+            .or_else(|| self.worst(results, hardest_first.into_iter()))
             .unwrap_or(0)
+    }
+
+    /// Says which trial is being replayed.
+    fn caption(&self, trial: usize, is_won: bool) -> String {
+        let all = self.terms.trials.len();
+        match (is_won, self.terms.trials[trial].scenario.as_str()) {
+            (false, "") => "The stage replays a run that failed.".to_owned(),
+            (false, scenario) => format!("The stage replays a run that failed: {scenario}."),
+            (true, "") if self.terms.plot.is_some() => {
+                "This is the run that came closest to failing.".to_owned()
+            }
+            (true, "") => format!("This is run 1 of {all}; they differ only by chance."),
+            (true, scenario) => format!("This is the hardest run: {scenario}."),
+        }
     }
 
     fn report(&self, results: &[TrialResult], board: &mut Board) {
@@ -247,15 +276,7 @@ impl Tuning {
             heading,
             reason: shown.reason.clone(),
         });
-        let which = if failed == 0 {
-            "one of the runs"
-        } else {
-            "a run that failed"
-        };
-        board.caption = Some(match self.terms.trials[trial].scenario.as_str() {
-            "" => format!("The stage replays {which}."),
-            scenario => format!("The stage replays {which}: {scenario}."),
-        });
+        board.caption = Some(self.caption(trial, failed == 0));
         board.flaw = results.iter().find_map(|result| result.flaw.clone());
     }
 }
@@ -320,6 +341,10 @@ impl Game for Tuning {
         go_to(session, &self.run(0))?;
         self.results = Some(Vec::new());
         Ok(None)
+    }
+
+    fn is_last_chance(&self, _: &dyn GoalSession) -> bool {
+        self.results.is_none()
     }
 
     fn forget(&mut self) {

@@ -17,6 +17,8 @@ pub struct Shift {
     run: Run,
     /// The first is at the run's start, and the last at its end.
     pub(crate) samples: Vec<Sample>,
+    /// One more, where time last stood still between two of those.
+    at_cursor: Option<Sample>,
     /// For each of the incident's events.
     pub(crate) sightings: Vec<Option<Sighting>>,
     /// Each action's time and label.
@@ -100,6 +102,7 @@ impl Incident {
             incident: self.clone(),
             run: session.edits(),
             samples: Vec::new(),
+            at_cursor: None,
             sightings: vec![None; self.events.len()],
             actions: Vec::new(),
             logs: Vec::new(),
@@ -170,9 +173,20 @@ impl Shift {
         }
     }
 
+    /// Measures at a lab's cursor. The checklist and the nodes' facts do so too, and would
+    /// otherwise disagree with the alert and the charts whenever time stops between two samples.
+    #[doc(hidden)]
+    pub fn measure_at_cursor(&mut self, lab: &Lab) {
+        if self.sample_at(lab.now()).at != lab.now() {
+            let (moves, _): (Vec<_>, Vec<_>) = self.incident.actions_in(lab).into_iter().unzip();
+            self.at_cursor = Some(self.measure(&Memory::from_zero(lab).scope(lab, &moves)));
+        }
+    }
+
     /// Forgets a moment and all that follows it.
     fn forget(&mut self, from: Time) {
         self.samples.retain(|sample| sample.at < from);
+        self.at_cursor = None;
         self.alert.take_if(|at| *at >= from);
         for sighting in &mut self.sightings {
             sighting.take_if(|seen| seen.at >= from);
@@ -218,12 +232,17 @@ impl Shift {
                 _ => {}
             }
         }
+        self.samples.push(self.measure(scope));
+    }
+
+    fn measure(&self, scope: &Scope) -> Sample {
+        let (incident, at) = (&self.incident, scope.lab.now());
         // A total that has no value, as while its node is down, stays where it was.
         let (failed, lost) = self
-            .samples
+            .samples_to(at)
             .last()
             .map_or((0.0, 0.0), |last| (last.failed, last.lost));
-        self.samples.push(Sample {
+        Sample {
             at,
             values: incident
                 .charts
@@ -234,7 +253,7 @@ impl Shift {
             is_healthy: scope.holds(&incident.healthy),
             failed: scope.value(&incident.failed).number().unwrap_or(failed),
             lost: scope.value(&incident.lost).number().unwrap_or(lost),
-        });
+        }
     }
 
     pub(crate) fn samples_to(&self, now: Time) -> &[Sample] {
@@ -242,7 +261,8 @@ impl Shift {
     }
 
     pub(crate) fn sample_at(&self, now: Time) -> &Sample {
-        &self.samples[self.samples_to(now).len() - 1]
+        let exact = self.at_cursor.as_ref().filter(|sample| sample.at == now);
+        exact.unwrap_or(&self.samples[self.samples_to(now).len() - 1])
     }
 
     /// The events that the learner may know of.

@@ -3,6 +3,7 @@
 mod benchmarks;
 pub(crate) mod briefing;
 mod evidence;
+mod outcome;
 
 use faultline_goals::Kind;
 use faultline_incidents::{Incident, Report, Shift};
@@ -11,7 +12,6 @@ use faultline_storage::incidents;
 use faultline_view::Selection;
 
 use crate::activity::Activity;
-use crate::door::Door;
 use crate::goal::{ActiveGoal, Author, LessonGoals};
 use crate::intent::Intent;
 use crate::speaker::ActivityCue;
@@ -19,6 +19,7 @@ use crate::{Effect, LessonState, Message, Region};
 use benchmarks::Benchmarks;
 pub use benchmarks::{Benchmark, Recorder};
 pub use evidence::{Evidence, EvidenceTab, EvidenceView};
+pub use outcome::ActionOutcome;
 
 /// After an action, this much real time's worth is recorded first, and the rest while that plays.
 const LEAD: Span = Span::from_millis(400);
@@ -195,7 +196,7 @@ impl IncidentConsole {
                 }
             }
             // A failed recording asks for the editor to explain it, and the console has none.
-            Message::Intent(Intent::Show(Door::Code)) => {
+            Message::Intent(Intent::ProgramFailed) => {
                 let why = format!("The simulation has stopped. {}", page.status.announcement());
                 page.status.refuse(why);
             }
@@ -282,6 +283,9 @@ impl Activity for IncidentConsole {
         match &mut self.shift {
             Some(shift) => shift.follow(page.session()),
             None => self.shift = Some(self.incident.observe(page.session())),
+        }
+        if let Some(shift) = self.shift.as_mut().filter(|_| !page.playback.is_busy()) {
+            shift.measure_at_cursor(page.session().lab(0));
         }
         self.keep_report(page);
         // They begin during the diagnosis, while the processor has little else to do.

@@ -54,8 +54,10 @@ pub enum Intent {
     Code(String),
     /// The outcome of an exercise's tests has changed.
     Tested(Box<Tested>),
-    /// A failed test on the stage, with its heading.
-    Counterexample(Box<Run>, String),
+    /// A failed test on the stage, with its heading and what the test found.
+    Counterexample(Box<Run>, String, String),
+    /// A program could not be run, and the editor says why.
+    ProgramFailed,
     /// A link's program has raised an error, so the lesson's own runs instead.
     StandIn,
     /// One of the lesson's programs has been put into the editor.

@@ -42,13 +42,17 @@ impl ConsoleView<'_> {
         let feedback = page
             .answer_feedback(self.console.step())
             .filter(|_| act.is_untouched());
+        let scrolls = page.fills_phone().then_some("0");
         let words = el("div")
             .class("brief")
+            .set_some("tabindex", scrolls)
             .child(slot(feedback))
             .child(view.told())
+            .child(slot(self.outcome()))
             .child(slot(view.hint()));
         let choices = el("div")
             .id("goal-card")
+            .set_some("tabindex", scrolls)
             .set_some("aria-busy", act.is_busy(page.state).then_some("true"))
             .child(choices);
         el("section")
@@ -58,6 +62,22 @@ impl ConsoleView<'_> {
             .child(words)
             .child(choices)
             .child(view.actions())
+    }
+
+    fn outcome(&self) -> Option<El> {
+        let outcome = self.console.action_outcome(self.page.state)?;
+        // Only the news is announced: the measurement changes all the time.
+        let news = el("span")
+            .set("role", "status")
+            .flag("data-bad", outcome.is_bad)
+            .text(unbroken(&outcome.news) + " ");
+        Some(
+            el("p")
+                .id("outcome")
+                .child(el("b").text(unbroken(&outcome.action) + ". "))
+                .child(news)
+                .child(el("span").text(outcome.change)),
+        )
     }
 
     fn cards(&self, act: &ActiveGoal, on_move: &Callback<String>) -> El {

@@ -76,6 +76,7 @@ impl ConsoleView<'_> {
             .child(el("div").class("prose").child(prose::blocks(&real.notes())));
         el("section")
             .id("post-mortem")
+            .set("tabindex", "0")
             .set("aria-label", "Post-mortem")
             .child(
                 el("p")

@@ -110,7 +110,18 @@ impl ConsoleView<'_> {
             self.switch("tab", name, Evidence::Dashboard(index), index == chosen)
         });
         let theme = self.page.site.theme;
-        let charts = all[chosen].1.clone().filter_map(|index| {
+        let mut shown = all[chosen].1.clone();
+        let mut pager = None;
+        // Two charts would each be too low to read.
+        if self.page.fills_phone() && shown.len() > 1 {
+            let (place, count) = (self.console.evidence().chart(), shown.len());
+            let next = Evidence::Chart((place + 1) % count);
+            let button = button_of("btn", format!("Chart {} of {count} \u{2192}", place + 1));
+            let on_click = self.page.link.callback(move |_| Message::Examine(next));
+            pager = Some(button.id("next-chart").on_click(on_click));
+            shown = shown.start + place..shown.start + place + 1;
+        }
+        let charts = shown.filter_map(|index| {
             let shift = self.shift?;
             let chart = Rc::new(shift.chart(index, self.now));
             let label = AttrValue::from(shift.chart_in_words(index, self.now));
@@ -133,6 +144,7 @@ impl ConsoleView<'_> {
             .id("dashboard")
             .child(group("dashboard-tabs", "Dashboards").children(tabs))
             .child(html! { <Graphs {graphs} {theme} /> })
+            .child_some(pager)
     }
 
     fn goal(&self) -> El {

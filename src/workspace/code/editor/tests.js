@@ -129,10 +129,10 @@ export class Tests {
     if (action === "line") this.#editor.goTo(this.#follow(Number(line)) || Number(line));
     if (action === "toggle") Object.assign(exercise, { open: exercise.open === id ? "" : id, isChosen: true });
     if (action === "show" && row?.failure?.link) {
-      const { link, seed, line: involved } = row.failure;
+      const { link, seed, found, line: involved } = row.failure;
       Object.assign(exercise, { staged: id, isChosen: true, isExpanded: false });
       const program = this.state()?.isStale ? " (before your edits)" : "";
-      this.#editor.tell("show", `${link}\n${row.name}, seed ${seed}${program}`);
+      this.#editor.tell("show", `${link}\n${row.name}, seed ${seed}${program}\n${found}`);
       if (involved) this.#editor.light(this.#follow(involved), "");
     }
     this.#changed();

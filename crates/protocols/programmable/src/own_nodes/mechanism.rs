@@ -7,10 +7,13 @@ mod table;
 #[cfg(test)]
 mod tests;
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use faultline_runtime::code::Datum;
 use faultline_runtime::text::{grouped, pluralise, shortened};
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
-use faultline_sim::{Flight, NodeId};
+use faultline_sim::{Flight, MessageId, NodeId};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
 use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
@@ -37,8 +40,10 @@ struct Lab {
     columns: Option<usize>,
     caption: Caption,
     /// Empty in a cluster that is too large for a table.
-    fields: Vec<Field>,
+    fields: Rc<[Field]>,
     spread: Option<Spread>,
+    /// The messages between nodes, while a value is followed.
+    gossip: Vec<(MessageId, Body)>,
 }
 
 pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
@@ -46,9 +51,17 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
     let spread = (settings.workload == Workload::Broadcast).then(|| Spread::of(run));
     let followed = spread.as_ref().and_then(Spread::followed);
     let is_drawn = |id| !matches!(run.node(id), Node::Service(_));
+    let gossip = RefCell::new(Vec::new());
     let cluster = ClusterView::of(run)
         .nodes(|id| is_drawn(id).then(|| node(run, id, followed.is_some_and(|one| one.has(id)))))
-        .messages(|flight| style(settings, flight, followed.map(|one| one.value)))
+        .messages(|flight| {
+            if followed.is_some() && flight.from.max(flight.to).0 < settings.nodes {
+                gossip
+                    .borrow_mut()
+                    .push((flight.id, flight.message.clone()));
+            }
+            style(settings, flight, followed.map(|one| one.value))
+        })
         .timers("timer", |timer| match timer {
             Timer::Own { .. } => true,
             // The clients of a large cluster are too small for a timer.
@@ -68,10 +81,11 @@ pub(super) fn view(run: &Scene<OwnNodes>) -> (Topology, Mechanism) {
         .filter(|_| nodes > 2),
         caption: spread.as_ref().map_or_else(|| totals(run), Spread::caption),
         fields: match nodes <= LANES_MAX {
-            true => state::fields(run, spread.is_some()),
-            false => Vec::new(),
+            true => state::fields(run, spread.is_some()).into(),
+            false => Rc::default(),
         },
         spread,
+        gossip: gossip.take(),
     };
     (cluster, Mechanism::new(lab))
 }
@@ -111,7 +125,11 @@ fn node(run: &Scene<OwnNodes>, id: NodeId, has_value: bool) -> TopologyNode {
 fn is_linked(run: &Scene<OwnNodes>, from: NodeId, to: NodeId) -> bool {
     let settings = run.config();
     match run.node(from) {
-        Node::Client(client) => client.server == to,
+        // After a failure it has already chosen its next node, but has not called that yet.
+        Node::Client(client) => match run.system.judge.latest_of(from) {
+            Some(last) if !client.is_waiting() && !last.is_ok() => last.node == to,
+            _ => client.server == to,
+        },
         // A large mesh would hide everything else, so only its cuts are drawn.
         _ if settings.cables == Cables::All && settings.nodes as usize > LANES_MAX => {
             let network = run.network();
@@ -163,8 +181,48 @@ fn totals(run: &Scene<OwnNodes>) -> Caption {
     Caption::new(full, format!("{good}, {bad}"), Tone::Ink)
 }
 
+impl Lab {
+    /// The same moment with another value in blue, if the text beside the stage names one.
+    fn following_marked(&self, cluster: &Topology, pen: &Pen) -> Option<(Self, Topology)> {
+        let spread = self.spread.as_ref()?.following_marked(pen)?;
+        let (followed, mut cluster) = (spread.followed()?, cluster.clone());
+        for (id, node) in (0..).zip(&mut cluster.nodes[..self.nodes]) {
+            node.filled = followed.has(NodeId(id));
+            node.tone = if node.filled || node.lead {
+                BLUE
+            } else {
+                Tone::Ink
+            };
+        }
+        for message in &mut cluster.messages {
+            let id = MessageId {
+                from: NodeId(message.from),
+                number: message.number + u32::from(message.copy) * MessageId::COPIES_ABOVE,
+            };
+            if let Some((_, body)) = self.gossip.iter().find(|(known, _)| *known == id) {
+                message.tone = if mentions(body, followed.value) {
+                    BLUE
+                } else {
+                    Tone::Muted
+                };
+            }
+        }
+        let lab = Self {
+            caption: spread.caption(),
+            fields: Rc::clone(&self.fields),
+            spread: Some(spread),
+            gossip: Vec::new(),
+            ..*self
+        };
+        Some((lab, cluster))
+    }
+}
+
 impl Diagram for Lab {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
+        if let Some((lab, cluster)) = self.following_marked(cluster, pen) {
+            return lab.paint(&cluster, pen);
+        }
         self.caption.paint(pen);
         pen.legend(cluster);
         let has_table = self.nodes <= LANES_MAX && pen.shows("state");

@@ -38,6 +38,10 @@ fn assert_figures_agree(
         "at {}: {banner} {target:?}",
         lab.now()
     );
+    assert!(
+        banner.starts_with(&shift.readings(0, lab.now())[0].figure),
+        "{banner}"
+    );
     let (_, facts) = incident.inspect(lab, node).unwrap();
     assert_eq!(
         number(first_number(&facts[0])),

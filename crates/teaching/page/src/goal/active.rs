@@ -1,6 +1,7 @@
 //! The goal that has the stage: it drives a [`Play`] with the playback, and keeps what came of it.
 
 mod input;
+mod slips;
 mod vote;
 mod words;
 
@@ -19,6 +20,7 @@ use super::{Records, release_stage};
 use crate::activity::Entry;
 use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Region, Timer, address_of};
+use slips::Reminder;
 
 /// How long *Show me* points at a move before making it, and rests before time runs on.
 const SHOW_MOVE_MS: u32 = 1_800;
@@ -67,6 +69,12 @@ pub struct ActiveGoal {
     hints_seen: usize,
     shows_hint: bool,
     is_untouched: bool,
+    /// A move or a setting has been chosen in this attempt, or may have come with its link.
+    has_chosen: bool,
+    reminder: Reminder,
+    last_input: Option<Input>,
+    /// It began with the link to the learner's saved solution.
+    is_own_link: bool,
     /// No goal of this kind has been solved on this device, so the controls are explained.
     is_coached: bool,
     menu: Option<(Subject, Rect)>,
@@ -109,10 +117,11 @@ impl ActiveGoal {
 
         let (slug, session) = (&page.lesson().slug, page.session());
         let saved_solution = records.solution(slug, &goal.id);
-        let may_be_shown = || {
-            Shown::read(records.store(), slug, &goal.id).covers(session)
-                && (saved_solution.is_none() || saved_solution != address_of(session).ok())
-        };
+        let is_own_link = saved_solution.is_some() && saved_solution == address_of(session).ok();
+        let may_be_shown =
+            || !is_own_link && Shown::read(records.store(), slug, &goal.id).covers(session);
+        let settings = |run: &Run| run.with_all_params(session.system()).params;
+        let has_chosen = is_link && settings(&run) != settings(&goal.start);
         let author = match is_link {
             true if may_be_shown() => Author::Solution,
             true => Author::Link,
@@ -128,6 +137,10 @@ impl ActiveGoal {
             hints_seen: 0,
             shows_hint: false,
             is_untouched: true,
+            has_chosen,
+            reminder: Reminder::Due,
+            last_input: None,
+            is_own_link,
             is_coached: records.store().get(&coaching_key(goal.kind())).is_none(),
             menu: None,
             hands: Vec::new(),
@@ -153,6 +166,11 @@ impl ActiveGoal {
     /// Whose attempt it is.
     pub fn author(&self) -> Author {
         self.author
+    }
+
+    /// Whether the attempt came in a link, other than that of the learner's saved solution.
+    pub fn is_shared(&self) -> bool {
+        self.author == Author::Link && !self.is_own_link
     }
 
     /// Whether the learner has done nothing yet.
@@ -207,7 +225,9 @@ impl ActiveGoal {
         if !has_caught_up {
             return;
         }
-        if let Some(input) = self.queued.take() {
+        if let Some(input) = self.queued.take()
+            && !self.is_double_click(page, &input)
+        {
             return self.act(page, input);
         }
         if let Some(destination) = self.play.take_destination() {
@@ -217,7 +237,9 @@ impl ActiveGoal {
         if page.session().now() < beginning {
             page.playback.seek(beginning);
         }
-        let board = self.play.board(page.session());
+        let mut board = self.play.board(page.session());
+        self.excuse_watching(&mut board);
+        self.mark_as_shared(&mut board);
         let has_ended = board.verdict.is_some() && board.verdict != self.board.verdict;
         if board.feedback != self.board.feedback
             || board.question != self.board.question && !self.is_untouched

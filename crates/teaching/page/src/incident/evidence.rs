@@ -24,6 +24,8 @@ pub enum Evidence {
     Tab(EvidenceTab),
     /// A dashboard, by its index.
     Dashboard(usize),
+    /// A chart of that dashboard, by its place there, on a screen that has room for only one.
+    Chart(usize),
     /// A node by its index, or all of them.
     Node(Option<usize>),
 }
@@ -33,6 +35,7 @@ pub enum Evidence {
 pub struct EvidenceView {
     tab: Option<EvidenceTab>,
     dashboard: usize,
+    chart: usize,
     node: Option<usize>,
 }
 
@@ -47,6 +50,11 @@ impl EvidenceView {
         self.dashboard
     }
 
+    /// The chart's place in that dashboard.
+    pub fn chart(&self) -> usize {
+        self.chart
+    }
+
     /// The node's index; none for all of them.
     pub fn node(&self) -> Option<usize> {
         self.node
@@ -55,7 +63,8 @@ impl EvidenceView {
     pub(super) fn choose(&mut self, evidence: Evidence) {
         match evidence {
             Evidence::Tab(tab) => self.tab = Some(tab),
-            Evidence::Dashboard(index) => self.dashboard = index,
+            Evidence::Dashboard(index) => (self.dashboard, self.chart) = (index, 0),
+            Evidence::Chart(place) => self.chart = place,
             Evidence::Node(node) => self.node = node,
         }
     }

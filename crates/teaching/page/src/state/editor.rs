@@ -4,6 +4,8 @@
 pub(crate) struct EditorState {
     /// The step at which the reader opened the coding workspace, if it is not a coding step.
     expanded_at: Option<usize>,
+    /// The step at which the reader last pressed Run.
+    ran_at: Option<usize>,
     protocol: ProtocolEditor,
 }
 
@@ -26,7 +28,15 @@ impl EditorState {
     }
 
     pub fn collapse(&mut self) {
-        self.expanded_at = None;
+        (self.expanded_at, self.ran_at) = (None, None);
+    }
+
+    pub fn has_run_at(&self, step: usize) -> bool {
+        self.ran_at == Some(step)
+    }
+
+    pub fn note_run_at(&mut self, step: usize) {
+        self.ran_at = Some(step);
     }
 
     pub fn is_protocol_open(&self) -> bool {

@@ -12,6 +12,8 @@ pub(crate) struct ExerciseState {
     tested: Tested,
     /// The failed test that was put on the stage last, and its heading.
     failed_test: Option<(Run, String)>,
+    /// The words that point the stage at what that test found.
+    mark: Option<String>,
     /// What a link from `faultline grade` says about that test.
     graded: Option<Graded>,
 }
@@ -37,6 +39,11 @@ impl ExerciseState {
         (without_cursor(session) == *run).then_some(heading)
     }
 
+    /// What to highlight, for as long as the failed test is on the stage.
+    pub fn mark(&self, session: &Session) -> Option<String> {
+        self.failed_test(session).and(self.mark.clone())
+    }
+
     /// The grader's feedback, for as long as its test is on the stage.
     pub fn graded(&self, session: &Session) -> Option<&Graded> {
         let graded = self.graded.as_ref()?;
@@ -47,7 +54,8 @@ impl ExerciseState {
         self.tested = tested;
     }
 
-    pub fn name_failed_test(&mut self, session: &Session, heading: String) {
+    pub fn name_failed_test(&mut self, session: &Session, heading: String, found: &str) {
+        self.mark = value_named_in(found).map(|value| format!("value {value}"));
         self.failed_test = Some((without_cursor(session), heading));
     }
 
@@ -69,6 +77,16 @@ impl ExerciseState {
         graded.has_error = true;
         Some(&graded.feedback.scenario)
     }
+}
+
+/// The broadcast value in a finding such as "n4 never received 17." A grader's link carries only
+/// these words.
+fn value_named_in(found: &str) -> Option<i64> {
+    let words: Vec<_> = found.split_whitespace().collect();
+    words.windows(2).find_map(|pair| match pair {
+        ["received" | "got", value] => value.trim_end_matches('.').parse().ok(),
+        _ => None,
+    })
 }
 
 fn without_cursor(session: &Session) -> Run {

@@ -57,9 +57,19 @@ impl LessonState {
         // A name such as "n1" may be in the program too, but it is marked on the stage.
         let is_code =
             |words: &String| words.contains(['(', '=']) && self.session().code().contains(words);
+        // The reader's own version may no longer have the words that the step quotes.
+        let is_in_use = self.editor.has_run_at(step) || steps[step].marks().iter().any(is_code);
         // It makes way for the stage again while the step's button plays.
-        let is_quoted = !self.walkthrough.is_playing() && steps[step].marks().iter().any(is_code);
-        is_quoted || step + 1 == steps.len()
+        is_in_use && !self.walkthrough.is_playing() || step + 1 == steps.len()
+    }
+
+    /// An editor in which Run was pressed shows the error where it stands.
+    pub(super) fn show_program_error(&mut self) {
+        let is_open = self.lesson().shows_program() || self.is_coding();
+        match is_open && self.editor.has_run_at(self.session().step_index()) {
+            true => self.emit(Effect::Reveal(Region::Editor)),
+            false => self.show_code(),
+        }
     }
 
     /// Brings the editor into view, for an error or for the line that sent a message.

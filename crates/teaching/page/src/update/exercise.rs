@@ -14,11 +14,23 @@ impl LessonState {
         step.is_some_and(|step| step.by_code)
     }
 
+    /// Whether the stage runs another program than the one that the lesson has at this step.
+    pub(super) fn runs_own_program(&self) -> bool {
+        let session = self.session();
+        session.code() != session.system().source()
+            && session.code() != self.lesson().moment(session.step_index()).code
+    }
+
     pub(super) fn run_program(&mut self, code: &str) {
         self.playback.pause();
+        self.editor.note_run_at(self.session().step_index());
         if self.is_exercise() {
             self.panels.close_if(Door::is_text);
             self.take_step(|session| session.run_step(code));
+            // With nothing to play, the step's picture stays while the program is recorded.
+            if self.playback.playing_until() <= Some(self.session().opens_at()) {
+                self.stage_view.set_live(false);
+            }
         } else {
             self.try_change(|session| session.set_code(code));
         }
@@ -66,7 +78,7 @@ impl LessonState {
         }
     }
 
-    pub(super) fn show_failed_test(&mut self, run: &Run, heading: String) {
+    pub(super) fn show_failed_test(&mut self, run: &Run, heading: String, found: &str) {
         self.playback.pause();
         self.clear_stage();
         self.panels.close_if(Door::is_text);
@@ -75,7 +87,7 @@ impl LessonState {
             return;
         }
         self.exercise.forget_graded();
-        self.name_failed_test(heading);
+        self.name_failed_test(heading, found);
         self.emit(Effect::Reveal(Region::Heading));
         // Presenter mode has no Play button, and Space would press the focused one instead.
         if self.is_presenting() {
@@ -85,7 +97,10 @@ impl LessonState {
 
     pub(super) fn show_graded_test(&mut self, code: String, feedback: Feedback) {
         let seed = self.session().edits().seed;
-        self.name_failed_test(format!("{}, seed {seed}", feedback.scenario));
+        self.name_failed_test(
+            format!("{}, seed {seed}", feedback.scenario),
+            &feedback.found,
+        );
         self.exercise.set_graded(code, feedback);
     }
 
@@ -93,17 +108,18 @@ impl LessonState {
     pub(super) fn note_graded_error(&mut self) {
         if let Some(scenario) = self.exercise.note_graded_error() {
             let heading = format!("{scenario}: the program has an error");
-            self.name_failed_test(heading);
+            self.name_failed_test(heading, "");
         }
     }
 
     /// Presents the run on the stage as a failed test.
-    fn name_failed_test(&mut self, heading: String) {
+    fn name_failed_test(&mut self, heading: String, found: &str) {
         // The step's own choice of cluster or results shows its failures best.
         self.stage_view.begin_step();
         self.status
             .announce(format!("The stage shows a failed test. {heading}."));
         self.exercise
-            .name_failed_test(self.playback.session(), heading);
+            .name_failed_test(self.playback.session(), heading, found);
+        self.mark_stage_for_step();
     }
 }

@@ -60,7 +60,10 @@ impl LessonState {
 
             Intent::Code(code) => self.run_program(&code),
             Intent::Tested(tested) => self.note_tests(*tested),
-            Intent::Counterexample(run, heading) => self.show_failed_test(&run, heading),
+            Intent::Counterexample(run, heading, found) => {
+                self.show_failed_test(&run, heading, &found)
+            }
+            Intent::ProgramFailed => self.show_program_error(),
             Intent::StandIn => self.note_graded_error(),
             Intent::Saw(code) => self.note_program_seen(&code),
             Intent::CloseCode => self.close_protocol(),

@@ -83,7 +83,9 @@ impl LessonState {
         let is_busy = self.playback.is_playing()
             || self.playback.is_searching()
             || self.session().needs_recording();
-        if !is_busy && self.selection.popover().is_none() {
+        // A program that happens to meet the step's checks is no request to go on.
+        let may_arrive = || self.walkthrough.is_playing() || !self.runs_own_program();
+        if !is_busy && self.selection.popover().is_none() && may_arrive() {
             match self.walkthrough.arrive(self.playback.session_unseen()) {
                 Arrival::Waiting => {}
                 Arrival::Failed => self.stage_view.set_live(false),
@@ -140,6 +142,7 @@ impl LessonState {
         if !self.is_narrated() {
             focus.marks.clear();
         }
+        focus.marks.extend(self.exercise.mark(self.session()));
         // Whoever has edited the protocol needs to see all of its state.
         if self.session().has_edited_protocol() {
             focus.hidden.clear();

@@ -1,9 +1,13 @@
 //! Exercises: whose program the stage runs, its tests, and a grader's link.
 
 use faultline_course::Run;
+use faultline_course::suite::{Options, Testing};
 use faultline_page::intent::{Intent, Tested};
+use faultline_page::playback::HasPlayback as _;
 use faultline_page::{Control, Effect};
 use faultline_storage::progress::Standing;
+use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::mechanism;
 
 use crate::support::{EXERCISE, Tab, assert_says, pinned};
 
@@ -91,6 +95,7 @@ fn a_failed_test_names_the_stage_until_the_program_changes() {
     tab.send(Intent::Counterexample(
         Box::new(failure),
         heading.to_owned(),
+        String::new(),
     ));
     assert_eq!(tab.rest().heading(), heading);
     assert_eq!(tab.focus(), Some(Control::Page));
@@ -124,4 +129,66 @@ fn a_graders_link_whose_program_fails_keeps_its_address() {
     assert_says(tab.heading(), "the program has an error");
     assert!(tab.effects.contains(&Effect::WriteAddress(None)));
     assert_eq!(tab.address, link.trim());
+}
+
+#[test]
+fn a_program_that_meets_a_steps_checks_does_not_take_the_step() {
+    let mut tab = Tab::open("#/13-hash?step=letter");
+    let step = tab.step();
+    let next_example = tab.session().current_step().unwrap().action.code.clone();
+    tab.send(run(&next_example)).rest();
+    assert!(tab.session().step_holds());
+    assert_eq!((tab.step(), tab.reload().step()), (step, step));
+    assert_eq!(tab.go_on().step(), step + 1);
+}
+
+#[test]
+fn an_error_opens_the_workspace_only_if_the_program_was_not_run_from_the_editor() {
+    let mut tab = Tab::open("#/13-hash?step=letter");
+    tab.send(run("def hash(key: retrun"))
+        .send(Intent::ProgramFailed);
+    assert!(!tab.state.shows_workspace() && tab.state.is_about_program_text());
+
+    let mut linked = Tab::open("#/13-hash?step=letter");
+    assert!(linked.send(Intent::ProgramFailed).state.shows_workspace());
+}
+
+#[test]
+fn a_failed_broadcast_test_highlights_the_value_that_was_lost() {
+    let mut tab = Tab::open("#/34-cut-cable?step=joined");
+    let options = Options {
+        only: "loss".into(),
+        fail_fast: true,
+        ..Options::default()
+    };
+    let suite = tab.state.lesson().suites[0].clone();
+    let testing = Testing::new(suite, tab.session().code(), &options).unwrap();
+    let rows = testing.finish(&faultline_tapes::engine()).rows;
+    let failure = rows.into_iter().find_map(|row| row.failure).unwrap();
+    let (_, rest) = failure.found.split_once("never received ").unwrap();
+    let lost = format!("Value {},", rest.split_once('.').unwrap().0);
+
+    let address = failure.link.unwrap();
+    let run = Box::new(Tab::open(&address).session().run());
+    tab.send(Intent::Counterexample(
+        run,
+        "Loss".to_owned(),
+        failure.found,
+    ))
+    .rest();
+    let (playback, mut list) = (tab.state.playback(), DisplayList::new());
+    mechanism::paint(
+        &playback.view(0),
+        Size::new(1278.0, 390.0),
+        playback.focus(),
+        &mut list,
+    );
+    let texts = list
+        .shapes()
+        .iter()
+        .filter_map(|shape| match &shape.geometry {
+            Geometry::Text(text) => Some(list.str(text.content)),
+            _ => None,
+        });
+    assert_says(texts.collect::<String>(), &lost);
 }

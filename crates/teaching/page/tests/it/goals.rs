@@ -157,3 +157,71 @@ fn goals_load_only_once_the_reader_sets_out_and_get_another_chance() {
             .has_stage()
     );
 }
+
+#[test]
+fn a_win_replays_the_hardest_run_and_its_link_still_wins() {
+    let mut tab = Tab::open("#/06-quorums?step=two-down");
+    for setting in tab.goal().goal().solution.clone() {
+        tab.choose(&setting);
+    }
+    assert_says(tab.finish_goal(), "Solved");
+    assert_says(
+        tab.goal().caption(&tab.state),
+        "hardest run: three nodes crash",
+    );
+    assert_eq!(tab.commands().matches("crash").count(), 3);
+
+    let result = tab.device.result("06-quorums", "two-down").unwrap();
+    let mut other = Tab::open(result.link().unwrap());
+    assert_says(other.goal().caption(&other.state), "from a link");
+    assert_says(other.press("Enter").rest().verdict(), "Solved");
+}
+
+#[test]
+fn the_main_button_fails_no_goal_before_the_first_move() {
+    for (address, first_move) in [("#/01-nodes?step=unknown", "crash 1"), (DIALS, "r=3")] {
+        let mut tab = Tab::open(address);
+        let start = tab.moment();
+        assert!(tab.goal().awaits_first_move());
+        assert_eq!(tab.press("Enter").rest().moment(), start);
+        assert_says(tab.goal().hint().unwrap().0, "first.");
+
+        assert_says(tab.press("Enter").rest().verdict(), "if you change nothing");
+        assert!(tab.goal().hint().is_none() && !marks(&tab).contains(&"missed"));
+
+        tab.send(GoalMessage::Restart)
+            .rest()
+            .choose(first_move)
+            .rest();
+        assert!(!tab.goal().awaits_first_move());
+        assert!(tab.press("Enter").rest().goal().board().verdict.is_some());
+        assert!(!tab.goal().was_only_watched());
+    }
+}
+
+#[test]
+fn time_runs_at_once_while_there_is_a_later_chance_to_move() {
+    let mut tab = Tab::open("#/01-nodes?step=forgot");
+    let start = tab.moment();
+    assert_ne!(tab.press("Enter").rest().moment(), start);
+    assert!(tab.goal().hint().is_none() && tab.verdict().is_empty());
+}
+
+#[test]
+fn a_double_click_is_one_move_but_another_answer_is_refused() {
+    let mut tab = Tab::open(ROUTING);
+    tab.choose("answer 2").choose("answer 2").rest();
+    assert_says(tab.verdict(), "Right.");
+    assert_eq!((tab.refusal(), tab.goal().board().moves), ("", 1));
+    assert_says(tab.choose("answer 1").refusal(), "not possible");
+}
+
+#[test]
+fn a_solution_is_marked_as_shared_on_other_devices_only() {
+    let mut tab = Tab::open(STALE_READ);
+    tab.choose("drop Alice.3").finish_goal();
+    assert!(!tab.reload().verdict().contains("shared"));
+    let other = Tab::open(&tab.address);
+    assert_says(other.verdict(), "shared in a link");
+    assert_eq!(result(&other), None);
+}

@@ -81,3 +81,37 @@ fn a_linked_response_becomes_the_learners_only_when_they_play_it() {
     let before_a_room = later.console().reviewed(&later.state);
     assert!(before_a_room.is_none());
 }
+
+#[test]
+fn an_action_that_fails_says_so_each_time() {
+    let mut tab = Tab::open(&at("respond"));
+    assert!(tab.console().action_outcome(&tab.state).is_none());
+    for words in ["times out", "nothing changed"] {
+        tab.choose("grow Ops").rest();
+        let outcome = tab.console().action_outcome(&tab.state).unwrap();
+        assert_eq!(outcome.action, "Add metadata servers");
+        assert!(outcome.is_bad);
+        assert_says(outcome.news, words);
+        let (_, banner) = tab.console().shift().unwrap().health(tab.session().now());
+        assert_says(outcome.change, banner.split_once(' ').unwrap().0);
+    }
+}
+
+#[test]
+fn charts_and_nodes_agree_when_time_stops_between_two_samples() {
+    let mut tab = Tab::open(&at("diagnose"));
+    for at_ms in [20_900, 27_500, 33_700] {
+        tab.seek(at_ms).rest();
+        let (console, lab) = (tab.console(), tab.session().lab(0));
+        for (line, zone) in console
+            .shift()
+            .unwrap()
+            .readings(2, lab.now())
+            .iter()
+            .zip(["A", "B", "C"])
+        {
+            let (_, facts) = console.incident().inspect(lab, zone).unwrap();
+            assert_says(&facts[0], &format!(": {} of 300", line.figure));
+        }
+    }
+}

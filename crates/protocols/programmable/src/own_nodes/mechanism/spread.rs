@@ -66,6 +66,19 @@ impl Spread {
         self.values.first().copied()
     }
 
+    /// The same with the value that is marked, as in "value 7", in front; none if it is already.
+    pub fn following_marked(&self, pen: &Pen) -> Option<Self> {
+        let is_marked = |one: &Value| pen.is_marked(&format!("value {}", one.value));
+        let place = self
+            .values
+            .iter()
+            .position(is_marked)
+            .filter(|place| *place > 0)?;
+        let mut values = self.values.clone();
+        values[..=place].rotate_right(1);
+        Some(Self { values, ..*self })
+    }
+
     pub fn caption(&self) -> Caption {
         let Some(Value { value, holders, .. }) = self.followed() else {
             let words = "No value has been broadcast yet.";

@@ -1,4 +1,5 @@
 use faultline_runtime::testing::play;
+use faultline_sim::NodeId;
 use faultline_view::{NodeKind, View};
 
 use super::OwnNodes;
@@ -43,4 +44,34 @@ fn a_crash_takes_a_nodes_memory_off_the_stage() {
         said("")
     );
     assert!(!said("1900ms crash n1").contains("in memory"));
+}
+
+#[test]
+fn a_client_stays_linked_to_the_node_that_failed_it_until_it_calls_another() {
+    let mut has_failed = false;
+    for ms in (500..6_000).step_by(250) {
+        let lab = play::<OwnNodes>(
+            "nodes=2 rate=1 timeout=500ms",
+            "1ms crash n1",
+            &format!("{ms}ms"),
+            1,
+        );
+        let run = lab.scene::<OwnNodes>();
+        if let Some(last) = run
+            .system
+            .judge
+            .latest_of(NodeId(2))
+            .filter(|last| !last.is_ok())
+        {
+            has_failed |= last.end.is_some();
+            let links = lab.view().cluster.links;
+            let linked: Vec<_> = links
+                .iter()
+                .filter(|link| link.b == 2)
+                .map(|link| link.a)
+                .collect();
+            assert_eq!(linked, [last.node.0], "at {ms} ms");
+        }
+    }
+    assert!(has_failed);
 }

@@ -167,6 +167,9 @@ impl ActiveGoal {
             _ if is_test && self.queued == Some(Input::Onward) => testing(),
             Some(label) => MainAction::Run(label.clone()),
             None if is_test && board.verdict.is_none() => testing(),
+            None if is_test && self.was_only_watched() => {
+                MainAction::Run("Replay the run".to_owned())
+            }
             None if is_test => MainAction::Run("Replay the failure".to_owned()),
             None if board.verdict.is_some() => MainAction::Retry,
             None => self.elected().map_or(MainAction::Choose, MainAction::Elect),
@@ -185,6 +188,7 @@ impl ActiveGoal {
             }
             MainAction::SkipAhead => "Skip ahead",
             MainAction::Run(label) => return label,
+            MainAction::Retry if self.was_only_watched() => "Now make a move",
             MainAction::Retry => "Try again",
             MainAction::Elect(_) => "Play the top answer",
             MainAction::Choose if self.goal.kind() == Kind::Diagnose => "Choose a cause",
@@ -211,6 +215,7 @@ impl ActiveGoal {
             MainAction::Leave | MainAction::Retry if self.is_verdict_new() => {}
             MainAction::Leave => self.leave(page),
             MainAction::SkipAhead => skip_ahead(page),
+            MainAction::Run(_) if self.needs_reminder(page) => self.remind(page),
             MainAction::Run(_) => self.act(page, Input::Onward),
             MainAction::Retry => self.act(page, Input::Restart),
             MainAction::Elect(command) => self.act(page, Input::Move(command)),
@@ -271,6 +276,9 @@ impl ActiveGoal {
     }
 
     pub(super) fn act(&mut self, page: &mut LessonState, input: Input) {
+        if self.is_double_click(page, &input) {
+            return;
+        }
         self.close_vote();
         self.stop_showing(page);
         self.close_menu(page);
@@ -287,6 +295,9 @@ impl ActiveGoal {
         let outcome = page
             .playback
             .change(|session| self.play.act(session, &input));
+        if outcome.is_ok() {
+            self.note_input(&input);
+        }
         page.status.report(outcome.map_err(not_possible));
         (self.is_untouched, self.queued) = (false, None);
         if input == Input::Restart || self.author == Author::Link {

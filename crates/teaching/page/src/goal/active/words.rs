@@ -21,12 +21,26 @@ impl ActiveGoal {
         Some((heading, verdict))
     }
 
-    /// The hint that is shown, with its label.
+    /// Keeps a solution in a link from passing for the learner's own.
+    pub(super) fn mark_as_shared(&self, board: &mut Board) {
+        if self.is_shared()
+            && let Some(verdict) = board.verdict.as_mut().filter(|verdict| verdict.is_won)
+        {
+            verdict
+                .heading
+                .push_str(" This solution was shared in a link.");
+        }
+    }
+
+    /// The hint or the reminder that is shown, with its label.
     pub fn hint(&self) -> Option<(String, &str)> {
+        if !self.shows_hint {
+            return self.reminder();
+        }
         let hints = &self.goal.hints;
         let hint = hints.get(self.hints_seen.checked_sub(1)?)?;
-        let label = || format!("Hint {} of {}: ", self.hints_seen, hints.len());
-        self.shows_hint.then(|| (label(), hint.as_str()))
+        let label = format!("Hint {} of {}: ", self.hints_seen, hints.len());
+        Some((label, hint))
     }
 
     /// What time is doing.
@@ -37,6 +51,9 @@ impl ActiveGoal {
             false => clock::seconds(session.now().as_nanos()),
         };
         match self.goal.kind() {
+            Kind::Tune if self.is_shared() && self.has_chosen => {
+                "Settings from a link, not tested yet".to_owned()
+            }
             Kind::Tune => {
                 let caption = self.board.caption.as_deref();
                 caption.unwrap_or("Not tested yet").to_owned()

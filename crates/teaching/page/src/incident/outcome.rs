@@ -1,0 +1,75 @@
+//! What has come of the latest action, so that none fails unseen behind another tab.
+
+use faultline_goals::Kind;
+use faultline_incidents::{EntryKind, Level};
+use faultline_session::Session;
+use faultline_sim::Time;
+
+use super::IncidentConsole;
+use crate::LessonState;
+
+/// An action, and what the monitoring has seen since.
+#[derive(Debug)]
+pub struct ActionOutcome {
+    /// The action's label.
+    pub action: String,
+    /// What has happened since, in sentences; may be empty.
+    pub news: String,
+    /// Whether any of that is a failure.
+    pub is_bad: bool,
+    /// How the first chart's figure has changed.
+    pub change: String,
+}
+
+impl IncidentConsole {
+    /// The latest action of a response that is still under way.
+    pub fn action_outcome(&self, page: &LessonState) -> Option<ActionOutcome> {
+        self.act(Kind::Break)
+            .filter(|act| act.board().verdict.is_none())?;
+        let (shift, now) = (self.shift()?, page.session().opens_at());
+        let timeline = shift.timeline(now);
+        let place = timeline
+            .iter()
+            .rposition(|entry| entry.kind == EntryKind::Action)?;
+        let (action, since) = (&timeline[place], &timeline[place + 1..]);
+        let mut news: Vec<_> = since.iter().map(|entry| entry.says.clone()).collect();
+        let mut is_bad = since.iter().any(|entry| entry.kind == EntryKind::Failure);
+        // An event joins the timeline only once, but an action can fail again.
+        if news.is_empty() {
+            news.extend(self.error_since(page.session(), action.at));
+            is_bad = !news.is_empty();
+        }
+        let figure = |at| shift.readings(0, at).swap_remove(0).figure;
+        let (title, before, after) = (
+            &self.incident.charts[0].title,
+            figure(action.at),
+            figure(now),
+        );
+        Some(ActionOutcome {
+            action: action.says.clone(),
+            news: news.join(" "),
+            is_bad,
+            change: match before == after {
+                true => format!("{title}: still {after}."),
+                false => format!("{title}: {before} then, {after} now."),
+            },
+        })
+    }
+
+    /// The last line of the node that was given a command at some time, if it is a later error.
+    fn error_since(&self, session: &Session, at: Time) -> Option<String> {
+        let command = session
+            .lab(0)
+            .commands()
+            .into_iter()
+            .rfind(|one| one.at == at)?;
+        let node = command.text.split_whitespace().nth(1)?;
+        let line = self
+            .shift()?
+            .logs(session.opens_at(), Some(node), 1)
+            .pop()?;
+        let label = self.incident.label(node);
+        (line.at > at && line.level() == Level::Error)
+            .then(|| format!("{label} logs \u{201c}{}\u{201d}.", line.text))
+    }
+}

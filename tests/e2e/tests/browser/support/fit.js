@@ -6,7 +6,7 @@ window.fitFaults = () => {
 
   const shown = (selector) =>
     [...document.querySelectorAll(selector)].filter(
-      (element) => element.checkVisibility() && getComputedStyle(element).clipPath === "none",
+      (element) => element.checkVisibility({ visibilityProperty: true }) && getComputedStyle(element).clipPath === "none",
     );
 
   function expectInFull(name, elements) {
@@ -25,11 +25,12 @@ window.fitFaults = () => {
   }
 
   scrollTo(0, 0);
-  const picture = shown("[data-fills-phone] .program, #stages, .on-call #goal-card").slice(0, 1);
+  const picture = shown("[data-fills-phone] .program, #stages, #dashboard, #reading, #post-mortem").slice(0, 1);
   expectInFull("headline", shown("#event"));
   expectInFull("picture", picture);
   expectInFull("main button", shown("#go, .answer, #goal-controls :is(button, input)"));
   if (!document.querySelector(".turn, .workspace, .on-call")) expectInFull("Play button", shown("#press-play"));
+  if (document.querySelector(".banner")) expectInFull("alert", shown("#alert"));
   if (picture[0]?.clientHeight < PICTURE_MIN_PX) faults.push("the picture is too small");
   for (const words of shown("[data-fills-phone] .words")) {
     expectInFull("text", [words]);

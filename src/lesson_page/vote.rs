@@ -54,7 +54,7 @@ fn counter(index: usize, words: &str, hands: u32, on_press: &Callback<Press>) ->
         })
         .on_input(on_press.reform(typed))
         .on_key_down(Callback::from(key));
-    let count = el("span").child(field).text(unit(hands));
+    let count = el("span").child(field).child(el("span").text(unit(hands)));
     let sign = (index < 9).then(|| el("kbd").text(format!("key {}", index + 1)));
     // Tab goes from total to total: on a button, the digits of the next one would count as hands.
     let button = button_of("", words.to_owned()).set("tabindex", "-1");

@@ -127,7 +127,7 @@ pub struct HotKey {
     /// What it is about.
     pub group: Group,
     /// Names as the browser reports them; letters count in either case.
-    keys: &'static [&'static str],
+    pub keys: &'static [&'static str],
     /// How they are written in the help.
     pub shown: &'static [&'static str],
     /// What they do.

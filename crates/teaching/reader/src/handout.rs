@@ -1,7 +1,7 @@
 //! A lesson on paper, as HTML that `static/page/handout.css` lays out.
 
 use faultline_curriculum::question::Question;
-use faultline_curriculum::{Block, Lesson, plain};
+use faultline_curriculum::{Block, Lesson, Step, plain};
 use faultline_exports::html::{self, blocks, element, inlines};
 use faultline_goals::Goal;
 use faultline_session::Session;
@@ -60,14 +60,15 @@ pub fn worksheet_with_goals(
         blocks(program.as_slice()),
     ];
     let mut parts = vec![element("header", &front.concat())];
-    let first_question = lesson
-        .steps
-        .iter()
-        .position(|step| !step.options.is_empty() || goals.contains(&step.id));
+    let is_task = |step: &Step| !step.options.is_empty() || goals.contains(&step.id);
+    let first_question = lesson.steps.iter().position(is_task);
     for (index, step) in lesson.steps.iter().enumerate() {
         // Later steps explain the answers to earlier ones, and so do the tasks that follow
         // them. Of those steps, only the questions themselves are printed.
         let is_told = first_question.is_none_or(|first| index <= first);
+        // A heading gives the setting, unless it states the outcome of the task before it.
+        let follows_task = lesson.steps[..index].last().is_some_and(is_task);
+        let is_titled = is_told || !follows_task || goals.contains(&step.id);
         let (text, task) = match step.action.label.as_str() {
             _ if step.by_code => {
                 let text = match is_told {
@@ -79,7 +80,7 @@ pub fn worksheet_with_goals(
             _ if goals.contains(&step.id) => {
                 let text = match is_told {
                     true => inlines(&step.say),
-                    false => "Solve the goal on the page.".to_owned(),
+                    false => format!("Solve this goal at step {} on the page.", index + 1),
                 };
                 (text, "What did you do, and why did it work?".to_owned())
             }
@@ -88,10 +89,8 @@ pub fn worksheet_with_goals(
                     true => inlines(&step.say),
                     false => escaped(last_sentence(&plain(&step.say))),
                 };
-                (
-                    text,
-                    "Tick your prediction before you run it. What happened, and why?".to_owned(),
-                )
+                let task = "Tick your prediction before you run it. What happened, and why?";
+                (setting(lesson, index) + &text, task.to_owned())
             }
             _ if !is_told => continue,
             "" => (inlines(&step.say), "In your own words:".to_owned()),
@@ -102,7 +101,7 @@ pub fn worksheet_with_goals(
         };
         let options = step.options.iter().map(|one| element("li", &escaped(one)));
         let step = [
-            heading(lesson, index, is_told),
+            heading(lesson, index, is_titled),
             element("p", &text),
             element("ul class=boxes", &options.collect::<String>()),
             element("p class=task", &escaped(&task)),
@@ -115,6 +114,19 @@ pub fn worksheet_with_goals(
         parts.push(element("section", &terms));
     }
     element("article class=handout", &parts.join("\n"))
+}
+
+/// Warns that a question is not about the worksheet's picture, which could suggest a wrong answer.
+fn setting(lesson: &Lesson, index: usize) -> String {
+    let changes_run = |step: &Step| step.action.run.is_some() || !step.action.set.is_empty();
+    if !lesson.steps[..index].iter().any(changes_run) {
+        return String::new();
+    }
+    let words = format!(
+        "This is not the run in the picture, so look at step {} on the page.",
+        index + 1
+    );
+    element("em", &words) + " "
 }
 
 /// Where the lesson is. A story's link is too long to type, so it has none.

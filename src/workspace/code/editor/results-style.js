@@ -61,7 +61,7 @@ resultsStyle.replaceSync(`
   .name { font-weight: 700; }
   button.name { min-height: 24px; }
   .name[aria-expanded="false"] { text-decoration: underline; text-decoration-color: var(--edge); text-underline-offset: 0.2em; }
-  .detail { line-height: 1.15; }
+  .detail { display: var(--detail-display, block); line-height: 1.15; }
   .marks { flex: none; display: grid; grid-template-columns: repeat(var(--columns), var(--pitch)); place-items: center; margin-right: -0.3em; }
   .many span { grid-column: 2 / -1; justify-self: start; padding-left: 0.3em; }
   .stale .mark { filter: grayscale(1); opacity: 0.45; }

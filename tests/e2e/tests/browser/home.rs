@@ -7,7 +7,7 @@ use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
 use super::support::course::checkout;
-use super::support::keyboard::{Key, press};
+use super::support::keyboard::{Key, press, press_deliberately};
 use super::support::lesson::{self, content};
 use super::support::stage::{drag, middle};
 
@@ -82,7 +82,7 @@ async fn check_yourself(page: &Page, presents: bool) -> Result<()> {
     }
     page.wait_for_text("#go", "Check yourself").await?;
     page.click("#go").await?;
-    page.wait_for("#quiz-ask:focus").await.map(drop)
+    page.wait_for("#quiz-ask:focus, .closing").await.map(drop)
 }
 
 /// Answers by key, moves on, and returns the key of the right answer.
@@ -112,7 +112,12 @@ async fn a_missed_question_is_asked_again_on_the_home_page() -> Result<()> {
         check_yourself(page, true).await?;
         let mut right = Vec::new();
         for _ in 0..3 {
-            right.push(answer(page, 'a').await?);
+            press_deliberately(page, Key::PageDown).await?;
+            page.wait_for(".ballot.right").await?;
+            let letter = "const options = [...document.querySelectorAll('.ballot')];
+                return 'abcd'[options.findIndex((one) => one.matches('.right'))];";
+            right.push(serde_json::from_value::<char>(page.run(letter).await?)?);
+            press_deliberately(page, Key::PageDown).await?;
         }
         assert_eq!(
             page.run(&format!("return {RESULTS} ?? null;")).await?,

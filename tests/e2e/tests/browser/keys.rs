@@ -4,8 +4,8 @@ use anyhow::{Result, ensure};
 use faultline_e2e::{Visit, visit};
 
 use super::support::keyboard::{self, Key, is_on, press, tab_to};
-use super::support::layout;
 use super::support::lesson::{self, SHARDING};
+use super::support::{clock, layout};
 
 #[tokio::test]
 async fn every_control_is_reached_and_dialogs_give_the_focus_back() -> Result<()> {
@@ -93,6 +93,21 @@ async fn letters_work_on_other_keyboards_and_can_be_switched_off() -> Result<()>
         lesson::open(page, SHARDING).await?;
         press(page, ['k']).await?;
         ensure!(!lesson::plays(page).await?, "the choice is forgotten");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn space_plays_rather_than_pressing_the_button_that_was_clicked() -> Result<()> {
+    visit("space-after-click", Visit::default(), async |page| {
+        clock::stop_frames(page).await?;
+        lesson::open(page, "#/09-bully?step=mended").await?;
+        page.click("#back").await?;
+        let before = lesson::step(page).await?;
+        press(page, [' ']).await?;
+        ensure!(lesson::plays(page).await?, "Space does not play");
+        ensure!(lesson::step(page).await? == before, "Space goes back");
         Ok(())
     })
     .await

@@ -5,7 +5,7 @@ use faultline_e2e::fantoccini::actions::{InputSource as _, MouseActions, Pointer
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::course;
-use super::support::keyboard::{Key, press};
+use super::support::keyboard::{Key, press, press_deliberately};
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, SHARDING, step};
 
@@ -121,11 +121,11 @@ async fn either_window_drives_and_only_the_speaker_sees_the_answer() -> Result<(
         page.wait_for(".speaker:has(#notes p):has(#next p):has(#clock)")
             .await?;
         page.assert_accessible().await?;
-        press(page, [Key::PageDown.into(); 2]).await?;
+        press_deliberately(page, Key::PageDown).await?;
 
         page.client.switch_to_window(projected.clone()).await?;
         page.wait_for_text(".verdict", "Three").await?;
-        press(page, [Key::PageDown.into(); 2]).await?;
+        press_deliberately(page, Key::PageDown).await?;
 
         page.client.switch_to_window(windows[0].clone()).await?;
         page.wait_for_text("#place", "Step 4").await?;
@@ -164,7 +164,7 @@ async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
         page.client.perform_actions(stroke).await?;
         page.wait_for(".ink path[d^=M]").await?;
 
-        press(page, [Key::Enter.into(); 2]).await?;
+        press_deliberately(page, Key::Enter).await?;
         page.wait_for_text(".ballot.right", "3 votes, 60%").await?;
         page.wait_for(".ink path[d='']").await?;
         let now = page.run(HEIGHT).await?;
@@ -185,12 +185,33 @@ async fn a_vote_is_typed_and_survives_a_reload() -> Result<()> {
         open_question(page).await?;
         press(page, ['a']).await?;
         page.click(".ballot:nth-child(2) input").await?;
-        press(page, ['1', '2', 'x', '0', Key::Enter.into(), '1']).await?;
+        press(page, ['1', '2', 'x', '0', Key::Tab.into(), '1', '5']).await?;
+        press(page, [Key::Enter.into(), '1']).await?;
         lesson::address(page).await?;
         page.client.refresh().await?;
         lesson::shown(page).await?;
         let counts = "[...document.querySelectorAll('.ballot input')].map((one) => one.value)";
-        page.until(&format!("{counts}.join() === '1,120,'")).await
+        page.until(&format!("{counts}.join() === '1,120,15'")).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_closing_question_is_voted_on_and_the_screen_blanked() -> Result<()> {
+    visit("vote-closing", Visit::default(), async |page| {
+        lesson::open(page, "#/09-bully?step=patience").await?;
+        press(page, ['f', Key::PageDown.into()]).await?;
+        page.wait_for(".closing").await?;
+        press(page, "a22.".chars()).await?;
+        page.until("!!document.elementFromPoint(300, 300).closest('#blank')")
+            .await?;
+        press_deliberately(page, Key::PageDown).await?;
+        page.wait_for("#app:not(:has(#blank)) #ending #vote:not(:has(.right))")
+            .await?;
+        press_deliberately(page, Key::PageDown).await?;
+        page.wait_for_text("#vote", "2 votes, 100%").await?;
+        page.assert_accessible().await?;
+        press(page, ['f']).await
     })
     .await
 }

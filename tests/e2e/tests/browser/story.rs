@@ -7,7 +7,7 @@ use faultline_e2e::fantoccini::wd::PrintSize;
 use faultline_e2e::{Page, Visit, visit};
 
 use super::handout::printed;
-use super::support::keyboard::{Key, press};
+use super::support::keyboard::{Key, press, press_deliberately};
 use super::support::layout::assert_sound;
 use super::support::{lesson, saved};
 
@@ -75,7 +75,7 @@ async fn a_story_is_written_shared_and_presented_by_keyboard() -> Result<()> {
         press(page, ['f']).await?;
         page.wait_for_text(".room #event", "A quiet day").await?;
         for (_, say) in &STEPS[1..] {
-            press(page, [Key::Enter.into()]).await?;
+            press_deliberately(page, Key::Enter).await?;
             page.wait_for_text("#say", say).await?;
             assert_sound(page, "#main", false, say).await?;
         }

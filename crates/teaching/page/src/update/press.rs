@@ -6,6 +6,7 @@ use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_sim::Time;
 use faultline_view::Selection;
+use faultline_view::arrangement::Shown;
 
 use crate::activity::Entry;
 use crate::door::Door;
@@ -150,7 +151,10 @@ impl LessonState {
         let last = self.session().pane_count() - 1;
         let selected = self.selection.selected();
         let pane = match selected.what {
-            Selection::None => self.stage_view.followed(self.session()),
+            // The results show every pane, but the mechanism only one.
+            Selection::None if self.stage_view.shown(&self.playback) != Shown::Result => {
+                self.stage_view.followed(self.session())
+            }
             _ => selected.pane.min(last),
         };
         self.try_change(|session| session.fork(pane));

@@ -1,13 +1,16 @@
 //! The lesson page's logic, on the real lessons. [`support::Tab`] stands in for the browser.
 
 mod address;
+mod ending;
 mod exercises;
 mod faults;
 mod goals;
 mod incidents;
 mod panels;
 mod presenting;
+mod safeguards;
 mod steps;
 mod support;
 mod time;
 mod tools;
+mod worksheet;

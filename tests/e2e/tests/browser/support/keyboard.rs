@@ -31,6 +31,13 @@ pub async fn press(page: &Page, keys: impl IntoIterator<Item = char>) -> Result<
     Ok(page.client.perform_actions(actions).await?)
 }
 
+/// Presses a key after a pause. Presenter mode ignores one that follows another, or a new question,
+/// too closely.
+pub async fn press_deliberately(page: &Page, key: impl Into<char>) -> Result<()> {
+    clock::after_timers(page, 1_000).await?;
+    press(page, [key.into()]).await
+}
+
 /// What has the focus now.
 pub async fn focus(page: &Page) -> Result<Focus> {
     Ok(focus_at(page, "body").await?.0)

@@ -1,0 +1,96 @@
+//! The closing questions and the recap before a room.
+
+use faultline_page::Message;
+use faultline_page::keys::Press;
+use faultline_page::speaker::Stopwatch;
+use faultline_page::state::{ClosingQuestion, Slide};
+
+use crate::support::{BULLY, SHARDING, Tab};
+
+const LAST_STEP: &str = "#/09-bully?step=patience";
+const RECAP: Option<Slide> = Some(Slide::Recap {
+    lacks_questions: false,
+});
+
+/// Presses keys at the first one.
+pub fn at_closing_question(keys: &str) -> Tab {
+    let mut tab = Tab::present(LAST_STEP);
+    tab.press("PageDown").rest().press(keys).rest();
+    tab
+}
+
+fn question(tab: &Tab) -> ClosingQuestion {
+    match tab.state.slide() {
+        Some(Slide::Question(question)) => question,
+        other => panic!("the room sees {other:?}"),
+    }
+}
+
+#[test]
+fn the_speaker_takes_a_vote_and_alone_knows_the_answer() {
+    let mut tab = at_closing_question("a c d 1");
+    tab.send(Message::SpeakerPress(Press::Hands(1, 30)));
+    let (asked, cue) = (question(&tab), tab.state.cue(true));
+    assert_eq!((asked.choices[0].1, asked.choices[1].1), (1, 30));
+    assert_eq!(asked.answer, None);
+    assert_eq!((cue.place, cue.vote), (asked.caption(), asked.tally()));
+
+    tab.send(Message::SpeakerPress(cue.onward.unwrap().1));
+    let result = question(tab.press("1")).tally().unwrap();
+    assert_eq!(result.right, Some(cue.now.answer));
+    assert_eq!(result.choices, asked.choices);
+}
+
+#[test]
+fn hands_survive_going_back_escape_and_a_reload() {
+    let mut tab = at_closing_question("PageDown PageDown a 2 2");
+    let asked = question(&tab);
+    assert_eq!((asked.place.0, asked.choices[1].1), (1, 2));
+    assert_eq!(
+        question(tab.press("PageUp").rest().press("PageDown PageDown")),
+        asked
+    );
+    assert_eq!(question(tab.press("Escape PageDown")), asked);
+    assert_eq!(question(tab.reload().press("f PageDown").rest()), asked);
+}
+
+#[test]
+fn questions_that_did_not_load_are_fetched_again() {
+    let mut tab = Tab::present(LAST_STEP);
+    tab.is_offline = true;
+    let slide = tab.press("PageDown").rest().state.slide();
+    assert_eq!(
+        slide,
+        Some(Slide::Recap {
+            lacks_questions: true
+        })
+    );
+    tab.is_offline = false;
+    assert_eq!(question(tab.press("PageUp PageDown").rest()).place.0, 0);
+}
+
+#[test]
+fn one_key_presents_a_whole_lesson_and_loses_no_goal() {
+    for address in [BULLY, SHARDING] {
+        let mut tab = Tab::present(address);
+        for _ in 0..150 {
+            tab.press("PageDown").wait(1_000);
+            if tab.state.activity().has_stage() {
+                assert!(!tab.verdict().starts_with("Not"), "{}", tab.heading());
+            }
+        }
+        assert_eq!(tab.step(), tab.state.lesson().steps.len(), "{address}");
+        assert_eq!(tab.state.slide(), RECAP, "{address}");
+    }
+}
+
+#[test]
+fn the_speakers_timer_outlasts_a_reload_but_not_the_lesson() {
+    let mut stopwatch = Stopwatch::default();
+    stopwatch.follow("Bully algorithm", 5_000);
+    let mut reloaded = Stopwatch::resume(&stopwatch.saved()).unwrap();
+    reloaded.follow("Bully algorithm", 60_000);
+    assert_eq!(reloaded.seconds(65_000), 60);
+    reloaded.follow("Quorums", 64_000);
+    assert_eq!(reloaded.seconds(65_000), 1);
+}

@@ -1,0 +1,197 @@
+//! Before a room, no key reveals an answer, spoils a vote or leaves the lesson by accident.
+
+use faultline_page::keys::{HOT_KEYS, Press, REMOTE_KEYS};
+use faultline_page::state::Slide;
+use faultline_page::{Effect, Message};
+
+use crate::ending::at_closing_question;
+use crate::support::{BULLY, DIALS, EXERCISE, QUESTION, ROUTING, STALE_READ, Tab, assert_says};
+
+const ONWARD: [&str; 4] = ["PageDown", "ArrowRight", "ArrowDown", "Enter"];
+const BACKWARD: [&str; 4] = ["PageUp", "ArrowLeft", "ArrowUp", "Backspace"];
+const PLAIN: &str = "#/09-bully?step=overruled";
+
+/// Every key of both tables, so that a new one is tried too, and the rest of a remote's.
+fn every_key() -> Vec<&'static str> {
+    let tables = HOT_KEYS
+        .iter()
+        .chain(REMOTE_KEYS)
+        .flat_map(|line| line.keys);
+    let named = tables.map(|name| if *name == " " { "Space" } else { *name });
+    let others = ["Tab", "0", "9", "Shift+F5", "Shift+ArrowRight"];
+    named.chain(others).collect()
+}
+
+fn presenting(address: &str, keys: &str) -> Tab {
+    let mut tab = Tab::present(address);
+    tab.press(keys).rest();
+    tab
+}
+
+fn hands(tab: &Tab) -> Vec<u32> {
+    let choices = tab.state.cue(true).vote.map(|vote| vote.choices);
+    choices
+        .into_iter()
+        .flatten()
+        .map(|(_, hands)| hands)
+        .collect()
+}
+
+/// All that an accident could change, apart from the time.
+fn standing(tab: &Tab) -> (usize, String, Vec<u32>, Option<Slide>) {
+    (tab.step(), tab.commands(), hands(tab), tab.state.slide())
+}
+
+/// A kind of step, and the keys that are meant to change it, besides those that lead on and back.
+struct Case {
+    name: &'static str,
+    open: fn() -> Tab,
+    meant: &'static str,
+    /// Running on would show an answer.
+    asks: bool,
+}
+
+#[rustfmt::skip]
+const CASES: [Case; 11] = [
+    Case { name: "a plain step", open: || Tab::present(PLAIN), meant: "Space k End j", asks: false },
+    Case { name: "a question", open: || Tab::present(BULLY), meant: "a", asks: true },
+    Case { name: "a vote", open: || presenting(BULLY, "a 1 2 2"), meant: "1 2 3", asks: true },
+    Case { name: "a vote's result", open: || presenting(BULLY, "a 1 PageDown"), meant: "", asks: false },
+    Case { name: "a goal", open: || Tab::present(STALE_READ), meant: "d", asks: false },
+    Case { name: "dials", open: || Tab::present(DIALS), meant: "d", asks: false },
+    Case { name: "a decision", open: || Tab::present(ROUTING), meant: "a d", asks: true },
+    Case { name: "a decision's vote", open: || presenting(ROUTING, "a 1 2 2"), meant: "1 2 3", asks: true },
+    Case { name: "an exercise", open: || Tab::present(EXERCISE), meant: "d j", asks: false },
+    Case { name: "a closing vote", open: || at_closing_question("a 1"), meant: "1 2 3 4 End Escape ?", asks: true },
+    Case { name: "the recap", open: || at_closing_question("End"), meant: "Escape ?", asks: true },
+];
+
+#[test]
+fn no_key_has_an_accident_at_any_kind_of_step() {
+    let mut accidents = Vec::new();
+    for case in CASES {
+        let before = (case.open)();
+        let (stood, is_voting) = (standing(&before), before.state.is_voting());
+        for key in every_key() {
+            let is_meant = key == "f"
+                || ONWARD.contains(&key)
+                || BACKWARD.contains(&key) && !is_voting
+                || case.meant.split(' ').any(|meant| meant == key);
+            let mut tab = (case.open)();
+            tab.press(key).wait(1_000);
+            let has_left = tab
+                .effects
+                .iter()
+                .any(|one| matches!(one, Effect::Navigate(_)))
+                || tab.session().is_compared();
+            let has_run_on = case.asks && tab.session().now() > before.session().now();
+            if has_left || !is_meant && (has_run_on || standing(&tab) != stood) {
+                accidents.push(format!("{key} at {}: {:?}", case.name, standing(&tab)));
+            }
+        }
+    }
+    assert!(accidents.is_empty(), "{accidents:#?}");
+}
+
+#[test]
+fn a_key_that_is_held_or_pressed_twice_acts_once() {
+    for key in ONWARD {
+        let mut tab = Tab::present(PLAIN);
+        let step = tab.step();
+        assert!(tab.press(key).key_down(key, 120.0, false).is_playing());
+        for _ in 0..100 {
+            tab.key_down(key, 500.0, true).wait(500);
+        }
+        assert_eq!(tab.rest().step(), step + 1, "{key}");
+    }
+    // Hands are counted quickly, but one by one.
+    let mut tab = presenting(QUESTION, "a 1");
+    tab.key_down("1", 90.0, false).key_down("1", 500.0, true);
+    assert_eq!(hands(&tab), [2, 0, 0]);
+}
+
+#[test]
+fn a_late_skip_does_not_answer_the_question_that_has_just_appeared() {
+    let mut tab = Tab::present(PLAIN);
+    tab.press("PageDown")
+        .wait_until(|tab| tab.session().step_id() == "mended");
+    assert!(!tab.wait(200).press("PageDown").is_playing());
+    assert!(tab.wait(1_000).press("PageDown").is_playing());
+}
+
+#[test]
+fn playing_stops_at_the_next_question() {
+    let asked_at = Tab::open("#/09-bully?step=mended").time();
+    for keys in ["Space", "End", "PageDown Space Space"] {
+        let mut tab = presenting(PLAIN, keys);
+        assert_eq!(tab.press("Space").rest().time(), asked_at, "{keys}");
+        assert_says(tab.state.presenter().note().unwrap(), "answer away");
+    }
+}
+
+#[test]
+fn a_blank_screen_comes_back_as_it_was() {
+    for (blank, back) in [("b", "b"), (".", "PageDown"), ("B", "Escape"), (".", "2")] {
+        let mut tab = presenting(BULLY, "a 1");
+        let before = (standing(&tab), tab.moment());
+        assert!(tab.press(blank).state.cue(true).is_blank);
+        assert!(!tab.press(back).rest().state.presenter().is_blank());
+        assert_eq!((standing(&tab), tab.moment()), before);
+    }
+}
+
+#[test]
+fn a_remotes_start_button_undoes_its_own_escape() {
+    for key in ["F5", "Shift+F5", "b"] {
+        let mut tab = presenting(BULLY, "Escape");
+        assert!(!tab.state.is_presenting());
+        assert!(tab.press(key).state.is_presenting(), "{key}");
+    }
+    assert!(!presenting(BULLY, "f F5").state.is_presenting());
+}
+
+#[test]
+fn outside_a_room_b_copies_the_run_that_is_shown() {
+    let commands = Tab::open(BULLY).press("b").commands();
+    assert!(
+        commands.contains("partition") && !commands.contains("crash"),
+        "{commands}"
+    );
+}
+
+#[test]
+fn a_vote_is_cleared_only_on_purpose_and_closes_as_its_answer_plays() {
+    let mut tab = presenting(QUESTION, "a 1 1 Shift+A 2");
+    tab.press("PageDown 1 5")
+        .send(Message::SpeakerPress(Press::Hands(2, 9)));
+    assert!(tab.is_playing());
+    assert_eq!(hands(&tab), [0, 1, 0]);
+    assert_eq!(tab.state.panels().open(), None);
+}
+
+#[test]
+fn a_remote_shows_a_goals_solution_without_losing_it_first() {
+    for address in [STALE_READ, DIALS, "#/09-bully?step=pings"] {
+        assert_says(
+            presenting(address, "PageDown").verdict(),
+            "That is one solution.",
+        );
+    }
+}
+
+#[test]
+fn a_remote_waits_at_every_decision() {
+    let mut tab = Tab::present(ROUTING);
+    for made in 0..tab.goal().board().checklist.len() {
+        assert_eq!(tab.wait(10_000).goal().board().moves, made);
+        assert_eq!(tab.verdict(), "");
+        assert_eq!(
+            tab.state.cue(true).now.options.len(),
+            1,
+            "the speaker's answer"
+        );
+        assert_says(tab.press("PageDown").rest().verdict(), "Right.");
+        tab.press("PageDown").rest();
+    }
+    assert!(tab.goal().board().is_won());
+}

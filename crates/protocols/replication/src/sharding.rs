@@ -365,6 +365,7 @@ impl System for Sharding {
                     nodes_at_client(run)?;
                     let key = run.config().key(&key);
                     run.system.located = None;
+                    run.system.is_lookup_stale = false;
                     run.ask(CLIENT, Command::LookUp { key })
                 })
             }),

@@ -15,6 +15,14 @@ const ASKED_TWICE: usize = 8;
 /// How wide rings are, bits: the first of these that holds every key's hash.
 const WIDTHS: [u32; 4] = [32, 64, 128, 256];
 
+/// It names no key, so that every test that runs into it says the same.
+pub const TOO_BIG: &str = "your number is too big: add & 0xFFFFFFFF to keep only its last 32 bits";
+
+/// An integer of more than 256 bits reaches us only as the engine's description of it.
+pub fn is_too_big(value: &Datum) -> bool {
+    matches!(value, Datum::Other(what) if what.starts_with("an integer above"))
+}
+
 #[derive(Clone, Debug)]
 pub enum Hasher {
     Sha256,
@@ -32,6 +40,9 @@ impl Hasher {
         };
         let read = |value: &Datum, text: &str| {
             Hash::of_number(value).ok_or_else(|| {
+                if is_too_big(value) {
+                    return TOO_BIG.to_owned();
+                }
                 let hint = match value {
                     Datum::None => "; end the function with return",
                     Datum::Int(_) => "; % (2**32) of a negative number is not negative",

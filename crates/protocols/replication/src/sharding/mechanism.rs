@@ -4,7 +4,10 @@
 mod dial;
 mod loads;
 mod lookup;
+mod remainders;
 mod ring;
+mod rule;
+mod samples;
 mod stage;
 
 use faultline_runtime::text::{counted, grouped, listed};
@@ -22,15 +25,21 @@ use super::placement::{Edit, KeySet, StoreId};
 use super::process::{CLIENT, Message, Node};
 use dial::Dial;
 use lookup::Lookup;
+use remainders::Remainders;
 use ring::Ring;
+use samples::Samples;
 
 const LOOKUP: &str = "lookup";
 const VIRTUAL_NODES: &str = "virtual-nodes";
 const WEIGHTS: &str = "weights";
 /// On a [`Dial`]: the colours and counts that tell which node owns what.
 const OWNERS: &str = "owners";
-/// The client and the messages. Without them, a ring has a bar for each node inside it.
+/// The client and the messages. Without them, the stage shows the [`rule`].
 const TRAFFIC: &str = "traffic";
+/// The picture of the [`rule`]. Until then, a ring that is simple enough is a [`Dial`].
+const RULE: &str = "rule";
+/// The ring and its details beside the traffic. Until then, the cluster has the stage to itself.
+const OVERVIEW: &str = "overview";
 
 /// Among more nodes than this, links between storage nodes would hide everything else.
 const LINKED_NODES_MAX: u32 = 9;
@@ -40,10 +49,15 @@ struct Shards {
     /// What happened last, and what that means for the keys.
     title: String,
     note: String,
+    /// The part of the note that needs no ring beside it; empty before any change.
+    progress: String,
     /// None under the strategies that have no ring.
     ring: Option<Ring>,
     /// Takes the place of everything else while the look-up is hidden.
     dial: Option<Dial>,
+    /// Under modulo hashing: examples of the hash function if that is on trial, or else of the rule.
+    samples: Option<Samples>,
+    remainders: Option<Remainders>,
     /// Each member with its number of keys.
     loads: Vec<(StoreId, usize)>,
     lookup: Lookup,
@@ -56,6 +70,7 @@ struct Shards {
 pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
     let (keys, nodes) = (run.config(), run.system.nodes());
     let is_ring = keys.strategy == Some(Strategy::Ring);
+    let is_modulo = keys.strategy == Some(Strategy::Modulo);
     let title = match (&run.system.change, nodes.members.len()) {
         (Some(change), _) => change.edit.sentence(change.node),
         (None, _) if matches!(keys.hasher, Hasher::Learner(_)) => {
@@ -65,19 +80,25 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
         (None, count) => format!("{count} nodes share the keys"),
     };
     let (members, ring) = (nodes.members.iter(), is_ring.then(|| Ring::new(run, held)));
+    let progress = progress(run);
     let note = match ring.as_ref().and_then(Ring::crowd) {
         Some((keys, _)) => format!(
             "{} keys hash to almost the same spot.",
             grouped(keys as u64)
         ),
-        None => note(run),
+        None => format!("{} {progress}", rule_in_force(run))
+            .trim_end()
+            .to_owned(),
     };
     let load = |node: &StoreId| (*node, held[node.index()].count_ones(..));
     Mechanism::new(Shards {
         title,
         note,
+        progress,
         ring,
         dial: Dial::new(run),
+        samples: (is_modulo && keys.compares_hashes()).then(|| Samples::new(run)),
+        remainders: (is_modulo && !keys.compares_hashes()).then(|| Remainders::new(run)),
         loads: nodes.members.iter().map(load).collect(),
         lookup: Lookup::new(run),
         virtual_nodes: keys.settings.virtual_nodes,
@@ -85,11 +106,9 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
     })
 }
 
-/// The rule in force, and how far the last move has come.
-fn note(run: &Scene<Sharding>) -> String {
-    let system = &run.system;
-    let edit = system.change.as_ref().map(|change| change.edit);
-    let rule = match (run.config().strategy, edit) {
+fn rule_in_force(run: &Scene<Sharding>) -> &'static str {
+    let edit = run.system.change.as_ref().map(|change| change.edit);
+    match (run.config().strategy, edit) {
         (Some(Strategy::Ring), None) if run.config().settings.virtual_nodes == 1 => {
             "A key belongs to the next node clockwise."
         }
@@ -101,7 +120,12 @@ fn note(run: &Scene<Sharding>) -> String {
         (Some(Strategy::Rendezvous), _) => "The node with the highest score owns a key.",
         (Some(Strategy::Jump), _) => "A key jumps to its last bucket.",
         (None, _) => "Your get_node(key) picks the node.",
-    };
+    }
+}
+
+/// How far the last move has come.
+fn progress(run: &Scene<Sharding>) -> String {
+    let system = &run.system;
     let count = |count: usize| match (count, system.nodes().replication) {
         (1, 1) => "1\u{a0}key".to_owned(),
         (1, _) => "1\u{a0}copy".to_owned(),
@@ -109,15 +133,15 @@ fn note(run: &Scene<Sharding>) -> String {
         _ => format!("{}\u{a0}copies", grouped(count as u64)),
     };
     let is_transfer = |flight: Flight<'_, Message>| matches!(flight.message, Message::Transfer(_));
-    match (system.lost, system.misplaced, edit) {
-        (0, 0, None) => rule.to_owned(),
-        (0, 0, Some(_)) => format!("{rule} {} moved.", count(system.moved)),
-        (0, left, _) => format!("{rule} {} still to move.", count(left)),
+    match (system.lost, system.misplaced, &system.change) {
+        (0, 0, None) => String::new(),
+        (0, 0, Some(_)) => format!("{} moved.", count(system.moved)),
+        (0, left, _) => format!("{} still to move.", count(left)),
         // A key that was deleted on sending may yet arrive.
         (lost, ..) if run.in_flight().any(is_transfer) => {
-            format!("{rule} {} on no disk.", count(lost))
+            format!("{} on no disk.", count(lost))
         }
-        (lost, ..) => format!("{rule} Keys lost: {}.", grouped(lost as u64)),
+        (lost, ..) => format!("Keys lost: {}.", grouped(lost as u64)),
     }
 }
 
@@ -180,7 +204,9 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
         Message::Hello => MessageStyle::request("Hello"),
         Message::Membership(_) => MessageStyle::request("Membership"),
         Message::MembershipAck { .. } => MessageStyle::reply("Ack"),
-        Message::Transfer(_) => MessageStyle::request("Transfer"),
+        Message::Transfer(transfer) => {
+            MessageStyle::request("Transfer").detail(transfer.key.to_string())
+        }
         Message::TransferAck(_) => MessageStyle::reply("Ack"),
         Message::Get { key, .. } => MessageStyle::request("Get").detail(lookup::name(key)),
         Message::Found { .. } => MessageStyle::reply("Found"),
@@ -232,6 +258,8 @@ impl Diagram for Shards {
             ));
         }
         sentences.extend(self.dial.as_ref().map(Dial::describe));
+        sentences.extend(self.samples.iter().flat_map(Samples::describe));
+        sentences.extend(self.remainders.iter().flat_map(Remainders::describe));
         // On a dial, the owner is for the learner to find until the client asks it.
         if self.dial.is_none() || self.lookup.request().is_some() {
             sentences.extend(self.lookup.describe());
@@ -240,7 +268,15 @@ impl Diagram for Shards {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        &[LOOKUP, VIRTUAL_NODES, WEIGHTS, OWNERS, TRAFFIC]
+        &[
+            LOOKUP,
+            VIRTUAL_NODES,
+            WEIGHTS,
+            OWNERS,
+            TRAFFIC,
+            RULE,
+            OVERVIEW,
+        ]
     }
 }
 

@@ -28,6 +28,8 @@ pub struct Change {
 pub struct Sharding {
     /// The key that `locate` has marked, until the next `lookup`.
     pub(super) located: Option<Key>,
+    /// Whether the nodes have changed since the last `lookup`.
+    pub(super) is_lookup_stale: bool,
     pub(super) narrator: Narrator,
     /// The list of nodes in force.
     cluster: Cluster,
@@ -60,6 +62,7 @@ impl Sharding {
             changes: Vec::new(),
             awaits_change,
             located: None,
+            is_lookup_stale: false,
             narrator: Narrator::default(),
             writes: 0,
             moved: 0,
@@ -118,6 +121,7 @@ impl Sharding {
             });
         }
         self.awaits_change = false;
+        self.is_lookup_stale = true;
         self.moving.begin(now);
     }
 

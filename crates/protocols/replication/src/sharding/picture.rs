@@ -14,12 +14,17 @@ use super::hasher::Hasher;
 use super::mechanism;
 use super::moves::{Change, Sharding, holders};
 use super::placement::{KeySet, Keyspace, Placement, StoreId};
-use super::process::HashBy;
 use super::{asked, expected, max_over_mean, moved, unevenness};
 
 /// Two keys that differ in one letter, and the most bits of their hashes that are shown.
 const NEIGHBOURS: [&str; 2] = ["key_500", "key_400"];
 const BITS_MAX: u32 = 32;
+/// The most nodes whose full names or counts fit side by side.
+const COUNTS_MAX: usize = 5;
+
+/// Keys that the last change moved, and the series' grey for the rest.
+const MOVED: Tone = Tone::Bad;
+const STAYED: Tone = Tone::Series(6);
 
 /// The run at a moment, sorted for drawing.
 struct Moment<'a> {
@@ -31,7 +36,7 @@ struct Moment<'a> {
     held: Vec<KeySet>,
     /// The storage nodes shown: members, and nodes that still hold keys.
     shown: Vec<StoreId>,
-    /// What a user looked up last, and where it must live.
+    /// What a user looked up since the last change, and where it must live.
     asked: Option<(&'a LookUp, StoreId)>,
 }
 
@@ -45,7 +50,7 @@ pub fn view(run: &Scene<Sharding>) -> View {
         nodes,
         shown: StoreId::all().filter(is_shown).collect(),
         held,
-        asked: asked(run),
+        asked: asked(run).filter(|_| !run.system.is_lookup_stale),
     };
     let mut panels = Vec::new();
     if let Hasher::Learner(_) = keys.hasher {
@@ -55,7 +60,6 @@ pub fn view(run: &Scene<Sharding>) -> View {
     panels.push(Panel::Series(moment.moved_over_time()));
     View {
         headline: moment.headline(),
-        legend: moment.legend(),
         stage: moment.stage(),
         cluster: mechanism::cluster(run, &moment.held),
         mechanism: mechanism::diagram(run, &moment.held),
@@ -64,8 +68,13 @@ pub fn view(run: &Scene<Sharding>) -> View {
     }
 }
 
+/// The series' fifth colour is a second blue, so node E swaps it with the rarely seen node H.
 pub fn tone(node: StoreId) -> Tone {
-    Tone::Series(node.0)
+    Tone::Series(match node.0 {
+        4 => 7,
+        7 => 4,
+        other => other,
+    })
 }
 
 impl Moment<'_> {
@@ -92,16 +101,19 @@ impl Moment<'_> {
         };
         match self.change() {
             Some(change) => {
-                let count = figure(format!("{:.1}%", share.percent()))
-                    .and(grouped(share.part))
-                    .strong();
-                let full = self.cause(change).map(|cause| {
-                    count
-                        .clone()
-                        .and(format!(" of {whole} {what} moved\nafter {cause}"))
-                });
-                let brief = count.and(format!(" of {whole}\n{what} moved"));
-                full.unwrap_or(brief)
+                let (percent, part) = (format!("{:.1}%", share.percent()), grouped(share.part));
+                let cause = self.cause(change);
+                let cause = cause.map_or(String::new(), |cause| format!(" after {cause}"));
+                let stayed: usize = self.shown.iter().map(|node| self.stayed(*node)).sum();
+                // The second line doubles as the legend.
+                figure(percent.clone())
+                    .tone(MOVED)
+                    .and(format!("of the {what} moved\n"))
+                    .and(format!("● {part} moved"))
+                    .tone(MOVED)
+                    .and(format!("   ● {} stayed", grouped(stayed as u64)))
+                    .quiet()
+                    .says(format!("{percent} {part} of {whole} {what} moved{cause}"))
             }
             None => {
                 let most = self.shown.iter().map(|node| self.load(*node)).max();
@@ -122,29 +134,14 @@ impl Moment<'_> {
         }
     }
 
-    fn legend(&self) -> Block {
-        let dot = "Boxes are nodes. Dots are keys: the names of things stored.";
-        let Some(change) = self.change() else {
-            return self.asked.map_or_else(Block::default, |_| text(dot));
-        };
-        let before = change.before.members.iter().take(3);
-        let moved = before.map(|node| group(1, tone(*node)));
-        let moved: Vec<Group> = moved.collect();
-        row([
-            text("Boxes are nodes, dots are keys:"),
-            queue(moved.len() as u32, moved).wide(0.0),
-            text("moved"),
-            sign_of(group(1, Tone::Ink).hollow()),
-            text("stayed"),
-        ])
-    }
-
-    /// Every key is a dot in the box of the node that holds it, in the colour of the node that it
-    /// came from. Until there is a move or a key to follow, a chart of the load says more.
+    /// Every key is a dot in the box of the node that holds it. Until there is a move or a key to
+    /// follow, a chart of the load says more.
     fn stage(&self) -> Picture {
-        let boxes = row(self.shown.iter().map(|node| self.home(*node))).gap(0.8);
+        let homes: Vec<_> = self.shown.iter().map(|node| self.home(*node)).collect();
+        let boxes =
+            grid((0..3).map(|line| homes.iter().map(move |home| home[line].clone()))).gap(0.4);
         let keys = match (self.change(), self.asked) {
-            (None, None) => either([chart(self.loads()), boxes]),
+            (None, None) => either([self.loads(), boxes]),
             _ => boxes,
         };
         let followed = self.asked.map(|(asked, now)| {
@@ -156,33 +153,38 @@ impl Moment<'_> {
             };
             text(words).strong().points_to(key).optional()
         });
-        // SHA-256 is chosen by name to stand beside a program, and their boxes must end level.
-        let is_compared = matches!(self.keys.hasher, Hasher::Learner(_))
-            || self.keys.settings.hash == HashBy::Sha256;
-        let turned = is_compared.then(|| self.turned());
+        // Both panes get the row of bits, so that they end level. A move needs the room.
+        let has_bits = self.keys.compares_hashes() && self.change().is_none();
+        let turned = has_bits.then(|| self.turned());
         let below = followed.into_iter().chain(turned);
         Picture::new(column([keys].into_iter().chain(below)).gap(0.4))
     }
 
-    /// Each node's keys against an equal share.
-    fn loads(&self) -> Chart {
+    /// Each node's keys against an equal share. The counts stand beneath the bars, because the
+    /// share's line would run through those of an even spread.
+    fn loads(&self) -> Block {
         let bar = |(index, node): (usize, &StoreId)| {
-            let keys = self.load(*node);
             let (tone, label) = match self.run.status(node.node()) {
-                Some(Status::Up) => (tone(*node), grouped(keys)),
-                Some(Status::Paused) => (Tone::Muted, "paused".to_owned()),
-                Some(Status::Down) | None => (Tone::Bad, "down".to_owned()),
+                Some(Status::Up) => (tone(*node), ""),
+                Some(Status::Paused) => (Tone::Muted, "paused"),
+                Some(Status::Down) | None => (Tone::Bad, "down"),
             };
-            Bar::category(index, keys as f64, tone).label(&label)
+            Bar::category(index, self.load(*node) as f64, tone).label(label)
         };
-        let names = self.shown.iter().map(StoreId::to_string).collect();
         let fair = self.nodes.copy_count() as f64 / self.nodes.members.len() as f64;
-        Chart::new(
-            Axis::categories("Node", names),
-            Axis::new("Keys on each node", "").whole(),
-        )
-        .bars(self.shown.iter().enumerate().map(bar))
-        .level("Fair share", fair)
+        let plot = |has_counts: bool| {
+            let name = |node: &StoreId| match has_counts {
+                true => format!("{node}: {}", grouped(self.load(*node))),
+                false => node.to_string(),
+            };
+            Chart::new(
+                Axis::categories("Node", self.shown.iter().map(name).collect()),
+                Axis::new("Keys on each node", "").whole(),
+            )
+            .bars(self.shown.iter().enumerate().map(bar))
+            .level("Fair share", fair)
+        };
+        chart(plot(self.shown.len() <= COUNTS_MAX)).says(plot(false).describe().join(" "))
     }
 
     /// Which bits of the hash turn over from one key to another that is spelt nearly the same.
@@ -208,52 +210,53 @@ impl Moment<'_> {
         column([words, bits]).gap(0.3)
     }
 
-    fn home(&self, node: StoreId) -> Block {
+    /// How many of its keys a node already held before the last change.
+    fn stayed(&self, node: StoreId) -> usize {
         let held = &self.held[node.index()];
-        let dots_for = |keys: usize| (keys as u32).div_ceil(self.keys.keys_per_dot());
-        let asked = self.asked.filter(|(_, home)| *home == node);
-        let from = self.home_before();
-        let named = |group: Group, of: StoreId| match asked {
-            Some((asked, _)) if from.unwrap_or(node) == of => group.named(asked.key.to_string()),
-            _ => group,
-        };
-        let mut groups = Vec::new();
-        let mut joined = false;
-        match self.change() {
-            None => groups.push(named(
-                group(dots_for(held.count_ones(..)), tone(node)),
-                node,
-            )),
-            Some(change) => {
-                joined = !change.before.has(node);
-                let stayed = held.intersection_count(&change.held[node.index()]);
-                let stayed = group(dots_for(stayed), Tone::Ink).hollow().label("stayed");
-                groups.push(named(stayed, node));
-                let mut arrived = held.clone();
-                arrived.difference_with(&change.held[node.index()]);
-                for other in change.before.members.iter().filter(|other| **other != node) {
-                    // A key that had several replicas counts only for the first of them.
-                    let came = arrived.intersection_count(&change.held[other.index()]);
-                    arrived.difference_with(&change.held[other.index()]);
-                    let came = group(dots_for(came), tone(*other)).label(format!("from {other}"));
-                    groups.push(named(came, *other));
+        held.intersection_count(
+            self.change()
+                .map_or(held, |change| &change.held[node.index()]),
+        )
+    }
+
+    /// A node's box of keys, its name and its count.
+    fn home(&self, node: StoreId) -> [Block; 3] {
+        let (load, stayed) = (self.load(node), self.stayed(node) as u64);
+        let heap = |keys: u64, tone: Tone, has_moved: bool| {
+            let heap = group((keys as u32).div_ceil(self.keys.keys_per_dot()), tone);
+            let key_moved = self.home_before().is_some_and(|before| before != node);
+            match self.asked {
+                Some((asked, home)) if home == node && key_moved == has_moved => {
+                    heap.named(asked.key.to_string())
                 }
+                _ => heap,
             }
+        };
+        let mut keys = dots([
+            heap(stayed, STAYED, false),
+            heap(load - stayed, MOVED, true),
+        ])
+        .soft();
+        let mut said = format!("{node}: {}", grouped(load));
+        if self.change().is_some() {
+            said += &format!(". Of those, {} moved there", grouped(load - stayed));
         }
-        let is_down = self.run.status(node.node()) != Some(Status::Up);
-        let frame = match (is_down, joined) {
-            (true, _) => Tone::Bad,
-            (false, true) => Tone::Ink,
-            (false, false) => Tone::Hair,
-        };
-        let keys = format!(": {}", grouped(self.load(node)));
-        let name = text(node.to_string()).strong();
-        let name = match is_down {
-            true => name.and(": down").strong().tone(Tone::Bad),
-            false => name.and(keys).quiet(),
-        };
-        let id = node.to_string();
-        column([dots(groups).outlined(frame).node(id), name.centred()]).gap(0.3)
+        let mut name = text(match self.shown.len() <= COUNTS_MAX {
+            true => node.long_name(),
+            false => node.to_string(),
+        });
+        if self.run.status(node.node()) != Some(Status::Up) {
+            keys = keys.outlined(Tone::Bad);
+            said = format!("{node}: down");
+            name = text(said.clone()).tone(Tone::Bad);
+        }
+        let is_new = self.change().is_some_and(|change| !change.before.has(node));
+        let count = grouped(load) + if is_new { " (new)" } else { "" };
+        [
+            keys.node(node.to_string()).says(said),
+            name.strong().centred().says(""),
+            text(count).quiet().centred().optional().says(""),
+        ]
     }
 
     /// How good the learner's hash is, beside an even one.
@@ -345,9 +348,4 @@ impl Moment<'_> {
             ..series("Keys moved", "keys", lines)
         }
     }
-}
-
-/// A sign with its fill, alone.
-fn sign_of(group: Group) -> Block {
-    queue(1, [group])
 }

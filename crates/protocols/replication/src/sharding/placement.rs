@@ -13,7 +13,7 @@ use fixedbitset::FixedBitSet;
 use super::hash_quality::avalanche;
 use super::hasher::Hasher;
 use super::hashing::{Hash, Placer, Strategy};
-use super::process::Settings;
+use super::process::{HashBy, Settings};
 
 /// The most storage nodes a run can have: one per letter.
 pub const STORES_MAX: u8 = 26;
@@ -182,6 +182,11 @@ impl Keyspace {
             Some(_) => avalanche(&self.hasher, &self.names, self.width_bits),
             None => Vec::new(),
         })
+    }
+
+    /// Whether the hash is a learner's, or SHA-256 chosen by name to stand beside one.
+    pub(super) fn compares_hashes(&self) -> bool {
+        matches!(self.hasher, Hasher::Learner(_)) || self.settings.hash == HashBy::Sha256
     }
 
     /// How many keys there are.

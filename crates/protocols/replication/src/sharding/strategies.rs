@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use super::hasher::{TOO_BIG, is_too_big};
 use super::hashing::Hash;
 use faultline_runtime::code::{
     Builtin, Caller, Datum, Function, Given, Object, ObjectRef, Refusal,
@@ -111,6 +112,9 @@ fn hashed(program: &mut dyn Caller, hash: Option<&Function>, text: &str) -> Resu
     };
     let answer = program.call(hash, &[Datum::Text(text.into())])?;
     Hash::of_number(&answer).ok_or_else(|| {
+        if is_too_big(&answer) {
+            return TOO_BIG.to_owned().into();
+        }
         let what = answer.describe();
         format!("the hash must return a whole number from 0 to 2**256 - 1, but it returned {what}")
             .into()

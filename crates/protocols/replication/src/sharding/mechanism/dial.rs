@@ -8,11 +8,13 @@ use faultline_view::{Label, Tone, Topology};
 
 use super::super::hashing::Hash;
 use super::lookup::{Lookup, key_dot, name};
-use super::ring::{Ring, origin};
+use super::ring::{Ring, halo, origin};
 use super::{Hasher, OWNERS, Sharding, StoreId, Strategy, followed};
 
 /// SHA-256 puts a fifth node so close to the first that they would cover each other.
 const NODES_MAX: usize = 4;
+/// Neighbours are drawn at least so many turns apart, to leave room for a key between them.
+const GAP: f32 = 0.072;
 
 pub struct Dial {
     /// Each storage node's place in turns, including those that have left.
@@ -90,17 +92,28 @@ impl Dial {
             }
         }
         let mut places = vec![center];
-        places.extend(
-            self.nodes
-                .iter()
-                .map(|(_, turn)| center.at_turn(orbit, *turn)),
-        );
+        for &(node, _) in &self.nodes {
+            let at = center.at_turn(orbit, self.drawn_turn(node));
+            halo(node, at, radius, pen);
+            places.push(at);
+        }
         let mut layout = ClusterLayout::at(&bare, pen, area, &places, radius);
         layout.spots[0].side = Side::Above;
         for (spot, (_, turn)) in layout.spots[1..].iter_mut().zip(&self.nodes) {
             spot.side = outwards(*turn);
         }
         layout.paint(&bare, pen);
+    }
+
+    /// Close neighbours each give way a little, while their circles still cover their true places.
+    fn drawn_turn(&self, node: StoreId) -> f32 {
+        let turn = self.nodes[node.index()].1;
+        let others = self.nodes.iter().filter(|(other, _)| *other != node);
+        let pushes = others.map(|(_, other)| {
+            let apart = turn - other;
+            ((GAP - apart.abs()).max(0.0) / 2.0).copysign(apart)
+        });
+        turn + pushes.sum::<f32>()
     }
 
     /// Pins the key to the ring and, once the client asks for it, walks along `track` to its owner.
@@ -111,7 +124,7 @@ impl Dial {
         let (at, line) = (center.at_turn(track, *turn), pen.outline(Tone::Ink));
         pen.line(at, center.at_turn(outer, *turn), line);
         if let Some((progress, owner)) = lookup.request().filter(|(progress, _)| *progress > 0.0) {
-            let way = (self.nodes[owner.index()].1 - turn).rem_euclid(1.0) * progress;
+            let way = (self.drawn_turn(owner) - turn).rem_euclid(1.0) * progress;
             let steps = (way * 40.0).ceil() as u8;
             let corner =
                 |step| center.at_turn(track, turn + way * f32::from(step) / f32::from(steps));

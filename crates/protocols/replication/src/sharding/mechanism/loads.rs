@@ -1,62 +1,66 @@
-//! A bar for each node's keys, inside the ring.
+//! Each node with a bar for its keys.
 
-use faultline_runtime::text::grouped;
-use faultline_view::Tone;
+use faultline_runtime::text::{counted, grouped};
 use faultline_view::display::{Point, Rect, Stroke};
-use faultline_view::mechanism::Pen;
+use faultline_view::mechanism::{ClusterLayout, Pen};
+use faultline_view::{Tone, Topology};
 
-use super::ring::marker;
-use super::{StoreId, tone};
+use super::ring::halo;
+use super::{Shards, tone};
 
 /// The bars reach at least to this multiple of a fair share, so that most rings have one scale.
 const SCALE: f32 = 2.2;
+/// The most rows that fit inside a phone's ring.
+pub const NODES_MAX: usize = 6;
 
-/// `hollow` is the square around the circle that the ring leaves free.
-pub fn paint(loads: &[(StoreId, usize)], hollow: Rect, pen: &mut Pen) {
-    let (unit, count) = (pen.unit, loads.len() as f32);
-    let area = hollow.inset(hollow.width * 0.1, hollow.height * 0.26);
-    let keys = || loads.iter().map(|(_, keys)| *keys);
-    let (most, fair) = (
-        keys().max().unwrap_or(0),
-        keys().sum::<usize>() as f32 / count,
-    );
+/// Fills `area` with the bars, and names the fair share in the line beneath it.
+pub fn paint(shards: &Shards, cluster: &Topology, area: Rect, pen: &mut Pen) {
+    let (unit, count) = (pen.unit, shards.loads.len() as f32);
+    let keys = || shards.loads.iter().map(|(_, keys)| *keys);
+    let most = keys().max().unwrap_or(0);
+    let fair = keys().sum::<usize>() as f32 / count;
     let full = (fair * SCALE).max(most.max(1) as f32);
-    let bars = area.split_left(unit * 2.0).1.split_right(unit * 2.3).0;
     let pitch = area.height / count;
-    let title = pen.small(Tone::Ink).bold().centered();
-    pen.text(
-        "Keys on each node",
-        area.at(0.5, 0.0).moved(0.0, -unit * 0.8),
-        title,
-    );
-    for (index, &(node, keys)) in loads.iter().enumerate() {
-        let y = area.y + (index as f32 + 0.5) * pitch;
-        let radius = (pitch * 0.45).min(unit * 0.8);
-        marker(
-            node,
-            Point::new(area.x + unit * 0.8, y),
-            radius,
-            tone(node),
-            pen,
-        );
-        let bar = Rect::new(bars.x, y - pitch * 0.27, bars.width, pitch * 0.54);
+    let radius = (pitch * 0.42).min(unit * 1.3).min(area.width * 0.07);
+    let style = pen.scaled((area.width / unit / 20.0).clamp(1.0, 1.3), Tone::Ink);
+    let words = |keys: usize| match area.width < unit * 12.0 {
+        true => grouped(keys as u64),
+        false => counted(keys as u64, "key", "keys"),
+    };
+    let bars = area.split_left(radius * 2.6).1;
+    let bars = bars
+        .split_right(style.bold().width(&words(most)) + unit * 0.5)
+        .0;
+
+    // The rows begin with real nodes, which can be clicked and show their faults.
+    let (mut nodes, mut places) = (Topology::default(), Vec::new());
+    for (index, &(node, keys)) in shards.loads.iter().enumerate() {
+        let at = Point::new(area.x + radius, area.y + (index as f32 + 0.5) * pitch);
+        halo(node, at, radius, pen);
+        if let Some(own) = cluster.nodes.get(node.node().0 as usize) {
+            nodes.nodes.push(own.clone());
+            places.push(at);
+        }
+        let bar = Rect::new(bars.x, at.y - radius * 0.65, bars.width, radius * 1.3);
         pen.bar(bar, keys as f32 / full, tone(node));
-        let style = match keys == most {
-            true => pen.body(Tone::Ink).bold(),
-            false => pen.body(Tone::Muted),
-        };
+        let style = if keys == most { style.bold() } else { style };
         pen.text(
-            &grouped(keys as u64),
-            Point::new(area.right(), y),
+            &words(keys),
+            Point::new(area.right() - 2.0, at.y),
             style.right(),
         );
     }
-    let [top, bottom] = [0.0, 1.0].map(|down| bars.at(fair / full, down));
-    pen.line(top, bottom, Stroke::new(Tone::Ink, 1.5));
-    let words = format!("Fair share: {}", grouped(fair.round() as u64));
-    pen.text(
-        &words,
-        bottom.moved(0.0, unit * 0.8),
-        pen.small(Tone::Muted).centered(),
-    );
+    ClusterLayout::at(&nodes, pen, area, &places, radius).paint_unlabelled(&nodes, pen);
+
+    // With weights, each node's fair share is different.
+    if shards.members.iter().all(|(_, weight)| *weight == 1) {
+        let [top, bottom] = [0.0, 1.0].map(|down| bars.at(fair / full, down));
+        pen.line(top, bottom, Stroke::new(Tone::Ink, 1.5));
+        let words = format!("Fair share: {}", grouped(fair.round() as u64));
+        pen.text(
+            &words,
+            bottom.moved(0.0, unit * 0.8),
+            pen.body(Tone::Ink).centered(),
+        );
+    }
 }

@@ -7,7 +7,7 @@ use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 
 use super::super::hashing::{Hash, Strategy, jump};
-use super::super::placement::{Key, KeyId, Placement, StoreId};
+use super::super::placement::{Key, KeyId, Keyspace, Placement, StoreId};
 use super::ring::{marker, node_of, owner_after, placements};
 use super::{Message, Sharding, followed, tone};
 
@@ -17,8 +17,6 @@ const STOPS_WANTED: usize = 4;
 /// A virtual node that the key passes on the ring.
 struct Stop {
     node: StoreId,
-    /// E.g. "D-25", or "D" if the node has only one point.
-    name: String,
     /// Whether the key is stored there, or was before the last change.
     is_replica: bool,
     was_owner: bool,
@@ -64,6 +62,14 @@ pub fn name(key: &Key) -> String {
     shortened(&key.to_string(), 12)
 }
 
+/// A hash, short enough for a label.
+pub fn hash_label(keys: &Keyspace, hash: Hash) -> String {
+    match hash.bits() {
+        0..=32 => grouped(hash.0[3]),
+        _ => format!("0x{}", keys.hash_start(hash)),
+    }
+}
+
 impl Lookup {
     pub fn new(run: &Scene<Sharding>) -> Self {
         let (keys, [before, nodes, _], followed) = (run.config(), placements(run), followed(run));
@@ -106,10 +112,7 @@ impl Lookup {
         });
         Self {
             key: name(key),
-            hash: match hash.bits() {
-                0..=32 => grouped(hash.0[3]),
-                _ => format!("0x{}", keys.hash_start(hash)),
-            },
+            hash: hash_label(keys, hash),
             members: nodes.members.clone(),
             before: before.owner(key, hash),
             replicas,
@@ -307,13 +310,13 @@ impl Lookup {
             if stop.is_replica {
                 style = style.bold();
             }
-            let long = match stop.name.split_once('-') {
-                Some((node, point)) => format!("{node}, point {point}"),
-                None => format!("Node {}", stop.name),
-            };
-            let names = [&*long, &stop.name, ""];
-            let names = &names[usize::from(pitch < unit * 6.0)..];
-            pen.text_within(names, center.moved(0.0, unit * 1.5), style, pitch - 2.0);
+            let name = format!("Node {}", stop.node);
+            pen.text_within(
+                &[&name, ""],
+                center.moved(0.0, unit * 1.5),
+                style,
+                pitch - 2.0,
+            );
             let role = match stop.is_removed {
                 true => &["removed", "gone"],
                 false => self.role(stop.node, stop.is_replica, stop.was_owner),
@@ -449,10 +452,6 @@ fn walk(run: &Scene<Sharding>, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
             };
             stops.push(Stop {
                 node,
-                name: match keys.settings.virtual_nodes * u32::from(both.weight(node)) {
-                    1 => node.to_string(),
-                    _ => format!("{node}-{}", point.replica),
-                },
                 is_replica,
                 was_owner: was_owner && !replicas.contains(&node),
                 is_removed: !is_in(nodes),

@@ -20,6 +20,8 @@ const MARKERS_MAX: usize = 24;
 const ROWS: u32 = 8;
 /// So many dots within one degree of the ring are no accident.
 const CROWD: usize = 50;
+/// The label for such a crowd.
+pub const CROWDED: &str = "in one spot";
 
 /// The part of the ring from one virtual node to the next, in turns.
 struct Arc {
@@ -211,7 +213,9 @@ impl Ring {
         for &(turn, node) in &self.markers {
             last = turn.max(last + gap);
             if last <= end {
-                marker(node, center.at_turn(orbit, last), radius, tone(node), pen);
+                let at = center.at_turn(orbit, last);
+                halo(node, at, radius, pen);
+                marker(node, at, radius, tone(node), pen);
             }
         }
     }
@@ -235,8 +239,14 @@ impl Ring {
             spans[arc.before.index()][0].push((front(arc), arc.to));
         }
         let has_changed = spans.iter().any(|[.., raised]| !raised.is_empty());
-        let strength = if has_changed { 0.5 } else { 0.85 };
+        let names_a_node = StoreId::all().any(|node| is_named(node, pen));
         for (node, spans) in StoreId::all().zip(spans) {
+            let strength = match (names_a_node, has_changed) {
+                (true, _) if is_named(node, pen) => 1.0,
+                (true, _) => 0.25,
+                (false, true) => 0.5,
+                (false, false) => 0.85,
+            };
             let looks = [
                 (inner, outer, strength),
                 (inner, outer, 1.0),
@@ -283,9 +293,22 @@ impl Ring {
                 center.at_turn(edge - depth / 4.0, turn),
                 pen.outline(Tone::Bad),
             );
-            pen.list.circles([at], depth * 0.75, None, Some(circle));
+            let glow = pen.is_marked(CROWDED).then(|| Paint::new(Tone::Mark, 0.5));
+            pen.list.circles([at], depth * 0.75, glow, Some(circle));
         }
         edge - depth
+    }
+}
+
+fn is_named(node: StoreId, pen: &Pen) -> bool {
+    pen.is_marked(&node.long_name())
+}
+
+/// Highlights a node that the narration names. Its circle, drawn next, leaves only a rim.
+pub fn halo(node: StoreId, at: Point, radius: f32, pen: &mut Pen) {
+    if is_named(node, pen) {
+        pen.list
+            .circles([at], radius * 1.35, Some(Tone::Mark.into()), None);
     }
 }
 
@@ -298,7 +321,9 @@ pub fn marker(node: StoreId, at: Point, radius: f32, tone: Tone, pen: &mut Pen) 
     pen.text(
         &node.to_string(),
         at,
-        pen.small(Tone::Ink).bold().centered(),
+        pen.scaled((radius / pen.unit * 0.85).max(0.88), Tone::Ink)
+            .bold()
+            .centered(),
     );
 }
 

@@ -4,8 +4,8 @@ use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side, TextStyle};
 use faultline_view::{Label, NodeKind, Tone, Topology};
 
-use super::ring::Ring;
-use super::{LOOKUP, Shards, TRAFFIC, VIRTUAL_NODES, WEIGHTS, loads, tone};
+use super::ring::{Ring, halo};
+use super::{LOOKUP, OVERVIEW, RULE, Shards, StoreId, TRAFFIC, VIRTUAL_NODES, WEIGHTS, rule, tone};
 
 /// The heights of the parts, in units.
 const SLIDER: f32 = 3.9;
@@ -16,17 +16,46 @@ const HIGH_PANEL: f32 = 12.4;
 const ROOMY_RING: f32 = 22.0;
 
 pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
-    if let Some(ring) = shards.ring.as_ref().filter(|_| !pen.shows(TRAFFIC)) {
-        let hollow = ring.paint(pen.area, &shards.lookup, cluster, pen);
-        loads::paint(&shards.loads, hollow, pen);
-    } else if let (Some(ring), Some(dial), false) = (&shards.ring, &shards.dial, pen.shows(LOOKUP))
-    {
+    if pen.shows(RULE) && !pen.shows(TRAFFIC) && rule::paint(shards, cluster, pen) {
+        return;
+    }
+    if let (Some(ring), Some(dial), false) = (&shards.ring, &shards.dial, pen.shows(LOOKUP)) {
         dial.paint(ring, &shards.lookup, cluster, pen);
+    } else if !pen.shows(OVERVIEW) {
+        cluster_alone(shards, cluster, pen);
     } else if pen.area.width < 32.0 * pen.unit {
         upright(shards, cluster, pen);
     } else {
         wide(shards, cluster, pen);
     }
+}
+
+/// The nodes and their messages, beneath one line on the last change.
+fn cluster_alone(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
+    let unit = pen.unit;
+    let margin = (pen.area.width - unit * 48.0).max(0.0) / 2.0;
+    let (top, area) = pen.area.inset(margin, 0.0).split_top(unit * 2.0);
+    let whole = format!("{}. {}", shards.title, shards.progress);
+    let style = pen.scaled(1.15, Tone::Ink).bold().centered();
+    pen.text_within(
+        &[whole.trim_end(), &shards.progress],
+        top.at(0.5, 0.4),
+        style,
+        top.width,
+    );
+    if !has_room_for_labels(cluster, area, unit) {
+        return cluster_beside(cluster, area, pen);
+    }
+    let layout = ClusterLayout::new(cluster, pen, area);
+    for (node, spot) in StoreId::all().zip(&layout.spots[1..]) {
+        halo(node, spot.center, layout.radius, pen);
+    }
+    layout.paint(cluster, pen);
+}
+
+fn has_room_for_labels(cluster: &Topology, area: Rect, unit: f32) -> bool {
+    let count = cluster.nodes.len() as f32;
+    area.width >= unit * (3.0 * count).max(20.0) && area.height >= unit * 2.4 * count
 }
 
 /// On a phone the look-up lies beneath the ring, and the heading and the slider stand beside it.
@@ -229,8 +258,8 @@ fn weights(shards: &Shards, ring: &Ring, rect: Rect, pen: &mut Pen) {
 
 /// Draws the cluster with ordinary labels where there is room for them.
 fn cluster_beside(cluster: &Topology, area: Rect, pen: &mut Pen) {
-    let (unit, count) = (pen.unit, cluster.nodes.len() as f32);
-    if area.width >= unit * (3.0 * count).max(20.0) && area.height >= unit * 2.4 * count {
+    let unit = pen.unit;
+    if has_room_for_labels(cluster, area, unit) {
         pen.cluster(cluster, area);
     } else {
         compact_cluster(cluster, area.inset(unit * 0.4, unit * 0.4), pen);

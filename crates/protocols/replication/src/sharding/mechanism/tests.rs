@@ -4,10 +4,11 @@ use faultline_runtime::testing::{play, replay, run, seek};
 use faultline_runtime::text::listed;
 use faultline_runtime::{Interest, Lab};
 use faultline_sim::Time;
-use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::display::{Bounds, DisplayList, Geometry, Size};
 use faultline_view::legibility;
 use faultline_view::mechanism::{self, Focus};
 
+use super::{LOOKUP, OVERVIEW, RULE, TRAFFIC};
 use crate::sharding::{INFO, Sharding};
 
 fn expect(lab: &Lab, sentences: &[&str]) {
@@ -174,4 +175,83 @@ fn a_key_is_not_called_lost_while_it_travels() {
     expect(&lab, &["1 key on no disk."]);
     seek(&mut lab, "2s");
     expect(&lab, &["Keys lost: 1."]);
+}
+
+const PHONE: (f32, f32) = (358.0, 340.0);
+
+/// The mechanism without some parts. It must be legible.
+fn painted(lab: &Lab, hidden: &[&str], (width, height): (f32, f32)) -> DisplayList {
+    let focus = Focus {
+        hidden: hidden.iter().map(|part| (*part).to_owned()).collect(),
+        ..Focus::default()
+    };
+    let (mut list, size) = (DisplayList::new(), Size::new(width, height));
+    mechanism::paint(&lab.view(), size, &focus, &mut list);
+    let faults = legibility::faults(&list, size);
+    assert!(faults.is_empty(), "{width}: {faults:?}: {}", replay(lab));
+    list
+}
+
+fn labels(list: &DisplayList) -> Vec<&str> {
+    let shapes = list.shapes().iter();
+    shapes
+        .filter_map(|shape| match &shape.geometry {
+            Geometry::Text(text) => Some(list.str(text.content)),
+            _ => None,
+        })
+        .collect()
+}
+
+#[test]
+fn without_traffic_the_stage_shows_only_the_rule_and_its_outcome() {
+    for (set, wanted) in [
+        ("virtual_nodes=1", ["1 point", "527 keys"]),
+        ("virtual_nodes=3", ["3 points", "496 keys"]),
+        ("virtual_nodes=100", ["100 points", "281 keys"]),
+        ("strategy=modulo", ["Now (mod 4)", "9 of these 12"]),
+        ("strategy=modulo hash=sha-256", ["key_500", "230 keys"]),
+    ] {
+        let lab = play::<Sharding>(set, "", "5s", 1);
+        for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
+            let list = painted(&lab, &[TRAFFIC, LOOKUP], size);
+            let labels = labels(&list);
+            assert!(wanted.iter().all(|one| labels.contains(one)), "{labels:?}");
+            assert!(!labels.contains(&"Client"), "{labels:?}");
+        }
+    }
+}
+
+#[test]
+fn before_the_overview_the_traffic_has_no_ring_beside_it() {
+    let lab = play::<Sharding>("lookups_per_s=0", "", "5s", 1);
+    let has_ring = |hidden: &[&str]| labels(&painted(&lab, hidden, PHONE)).contains(&"hash 0");
+    assert!(has_ring(&[]) && !has_ring(&[OVERVIEW]));
+}
+
+#[test]
+fn neighbours_on_the_dial_leave_room_for_a_key() {
+    let lab = play::<Sharding>("virtual_nodes=1 change=none lookups_per_s=0", "", "1s", 1);
+    let list = painted(&lab, &[RULE, LOOKUP], PHONE);
+    let circles = list
+        .targets()
+        .iter()
+        .filter_map(|target| match target.bounds {
+            Bounds::Circle { center, radius } => Some((center.x, radius)),
+            _ => None,
+        });
+    let circles: Vec<_> = circles.collect();
+    let [(a, radius), _, (c, _)] = circles[..] else {
+        panic!("{circles:?}");
+    };
+    assert!(a - c > 3.0 * radius, "{circles:?}");
+}
+
+#[test]
+fn the_results_count_what_stayed_and_follow_only_a_key_looked_up_since() {
+    for (lookup, is_followed) in [("500ms lookup key_7", false), ("4s lookup key_7", true)] {
+        let view = play::<Sharding>("strategy=modulo", lookup, "5s", 1).view();
+        let says = |words| faultline_view::picture::says(&view, words);
+        assert!(says("74.6%") && says("746 moved") && says("254 stayed"));
+        assert_eq!(says("key_7"), is_followed);
+    }
 }

@@ -31,9 +31,11 @@ const KIND_NAMES = {
   error: ["Error", ""],
   safety: ["Safety", "nothing bad happens"],
   liveness: ["Liveness", "something good happens in time"],
-  efficiency: ["Efficiency", "it is cheap and quick enough"],
+  efficiency: ["Efficiency", "the work is done quickly, cheaply and evenly enough"],
   goal: ["Goal", ""],
 };
+
+const SEED = "a number that fixes a run’s random choices, so that the run can be repeated";
 
 const NO_SUITE = "The tests did not load. Check your connection.";
 
@@ -129,18 +131,20 @@ export function results(state, hasCount) {
 }
 
 /**
- * Explains the marks that are neither a tick nor a cross, if there are any.
+ * Explains the table's terms, and any marks that are neither a tick nor a cross.
  * @param {Row[]} rows
  * @param {Attempt} attempt
  */
 function key(rows, { report }) {
   const { all, made } = score(rows);
   const isUndecided = [...rows.flatMap((row) => row.runs), ...Object.values(report?.kinds ?? {})].includes("undecided");
+  const terms = [["Seed", SEED], ...KINDS.filter((kind) => report?.kinds[kind]).map((kind) => KIND_NAMES[kind])];
   const items = [
     isUndecided && make("li", {}, mark("undecided"), "Undecided: neither a pass nor a failure"),
     made < all && make("li", {}, mark("skipped"), `Not run (${all - made} of ${all}): skipped after a failure, or stopped`),
+    ...terms.map(([name, meaning]) => Boolean(meaning) && make("li", {}, `${name}: ${meaning}`)),
   ];
-  return items.some(Boolean) && make("ul.key.muted", {}, ...items);
+  return make("ul.key.muted", {}, ...items);
 }
 
 /** What the attempt as a whole has come to. @param {State} state @param {Attempt} attempt */
@@ -171,7 +175,7 @@ function kinds(attempt) {
   const shown = KINDS.filter((kind) => kind !== "goal" && attempt.report?.kinds[kind]);
   const item = (/** @type {Kind} */ kind) => {
     const outcome = verdictOf(attempt, kind);
-    return make("li", { title: outcome, "data-kind": kind }, mark(outcome), KIND_NAMES[kind][0], spoken(outcome));
+    return make("li", { title: KIND_NAMES[kind][1] || outcome, "data-kind": kind }, mark(outcome), KIND_NAMES[kind][0], spoken(outcome));
   };
   return shown.length > 0 && make("ul.kinds", {}, ...shown.map(item));
 }
@@ -190,7 +194,7 @@ function heading(state, { goal }, rows, hasCount) {
   const numbers = Array.from({ length }, (_, index) => make("span", {}, String(index + 1)));
   // A scenario that needs exact timing has a seed of its own.
   const label = marked.every((row) => row.seeds[0] === 1) ? "Seed" : "Run";
-  const seeds = length > 1 && make("div.seeds", { "aria-hidden": "true" }, label, make("div.marks", {}, ...numbers));
+  const seeds = length > 1 && make("div.seeds", { "aria-hidden": "true", title: `Each run has a seed: ${SEED}` }, label, make("div.marks", {}, ...numbers));
   const standing = attempt && verdict(attempt) !== "passed" && kinds(attempt);
   const task = make("p", {}, `${goal} `, button("button.link", "specification", "Read the specification"));
   const words = make("div.standing", {}, make("div", {}, ...(hasCount ? count(state) : [])), standing || task);

@@ -131,7 +131,7 @@ async fn pictures_and_logs_are_read_by_other_programs() -> Result<()> {
         let read = page.run(&script).await?;
         ensure!(read[0].is_null(), "{}", read[0]);
         let texts = read[1].to_string();
-        for node in ["A", "B", "C", "D"] {
+        for node in ["Node A", "Node B", "Node C", "Node D"] {
             ensure!(
                 texts.contains(&format!("\"{node}\"")),
                 "{node} is not in {texts}"

@@ -21,7 +21,7 @@ const COUNT: &str = "document.querySelector('test-count').shadowRoot";
 const WRONG: &str = "def on_message(node, message):\n    node.reply(message, {'echo': 'wrong'})";
 /// Backtracks for hours, within one operation that only ending the worker can stop.
 const STUCK: &str = "import re\n\ndef on_message(node, message):\n    re.match('(a+)+b', 'a' * 60)";
-/// Fails several scenarios, one of them with a long message.
+/// Fails several scenarios, one of them because its number is too big.
 const UNBOUNDED_HASH: &str =
     "def hash(key):\n    h = 0\n    for c in key:\n        h = h * 31 + ord(c)\n    return h";
 
@@ -249,6 +249,11 @@ async fn failures_come_first_can_all_be_seen_and_leave_the_task_readable() -> Re
         open_exercise(page, "13-hash").await?;
         fail(page, UNBOUNDED_HASH).await?;
         part(page, RESULTS, ".open:first-child + li .failed").await?;
+        let key = part(page, RESULTS, ".key").await?;
+        assert!(
+            key.contains("Seed: ") && key.contains("Efficiency: "),
+            "{key}"
+        );
         act(page, COUNT, "expand").await?;
         page.until(&format!(
             "{RESULTS}.querySelector('.rows').getBoundingClientRect().bottom

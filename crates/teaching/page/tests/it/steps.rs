@@ -145,14 +145,14 @@ fn it_stands_still_for_less_motion_and_at_a_named_step() {
 #[test]
 fn the_list_of_steps_gives_no_answer_away() {
     let mut tab = Tab::open(SHARDING);
-    let title = |tab: &Tab| tab.state.step_list().entries.swap_remove(8).title;
-    assert_eq!(title(&tab), "After the question in step 8");
+    let title = |tab: &Tab| tab.state.step_list().entries.swap_remove(11).title;
+    assert_eq!(title(&tab), "After the question in step 11");
 
     tab.send(Message::ShowModal(Some(Modal::Steps)));
-    tab.send(Intent::Step(7)).rest();
-    assert_eq!((tab.step(), tab.state.panels().modal()), (8, None));
+    tab.send(Intent::Step(10)).rest();
+    assert_eq!((tab.step(), tab.state.panels().modal()), (11, None));
     tab.go_on().send(Intent::Step(0)).rest();
-    assert_eq!(title(&tab), tab.state.lesson().steps[8].event);
+    assert_eq!(title(&tab), tab.state.lesson().steps[11].event);
 }
 
 #[test]

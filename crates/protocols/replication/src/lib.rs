@@ -5,5 +5,6 @@ extern crate faultline_runtime as faultline_systems;
 
 pub mod bully;
 pub mod gossip;
+mod halo;
 pub mod quorum;
 pub mod sharding;

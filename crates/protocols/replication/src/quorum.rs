@@ -115,6 +115,8 @@ pub struct Quorum {
     /// The last write and the last read that were answered or have failed.
     last_write: Option<Rc<Request>>,
     last_read: Option<Rc<Request>>,
+    /// The read before the last.
+    earlier_read: Option<Rc<Request>>,
 }
 
 /// How a request has ended.
@@ -222,6 +224,7 @@ impl Quorum {
         if request.kind == Kind::Read {
             let count = &mut self.reads[outcome as usize];
             count.record(now, count.max() + 1.0);
+            self.earlier_read.clone_from(&before);
         }
         let sentence = events::decision(self, id, request);
         let is_as_before =
@@ -348,6 +351,7 @@ impl System for Quorum {
             seen: [0; 2],
             last_write: None,
             last_read: None,
+            earlier_read: None,
         };
         let initial = Versioned::initial().version;
         system.acknowledged.record(Time::ZERO, initial);

@@ -96,6 +96,7 @@ fn replica_node(run: &Scene<Kv>, id: NodeId, server: &Server) -> TopologyNode {
 
 /// What a client waits for, or else how its last operation ended.
 fn client_node(run: &Scene<Kv>, client: &Client) -> TopologyNode {
+    let took;
     let (state, caption, tone) = match (&client.open, &client.last) {
         (Some(open), _) => match operands(&open.ask) {
             (key, Some(value)) => (format!("writing {key} = {value}"), "", colour(value)),
@@ -106,7 +107,8 @@ fn client_node(run: &Scene<Kv>, client: &Client) -> TopologyNode {
             ((key, Some(value)), _) => (format!("wrote {key} = {value}"), "", colour(value)),
             ((key, None), Some(value)) => {
                 let is_stale = run.system.commits.is_stale(key, value, last.since);
-                let caption = if is_stale { STALE_READ } else { "" };
+                took = format!("{:.0} ms", last.until.since(last.since).as_millis_f64());
+                let caption = if is_stale { STALE_READ } else { took.as_str() };
                 (format!("read {key} = {value}"), caption, colour(value))
             }
         },
@@ -193,7 +195,7 @@ fn describe(run: &Scene<Kv>, id: NodeId) -> Option<String> {
                 (Some(_), _) => format!("{name} is {}.", node.state),
                 (None, None) => return None,
                 (None, Some(None)) => format!("The last request of {name} timed out."),
-                _ if node.caption.is_empty() => format!("{name} {}.", node.state),
+                _ if &*node.caption != STALE_READ => format!("{name} {}.", node.state),
                 _ => format!("{name} {}, which is a stale read.", node.state),
             }
         }

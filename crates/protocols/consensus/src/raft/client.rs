@@ -59,6 +59,7 @@ pub struct Client {
 pub struct Finished {
     pub ask: Ask,
     pub since: Time,
+    pub until: Time,
     /// None if it was given up.
     pub answer: Option<Label>,
 }
@@ -106,10 +107,11 @@ pub struct Open {
 }
 
 impl Open {
-    fn finished(&self, answer: Option<Label>) -> Finished {
+    fn finished(&self, answer: Option<Label>, until: Time) -> Finished {
         Finished {
             ask: self.ask.clone(),
             since: self.since,
+            until,
             answer,
         }
     }
@@ -239,7 +241,7 @@ impl Client {
         };
         if users.keys > 0 && out.now().since(open.since) > wait.scaled(PATIENCE) {
             // It may still be done, or not.
-            self.last = Some(open.finished(None));
+            self.last = Some(open.finished(None, out.now()));
             self.open = None;
             out.count("given_up", 1);
             return self.go_on(out);
@@ -272,7 +274,7 @@ impl Client {
             return;
         };
         out.cancel_timer(open.timer);
-        self.last = Some(open.finished(Some(answer.to_string().into())));
+        self.last = Some(open.finished(Some(answer.to_string().into()), out.now()));
         open.operation.end(answer, out);
         out.count("answered", 1);
         let took = out.now().since(open.since).as_millis_f64();

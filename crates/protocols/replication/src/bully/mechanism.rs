@@ -14,6 +14,7 @@ use super::election::LatestElection;
 use super::picture::colour;
 use super::process::{Election, id};
 use super::{Bully, followers, leaders};
+use crate::halo;
 pub(super) use cluster::{cluster, interest};
 
 /// What one running node expects of another.
@@ -97,10 +98,13 @@ impl Diagram for Bullying {
             let (rest, row) = area.split_bottom(1.5 * unit);
             sequence::tally(&self.election, row, pen);
             area = rest;
+        } else if !shows_steps {
+            // The banner and the legend stay close to the cluster.
+            area = area.inset((area.width - 50.0 * unit).max(0.0) / 2.0, 0.0);
         }
         let (banner, mut area) = area.split_top(2.0 * unit);
         self.banner(banner, pen);
-        if area.height >= 22.0 * unit {
+        if area.height >= 21.0 * unit {
             let (rest, row) = area.split_bottom(1.5 * unit);
             legend(row, pen);
             area = rest;
@@ -114,6 +118,7 @@ impl Diagram for Bullying {
             // Messages that the top node drops pile up beside it, and its label stays clear of them.
             pen.reserve(top.rect().inset(-0.24 * layout.radius - 0.9 * unit, 0.0));
         }
+        halo::around_named_nodes(cluster, &layout, pen);
         self.ties(&layout, pen);
         match is_tight {
             true => layout.paint(&without_details(cluster), pen),

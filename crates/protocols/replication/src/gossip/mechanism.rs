@@ -3,6 +3,7 @@
 mod branches;
 mod cluster;
 mod field;
+mod growth;
 
 use std::rc::Rc;
 
@@ -84,18 +85,30 @@ impl Diagram for Spread {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         let unit = pen.unit;
         let mut area = pen.area;
+        // Where nodes fall silent or forget, their colours tell more than the growth does.
+        let has_growth = pen.shows("curve")
+            && cluster.nodes.len() > RING_NODES as usize
+            && self.darkens_fresh_nodes();
+        let is_alone = !pen.shows("tree") && !has_growth;
+        if is_alone {
+            area = area.inset((area.width - 52.0 * unit).max(0.0) / 2.0, 0.0);
+        }
         let is_upright = area.width < 1.3 * area.height;
         let has_legend_row = is_upright || area.height >= 19.0 * unit;
         let mut legend = area;
         if has_legend_row {
             (area, legend) = area.split_bottom(1.6 * unit);
         }
-        let (heading, field, tree) = if is_upright {
+        let (mut heading, mut field, beside) = if is_upright {
             let (heading, rest) = area.split_top(2.8 * unit);
             (heading, rest, None)
         } else {
-            let aspect = if area.width > 60.0 * unit { 1.5 } else { 1.15 };
-            let width = match pen.shows("tree") || !has_legend_row {
+            let aspect = if area.width > 60.0 * unit && pen.shows("tree") {
+                1.5
+            } else {
+                1.15
+            };
+            let width = match !is_alone || !has_legend_row {
                 true => (area.height * aspect).min(area.width * 0.51),
                 false => (area.height * 1.5).min(area.width * 0.62),
             };
@@ -106,13 +119,22 @@ impl Diagram for Spread {
             }
             (heading, field, Some(tree))
         };
+        if is_alone && !is_upright {
+            heading.y = field.center().y - heading.height / 2.0;
+        }
         pen.reserve(heading);
         self.heading(field::strides(cluster) != [1, 1], heading, pen);
-        let tree = tree.filter(|area| pen.shows("tree") && area.height > 7.0 * unit);
+        let tree = beside.filter(|area| pen.shows("tree") && area.height > 7.0 * unit);
         // In a small cluster every chain is easy to follow, so none is picked out.
         let has_chain = tree.is_some() && cluster.nodes.len() > RING_NODES as usize;
         if let Some(area) = tree {
             branches::paint(self, has_chain, area, pen);
+        } else if has_growth && let Some(area) = beside {
+            growth::paint(self, area, pen);
+        } else if has_growth && field.height > 16.0 * unit {
+            let (rest, strip) = field.split_bottom(7.5 * unit);
+            growth::paint(self, strip, pen);
+            field = rest;
         }
         self.legend(cluster, has_chain, legend, pen);
         field::paint(self, cluster, has_chain, field, pen);
@@ -146,7 +168,7 @@ impl Diagram for Spread {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        // The curve is among the results, but lessons from earlier releases may still name it.
+        // The curve of growth takes the place of a tree that is hidden or does not fit.
         &["curve", "tree"]
     }
 }

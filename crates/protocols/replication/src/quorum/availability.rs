@@ -21,6 +21,12 @@ impl Availability {
         self.0.record(world.now(), are_met);
     }
 
+    /// Whether reads or writes have ever been unavailable.
+    pub fn has_lapsed(&self, now: Time) -> bool {
+        let mut states = self.of_reads(now).chain(self.of_writes(now));
+        states.any(|(is_available, ..)| !is_available)
+    }
+
     pub fn of_reads(&self, now: Time) -> impl Iterator<Item = (bool, Time, Time)> {
         self.0.of(NodeId(0), now)
     }

@@ -1,4 +1,4 @@
-//! The results: how reads have ended, above the times when reads and writes were available.
+//! The results: how reads have ended and, after an outage, when reads and writes were available.
 
 use faultline_runtime::{Scene, panels};
 use faultline_sim::Time;
@@ -16,6 +16,9 @@ const STALE: Tone = Tone::Series(2);
 pub(super) fn results(run: &Scene<Quorum>) -> Picture {
     let (availability, now) = (&run.system.availability, run.now());
     let reads = reads(run);
+    if !availability.has_lapsed(now) {
+        return Picture::new(chart(reads));
+    }
     let with_lanes = reads
         .clone()
         .lane("Reads", lane(availability.of_reads(now)))

@@ -80,7 +80,14 @@ impl Request {
         nodes
     }
 
-    fn newest(&self) -> Versioned {
+    /// The write quorum on which a read stored this version before it returned.
+    pub fn written_back(&self, version: u32) -> Option<&[NodeId]> {
+        let (stored, holders) = self.storing.as_ref()?;
+        (self.answer.is_some() && stored.version == version).then_some(holders.as_slice())
+    }
+
+    /// The highest version among the replies.
+    pub fn newest(&self) -> Versioned {
         let held = self.replies.iter().map(|(_, held)| held);
         let newest = held.max_by_key(|held| held.version);
         newest.cloned().unwrap_or_default()

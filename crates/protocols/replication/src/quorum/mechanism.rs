@@ -1,6 +1,7 @@
 //! Quorums at work: which replicas made up the last write and the last read, what each replica
 //! holds, and whether enough of them can be reached.
 
+mod exchanges;
 mod replicas;
 mod stage;
 mod two_clients;
@@ -16,6 +17,7 @@ use super::availability::reachable;
 use super::client::{Kind, Request};
 use super::picture::{is_new, state};
 use super::process::{CLIENT, Message, Node, Scenario, Settings, Timer};
+use exchanges::Exchange;
 
 const AVAILABILITY: &str = "availability";
 /// The comparison of R + W with N, beneath Alice and Bob.
@@ -36,6 +38,8 @@ struct Operations {
     members: Vec<NodeId>,
     /// Whether they were enough.
     is_quorum: bool,
+    /// The write failed, and its members are those on which a read then stored it.
+    is_written_back: bool,
     /// The members that have not crashed since; the outline encloses only these.
     survivors: Vec<NodeId>,
     /// How the last one ended, and whether that is a failure or a stale read.
@@ -59,6 +63,10 @@ struct Quorums {
     read: Operations,
     /// If Bob reads: how long a message takes from him to each replica, where that is fixed.
     distances: Option<Vec<(NodeId, String)>>,
+    /// If Bob reads: the messages that decided the last requests.
+    exchanges: Vec<Exchange>,
+    /// The versions that the last two reads returned, if no write has begun since the first.
+    successive_reads: Option<[u32; 2]>,
     /// Of the request that the client is waiting for: who has replied, and its colour.
     replied: (Vec<NodeId>, Tone),
 }
@@ -95,7 +103,8 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
     let (system, settings) = (&run.system, run.config());
     let Settings { n, r, w, .. } = *settings;
     let of = |name, tone, client, (size, needed), last: Option<&Request>| {
-        let members = last.map_or_else(Vec::new, |last| members(run, last));
+        let holders = last.and_then(|last| written_back(run, last));
+        let members = last.map_or_else(Vec::new, |last| members(run, last, holders));
         let survivors = members.iter().copied().filter(|id| !run.is_down(*id));
         Operations {
             name,
@@ -103,7 +112,8 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
             size,
             survivors: survivors.collect(),
             members,
-            is_quorum: last.is_some_and(|last| last.answer.is_some()),
+            is_written_back: holders.is_some(),
+            is_quorum: holders.is_some() || last.is_some_and(|last| last.answer.is_some()),
             outcome: last.map(|last| outcome(run, last)),
             needed,
             reachable: reachable(run, client).collect(),
@@ -121,17 +131,45 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
             system.last_read.as_deref(),
         ),
         distances: settings.bob().map(|bob| distances(run, bob)),
+        exchanges: settings
+            .bob()
+            .map_or_else(Vec::new, |bob| exchanges::of(run, bob)),
+        successive_reads: successive_reads(system),
         replied: replied.unwrap_or_default(),
     })
 }
 
+fn successive_reads(system: &Quorum) -> Option<[u32; 2]> {
+    let (first, second) = (system.earlier_read.as_ref()?, system.last_read.as_ref()?);
+    let versions = [
+        first.answer.as_ref()?.version,
+        second.answer.as_ref()?.version,
+    ];
+    (system.last_write.as_ref()?.started < first.started).then_some(versions)
+}
+
+/// The quorum on which a read has stored the value of a failed write.
+fn written_back<'a>(run: &'a Scene<Quorum>, request: &Request) -> Option<&'a [NodeId]> {
+    let (Kind::Write(new), None) = (&request.kind, &request.answer) else {
+        return None;
+    };
+    let mut reads = run.system.earlier_read.iter().chain(&run.system.last_read);
+    reads.find_map(|read| read.written_back(new.version))
+}
+
 /// A replica that has lost its disk since no longer counts for the write that it acknowledged.
-fn members(run: &Scene<Quorum>, request: &Request) -> Vec<NodeId> {
+fn members(run: &Scene<Quorum>, request: &Request, holders: Option<&[NodeId]>) -> Vec<NodeId> {
     let still_holds = |id: NodeId| match &request.kind {
         Kind::Read => true,
         Kind::Write(new) => run.disk(id).held.version >= new.version,
     };
-    let counts = |id: &NodeId| request.in_time(*id) == Some(true) && still_holds(*id);
+    let counts = |id: &NodeId| {
+        still_holds(*id)
+            && match holders {
+                Some(holders) => holders.contains(id),
+                None => request.in_time(*id) == Some(true),
+            }
+    };
     run.config().nodes().filter(counts).collect()
 }
 
@@ -317,6 +355,9 @@ impl Diagram for Quorums {
         for one in [&self.write, &self.read] {
             let (name, members) = (one.name.to_lowercase(), nodes(&one.members));
             sentences.push(match &one.outcome {
+                Some((outcome, _)) if one.is_written_back => {
+                    format!("The last {name} {outcome}, but a read wrote it back to {members}.")
+                }
                 Some((outcome, _)) => format!("The last {name} {outcome}, counting {members}."),
                 None => format!("No {name} has finished yet."),
             });
@@ -334,6 +375,7 @@ impl Diagram for Quorums {
                  needs {needed}."
             ));
         }
+        sentences.extend(self.exchanges.iter().map(|one| one.sentence.clone()));
         for (id, distance) in self.distances.iter().flatten() {
             sentences.push(format!("Node {id} is {distance} from Bob."));
         }

@@ -22,7 +22,10 @@ const REPLIES_LISTED_MAX: u32 = 4;
 pub(super) fn view(run: &Scene<Quorum>) -> View {
     View {
         headline: headline(run),
-        legend: text("Stale: missed a newer write. Available: enough replicas can answer."),
+        legend: text(match run.system.availability.has_lapsed(run.now()) {
+            true => "Stale: missed a newer write. Available: enough replicas can answer.",
+            false => "A stale read returns an old value.",
+        }),
         stage: charts::results(run),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),

@@ -54,10 +54,16 @@ fn describe(run: &Scene<Bully>, node: NodeId) -> TopologyNode {
     }
     let state = run.node(node);
     let leads = state.leader == Some(node);
+    let slowness = run.network().slowness(node);
     let (role, doing, tone) = match (state.election, state.leader) {
         _ if leads && !run.is_up(node) => (
             "Leader",
             "thinks it leads".to_owned(),
+            colour(node, run.node_count()),
+        ),
+        _ if leads && slowness > 1.0 => (
+            "Leader",
+            format!("{slowness} times slower"),
             colour(node, run.node_count()),
         ),
         _ if leads => ("Leader", String::new(), colour(node, run.node_count())),

@@ -9,6 +9,7 @@ use faultline_view::{Tone, Topology};
 use super::cluster::DETAILED_NODES;
 use super::{RING_NODES, Spread, UPDATE};
 use crate::gossip::tree::Infection;
+use crate::halo;
 
 /// Up to this many nodes the whole tree stays visible. In a larger cluster an arrow fades within a
 /// round.
@@ -33,6 +34,7 @@ pub(super) fn paint(
 ) {
     if cluster.nodes.len() <= RING_NODES as usize {
         let layout = ring(cluster, area, pen);
+        halo::around_named_nodes(cluster, &layout, pen);
         let all = spread.tree.infections.iter();
         for (from, to) in all.filter_map(|one| edge(spread, &layout, one)) {
             pen.arrow(&[from, to], Stroke::new(UPDATE, 2.0).faded(0.6));

@@ -125,3 +125,44 @@ fn alice_and_bob_each_have_their_own_links() {
     );
     assert_eq!(lab.view().cluster.links.len(), 6);
 }
+
+#[test]
+fn a_write_back_completes_the_quorum_of_a_failed_write() {
+    let commands = "100ms write new; 105ms drop Alice.2; 105ms drop Alice.3; 320ms read; \
+                    328ms drop Bob.2; 510ms read";
+    let with = |write_back| {
+        let set = format!("scenario=two-clients timeout=200ms write_back={write_back}");
+        play::<Quorum>(&set, commands, "620ms", 1)
+    };
+    expect(&with("off"), &["no overlap here", "went back to v1"]);
+    expect(
+        &with("on"),
+        &[
+            "always overlap",
+            "wrote it back to nodes 1 and 3",
+            "node 3 in common",
+        ],
+    );
+}
+
+#[test]
+fn an_arrow_shows_a_repair_or_a_hint_only_if_there_was_one() {
+    let commands = "0s crash 2; 100ms write new; 1500ms restart 2; 1500ms read";
+    for (set, at, sentence) in [
+        ("read_repair", "2s", "Bob sent a repair to node 2."),
+        ("hinted_handoff", "2s", "Alice keeps a hint for node 2."),
+        ("hinted_handoff", "3s", "Alice sent a hint to node 2."),
+    ] {
+        for is_on in [false, true] {
+            let lab = play::<Quorum>(
+                &format!("scenario=two-clients {set}={is_on}"),
+                commands,
+                at,
+                1,
+            );
+            let said = lab.view().mechanism.describe().join(" ");
+            assert_eq!(said.contains(sentence), is_on, "{said}");
+            expect(&lab, &["Node 3 replied “v2” to Bob."]);
+        }
+    }
+}

@@ -62,11 +62,22 @@ impl Seats {
     fn tags(&self, quorums: &Quorums, pen: &mut Pen) {
         let Quorums { write, read, .. } = quorums;
         let shared = write.survivors.iter().find(|id| quorums.is_in_both(**id));
+        let written = match write.is_written_back {
+            true => "Written back",
+            false => "Write quorum",
+        };
         for (id, of, words, tone, side) in [
+            (
+                shared.filter(|_| read.is_quorum),
+                write,
+                "in both",
+                Tone::Ink,
+                Side::Left,
+            ),
             (
                 write.survivors.first(),
                 write,
-                "Write quorum",
+                written,
                 write.tone,
                 Side::Right,
             ),
@@ -77,16 +88,9 @@ impl Seats {
                 read.tone,
                 Side::Left,
             ),
-            (
-                shared.filter(|_| read.is_quorum),
-                write,
-                "in both",
-                Tone::Ink,
-                Side::Left,
-            ),
         ] {
             if let Some(id) = id.filter(|_| of.is_quorum) {
-                let tag = Callout::new(self.around(*id), side).line(words, pen.small(tone).bold());
+                let tag = Callout::new(self.around(*id), side).line(words, pen.body(tone).bold());
                 pen.callout(tag.optional(true));
             }
         }
@@ -116,13 +120,27 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
     for client in [0, bob as usize] {
         layout.spots[client].half = (size, size * 0.75);
     }
+    for exchange in &quorums.exchanges {
+        exchange.paint_arrow(&layout, pen);
+    }
     layout.paint(&bare, pen);
+    for exchange in &quorums.exchanges {
+        exchange.paint_label(&layout, pen);
+    }
     for (node, at) in cluster.nodes.iter().zip(&seats.places) {
         if holds_two_lines && node.kind != NodeKind::Client {
             replica(node, *at, seats.radius, pen);
         }
     }
     seats.tags(quorums, pen);
+    // The distances predict whose reply will come first, which is settled once Bob has one.
+    if quorums
+        .exchanges
+        .iter()
+        .any(|one| one.from.0 == bob || one.to.0 == bob)
+    {
+        return;
+    }
     for (id, distance) in distances {
         // The label would hide a message on its link.
         let mut ends = cluster.messages.iter().map(|one| (one.from, one.to));
@@ -146,9 +164,10 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
     let (top, mut area) = pen.area.inset(spare / 2.0, 0.0).split_top(unit * ROW);
     if pen.shows(RULE) {
         let (rest, row) = area.split_bottom(unit * ROW);
-        let (inequality, consequence) = quorums.rule();
-        let rule = format!("{inequality}: {consequence}");
-        pen.text(&rule, row.at(0.0, 0.5), pen.small(Tone::Ink).bold());
+        let (premise, conclusion, tone) = verdict(quorums);
+        let (at, style) = (row.at(0.0, 0.5), pen.small(tone));
+        let end = pen.text(&format!("{premise}:"), at, style).right();
+        pen.text(conclusion, Point::new(end + unit * 0.4, at.y), style.bold());
         // On a wide canvas it shares Bob's line.
         if area.width < unit * 44.0 {
             area = rest;
@@ -156,11 +175,11 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
     }
     let (area, bottom) = area.split_bottom(unit * ROW);
     let bob = &cluster.nodes[cluster.nodes.len() - 1];
-    for (client, operations, row, across) in [
-        (&cluster.nodes[0], &quorums.write, top, 0.0),
-        (bob, &quorums.read, bottom, 1.0),
+    for (client, operations, versions, row, across) in [
+        (&cluster.nodes[0], &quorums.write, None, top, 0.0),
+        (bob, &quorums.read, quorums.successive_reads, bottom, 1.0),
     ] {
-        let (pieces, gap) = (status(client, operations, pen), unit * 0.5);
+        let (pieces, gap) = (status(client, operations, versions, pen), unit * 0.5);
         let width: f32 = pieces
             .iter()
             .map(|(words, style)| style.width(words) + gap)
@@ -173,24 +192,48 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
     area
 }
 
+/// Why the last request failed for want of replicas, or else whether the quorums must overlap.
+fn verdict(quorums: &Quorums) -> (String, &'static str, Tone) {
+    let mut both = [&quorums.write, &quorums.read].into_iter();
+    match both.find(|one| one.outcome.is_some() && !one.is_quorum && !one.is_available()) {
+        Some(one) => {
+            let count = format!("{} reachable, {} needed", one.reachable.len(), one.needed);
+            (count, "unavailable", Tone::Bad)
+        }
+        None => {
+            let (inequality, consequence) = quorums.rule();
+            (inequality, consequence, Tone::Ink)
+        }
+    }
+}
+
 /// A client's name, the size of its quorum, and how its latest request stands.
-fn status(client: &TopologyNode, operations: &Operations, pen: &Pen) -> [(String, TextStyle); 3] {
+fn status(
+    client: &TopologyNode,
+    operations: &Operations,
+    versions: Option<[u32; 2]>,
+    pen: &Pen,
+) -> [(String, TextStyle); 3] {
     let (news, tone) = match &operations.outcome {
         _ if !client.state.is_empty() => (
             format!("{}, {}", client.state, client.caption),
             operations.tone,
         ),
         Some((outcome, is_bad)) => (
-            format!("{} {outcome}", operations.name.to_lowercase()),
+            match versions {
+                Some([first, second]) => format!("read v{first}, then v{second}"),
+                None => format!("{} {outcome}", operations.name.to_lowercase()),
+            },
             if *is_bad { Tone::Bad } else { operations.tone },
         ),
         None => (String::new(), Tone::Muted),
     };
     let size = format!("{} = {}", &operations.name[..1], operations.size);
+    let style = |tone| pen.scaled(if pen.is_narrow() { 1.0 } else { 1.12 }, tone);
     [
-        (client.name.to_string(), pen.body(Tone::Ink).bold()),
-        (size, pen.small(Tone::Muted)),
-        (news, pen.small(tone).bold()),
+        (client.name.to_string(), style(Tone::Ink).bold()),
+        (size, style(Tone::Ink)),
+        (news, style(tone).bold()),
     ]
 }
 
@@ -207,5 +250,17 @@ fn replica(node: &TopologyNode, at: Point, radius: f32, pen: &mut Pen) {
         at.moved(0.0, -large.size * 0.52),
     );
     pen.text_within(&[&name, &node.name], above, small, radius * 1.65);
-    pen.text(&node.label, at.moved(0.0, small.size * 0.55), large);
+    let (below, room) = (at.moved(0.0, small.size * 0.55), radius * 1.65);
+    let (version, state) = (
+        large.width(&node.label) + 4.0,
+        small.width(&node.state) + 4.0,
+    );
+    match &*node.state {
+        "empty" => pen.text_within(&["empty", &node.label], below, small.bold(), room),
+        "old" if version + state <= room => {
+            pen.text(&node.label, below.moved(-state / 2.0, 0.0), large);
+            pen.text("old", below.moved(version / 2.0, 1.0), small);
+        }
+        _ => _ = pen.text(&node.label, below, large),
+    }
 }

@@ -113,10 +113,10 @@ pub struct Breaker {
     /// Whether there is one client only.
     alone: bool,
     roles: States<Role>,
-    /// Second by second: requests that succeeded, and attempts sent to the server.
-    calls: Rates<2>,
-    /// A lone client's attempts so far: those that succeeded, failed, failed fast, and were sent.
-    outcomes: [Count; 4],
+    /// Second by second: requests that succeeded, and attempts that were sent or failed fast.
+    calls: Rates<3>,
+    /// A lone client's attempts so far: those that succeeded, failed and failed fast.
+    outcomes: [Count; 3],
     /// All breakers together, recorded as one node.
     tripped: States<Tripped>,
     last_end: Option<End>,
@@ -344,14 +344,10 @@ impl System for Breaker {
         let recorded = world.ids().take(RECORDED_MAX);
         self.roles.record(now, recorded.map(|id| role(world, id)));
         let count = |name| world.counter(name);
-        self.calls.record(now, ["ok", "attempts"].map(count));
+        self.calls
+            .record(now, ["ok", "attempts", "spared"].map(count));
         if self.alone {
-            let totals = [
-                count("ok"),
-                sent_in_vain(world),
-                count("spared"),
-                count("attempts"),
-            ];
+            let totals = [count("ok"), sent_in_vain(world), count("spared")];
             for (outcome, total) in self.outcomes.iter_mut().zip(totals) {
                 outcome.record(now, total as u32);
             }

@@ -1,11 +1,12 @@
 //! What the results of these systems have in common.
 
+use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::{Latencies, Percentiles};
 use faultline_runtime::{Sampled, Scene, System};
 use faultline_sim::Span;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line};
-use faultline_view::picture::{Block, chart, column, space};
+use faultline_view::picture::{Block, chart, column, dots, drawing, grid, group, row, space, text};
 
 use crate::recorders::SHOWN_SECONDS;
 
@@ -58,4 +59,26 @@ pub fn stacked(first: Chart, others: impl IntoIterator<Item = Chart>) -> Block {
             .chain(others.into_iter().map(beneath)),
     )
     .gap(0.0)
+}
+
+/// Charts that give way to the next block of an `either` where they would be so low that their
+/// lines merge, as when two runs share a phone.
+pub fn if_tall(charts: Block) -> Block {
+    // An empty drawing acts as a strut. This one can shrink to about 135 pixels.
+    row([charts.wide(1.0).high(1.0), drawing(1.0, 290.0, |_| {})]).gap(0.0)
+}
+
+/// Counts as heaps of dots side by side, each above a caption such as "7 rejected".
+pub fn heaps(counts: &[(u64, &str, Tone)]) -> Block {
+    let heap = |&(count, _, tone): &(u64, &str, Tone)| dots([group(count as u32, tone)]).wide(1.0);
+    let caption = |&(count, what, tone): &(u64, &str, Tone)| {
+        text(format!("{} {what}", grouped(count)))
+            .strong()
+            .tone(tone)
+    };
+    let rows: [Vec<Block>; 2] = [
+        counts.iter().map(heap).collect(),
+        counts.iter().map(caption).collect(),
+    ];
+    grid(rows).gap(0.4)
 }

@@ -2,6 +2,8 @@
 
 use faultline_runtime::Lab;
 use faultline_runtime::testing::replay;
+use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::picture::Stage;
 
 /// The highest and the last value of a line, which must reach the present.
 #[track_caller]
@@ -32,4 +34,21 @@ pub fn expect_told(lab: &Lab, expected: &[&str]) {
         let is_told = told.any(|(_, words)| words == sentence);
         assert!(is_told, "no {sentence:?} in {events:?}\n{}", replay(lab));
     }
+}
+
+/// The words of the results on a phone, whose stage so many runs share.
+pub fn on_a_phone(lab: &Lab, panes: u8) -> String {
+    let (size, mut list) = (
+        Size::new(358.0, 330.0 / f32::from(panes)),
+        DisplayList::new(),
+    );
+    Stage::new([(&lab.view(), size)], &[]).paint([&mut list]);
+    let texts = list
+        .shapes()
+        .iter()
+        .filter_map(|shape| match &shape.geometry {
+            Geometry::Text(text) => Some(list.str(text.content)),
+            _ => None,
+        });
+    texts.collect::<Vec<_>>().join(" ")
 }

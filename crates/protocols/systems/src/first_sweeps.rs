@@ -1,6 +1,8 @@
 //! The sweep with which *What if?* opens for each system. Listed apart from the systems, these add
 //! nothing to a first visit.
 
+use crate::{Value, Values};
+
 /// A sweep that shows a system's main trade-off in its playground's first scenario.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
@@ -57,4 +59,36 @@ pub fn first_sweep(system: &str) -> Option<FirstSweep> {
         against,
         by,
     })
+}
+
+/// How to plot a run against its load, in a system that has no parameter for that.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LoadSweep {
+    /// The parameter that counts the clients.
+    pub clients: &'static str,
+    /// Each client's new requests per second.
+    pub rate: f64,
+    /// The parameters on which that rate depends.
+    pub fixed: &'static [&'static str],
+    /// The metric to plot at first.
+    pub metric: &'static str,
+    /// The lines, as in [`FirstSweep::by`].
+    pub by: &'static str,
+}
+
+/// None unless the clients send at a known rate, however the server responds.
+#[doc(hidden)]
+pub fn load_sweep(system: &str, values: &Values) -> Option<LoadSweep> {
+    match (system, values.get("arrivals")?, values.get("pause")?) {
+        ("breaker", Value::Choice("poisson"), Value::Span(pause)) => Some(LoadSweep {
+            clients: "clients",
+            rate: 1.0 / pause.as_secs_f64(),
+            fixed: &["arrivals", "pause"],
+            metric: "goodput_per_s",
+            by: "retries=0,1,3",
+        }),
+        _ => None,
+    }
 }

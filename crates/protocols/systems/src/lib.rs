@@ -32,4 +32,4 @@ pub use faultline_programmable::scenario_program;
 pub use faultline_programmable::{capstone, datacenter, hosted, maelstrom, own_nodes, stdio};
 pub use faultline_replication::{bully, gossip, quorum, sharding};
 pub use faultline_runtime::*;
-pub use first_sweeps::{FirstSweep, first_sweep};
+pub use first_sweeps::{FirstSweep, LoadSweep, first_sweep, load_sweep};

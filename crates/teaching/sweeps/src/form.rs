@@ -3,14 +3,13 @@
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sim::{Span, Time};
-use faultline_systems::{
-    MetricSpec, MetricValue, ParamSpec, SystemInfo, Value, Values, first_sweep,
-};
+use faultline_systems::{MetricSpec, MetricValue, ParamSpec, SystemInfo, Value, first_sweep};
 
 use crate::error::SweepError;
+use crate::load_axis::{self, LOAD, LoadAxis};
 use crate::plan::{Plan, param_named};
-use crate::suggest::{ALONG_AXIS, FOR_LINES, values_around};
-use crate::values::magnitude;
+use crate::suggest::{ALONG_AXIS, FOR_LINES, including, values_around};
+use crate::values::{self, magnitude};
 use crate::words::{metric_label, with_unit};
 
 /// The choice of lines that keeps an author's own.
@@ -48,6 +47,7 @@ pub struct Form {
     system: &'static SystemInfo,
     /// What it began with: the base run, and perhaps an author's lines and labels.
     first: Plan,
+    load: Option<LoadAxis>,
     metrics: Vec<(String, String)>,
     texts: [String; Field::Until as usize + 1],
 }
@@ -86,9 +86,10 @@ impl Form {
             .copied()
             .find(|spec| !is_number(spec) && Some(*spec) != against);
         let name = |spec: Option<&'static ParamSpec>| spec.map_or("", |spec| spec.name);
-        let (metric, against, by) = match first_sweep(system.name) {
-            Some(sweep) => (sweep.metric, sweep.against, sweep.by),
-            None => ("", name(against), name(by)),
+        let (metric, against, by) = match (&form.load, first_sweep(system.name)) {
+            (Some(load), _) => (load.sweep.metric, LOAD, load.sweep.by),
+            (None, Some(sweep)) => (sweep.metric, sweep.against, sweep.by),
+            (None, None) => ("", name(against), name(by)),
         };
         let metric = form
             .metrics
@@ -117,13 +118,19 @@ impl Form {
             ),
             None => (if is_own { OWN_LINES } else { "" }, Vec::new()),
         };
+        let load = LoadAxis::of(session.system(), &plan);
+        let (param, values) = match load.is_some() && plan.style.x.label == load_axis::LABEL {
+            true => (LOAD, &plan.style.ticks),
+            false => (plan.param.as_str(), &plan.values),
+        };
         Self {
             system: session.system(),
+            load,
             metrics: metrics(session, &plan.metric),
             texts: [
                 plan.metric.clone(),
-                plan.param.clone(),
-                plan.values.join(", "),
+                param.to_owned(),
+                values.join(", "),
                 by.to_owned(),
                 by_values.join(", "),
                 plan.seeds.to_string(),
@@ -159,12 +166,28 @@ impl Form {
 
     fn vary(&mut self, param: Field, values: Field, text: &str) {
         match text.split_once('=') {
-            Some((name, own)) => {
+            Some((name, usual)) => {
                 self.set(param, name);
-                self.set(values, &own.replace(',', ", "));
+                self.set(
+                    values,
+                    &self.with_own_value(name, usual).unwrap_or_default(),
+                );
             }
             None => self.set(param, text),
         }
+    }
+
+    fn with_own_value(&self, param: &str, usual: &str) -> Option<String> {
+        let usual = values::read(param_named(self.system, param).ok()?, usual).ok()?;
+        Some(joined(&including(
+            usual,
+            self.first.own_value(self.system, param)?,
+        )))
+    }
+
+    /// The axis of the load, if that is what a name stands for.
+    fn load_named(&self, param: &str) -> Option<&LoadAxis> {
+        self.load.as_ref().filter(|_| param == LOAD)
     }
 
     /// Whether a field applies at all.
@@ -181,8 +204,18 @@ impl Form {
             .map(|spec| (spec.name, spec.label));
         let choices: Vec<_> = match field {
             Field::Metric => return self.metrics.clone(),
-            Field::Param => params.collect(),
+            Field::Param => {
+                let load = self
+                    .load
+                    .iter()
+                    .map(|load| (load.spec.name, load.spec.label));
+                load.chain(params).collect()
+            }
             Field::By => {
+                let is_free = |name: &str| match self.load_named(param) {
+                    Some(load) => !load.depends_on(name),
+                    None => name != param,
+                };
                 let Plan { lines, run, .. } = &self.first;
                 let has_own = self.first.second_param().is_none()
                     && lines
@@ -191,7 +224,7 @@ impl Form {
                     && lines
                         .iter()
                         .flat_map(|line| &line.set)
-                        .all(|(name, _)| name != param);
+                        .all(|(name, _)| is_free(name));
                 let plain = if run.panes.len() > 1 {
                     "Compared run"
                 } else {
@@ -201,7 +234,7 @@ impl Form {
                 [("", plain)]
                     .into_iter()
                     .chain(own)
-                    .chain(params.filter(|(name, _)| *name != param))
+                    .chain(params.filter(|(name, _)| is_free(name)))
                     .collect()
             }
             _ => Vec::new(),
@@ -241,16 +274,32 @@ impl Form {
             at: until.map_err(SweepError::of)?.as_nanos(),
             ..self.first.run.clone()
         };
+        let load = self.load_named(param);
+        let (param, values) = match load {
+            Some(load) => (load.sweep.clients, load.clients(self.system, values)?),
+            None => (param.as_str(), values.clone()),
+        };
         let mut plan = Plan {
             seeds,
-            ..Plan::new(self.system, run, (param, values), metric)?
+            ..Plan::new(self.system, run, (param, &values), metric)?
         };
         match by.as_str() {
             "" => {}
             OWN_LINES => plan.lines.clone_from(&self.first.lines),
             by => plan = plan.by(self.system, (by, by_values))?,
         }
-        self.keep_style(&mut plan);
+        let own = plan
+            .own_value(self.system, param)
+            .map(|own| own.to_string());
+        let stop = plan
+            .values
+            .iter()
+            .position(|value| Some(value) == own.as_ref());
+        plan.style.selected = stop.map(|stop| stop as u32);
+        match load {
+            Some(load) => load.label(&mut plan),
+            None => self.keep_style(&mut plan),
+        }
         plan.check(self.system)?;
         Ok(plan)
     }
@@ -293,25 +342,27 @@ impl Form {
 
     fn values_for(&self, param: &str, count: u32) -> String {
         let (system, run) = (self.system, &self.first.run);
-        let now = Values::parse(system.params, &run.params)
-            .unwrap_or_else(|_| Values::defaults(system.params));
+        if let Some(LoadAxis { spec, .. }) = self.load_named(param) {
+            return joined(&values_around(spec, spec.kind.default_value(), count));
+        }
+        let now = self.first.pane_values(system, 0);
         let Some((spec, current)) = now.iter().find(|(spec, _)| spec.name == param) else {
             return String::new();
         };
-        let can_run = |text: &String| {
+        let can_run = |value: &Value| {
             let (mut values, code) = (now.clone(), system.code.as_ref());
             let has_program = !run.code.is_empty() || system.protocol.is_some();
-            values.set(param, text).is_ok()
+            values.set(param, &value.to_string()).is_ok()
                 && (has_program || code.is_none_or(|code| (code.needs)(&values).is_none()))
         };
-        let values = values_around(spec, current, count);
-        values
-            .iter()
-            .map(Value::to_string)
-            .filter(can_run)
-            .collect::<Vec<_>>()
-            .join(", ")
+        let mut values = values_around(spec, current, count);
+        values.retain(can_run);
+        joined(&values)
     }
+}
+
+fn joined(values: &[Value]) -> String {
+    Vec::from_iter(values.iter().map(Value::to_string)).join(", ")
 }
 
 /// The name and label of every metric that can be plotted.

@@ -11,6 +11,7 @@ mod early_ends;
 mod error;
 mod form;
 mod link;
+mod load_axis;
 mod perform;
 mod picture;
 #[doc(hidden)]

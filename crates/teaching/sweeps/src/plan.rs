@@ -5,7 +5,7 @@ use faultline_input::nearest::did_you_mean;
 use faultline_run::error::listed;
 use faultline_run::{Panes, Run, TimedCommand, over};
 use faultline_systems::text::{excerpt, grouped};
-use faultline_systems::{MetricValue, ParamSpec, SystemInfo, Values};
+use faultline_systems::{MetricValue, ParamSpec, SystemInfo, Value, Values};
 use serde::{Deserialize, Serialize};
 
 use crate::error::SweepError;
@@ -179,6 +179,16 @@ impl Plan {
             at: base.at,
             ..Run::of_system(&base.system, base.seed)
         }
+    }
+
+    pub(crate) fn pane_values(&self, system: &SystemInfo, pane: u8) -> Values {
+        Values::parse(system.params, &self.pane_run(pane).params)
+            .unwrap_or_else(|_| Values::defaults(system.params))
+    }
+
+    /// What a parameter is in the base run, or in its first pane.
+    pub(crate) fn own_value(&self, system: &SystemInfo, param: &str) -> Option<Value> {
+        self.pane_values(system, 0).get(param)
     }
 
     /// A point's run with the first seed.

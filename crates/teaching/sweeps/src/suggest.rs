@@ -12,7 +12,7 @@ pub(crate) const FOR_LINES: u32 = 3;
 /// Lines count as distinct if they are on average this share of the chart's height apart.
 const DISTINCT: f64 = 0.15;
 
-/// Every choice, or round numbers in equal steps that go well past the current one.
+/// Every choice, or round numbers in equal steps that go well past the current one, and that one.
 pub(crate) fn values_around(spec: &ParamSpec, current: Value, count: u32) -> Vec<Value> {
     let extremes = spec.kind.extremes();
     let ends: Vec<f64> = extremes.iter().filter_map(magnitude).collect();
@@ -36,6 +36,15 @@ pub(crate) fn values_around(spec: &ParamSpec, current: Value, count: u32) -> Vec
     };
     let mut values: Vec<Value> = wanted.map(within).collect();
     values.dedup();
+    including(values, current)
+}
+
+/// Adds a run's own value to some in ascending order, so that the run is a point of its chart.
+pub(crate) fn including(mut values: Vec<Value>, own: Value) -> Vec<Value> {
+    if !values.contains(&own) {
+        let place = values.partition_point(|value| magnitude(value) <= magnitude(&own));
+        values.insert(place, own);
+    }
     values
 }
 

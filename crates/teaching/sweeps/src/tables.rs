@@ -122,8 +122,12 @@ impl Curves {
             )
         };
         let rows = self.table();
+        let (mut title, formulas) = (self.table_title(), self.formulas());
+        if !formulas.is_empty() {
+            title += &format!(". To look the theory up: {}", formulas.join("; "));
+        }
         let parts = [
-            element("caption", &escaped(&self.table_title())),
+            element("caption", &escaped(&title)),
             element("thead", &element("tr", &cells("th scope=col", &rows[0]))),
             element("tbody", &rows[1..].iter().map(row).collect::<String>()),
         ];

@@ -292,12 +292,8 @@ impl Curves {
                 true => " A line's band spans its lowest and highest results.",
             };
         }
-        let formulas = self.formulas();
-        if !formulas.is_empty() {
-            words += &format!(
-                " Dashes show the theory ({}).",
-                listed(formulas.into_iter(), "and")
-            );
+        if !self.formulas().is_empty() {
+            words += " Dashes show the theory: what a formula predicts.";
         }
         words
     }

@@ -1,10 +1,10 @@
-//! The results: successful requests and the server's load, over the states of the breakers.
+//! The results: what became of a lone client's requests, or a crowd's load and its successes.
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{stretch, table};
 use faultline_runtime::text::grouped;
 use faultline_sim::{NodeId, Time};
-use faultline_view::chart::{Axis, Chart, Line};
+use faultline_view::chart::{Axis, Chart, Line, Stretch};
 use faultline_view::display::Dash;
 use faultline_view::picture::{Block, Picture, chart, either, figure, text};
 use faultline_view::{Label, Panel, Tone, View};
@@ -13,10 +13,12 @@ use super::circuit_breaker::State;
 use super::mechanism::{self, REQUEST, RETRY, tone};
 use super::process::{Backoff, End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
 use super::{Breaker, Role, Tripped, ok_percent, sent_in_vain};
-use crate::charts::{failure_tone, over_long_time};
+use crate::charts::{failure_tone, heaps, if_tall, over_long_time};
 
 /// A capacity of more than this many times the load is left out, since it would flatten the lines.
 const CAPACITY_IN_SIGHT: f64 = 4.0;
+/// The share of the time between two requests that the mark of one takes.
+const MARK_WIDTH: f64 = 0.5;
 /// Rows of the table of calls, the latest.
 const CALL_ROWS: usize = 6;
 
@@ -40,24 +42,15 @@ pub(super) fn titles(settings: &Settings) -> [String; 2] {
 }
 
 pub(super) fn view(run: &Scene<Breaker>) -> View {
-    let lines = |has_room| match run.system.alone {
-        true => outcomes(run, has_room),
-        false => load(run),
+    let (headline, forms) = match run.system.alone {
+        true => (lone_headline(run), lone_pictures(run)),
+        false => (crowd_headline(run), crowd_pictures(run)),
     };
-    let plain = lines(false);
-    let legend = match run.config().breaker {
-        true => "A closed breaker lets requests through. An open one fails them fast.",
-        false => "Server load counts every request sent, including retries.",
-    };
-    let full = run.config().breaker.then(|| with_states(run, lines(true)));
     let [ok, sent] = ["ok", "attempts"].map(|name| grouped(run.counter(name)));
     let brief = text(format!("{ok} of {sent} attempts have succeeded."));
     View {
-        headline: headline(run),
-        legend: text(legend),
-        stage: Picture::new(either(
-            full.into_iter().chain([plain]).map(chart).chain([brief]),
-        )),
+        headline,
+        stage: Picture::new(either(forms.into_iter().chain([brief]))),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
         panels: vec![last_calls(run)],
@@ -65,33 +58,44 @@ pub(super) fn view(run: &Scene<Breaker>) -> View {
     }
 }
 
-/// How many calls were sent in vain and how many the breaker held back; of a crowd's calls, the
-/// share that failed.
-fn headline(run: &Scene<Breaker>) -> Block {
-    let spared = grouped(run.counter("spared"));
-    if !run.system.alone {
-        let percent = 100.0 - ok_percent(run);
-        let failed = figure(format!("{percent:.1}%")).tone(failure_tone(percent > 0.0));
-        if !run.config().breaker {
-            return failed.and("of requests failed");
-        }
-        return failed
-            .and("of requests failed,\n")
-            .and(spared)
-            .strong()
-            .and(" by failing fast");
-    }
+/// How many calls were sent in vain, and how many the breaker held back in vain.
+fn lone_headline(run: &Scene<Breaker>) -> Block {
     let failed = sent_in_vain(run);
     let words = figure(grouped(failed))
         .tone(failure_tone(failed > 0))
-        .and("failed after sending,\n");
-    let words = words.and(spared).strong().and(" failed fast");
+        .and("failed after sending");
     let is_needless =
         |(began, end): &(Time, CallEnd)| *end == CallEnd::FastFail && works_at(run, *began);
     match ended(run).filter(is_needless).count() {
         0 => words,
-        needless => words.and(format!(" ({needless}\u{a0}with the server up)")),
+        needless => words.and(format!(",\n{needless} rejected with the server up")),
     }
+}
+
+/// The share of calls that failed. After an outage that would hide the recovery, so the headline
+/// then reads off the end of the chart.
+fn crowd_headline(run: &Scene<Breaker>) -> Block {
+    if has_had_outage(run) {
+        let [ok, sent] = last_second(run);
+        return figure(grouped(ok)).tone(failure_tone(ok == 0)).and(format!(
+            "succeeded in the last second,\nand {} were sent",
+            grouped(sent)
+        ));
+    }
+    let percent = 100.0 - ok_percent(run);
+    figure(format!("{percent:.1}%"))
+        .tone(failure_tone(percent > 0.0))
+        .and("of all requests failed")
+}
+
+fn has_had_outage(run: &Scene<Breaker>) -> bool {
+    let mut roles = run.system.roles.of(SERVER, run.now());
+    roles.any(|(role, ..)| role != Role::Works)
+}
+
+/// The calls that succeeded in the last whole second, and the attempts that were sent.
+fn last_second(run: &Scene<Breaker>) -> [u64; 2] {
+    [0, 1].map(|counter| run.system.calls.mean(counter, 1, run.now()) as u64)
 }
 
 /// The calls in the log that are over: when each began, and how it ended.
@@ -111,31 +115,61 @@ fn works_at(run: &Scene<Breaker>, time: Time) -> bool {
 fn with_outages(run: &Scene<Breaker>, y: Axis) -> Chart {
     let roles = run.system.roles.of(SERVER, run.now());
     let outages = roles.filter(|(role, ..)| *role == Role::Fails);
-    outages.fold(
-        over_long_time(run, y.whole().including(4.0)),
-        |chart, (_, from, to)| chart.shade(stretch(from, to, "Server failing", Tone::Bad)),
-    )
+    outages.fold(over_long_time(run, y), |chart, (_, from, to)| {
+        chart.shade(stretch(from, to, "Server failing", Tone::Bad))
+    })
 }
 
-/// One client sends too few requests for a rate, so each is a step in a running total.
-/// A low chart leaves those that failed fast to the headline.
-fn outcomes(run: &Scene<Breaker>, has_room: bool) -> Chart {
-    let line = |label, tone, index: usize| {
-        Line::new(label, tone, run.system.outcomes[index].line(run.now())).steps()
-    };
-    let title = if run.config().retries == 0 {
+/// One client sends too few requests for a rate, so each is a mark in the lane of its outcome.
+/// A low pane has them all in one lane.
+fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
+    let settings = run.config();
+    let title = if settings.retries == 0 {
         "Requests"
     } else {
         "Attempts"
     };
-    let mut chart = with_outages(run, Axis::new(title, "total so far"));
-    if has_room {
-        chart = chart.line(line("Failed fast", Tone::Muted, 2));
+    let empty = with_outages(run, Axis::new(title, "one mark each"));
+    let width = settings.pause.as_secs_f64().min(1.0) * MARK_WIDTH;
+    let kinds = [
+        ("succeeded", REQUEST),
+        ("failed", Tone::Bad),
+        ("rejected", Tone::Muted),
+    ];
+    let (mut apart, mut together, mut said) = (empty, Vec::new(), Vec::new());
+    let shown = &run.system.outcomes[..2 + usize::from(settings.breaker)];
+    for ((what, tone), count) in kinds.into_iter().zip(shown) {
+        let corners = count.line(run.now());
+        let marks = |label: &str| -> Vec<Stretch> {
+            let rises = corners.windows(2).filter(|pair| pair[1].1 > pair[0].1);
+            rises
+                .map(|pair| Stretch::new(pair[1].0, pair[1].0 + width, label, tone))
+                .collect()
+        };
+        let label = format!("{} {what}", grouped(count.value().into()));
+        apart = apart.lane(&label, marks(""));
+        together.extend(marks(&label));
+        said.push(label + ".");
     }
-    chart
-        .line(line("Failed", Tone::Bad, 1))
-        .line(line("Succeeded", REQUEST, 0))
-        .line(line("Server load", RETRY, 3).dashed(Dash::Dashed))
+    let low = with_outages(run, Axis::new("", "")).lane("", together);
+    let apart = with_states(run, apart);
+    said.extend(apart.describe());
+    vec![chart(apart).says(said.join(" ")), chart(low)]
+}
+
+/// The load over time or, in a low pane, what the headline counts.
+fn crowd_pictures(run: &Scene<Breaker>) -> Vec<Block> {
+    let low = if has_had_outage(run) {
+        let [ok, sent] = last_second(run);
+        heaps(&[(ok, "succeeded", REQUEST), (sent, "sent", RETRY)])
+    } else {
+        let ok = libm::round(ok_percent(run)) as u64;
+        heaps(&[
+            (ok, "in 100 succeeded", REQUEST),
+            (100 - ok, "in 100 failed", Tone::Bad),
+        ])
+    };
+    vec![if_tall(chart(with_states(run, load(run)))), low]
 }
 
 /// What a crowd sends to the server, and how much of it succeeds.
@@ -143,9 +177,17 @@ fn load(run: &Scene<Breaker>) -> Chart {
     let settings = run.config();
     let line =
         |label, tone, counter| Line::new(label, tone, run.system.calls.line(counter, run.now()));
-    let chart = with_outages(run, Axis::new("Requests", "per second"))
-        .line(line("Succeeded", REQUEST, 0).area())
-        .line(line("Server load", RETRY, 1).dashed(Dash::Dashed));
+    let chart = with_outages(
+        run,
+        Axis::new("Requests", "per second").whole().including(4.0),
+    )
+    .line(line("Succeeded", REQUEST, 0).area())
+    .line(line("Sent", RETRY, 1).dashed(Dash::Dashed));
+    let chart = match run.counter("spared") > 0 && !has_had_outage(run) {
+        // These are then the failures that the headline counts.
+        true => chart.line(line("Rejected", Tone::Bad, 2)),
+        false => chart,
+    };
     let capacity = f64::from(settings.workers) / settings.work.as_secs_f64();
     let most = f64::from(settings.clients * (settings.retries + 1)) / settings.pause.as_secs_f64();
     match capacity <= most * CAPACITY_IN_SIGHT {
@@ -156,6 +198,9 @@ fn load(run: &Scene<Breaker>) -> Chart {
 
 /// Adds a lane with the states of the breaker, or of a crowd's breakers together.
 fn with_states(run: &Scene<Breaker>, chart: Chart) -> Chart {
+    if !run.config().breaker {
+        return chart;
+    }
     if run.system.alone {
         let states =
             run.system

@@ -11,7 +11,7 @@ use faultline_view::picture::Stage;
 use super::Breaker;
 use super::circuit_breaker::State;
 use super::process::{End, Line, Outcome};
-use crate::testing::{expect_told, peak_and_last};
+use crate::testing::{expect_told, on_a_phone, peak_and_last};
 
 const GUIDE: Pairs = &[("2s", "fail"), ("13s", "recover")];
 
@@ -338,14 +338,16 @@ fn the_mechanism_counts_a_crowds_breakers_and_its_queue() {
 #[test]
 fn chart_and_events_follow_the_breaker_through_an_outage() {
     let lab = run::<Breaker>(&[], &[("2s", "fail"), ("12s", "recover")], "18s", 42);
-    let total = |label| peak_and_last(&lab, "Requests", label).1;
-    assert_eq!(
-        ["Succeeded", "Failed", "Failed fast", "Server load"].map(total),
-        [6.0, 4.0, 8.0, number(&lab, "attempts")]
-    );
+    for panes in [1, 2] {
+        let drawn = on_a_phone(&lab, panes);
+        for words in ["6 succeeded", "4 failed", "8 rejected"] {
+            assert!(drawn.contains(words), "no {words} in {drawn}");
+        }
+    }
     expect_said(
         &lab,
         &[
+            "2 rejected with the server up",
             "Server failing from 2 s to 12 s.",
             "Breaker: closed: sending from 0 s",
         ],
@@ -370,14 +372,34 @@ fn a_storm_is_charted_as_load_without_success() {
     let lab = run::<Breaker>(super::STORM, GUIDE, "25s", 1);
     let earlier = run::<Breaker>(super::STORM, GUIDE, "24s", 1);
     let sent = number(&lab, "attempts") - number(&earlier, "attempts");
-    assert_eq!(peak_and_last(&lab, "Requests", "Server load").1, sent);
+    assert_eq!(peak_and_last(&lab, "Requests", "Sent").1, sent);
     assert!(sent > 100.0, "{sent}");
     assert_eq!(peak_and_last(&lab, "Requests", "Succeeded").1, 0.0);
     expect_said(&lab, &["Capacity is at 100."]);
     let lab = run::<Breaker>(&super::STORM[1..], GUIDE, "25s", 1);
-    expect_said(&lab, &["most open from"]);
+    let (_, ok) = peak_and_last(&lab, "Requests", "Succeeded");
+    assert!(ok > 40.0, "{ok}");
+    expect_said(
+        &lab,
+        &[
+            "most open from",
+            &format!("{ok} succeeded in the last second"),
+        ],
+    );
     expect_told(
         &lab,
         &["The server hangs.", "Every breaker is closed again."],
+    );
+}
+
+#[test]
+fn a_phone_has_one_large_chart_or_none() {
+    let lab = run::<Breaker>(super::STORM, GUIDE, "25s", 1);
+    assert!(on_a_phone(&lab, 1).contains("Capacity"));
+    let shared = on_a_phone(&lab, 2);
+    let (_, sent) = peak_and_last(&lab, "Requests", "Sent");
+    assert!(
+        !shared.contains("Capacity") && shared.contains(&format!("{sent} sent")),
+        "{shared}"
     );
 }

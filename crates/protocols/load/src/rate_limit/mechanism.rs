@@ -7,6 +7,7 @@ mod trace;
 use faultline_runtime::panels::seconds;
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId, Span};
+use faultline_view::chart::number;
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Diagram, Pen, Side};
 use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
@@ -30,6 +31,8 @@ pub(super) struct Limiter {
     gauges: Vec<Gauge>,
     traces: Vec<Trace>,
     axis: Axis,
+    /// How often the good and the greedy user send; empty for one that hardly does.
+    paces: [String; 2],
     is_custom: bool,
 }
 
@@ -47,6 +50,7 @@ pub(super) fn build(run: &Scene<RateLimit>) -> (Topology, Limiter) {
         gauges: ids().take(gates).map(|id| Gauge::of(run, id)).collect(),
         traces: ids().map(|id| Trace::of(run, id, &axis)).collect(),
         axis,
+        paces: [settings.good_every, settings.bad_every].map(pace),
         is_custom: settings.algorithm == Algorithm::Custom,
     };
     let cluster = ClusterView::of(run)
@@ -69,6 +73,14 @@ pub(super) fn interest(run: &Scene<RateLimit>, flight: &Flight<'_, Message>) -> 
     match is_burst && first.is_some_and(|sent| run.now().since(sent) <= round_trip) {
         true => Interest::Notable,
         false => Interest::Routine,
+    }
+}
+
+/// E.g. "sends 10/s".
+fn pace(every: Span) -> String {
+    match every <= Span::from_secs(1) {
+        true => format!("sends {}/s", number(1.0 / every.as_secs_f64())),
+        false => String::new(),
     }
 }
 
@@ -146,8 +158,9 @@ impl Diagram for Limiter {
         let (title, area) = pen.area.split_top(unit * 1.6);
         let [name, full, short] = &self.title;
         let mut at = title.at(0.0, 0.45);
-        // Word by word, so that the narration can highlight one.
-        for word in name.split(' ') {
+        // The narration can highlight the whole name, or one of its words.
+        let is_whole = pen.is_marked(name);
+        for word in name.split(|letter| letter == ' ' && !is_whole) {
             at.x = pen.text(word, at, pen.body(Tone::Ink).bold()).right() + unit * 0.28;
         }
         at.x += unit * 0.2;
@@ -274,6 +287,11 @@ impl Limiter {
         }
         // Free labels would wander among the links, so the clients' are set here.
         let has_two_lines = pitch >= radius * 1.5 + unit * 3.0;
+        for (node, pace) in cluster.nodes[1..].iter_mut().zip(&self.paces) {
+            if has_two_lines && node.state.is_empty() && node.status == NodeStatus::Up {
+                node.state = pace.clone().into();
+            }
+        }
         let mut labels = Vec::new();
         for node in &mut cluster.nodes {
             let state = has_two_lines.then(|| std::mem::take(&mut node.state));

@@ -15,7 +15,7 @@ use super::limiter::{Algorithm, Decision};
 use super::mechanism::{self, PASSED};
 use super::process::{Key, Node, SERVER};
 use super::{RateLimit, client_title, clients, tally};
-use crate::charts::stacked;
+use crate::charts::{heaps, if_tall, stacked};
 use crate::recorders::SHOWN_SECONDS;
 
 /// The headline looks for a burst in this many windows, cut into this many moments.
@@ -42,9 +42,6 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
     let (cluster, limiter) = mechanism::build(run);
     View {
         headline: headline(run),
-        legend: text(
-            "Requests over the limit are rejected, but some limiters let a brief burst pass.",
-        ),
         stage: stage(run),
         cluster,
         mechanism: Mechanism::new(limiter),
@@ -54,13 +51,13 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
 }
 
 /// The peak that a recent burst left on the chart or, without one, how many of the greediest
-/// client's requests got through.
+/// client's requests got through. Under a shared limit, the good user's matter more.
 fn headline(run: &Scene<RateLimit>) -> Block {
     let settings = run.config();
     // A small pane has room for only this client's chart.
     let client = NodeId(run.node_count() - 1);
     let peak = recent_peak(run, client);
-    if peak.min(largest_burst(run, client)) >= settings.capacity {
+    if settings.key == Key::User && peak.min(largest_burst(run, client)) >= settings.capacity {
         let passed = match settings.algorithm {
             Algorithm::LeakyBucket => "accepted",
             _ => "passed",
@@ -77,10 +74,16 @@ fn headline(run: &Scene<RateLimit>) -> Block {
         ]);
     }
     let tallies = clients(run).map(|(name, id)| (tally(run, &name), client_title(id)));
-    let ([sent, allowed, _], who) = tallies
+    let ([sent, allowed, rejected], who) = tallies
+        .take(if settings.key == Key::Address {
+            1
+        } else {
+            usize::MAX
+        })
         .max_by_key(|([sent, ..], _)| *sent)
         .unwrap_or_default();
-    figure(grouped(allowed)).and(format!("of {} passed\n({who})", grouped(sent)))
+    let [sent, allowed, rejected] = [sent, allowed, rejected].map(grouped);
+    figure(allowed).and(format!("of {sent} passed, {rejected} rejected\n({who})"))
 }
 
 /// The recent moments, of equal length, the last of which is now: when the first begins and how long
@@ -119,7 +122,8 @@ fn largest_burst(run: &Scene<RateLimit>, id: NodeId) -> u32 {
     sums.max().unwrap_or_default()
 }
 
-/// A chart for each client, the most demanding first, or only their totals in a small pane.
+/// A chart for each client, the most demanding first. A small pane has their totals instead, and
+/// so has a shared limit, where the question is who got how much of it.
 fn stage(run: &Scene<RateLimit>) -> Picture {
     let totals = |(name, id): (Label, NodeId)| {
         let [_, allowed, rejected] = tally(run, &name);
@@ -136,14 +140,38 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
         }
     };
     let last = run.node_count() - 1;
-    // Beside a bursty user, the others matter only once they have been rejected.
+    // The others matter only once they have been rejected.
     let others = (1..last).rev().map(NodeId).filter(|id| {
         let [.., rejected] = tally(run, &run.name(*id));
-        run.config().burst == 0 || rejected > 0
+        rejected > 0
     });
-    let others = others.map(|id| rates(run, id));
-    let charts = stacked(rates(run, NodeId(last)), others);
-    Picture::new(either([charts, column(clients(run).map(totals)).gap(0.3)]))
+    let others: Vec<NodeId> = others.collect();
+    let form = match run.config().key {
+        Key::User => {
+            let charts = stacked(
+                rates(run, NodeId(last)),
+                others.iter().map(|id| rates(run, *id)),
+            );
+            let low = others.is_empty().then(|| outcomes(run, NodeId(last)));
+            either([if_tall(charts)].into_iter().chain(low))
+        }
+        Key::Address => column(clients(run).map(|(_, id)| outcomes(run, id))),
+    };
+    Picture::new(either([form, column(clients(run).map(totals)).gap(0.3)]))
+}
+
+/// A dot for each of a client's requests.
+fn outcomes(run: &Scene<RateLimit>, client: NodeId) -> Block {
+    let name = run.name(client);
+    let [_, allowed, rejected] = tally(run, &name);
+    column([
+        text(client_title(client)).strong().node(name),
+        heaps(&[
+            (allowed, "passed", PASSED),
+            (rejected, "rejected", Tone::Bad),
+        ]),
+    ])
+    .gap(0.2)
 }
 
 /// What a client sent and what passed, in the period before each moment.

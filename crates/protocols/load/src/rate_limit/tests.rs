@@ -6,7 +6,7 @@ use faultline_sim::Time;
 use faultline_testing::seeds;
 
 use super::RateLimit;
-use crate::testing::{expect_told, peak_and_last};
+use crate::testing::{expect_told, on_a_phone, peak_and_last};
 
 mod mechanism;
 
@@ -139,4 +139,12 @@ fn the_chart_shows_a_double_burst_only_at_a_fixed_window() {
             &["The greedy user tries a burst of 12 requests.", &rejection],
         );
     }
+}
+
+#[test]
+fn the_results_of_a_shared_limit_are_about_the_good_user() {
+    let lab = run("key=address arrivals=poisson", "", "20s");
+    let [good, bad] = numbers(&lab, ["client.good.rejected", "client.bad.rejected"]);
+    testing::expect_said(&lab, &[&format!("{good} rejected (Good user)")]);
+    assert!(on_a_phone(&lab, 1).contains(&format!("{bad} rejected")));
 }

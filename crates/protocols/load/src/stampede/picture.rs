@@ -3,15 +3,15 @@
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{seconds, stretch, table};
 use faultline_runtime::text::{counted, grouped};
-use faultline_sim::{NodeId, Span, Time};
+use faultline_sim::{NodeId, Time};
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::picture::{Block, Picture, either, figure, text};
 use faultline_view::{Label, Tone, View};
 
 use super::mechanism::{self, QUERY, SHARED};
 use super::process::{Asks, Line as LogLine, Request};
-use super::{Stampede, latency_ms, nodes};
-use crate::charts::{self, over_long_time, over_time, stacked};
+use super::{Stampede, nodes};
+use crate::charts::{self, heaps, if_tall, over_long_time, over_time, stacked};
 
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
@@ -26,16 +26,17 @@ pub(super) fn view(run: &Scene<Stampede>) -> View {
         "requests are",
     );
     let brief = text(format!("{waiting} waiting for the database."));
+    let queries = heaps(&[(run.counter("db_queries"), "sent to the database", QUERY)]);
     let columns = [("time (s)", true), ("source", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);
     let rows = run.log().skip(earlier).map(log_row);
     View {
         headline: headline(run),
-        legend: text(match is_steady {
-            true => "A request that misses the cache waits for a query. p95: 1 in 20 is slower.",
-            false => "The cached value has expired, so clients' requests cause database queries.",
-        }),
-        stage: Picture::new(either([stacked(backlog(run), latency), brief])),
+        stage: Picture::new(either([
+            if_tall(stacked(backlog(run), latency)),
+            queries,
+            brief,
+        ])),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
         panels: vec![table("At the application", columns, rows)],
@@ -49,18 +50,20 @@ fn sharing(run: &Scene<Stampede>) -> usize {
     waiters.map(|waiters| waiters.saturating_sub(1)).sum()
 }
 
-/// The queries that one burst caused or, under steady traffic, the latency.
+/// The queries, and what they cost the clients: the longest wait in a burst, or the peak of the chart.
 fn headline(run: &Scene<Stampede>) -> Block {
     let queries = run.counter("db_queries");
-    if run.config().asks == Asks::Again {
-        let p95 = Span::from_millis(1).scaled(latency_ms(run, 0.95));
-        let queries = counted(queries, "query", "queries");
-        return figure(seconds(p95))
-            .and("p95 latency")
-            .strong()
-            .and(format!(" so far\nDatabase load: {queries}"));
-    }
     let noun = if queries == 1 { "query" } else { "queries" };
+    if run.config().asks == Asks::Again {
+        let most = run
+            .system
+            .waiting
+            .line(run.now())
+            .into_iter()
+            .map(|(_, count)| count as u64);
+        let most = counted(most.max().unwrap_or(0), "request", "requests");
+        return figure(grouped(queries)).and(format!("{noun} so far,\nup to {most} waiting"));
+    }
     let longest = seconds(nodes(run).0.longest_wait(run.now())).replace(' ', "\u{a0}");
     figure(grouped(queries)).and(match sharing(run) {
         0 => format!("{noun},\nlongest wait {longest}"),

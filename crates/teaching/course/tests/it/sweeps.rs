@@ -284,6 +284,58 @@ fn every_playground_suggests_a_sweep_and_valid_values_for_every_parameter() {
     }
 }
 
+fn breaker_with(params: &[(&str, &str)]) -> Session {
+    let mut run = Run::of_system("breaker", 1);
+    run.params = Vec::from_iter(
+        params
+            .iter()
+            .map(|&(name, value)| (name.into(), value.into())),
+    );
+    Session::open_among(&[find("breaker").unwrap()], &Course::default(), run).unwrap()
+}
+
+fn selected_label(form: &Form) -> String {
+    let curves = Curves::new(find("breaker").unwrap(), form.plan().unwrap()).unwrap();
+    curves.stops()[curves.selected()].label.clone()
+}
+
+#[test]
+fn what_if_opens_on_the_runs_own_value() {
+    let mut form = Form::suggested(&breaker_with(&[("retries", "9"), ("queue", "123")]));
+    assert_eq!(selected_label(&form), "9");
+    form.set(Field::Param, "queue");
+    assert_eq!(selected_label(&form), "123");
+    // A client that waits for each response has no fixed rate.
+    assert!(
+        form.choices(Field::Param)
+            .iter()
+            .all(|(name, _)| name != "requests/s")
+    );
+}
+
+#[test]
+fn a_retry_storm_is_plotted_against_requests_per_second() {
+    let session = breaker_with(&[
+        ("arrivals", "poisson"),
+        ("clients", "20"),
+        ("pause", "300ms"),
+    ]);
+    let mut form = Form::suggested(&session);
+    assert_eq!(form.get(Field::Metric), "goodput_per_s");
+    assert_eq!(selected_label(&form), "67");
+    assert!(
+        form.choices(Field::By)
+            .iter()
+            .all(|(name, _)| name != "pause")
+    );
+    form.set(Field::Values, "100, 26, 27");
+    let plan = form.plan().unwrap();
+    assert_eq!(plan.values, ["8", "30"]);
+    assert_eq!(Form::of(&session, plan).get(Field::Values), "27, 100");
+    form.set(Field::Values, "5000");
+    assert!(form.plan().unwrap_err().to_string().contains("667"));
+}
+
 #[test]
 fn the_form_keeps_an_authors_labels_only_while_they_are_true() {
     let mut form = Form::of(&tiny::tiny(), authored());

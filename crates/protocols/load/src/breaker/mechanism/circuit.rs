@@ -223,7 +223,7 @@ impl Circuit {
         let style = pen.small(REQUEST).bold().centered();
         let above = middle.moved(0.0, -lane - 0.85 * unit);
         pen.text_within(&[&wordings[0], &wordings[1]], above, style, width);
-        let long = if is_rejected {
+        let long = if is_rejected && !pen.is_marked(words) {
             "Rejected: fails fast"
         } else {
             words

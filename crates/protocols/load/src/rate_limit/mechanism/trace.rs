@@ -210,10 +210,7 @@ impl Trace {
 pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mut Pen) {
     let unit = pen.unit;
     let area = area.split_top(unit * 1.4).1.split_bottom(unit * 1.4).0;
-    let (statuses, margin) = match is_named {
-        true => (["200", "429"], 6.3),
-        false => (["200 OK", "429 error"], 4.8),
-    };
+    let margin = if is_named { 8.4 } else { 4.8 };
     let (margin, plot) = area.split_left(unit * margin);
     let plot = plot.split_right(unit * 0.3).0;
     axis.paint(plot, pen);
@@ -251,8 +248,8 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
             pen.text(name, at, pen.small(Tone::Ink).bold());
         }
         let kinds = [
-            (statuses[0], PASSED, Badge::Check),
-            (statuses[1], Tone::Bad, Badge::Cross),
+            ("passed", PASSED, Badge::Check),
+            ("rejected", Tone::Bad, Badge::Cross),
         ];
         for (kind, (status, tone, badge)) in kinds.into_iter().enumerate() {
             let track = row(responses, kind, 2);
@@ -270,7 +267,7 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
                 &trace.responses[kind],
                 axis,
                 (track, headroom),
-                (tone, badge),
+                (status, tone, badge),
                 pen,
             );
         }
@@ -285,7 +282,7 @@ fn paint_responses(
     times: &[f64],
     axis: &Axis,
     (track, headroom): (Rect, f32),
-    (tone, badge): (Tone, Badge),
+    (status, tone, badge): (&str, Tone, Badge),
     pen: &mut Pen,
 ) {
     let y = track.center().y;
@@ -330,6 +327,10 @@ fn paint_responses(
             style.width(&words) / 2.0 + 2.0,
             style.size * 0.58,
         );
+        if pen.is_marked(&format!("{count} {status}")) {
+            let halo = pill.inset(-4.0, -3.0);
+            pen.list.rect(halo, 3.0, Some(Tone::Mark.into()), None);
+        }
         pen.list
             .rect(pill, style.size * 0.45, Some(tone.into()), None);
         pen.text(&words, pill.center(), style);

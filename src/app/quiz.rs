@@ -26,8 +26,6 @@ pub(crate) struct Asked {
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Setting {
     Lesson,
-    /// In presenter mode, where nothing is saved.
-    Room,
     Review,
 }
 
@@ -44,14 +42,13 @@ pub(crate) struct Props {
 pub(crate) struct Quiz {
     index: usize,
     chosen: Option<usize>,
-    is_revealed: bool,
     /// The id of what gets the focus after the next render.
     focus: Option<&'static str>,
 }
 
 pub(crate) enum Msg {
     Choose(usize),
-    /// Reveals the answer or, if it is showing, moves on.
+    /// Moves on from an answer.
     Onward,
 }
 
@@ -67,17 +64,14 @@ impl Component for Quiz {
         let props = ctx.props();
         let Asked { slug, question } = &props.questions[self.index];
         match msg {
-            Msg::Choose(place) if self.is_revealed || place >= question.options.len() => {
+            Msg::Choose(place) if self.chosen.is_some() || place >= question.options.len() => {
                 return false;
             }
             Msg::Choose(place) => {
-                if props.setting != Setting::Room {
-                    results::note_answer(slug, &question.id, place == question.answer);
-                }
-                self.chosen = Some(place);
-                self.reveal();
+                results::note_answer(slug, &question.id, place == question.answer);
+                (self.chosen, self.focus) = (Some(place), Some("quiz-next"));
             }
-            Msg::Onward if !self.is_revealed => self.reveal(),
+            Msg::Onward if self.chosen.is_none() => return false,
             Msg::Onward if self.index + 1 == props.questions.len() => props.on_end.emit(()),
             Msg::Onward => *self = Self::at(self.index + 1),
         }
@@ -110,14 +104,10 @@ impl Component for Quiz {
             .set("role", "group")
             .set("aria-label", "Answers")
             .children((0..question.options.len()).map(|place| self.option(ctx, question, place)));
-        let setting = *setting;
         el("div")
             .class("quiz")
             .set("tabindex", "-1")
-            .on_key_down(
-                ctx.link()
-                    .batch_callback(move |event| press(&event, setting)),
-            )
+            .on_key_down(ctx.link().batch_callback(|event| press(&event)))
             .children([ask, options, self.feedback(question), self.buttons(ctx)])
             .into()
     }
@@ -132,13 +122,8 @@ impl Quiz {
         }
     }
 
-    fn reveal(&mut self) {
-        self.is_revealed = true;
-        self.focus = Some("quiz-next");
-    }
-
     fn option(&self, ctx: &Context<Self>, question: &Question, place: usize) -> El {
-        let (class, mark) = if self.is_revealed && place == question.answer {
+        let (class, mark) = if self.chosen.is_some() && place == question.answer {
             ("btn right", Some(Icon::Check))
         } else if self.chosen == Some(place) {
             ("btn wrong", Some(Icon::Cross))
@@ -148,7 +133,7 @@ impl Quiz {
         el("button")
             .class(class)
             .set("type", "button")
-            .flag("disabled", self.is_revealed)
+            .flag("disabled", self.chosen.is_some())
             .on_click(ctx.link().callback(move |_| Msg::Choose(place)))
             .child(el("b").text(LETTERS[place]))
             .child(
@@ -161,14 +146,13 @@ impl Quiz {
 
     fn feedback(&self, question: &Question) -> El {
         let feedback = el("p").id("quiz-feedback").set("role", "status");
-        if !self.is_revealed {
+        let Some(chosen) = self.chosen else {
             return feedback;
-        }
+        };
         let letter = LETTERS[question.answer];
-        let (class, verdict) = match self.chosen {
-            Some(place) if place == question.answer => ("right", "Correct. ".to_owned()),
-            Some(_) => ("wrong", format!("Not quite: the answer is {letter}. ")),
-            None => ("right", format!("The answer is {letter}. ")),
+        let (class, verdict) = match chosen == question.answer {
+            true => ("right", "Correct. ".to_owned()),
+            false => ("wrong", format!("Not quite: the answer is {letter}. ")),
         };
         let answer = format!("{}. ", question.options[question.answer]);
         feedback
@@ -181,20 +165,13 @@ impl Quiz {
         let props = ctx.props();
         let (finish, skip) = match props.setting {
             Setting::Review => ("Finish the review", "Stop for now"),
-            Setting::Lesson | Setting::Room => ("See the recap", "Skip to the recap"),
+            Setting::Lesson => ("See the recap", "Skip to the recap"),
         };
-        let is_over = self.is_revealed && self.index + 1 == props.questions.len();
-        let onward = match self.is_revealed {
-            true if is_over => finish,
-            true => "Next question",
-            false => "Show the answer",
-        };
+        let is_over = self.chosen.is_some() && self.index + 1 == props.questions.len();
+        let onward = if is_over { finish } else { "Next question" };
         let onward = button_of("black", onward)
             .id("quiz-next")
-            .flag(
-                "hidden",
-                !self.is_revealed && props.setting != Setting::Room,
-            )
+            .flag("hidden", self.chosen.is_none())
             .on_click(ctx.link().callback(|_| Msg::Onward));
         let skip = button_of("btn quiet", skip)
             .id("quiz-skip")
@@ -205,7 +182,7 @@ impl Quiz {
 }
 
 /// What a key means while the focus is in the quiz.
-fn press(event: &KeyboardEvent, setting: Setting) -> Option<Msg> {
+fn press(event: &KeyboardEvent) -> Option<Msg> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
@@ -213,8 +190,6 @@ fn press(event: &KeyboardEvent, setting: Setting) -> Option<Msg> {
     let msg = match key.as_str() {
         // A key that is held would rush past the explanation.
         "Enter" if event.repeat() => None,
-        // This is what a presenter's clicker sends.
-        "PageDown" if setting == Setting::Room => Some(Msg::Onward),
         _ => {
             let place = LETTERS
                 .iter()

@@ -4,7 +4,7 @@ use faultline_exports::html::unbroken;
 use faultline_page::state::{ClosingQuestion, Slide};
 use yew::prelude::*;
 
-use super::vote;
+use super::{recap, vote};
 use crate::app::el::{El, button_of, el};
 use crate::app::{dom, outline};
 use crate::content::LessonRef;
@@ -46,7 +46,7 @@ fn Ending(props: &Props) -> Html {
             let words = "The questions did not load. Check your connection, then go back a step to try again.";
             slide
                 .child_some(lacks_questions.then(|| el("p").set("role", "alert").text(words)))
-                .child(crate::app::prose::blocks(&props.lesson.0.remember))
+                .child(recap::for_room(props.lesson))
         }
     }
     .into()

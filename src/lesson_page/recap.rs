@@ -19,15 +19,27 @@ use crate::app::{dom, results};
 use crate::content::{LessonRef, Unloaded};
 
 pub fn content(lesson: LessonRef) -> Html {
-    let is_room = matches!(dom::document().query_selector(".room"), Ok(Some(_)));
-    html! { <Ending {lesson} {is_room} /> }
+    html! { <Ending {lesson} /> }
+}
+
+/// The recap in presenter mode. A room sees none of the presenter's own results.
+pub(super) fn for_room(lesson: LessonRef) -> El {
+    let slug = &lesson.0.slug;
+    let goals = outline()
+        .lesson(slug)
+        .into_iter()
+        .flat_map(|one| &one.goals);
+    let goal = |goal: &'static GoalOutline| {
+        el("li").child(link(Address::of_step(slug, &goal.id)).text(goal.title.as_str()))
+    };
+    el("div")
+        .child(recap(lesson))
+        .child(el("ol").class("standings").children(goals.map(goal)))
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     lesson: LessonRef,
-    /// A room sees none of the presenter's own results.
-    is_room: bool,
 }
 
 /// The questions come first, because the recap would give their answers away.
@@ -41,7 +53,7 @@ enum Phase {
 
 #[component]
 fn Ending(props: &Props) -> Html {
-    let Props { lesson, is_room } = *props;
+    let Props { lesson } = *props;
     let phase = use_state(|| Phase::Loading);
     let setter = phase.setter();
     let begin = Callback::from(move |always_asks: bool| {
@@ -51,7 +63,7 @@ fn Ending(props: &Props) -> Html {
         });
     });
     let ask_again = begin.reform(|_| true);
-    use_effect_with((), move |()| begin.emit(is_room));
+    use_effect_with((), move |()| begin.emit(false));
     use_effect_with(matches!(*phase, Phase::Recap), |&is_recap| {
         if is_recap {
             dom::focus("standing");
@@ -60,18 +72,13 @@ fn Ending(props: &Props) -> Html {
     let standing = match &*phase {
         Phase::Loading => return el("p").class("loading").text("Loading\u{2026}").into(),
         Phase::Asking(questions) => {
-            let setting = if is_room {
-                Setting::Room
-            } else {
-                Setting::Lesson
-            };
             let setter = phase.setter();
             let on_end = Callback::from(move |()| setter.set(Phase::Recap));
-            return html! { <Quiz questions={questions.clone()} {setting} {on_end} /> };
+            return html! { <Quiz questions={questions.clone()} setting={Setting::Lesson} {on_end} /> };
         }
         Phase::Recap => {
             let outline = outline().lesson(&lesson.0.slug);
-            outline.map(|lesson| standing(lesson, is_room, ask_again))
+            outline.map(|lesson| standing(lesson, ask_again))
         }
         Phase::Unloaded => Some(
             el("p")
@@ -101,23 +108,18 @@ fn correct(lesson: &LessonOutline, results: &Results) -> usize {
 }
 
 /// The lesson's goals and questions, each with how it went.
-fn standing(lesson: &'static LessonOutline, is_room: bool, ask_again: Callback<MouseEvent>) -> El {
-    let results = (!is_room).then(|| results::of(lesson));
+fn standing(lesson: &'static LessonOutline, ask_again: Callback<MouseEvent>) -> El {
+    let results = results::of(lesson);
     let goal = |goal: &'static GoalOutline| {
-        let result = results
-            .as_ref()
-            .map(|all| goal_standing(all.goal(&goal.id)));
         el("li")
             .child(link(Address::of_step(&lesson.slug, &goal.id)).text(goal.title.as_str()))
-            .child_some(result)
+            .child(goal_standing(results.goal(&goal.id)))
     };
     let count = lesson.questions.len();
-    let score = results.as_ref().map(|results| {
-        let correct = correct(lesson, results);
-        el("span")
-            .class(if correct == count { "right" } else { "muted" })
-            .text(format!("{correct} of {count} answered correctly"))
-    });
+    let correct = correct(lesson, &results);
+    let score = el("span")
+        .class(if correct == count { "right" } else { "muted" })
+        .text(format!("{correct} of {count} answered correctly"));
     let again = button_of("btn", "Back to the questions")
         .id("ask-again")
         .on_click(ask_again);
@@ -126,7 +128,7 @@ fn standing(lesson: &'static LessonOutline, is_room: bool, ask_again: Callback<M
         .id("standing")
         .set("tabindex", "-1")
         .set("aria-label", "Questions and goals")
-        .child_some((count > 0).then(|| el("li").child(again).child_some(score)))
+        .child_some((count > 0).then(|| el("li").child(again).child(score)))
         .children(lesson.goals.iter().map(goal))
 }
 

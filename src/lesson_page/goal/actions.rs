@@ -51,9 +51,11 @@ impl GoalView<'_> {
         }
         // On a phone it takes the place of the answer, where a double tap would skip the feedback.
         let follows_answer = page.fills_phone() && active.board().feedback.is_some();
-        let on_click = page.link.batch_callback(move |event: MouseEvent| {
-            (!follows_answer || event.detail() < 2).then_some(Message::Press(Press::Onward))
-        });
+        let on_click = page
+            .presses(Press::Onward)
+            .filter_reform(move |event: MouseEvent| {
+                (!follows_answer || event.detail() < 2).then_some(event)
+            });
         let onward = button_of("black", active.main_button(page.state))
             .id("go")
             .state("aria-disabled", active.is_main_button_idle(page.state))

@@ -153,12 +153,16 @@ pub fn cluster(run: &Scene<Sharding>, held: &[KeySet]) -> Topology {
         let mut wanted = has.intersection(&owned[to.index()]);
         wanted.any(|key| !gets.contains(key) || !owned[from.index()].contains(key))
     };
+    let sends = |from: StoreId, to: StoreId| {
+        run.in_flight()
+            .any(|flight| (flight.from, flight.to) == (from.node(), to.node()))
+    };
     let is_moving = run.system.misplaced > 0 && run.node_count() <= LINKED_NODES_MAX;
     ClusterView::of(run)
         .nodes(|id| Some(describe(run, held, id)))
         .messages(style)
         .links(|from, to| match (StoreId::of(from), StoreId::of(to)) {
-            (Some(from), Some(to)) => is_moving && hands_over(from, to),
+            (Some(from), Some(to)) => is_moving && (hands_over(from, to) || sends(from, to)),
             _ => true,
         })
         .build()

@@ -2,7 +2,7 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{expected as theory, series, steps, table};
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{counted, grouped};
 use faultline_sim::Status;
 use faultline_view::chart::{Axis, Bar, Chart};
 use faultline_view::picture::*;
@@ -109,9 +109,9 @@ impl Moment<'_> {
                 figure(percent.clone())
                     .tone(MOVED)
                     .and(format!("of the {what} moved\n"))
-                    .and(format!("● {part} moved"))
+                    .and(format!("● {part} moved   "))
                     .tone(MOVED)
-                    .and(format!("   ● {} stayed", grouped(stayed as u64)))
+                    .and(format!("●\u{a0}{}\u{a0}stayed", grouped(stayed as u64)))
                     .quiet()
                     .says(format!("{percent} {part} of {whole} {what} moved{cause}"))
             }
@@ -251,7 +251,11 @@ impl Moment<'_> {
             name = text(said.clone()).tone(Tone::Bad);
         }
         let is_new = self.change().is_some_and(|change| !change.before.has(node));
-        let count = grouped(load) + if is_new { " (new)" } else { "" };
+        let count = match (self.shown.len() <= COUNTS_MAX, is_new) {
+            (true, true) => format!("new, {}", counted(load, "key", "keys")),
+            (true, false) => counted(load, "key", "keys"),
+            (false, _) => grouped(load),
+        };
         [
             keys.node(node.to_string()).says(said),
             name.strong().centred().says(""),

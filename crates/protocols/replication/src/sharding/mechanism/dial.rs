@@ -67,6 +67,10 @@ impl Dial {
             area.center(),
             area.width.min(area.height) / 2.0 - unit * 1.9,
         );
+        // On a phone, node B's count needs the room on the right.
+        let spare = area.width / 2.0 - orbit;
+        let shift = (unit * 4.9 - spare).min(spare - unit).max(0.0);
+        let center = center.moved(if shows_owners { -shift } else { 0.0 }, 0.0);
         let [inner, outer, rim] = [-0.3, 0.3, 0.7].map(|offset| orbit + offset * unit);
         if shows_owners {
             ring.paint_arcs(center, [inner, outer, rim], pen);

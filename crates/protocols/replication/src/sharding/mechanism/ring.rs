@@ -239,14 +239,8 @@ impl Ring {
             spans[arc.before.index()][0].push((front(arc), arc.to));
         }
         let has_changed = spans.iter().any(|[.., raised]| !raised.is_empty());
-        let names_a_node = StoreId::all().any(|node| is_named(node, pen));
         for (node, spans) in StoreId::all().zip(spans) {
-            let strength = match (names_a_node, has_changed) {
-                (true, _) if is_named(node, pen) => 1.0,
-                (true, _) => 0.25,
-                (false, true) => 0.5,
-                (false, false) => 0.85,
-            };
+            let strength = emphasis(node, pen).unwrap_or(if has_changed { 0.5 } else { 0.85 });
             let looks = [
                 (inner, outer, strength),
                 (inner, outer, 1.0),
@@ -283,8 +277,11 @@ impl Ring {
             let group = dot.holder.map_or(stays + 1, StoreId::index);
             groups[if dot.stays { stays } else { group }].push(at);
         }
-        let holders = StoreId::all().map(|node| tone(node).area().into());
-        let paints = holders.chain([Paint::new(Tone::Muted, 0.35), Tone::Bad.into()]);
+        let holders = StoreId::all()
+            .map(|node| Paint::new(tone(node).area(), emphasis(node, pen).unwrap_or(1.0)));
+        let paints: Vec<_> = holders
+            .chain([Paint::new(Tone::Muted, 0.35), Tone::Bad.into()])
+            .collect();
         for (places, paint) in groups.into_iter().zip(paints) {
             pen.list.circles(places, step * 0.42, Some(paint), None);
         }
@@ -304,11 +301,21 @@ fn is_named(node: StoreId, pen: &Pen) -> bool {
     pen.is_marked(&node.long_name())
 }
 
+/// The opacity of a node's arcs and keys, if the narration singles any node out.
+fn emphasis(node: StoreId, pen: &Pen) -> Option<f32> {
+    let names_a_node = StoreId::all().any(|node| is_named(node, pen));
+    names_a_node.then(|| if is_named(node, pen) { 1.0 } else { 0.3 })
+}
+
 /// Highlights a node that the narration names. Its circle, drawn next, leaves only a rim.
 pub fn halo(node: StoreId, at: Point, radius: f32, pen: &mut Pen) {
     if is_named(node, pen) {
-        pen.list
-            .circles([at], radius * 1.35, Some(Tone::Mark.into()), None);
+        pen.list.circles(
+            [at],
+            radius + pen.unit * 0.33,
+            Some(Tone::Mark.into()),
+            None,
+        );
     }
 }
 

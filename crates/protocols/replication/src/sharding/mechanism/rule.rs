@@ -62,7 +62,7 @@ fn caption(shards: &Shards, ring: &Ring) -> [String; 2] {
     };
     let heaviest = shards.members.iter().max_by_key(|(_, weight)| *weight);
     match (ring.crowd(), heaviest) {
-        (Some((keys, _)), _) => [counted(keys as u64, "key", "keys"), CROWDED.to_owned()],
+        (Some(_), _) => ["Keys pile up".to_owned(), CROWDED.to_owned()],
         (_, Some(&(node, weight))) if weight > 1 => [points(weight), format!("for node {node}")],
         _ => [points(1), "per node".to_owned()],
     }

@@ -251,7 +251,7 @@ fn the_results_count_what_stayed_and_follow_only_a_key_looked_up_since() {
     for (lookup, is_followed) in [("500ms lookup key_7", false), ("4s lookup key_7", true)] {
         let view = play::<Sharding>("strategy=modulo", lookup, "5s", 1).view();
         let says = |words| faultline_view::picture::says(&view, words);
-        assert!(says("74.6%") && says("746 moved") && says("254 stayed"));
+        assert!(says("74.6%") && says("746 moved") && says("254\u{a0}stayed"));
         assert_eq!(says("key_7"), is_followed);
     }
 }

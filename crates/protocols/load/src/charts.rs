@@ -6,7 +6,9 @@ use faultline_runtime::{Sampled, Scene, System};
 use faultline_sim::Span;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line};
-use faultline_view::picture::{Block, chart, column, dots, drawing, grid, group, row, space, text};
+use faultline_view::picture::{
+    Block, chart, column, dots, drawing, either, grid, group, row, space, text,
+};
 
 use crate::recorders::SHOWN_SECONDS;
 
@@ -64,8 +66,21 @@ pub fn stacked(first: Chart, others: impl IntoIterator<Item = Chart>) -> Block {
 /// Charts that give way to the next block of an `either` where they would be so low that their
 /// lines merge, as when two runs share a phone.
 pub fn if_tall(charts: Block) -> Block {
-    // An empty drawing acts as a strut. This one can shrink to about 135 pixels.
-    row([charts.wide(1.0).high(1.0), drawing(1.0, 290.0, |_| {})]).gap(0.0)
+    with_least_height(charts, 10.0)
+}
+
+/// The same for a chart that has a second beneath it, but only in a pane that is taller than a
+/// lesson's stage, because a step shows one picture.
+pub fn with_detail(main: Chart, detail: Option<Chart>) -> Block {
+    let both = detail.map(|detail| with_least_height(stacked(main.clone(), [detail]), 23.5));
+    either(both.into_iter().chain([if_tall(chart(main))]))
+}
+
+/// The height is in multiples of the type's size.
+fn with_least_height(block: Block, height: f32) -> Block {
+    // An empty drawing acts as a strut. It is made for type of 16 pixels, and may shrink to 55%.
+    let strut = drawing(1.0, height * 16.0 / 0.55, |_| {});
+    row([block.wide(1.0).high(1.0), strut]).gap(0.0)
 }
 
 /// Counts as heaps of dots side by side, each above a caption such as "7 rejected".

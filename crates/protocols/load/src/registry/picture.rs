@@ -12,7 +12,7 @@ use super::console::port;
 use super::mechanism::{self, LISTED};
 use super::process::{REGISTRY, name};
 use super::{NOBODY, Registry, age, entries};
-use crate::charts::{failure_tone, over_time, stacked};
+use crate::charts::{failure_tone, heaps, if_tall, over_time, with_detail};
 
 /// Up to so many nodes each has a row of its own.
 const ROWS_MAX: u32 = 16;
@@ -78,13 +78,22 @@ fn headline(run: &Scene<Registry>) -> Block {
 
 /// A lane for each node or, without the room for that, only how many are listed.
 fn stage(run: &Scene<Registry>) -> Picture {
-    let full = (run.config().nodes <= LANES_MAX).then(|| stacked(lanes(run), [silence(run)]));
+    let full =
+        (run.config().nodes <= LANES_MAX).then(|| with_detail(lanes(run), Some(silence(run))));
     let [listed, running] = [
         run.system.count(|one| one.listed),
         run.system.count(|one| one.runs),
     ];
+    let low = heaps(&[
+        (listed as u64, "listed", LISTED),
+        (running as u64, "running", Tone::Ink),
+    ]);
     let brief = text(format!("Nodes: {listed} listed, {running} running"));
-    Picture::new(either(full.into_iter().chain([chart(counts(run)), brief])))
+    Picture::new(either(full.into_iter().chain([
+        if_tall(chart(counts(run))),
+        low,
+        brief,
+    ])))
 }
 
 fn lanes(run: &Scene<Registry>) -> Chart {

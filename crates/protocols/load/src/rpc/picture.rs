@@ -6,12 +6,12 @@ use faultline_runtime::text::{counted, grouped};
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::chart::{Axis, Line};
 use faultline_view::display::Dash;
-use faultline_view::picture::{Block, Picture, chart, column, either, figure, text};
+use faultline_view::picture::{Block, Picture, column, either, figure, text};
 use faultline_view::{Label, Tone, View};
 
 use super::process::{Line as Happened, SERVER, Semantics};
 use super::{Rpc, mechanism, timeline};
-use crate::charts::{failure_tone, over_time};
+use crate::charts::{failure_tone, heaps, over_time, with_detail};
 use crate::recorders::Count;
 
 /// A lone client's requests are followed one by one if they are at least this far apart.
@@ -125,8 +125,17 @@ fn totals(run: &Scene<Rpc>) -> Picture {
         Some(_) => format!("Server: {executions}, {cached} cached"),
         None => format!("Server: {executions}"),
     });
-    let full = table
-        .map(|table| column([outcomes.clone(), table.unlabelled_shades()].map(chart)).gap(0.4));
-    let low = column([chart(outcomes), brief.clone()]).gap(0.2);
-    Picture::new(either(full.into_iter().chain([low, brief])))
+    let [once, twice, never] = system
+        .outcomes
+        .each_ref()
+        .map(|count| u64::from(count.value()));
+    let mut counts = vec![
+        (once, "ran once", Tone::Ink),
+        (twice, "duplicated", Tone::Bad),
+        (never, "never ran", Tone::Series(3)),
+    ];
+    counts.retain(|(count, ..)| *count > 0);
+    let full = column([with_detail(outcomes, table), brief.clone()]).gap(0.2);
+    let low = (!counts.is_empty()).then(|| heaps(&counts));
+    Picture::new(either([full].into_iter().chain(low).chain([brief])))
 }

@@ -21,6 +21,7 @@ const LANES: [NodeId; 2] = [CLIENT, SERVER];
 fn lane(node: NodeId) -> usize {
     usize::from(node == SERVER)
 }
+use crate::charts::if_tall;
 
 /// The client's lane above the server's, with the messages between them; beneath, the list.
 pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
@@ -48,7 +49,7 @@ pub(super) fn picture(run: &Scene<Rpc>) -> Picture {
     let caches = settings.semantics == Semantics::ExactlyOnce;
     let both = grid([list].into_iter().chain(caches.then_some(kept))).gap(0.4);
     let count = caches.then(|| row(count).gap(0.4));
-    let full = column([lanes.clone(), both.clone()]).gap(0.8);
+    let full = if_tall(column([lanes.clone(), both.clone()]).gap(0.8));
     // In a low pane, the lanes tell the story of one order best, and the lists that of many.
     let low = (run.system.orders.totals.orders <= 1)
         .then(|| column([lanes].into_iter().chain(count)).gap(0.1));

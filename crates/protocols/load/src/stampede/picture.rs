@@ -11,7 +11,7 @@ use faultline_view::{Label, Tone, View};
 use super::mechanism::{self, QUERY, SHARED};
 use super::process::{Asks, Line as LogLine, Request};
 use super::{Stampede, nodes};
-use crate::charts::{self, heaps, if_tall, over_long_time, over_time, stacked};
+use crate::charts::{self, heaps, over_long_time, over_time, with_detail};
 
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
@@ -32,11 +32,7 @@ pub(super) fn view(run: &Scene<Stampede>) -> View {
     let rows = run.log().skip(earlier).map(log_row);
     View {
         headline: headline(run),
-        stage: Picture::new(either([
-            if_tall(stacked(backlog(run), latency)),
-            queries,
-            brief,
-        ])),
+        stage: Picture::new(either([with_detail(backlog(run), latency), queries, brief])),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
         panels: vec![table("At the application", columns, rows)],

@@ -27,6 +27,8 @@ pub(super) fn paint(rollout: &Rollout, area: Rect, pen: &mut Pen) {
         let (split, votes) = area.split_left(area.width * 0.52);
         (split, votes.split_left(gap).1, None)
     };
+    // Until the votes are revealed, the logs take their place, which even a phone has.
+    let log = if pen.shows("votes") { log } else { Some(votes) };
     let sections: [(Option<Rect>, Section); 3] = [
         (Some(split), traffic),
         (Some(votes).filter(|_| pen.shows("votes")), decision),

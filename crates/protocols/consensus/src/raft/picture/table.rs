@@ -18,6 +18,8 @@ const ROOMY_ENTRY: f32 = 150.0;
 
 /// The entries that fit on every screen.
 const COLUMNS: u32 = 5;
+/// The entries on a phone while one of them needs a wider box to be read.
+const WIDE_COLUMNS: u32 = 3;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Detail {
@@ -39,13 +41,35 @@ pub(super) fn compact(run: &Scene<Raft>, has_text: bool) -> Block {
 pub(super) fn logs(run: &Scene<Raft>) -> Block {
     let logs = Logs::of(run);
     let table = |columns, detail| table(run, &logs, columns, detail);
-    let width = drawing(ROOMY_ENTRY * SHOWN_MAX as f32, 0.0, |_| {});
-    let long = column([width, table(SHOWN_MAX, Detail::Full)]).gap(0.0);
-    let mut tables = vec![long, column([table(COLUMNS, Detail::Full)])];
+    let given_room = |entries: u32, columns| {
+        let width = drawing(ROOMY_ENTRY * entries as f32, 0.0, |_| {});
+        column([width, table(columns, Detail::Full)]).gap(0.0)
+    };
+    let mut tables = vec![given_room(SHOWN_MAX, SHOWN_MAX)];
+    if ends_in_long_entry(&logs) {
+        // The names take about as much room as one more entry.
+        tables.push(given_room(COLUMNS + 1, COLUMNS));
+        tables.push(column([table(WIDE_COLUMNS, Detail::Full)]));
+    } else {
+        tables.push(column([table(COLUMNS, Detail::Full)]));
+    }
     if logs.rows.len() > ROWS_WITH_TEXT {
         tables.push(column([table(COLUMNS, Detail::Colours)]));
     }
     either(tables)
+}
+
+fn ends_in_long_entry(logs: &Logs) -> bool {
+    logs.rows.iter().any(|row| {
+        let mut latest = logs
+            .window(WIDE_COLUMNS)
+            .filter_map(|index| row.cell(index));
+        latest.any(|cell| !cell.wordings.iter().any(|words| always_fits(words)))
+    })
+}
+
+fn always_fits(words: &str) -> bool {
+    measure::width(words, 1.0, Weight::Strong, Family::Sans) <= ALWAYS_FITS
 }
 
 fn table(run: &Scene<Raft>, logs: &Logs, columns: u32, detail: Detail) -> Block {
@@ -145,7 +169,7 @@ fn entry(cell: &Cell, is_committed: bool, has_text: bool) -> Block {
         framed(words.strong().size(TextSize::Small).centred())
     };
     let full = &cell.wordings[0];
-    if measure::width(full, 1.0, Weight::Strong, Family::Sans) <= ALWAYS_FITS {
+    if always_fits(full) {
         return worded(full);
     }
     let wordings = cell.wordings.iter().map(|words| &**words);

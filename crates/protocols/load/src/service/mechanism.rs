@@ -48,7 +48,7 @@ struct Lane {
     /// The most that it has had at once.
     peak: u32,
     share: f32,
-    /// The median latency of its responses, while it is running.
+    /// The median latency of its responses.
     latency: Option<Span>,
     /// None where the queue tells the whole story.
     workers: Option<Workers>,
@@ -74,7 +74,11 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
     let is_fifo = settings.discipline == Discipline::Fifo;
     let by_hand = settings.arrivals == Pace::None;
     let has_pool = |one: &Member| one.server.station.plan().workers > 1;
-    let shows_workers = is_few && (by_hand || drawn.len() == 1 || drawn.iter().any(has_pool));
+    let readout = (settings.arrivals == Pace::Closed).then(|| Readout::of(run, drawn));
+    // Beside a slow server the others' workers are nearly always idle, so latencies get the room.
+    let compares = settings.is_balanced() && readout.as_ref().is_some_and(Readout::is_uneven);
+    let shows_workers =
+        is_few && !compares && (by_hand || drawn.len() == 1 || drawn.iter().any(has_pool));
     let lane = |(index, one): (usize, &Member)| {
         let queued = match is_fifo && !one.down {
             true => one.server.station.waiting() as u32,
@@ -85,7 +89,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
             true => given_up(run, one).saturating_sub(one.active() - queued),
             false => 0,
         };
-        let latencies = run.system.of_server(one.id).filter(|_| is_few && !one.down);
+        let latencies = run.system.of_server(one.id).filter(|_| is_few);
         let median_ms = latencies.and_then(|all| all.quantile(0.5));
         Lane {
             name: one.name.clone(),
@@ -107,7 +111,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
         lanes: drawn.iter().enumerate().map(lane).collect(),
         servers: members.len(),
         routing: Routing::of(run, drawn),
-        readout: (settings.arrivals == Pace::Closed).then(|| Readout::of(run, drawn)),
+        readout,
         is_fifo,
         by_hand,
     };

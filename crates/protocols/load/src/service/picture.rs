@@ -16,7 +16,7 @@ use super::process::Ended;
 use super::questions::request;
 use super::settings::Pace;
 use super::{Member, Service, client, figures, mechanism, members};
-use crate::charts::{self, failure_tone, over_time, stacked};
+use crate::charts::{self, failure_tone, if_tall, over_time, stacked};
 
 /// Up to this many servers each have a row in the table. More are a crowd.
 const ROWS_MAX: usize = 12;
@@ -41,7 +41,8 @@ pub(super) fn view(run: &Scene<Service>) -> View {
         ),
         (_, few) => {
             legend = text("p95: only 1 request in 20 is slower.");
-            (tail(run), stacked(latency(), [load(run, few)]))
+            let lines = if_tall(stacked(latency(), [load(run, few)]));
+            (tail(run), either([lines, chart(tail_bar(run))]))
         }
     };
     let [ok, sent] = ["requests_ok", "requests_sent"].map(|name| grouped(run.counter(name)));
@@ -159,6 +160,17 @@ fn throughput(run: &Scene<Service>) -> Chart {
     over_time(run, Axis::new("Throughput", "requests per second").whole())
         .line(Line::new("Each second", Tone::Muted, system.succeeded.line(0, now)).area())
         .line(Line::new("Average", Tone::Series(0), average))
+}
+
+/// The p95 latency alone, for a place that is too low to tell two lines apart.
+fn tail_bar(run: &Scene<Service>) -> Chart {
+    let p95 = figures::percentiles(run).unwrap_or_default().p95;
+    let [_, words] = figures::latencies(run);
+    Chart::new(
+        Axis::new("", "").including(0.0),
+        Axis::new("Latency", "seconds"),
+    )
+    .row("p95", tone(0), p95.as_secs_f64(), &words)
 }
 
 fn timeouts(run: &Scene<Service>) -> Chart {

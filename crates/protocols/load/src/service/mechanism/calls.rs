@@ -7,7 +7,7 @@ use faultline_view::mechanism::{Callout, Pen, Side, Spot};
 use faultline_view::{Label, NodeStatus, Tone, TopologyNode};
 
 use super::phrase;
-use crate::service::process::Body;
+use crate::service::process::{Body, Rpc};
 use crate::service::questions::{
     Question, SILENT_LATENCIES, last_questions, late_answer, request, status,
 };
@@ -45,7 +45,10 @@ impl Exchange {
             }
         };
         let request = match questions.len() {
-            1 => request(&first.rpc),
+            1 => match &first.rpc {
+                Rpc::Put { key, value } => format!("PUT {key} = {value}"),
+                other => request(other),
+            },
             many if questions.iter().all(|one| one.rpc == first.rpc) => {
                 format!("{many} × {}", request(&first.rpc))
             }
@@ -91,7 +94,8 @@ impl Exchange {
         let is_stacked = within.height >= unit * 2.4;
         let room = within.width - if is_stacked { 0.0 } else { needed + unit * 0.5 };
         let verb = self.request.split(' ').next().unwrap_or_default();
-        let request = [&self.request, verb]
+        let without_value = self.request.split(" = ").next().unwrap_or_default();
+        let request = [&self.request, without_value, verb]
             .into_iter()
             .find(|words| quiet.width(words) <= room);
         let asked = pen.text(request.unwrap_or_default(), at, quiet);
@@ -135,6 +139,10 @@ fn tally(questions: &[Question]) -> [String; 3] {
 /// Draws the timeout as a ring around the client, and takes its label over to keep it outside.
 pub fn paint_timeout(node: &mut TopologyNode, spot: &Spot, pen: &mut Pen) {
     if node.status != NodeStatus::Up {
+        return;
+    }
+    if !pen.shows("timeouts") {
+        (node.timer, node.state) = (None, Label::default());
         return;
     }
     let radius = spot.half.0 * 1.6;

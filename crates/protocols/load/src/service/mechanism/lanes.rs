@@ -204,6 +204,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         let (spot, row) = (layout.spots[first + index], row(index));
         if let Some(tray) = spot.tray {
             let entry = flow.routing.as_ref().and_then(|one| one.entries.get(index));
+            let entry = entry.filter(|_| pen.shows("health"));
             let (width, height) = (tray.width - unit * 0.7, row.bottom() - tray.bottom());
             let has_caption = height >= unit * 1.35;
             queue::paint_tray(lane, tray, has_caption, pen);
@@ -221,6 +222,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         if let (x, width @ 1.0..) = columns.share {
             let place = Rect::new(x, spot.center.y - pitch / 2.0, width, pitch);
             match is_uneven {
+                true if cluster.nodes[first + index].status == NodeStatus::Down => {}
                 true => queue::paint_latency(lane, slowest.unwrap_or_default(), place, pen),
                 false => queue::paint_share(lane, count, place, pen),
             }

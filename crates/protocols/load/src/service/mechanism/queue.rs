@@ -50,9 +50,14 @@ fn paint_packed(lane: &Lane, tray: Rect, pen: &mut Pen) {
         .find(|rows| slots(*rows) >= lane.queued)
         .unwrap_or(most);
     let (pitch, shown) = (tray.height / rows as f32, lane.queued.min(slots(rows)));
+    // Half-size dots stay in one row for as long as they fit.
+    let rows = if shown <= slots(2) / 2 { 1 } else { rows };
+    let down = tray.height / rows as f32;
+    // The columns fill the tray, so that a queue never looks shorter for having grown.
+    let across = tray.width / shown.div_ceil(rows).max(1) as f32;
     let slot = |index: u32| {
         let (column, row) = ((index / rows) as f32 + 0.5, (index % rows) as f32 + 0.5);
-        Point::new(tray.right() - column * pitch, tray.y + row * pitch)
+        Point::new(tray.right() - column * across, tray.y + row * down)
     };
     pen.list.rect(tray, 0.0, Some(Tone::Paper.into()), None);
     let (crosses, arm) = ((lane.abandoned * shown).div_ceil(lane.queued), pitch * 0.28);

@@ -12,7 +12,7 @@ pub fn expect_described(lab: &Lab, words: &str) {
 }
 
 /// Parameters and commands.
-const STATES: [(&str, &str); 14] = [
+const STATES: [(&str, &str); 15] = [
     ("policy=round-robin", "1s slow 3 10; 2s crash 1; 2s pause 2"),
     ("policy=adaptive nodes=5", "1s slow 3 10; 5s crash balancer"),
     (
@@ -29,6 +29,7 @@ const STATES: [(&str, &str); 14] = [
     ("policy=none nodes=1 discipline=fifo", ""),
     ("workers=4 discipline=fifo rate=200", "2s crash 2"),
     ("phase=3 workers=64 concurrency=200", "5s crash 2"),
+    ("phase=4 slow_node=0 load_factor=32", "2s slow 1 3"),
     ("phase=4", "2s add; 2s add"),
     (
         "policy=none arrivals=none nodes=5",

@@ -7,6 +7,7 @@ use std::cell::RefCell;
 use std::pin::Pin;
 use std::sync::OnceLock;
 
+use faultline_curriculum::roadmap::Roadmap;
 use faultline_curriculum::{Course, Lesson};
 use faultline_page::link::{LinkContents, expectation};
 use faultline_page::opening::{Extras, first_run};
@@ -289,8 +290,10 @@ async fn whole(entry: &'static Lesson) -> Result<Whole, Unloaded> {
     Ok(lesson)
 }
 
-/// The lessons without their prose, and the name and title of every system.
-static INDEX: OnceLock<(Course, Vec<(String, String)>)> = OnceLock::new();
+/// The lessons without their prose, the name and title of every system, and the roadmap.
+type Index = (Course, Vec<(String, String)>, Roadmap);
+
+static INDEX: OnceLock<Index> = OnceLock::new();
 
 /// Loads the lessons without their prose: the page begins with this.
 pub async fn load_course() -> Result<(), Unloaded> {
@@ -308,7 +311,12 @@ pub fn course() -> &'static Course {
 
 /// The name and title of every system.
 pub fn systems() -> &'static [(String, String)] {
-    INDEX.get().map_or(&[], |(_, systems)| systems)
+    INDEX.get().map_or(&[], |(_, systems, _)| systems)
+}
+
+/// The course's paths, and the lessons' main parts.
+pub fn roadmap() -> &'static Roadmap {
+    &INDEX.get().expect("the page begins with the course").2
 }
 
 /// A lesson of the course.

@@ -8,6 +8,7 @@ pub mod el;
 pub mod error_pages;
 pub mod header;
 pub mod icon;
+pub(crate) mod journey;
 pub mod opening;
 pub(crate) mod outline;
 pub mod panic;
@@ -314,13 +315,14 @@ impl Component for App {
                 let mut progress = stored_progress();
                 progress.merge((*self.progress).clone());
                 lesson.merge(progress.of(slug));
-                let last = course().lesson(slug).and_then(|one| one.steps.last());
-                let is_finished = last.is_some_and(|step| lesson.is_done(&step.id));
                 if !progress.set(slug, lesson) {
                     return false;
                 }
                 storage::write(progress::KEY, &progress.to_string());
-                if is_finished {
+                if course()
+                    .lesson(slug)
+                    .is_some_and(|one| journey::of(&progress).is_finished(one))
+                {
                     backup_offer::note_work();
                 }
                 self.progress = Rc::new(progress);

@@ -123,6 +123,7 @@ fn Keeping(props: &Props) -> Html {
         let (on_all, said) = (site.on_all_progress.clone(), said.clone());
         Callback::from(move |_: MouseEvent| {
             results::reset();
+            super::journey::forget_bookmarks();
             on_all.emit(Progress::default());
             said.set(Said::Done(
                 "Progress reset. Every lesson will start from the beginning.".to_owned(),

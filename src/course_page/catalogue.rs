@@ -1,4 +1,4 @@
-//! The lessons by track, or those that a search has found.
+//! The lessons of a path or by track, or those that a search has found.
 
 use std::rc::Rc;
 use std::sync::OnceLock;
@@ -6,15 +6,16 @@ use std::sync::OnceLock;
 use faultline_curriculum::Track;
 use faultline_reader::search::{Corpus, Index};
 use faultline_storage::review::Review;
+use faultline_systems::text::pluralise;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::loaded::use_loaded;
 use super::tile::{picture_link, tile};
-use super::{results, thumbnail};
+use super::{paths, results, thumbnail};
 use crate::app::el::{El, button_of, el, search_field};
 use crate::app::outline::outline;
-use crate::app::{Site, dom};
+use crate::app::{Site, dom, journey};
 use crate::content::{LessonRef, course};
 
 static CORPUS: OnceLock<Corpus> = OnceLock::new();
@@ -26,6 +27,8 @@ pub struct Props {
     /// The lesson to take next.
     pub next: Option<LessonRef>,
     pub review: Rc<Review<'static>>,
+    /// The learner has chosen the path with this id.
+    pub on_choose: Callback<&'static str>,
 }
 
 #[component]
@@ -35,11 +38,27 @@ pub fn Catalogue(props: &Props) -> Html {
     let query = use_state(String::new);
     let is_searching = !query.trim().is_empty();
     let corpus = use_loaded("search.bin", &CORPUS, is_searching);
+    let journey = journey::of(&props.site.progress);
     let (status, content): (String, Html) = match corpus {
         _ if !is_searching => {
             let tracks = course().tracks.iter().map(|one| track(props, one));
-            let count = format!("{} lessons", course().lessons.len());
-            (count, el("div").children(tracks).into())
+            let lessons = match journey.path() {
+                Some(path) => paths::lessons(props, &journey, path),
+                None => {
+                    let links = course().tracks.iter().map(track_link);
+                    let links = el("nav")
+                        .class("tracks")
+                        .set("aria-label", "Tracks")
+                        .children(links);
+                    el("div").child(links).children(tracks)
+                }
+            };
+            let cards = paths::cards(&journey, &props.on_choose);
+            let status = match cards {
+                Some(_) => "Choose a path".to_owned(),
+                None => pluralise(course().lessons.len(), "lesson"),
+            };
+            (status, el("div").child_some(cards).child(lessons).into())
         }
         Err(instead) => (String::new(), instead.into()),
         Ok(corpus) => {
@@ -65,20 +84,11 @@ pub fn Catalogue(props: &Props) -> Html {
         }
         query.set(field.value());
     });
-    let field = search_field(
-        "find",
-        "Search the lessons",
-        "Search: quorum, Raft, 2PC\u{2026}",
-    )
-    .on_input(on_type);
-    let links = el("nav")
-        .set("aria-label", "Tracks")
-        .flag("hidden", is_searching)
-        .children(course().tracks.iter().map(track_link));
+    let field =
+        search_field("find", "Search the lessons", "Search all lessons\u{2026}").on_input(on_type);
     let bar = el("div")
         .class("catalogue-bar")
         .child(el("p").id("found").set("role", "status").text(status))
-        .child(links)
         .child(el("div").set("role", "search").child(field));
     html! { <>{ featured(&props.site) }{ bar }{ el("div").class("catalogue").child(content) }</> }
 }
@@ -120,6 +130,7 @@ fn track(props: &Props, track: &'static Track) -> El {
             &props.review,
             lesson,
             props.next == Some(lesson),
+            None,
         )
     });
     let about = el("div")

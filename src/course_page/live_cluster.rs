@@ -84,7 +84,7 @@ impl Component for LiveCluster {
                 let on_change = ctx.link().callback(|()| Msg::Changed);
                 let mut playback = Playback::new(*session, speed);
                 playback.set_focus(Focus {
-                    hidden: ["chat", "votes", "logs"].map(str::to_owned).into(),
+                    hidden: ["chat", "terms", "votes", "logs"].map(str::to_owned).into(),
                     ..Focus::default()
                 });
                 let playback = Rc::new(RefCell::new(playback));
@@ -134,7 +134,9 @@ impl Component for LiveCluster {
             .id("live-play")
             .on_click(ctx.link().callback(|_| Msg::PlayOrPause));
         frame
-            .child(el("p").child(el("mark").text("Click or tap a node to crash or restart it")))
+            .child(el("p").child(
+                el("mark").text("Each circle is a computer, or node. Click one to crash it."),
+            ))
             .child(canvases("live", &self.stage, &[pane], false))
             .child(player.read(status).child(pause))
             .into()
@@ -202,13 +204,13 @@ fn status(session: &Session) -> El {
     };
     let (up, all) = (read("nodes_up"), read("param.nodes"));
     let state = match read("leader") {
-        _ if 2 * up <= all => "no majority, so writes have stopped".to_owned(),
-        0 => "electing a leader".to_owned(),
+        _ if 2 * up <= all => "too few to choose a leader; click one to restart it".to_owned(),
+        0 => "choosing a new leader".to_owned(),
         leader => format!("node {leader} leads"),
     };
     el("p")
         .class("live-status")
-        .child(el("b").text("Live Raft cluster"))
+        .child(el("b").text("Live simulation"))
         .child(
             el("span")
                 .id("live-status")

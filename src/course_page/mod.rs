@@ -6,6 +6,7 @@ mod glossary;
 mod live_cluster;
 mod loaded;
 mod node_test;
+mod paths;
 mod results;
 mod review;
 mod thumbnail;
@@ -14,7 +15,6 @@ mod tile;
 use std::pin::Pin;
 use std::rc::Rc;
 
-use faultline_curriculum::Lesson;
 use faultline_sharing::Address;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
 use crate::app::outline::{self, outline};
 use crate::app::part::Part;
-use crate::app::{Site, dom};
+use crate::app::{Site, dom, journey};
 use crate::content::{self, LessonRef, Unloaded, course, systems};
 use crate::lazy::lazy;
 use crate::lesson_page::node_test::SLUG;
@@ -121,20 +121,21 @@ fn Home(props: &Props) -> Html {
     });
     let update = use_force_update();
     let on_change = Callback::from(move |()| update.force_update());
+    let on_choose = on_change.reform(journey::choose_path);
     let review = Rc::new(reviewer.map(|one| (one.read)()).unwrap_or_default());
     let section = match *reviewer {
         Some(reviewer) if !review.is_empty() => (reviewer.section)(Rc::clone(&review), on_change),
         _ => Html::default(),
     };
-    let next = next_lesson(site);
-    html! { <>{ hero(site, next) }{ section }<Catalogue site={site.clone()} {next} {review} /></> }
-}
-
-/// The lesson to take next, or the first one if all are finished.
-fn next_lesson(site: &Site) -> Option<LessonRef> {
-    let steps_done = |lesson: &Lesson| site.progress.of(&lesson.slug).steps_done(lesson);
-    let next = outline().next(course(), &steps_done);
-    next.or_else(|| course().syllabus().next()).map(LessonRef)
+    let next = journey::of(&site.progress).next(outline());
+    let next = next.or_else(|| course().syllabus().next()).map(LessonRef);
+    html! {
+        <>
+            { hero(site, next) }
+            { section }
+            <Catalogue site={site.clone()} {next} {review} {on_choose} />
+        </>
+    }
 }
 
 fn hero(site: &Site, next: Option<LessonRef>) -> El {
@@ -163,22 +164,16 @@ fn hero(site: &Site, next: Option<LessonRef>) -> El {
 }
 
 fn begin(site: &Site, LessonRef(lesson): LessonRef) -> El {
-    let progress = site.progress.of(&lesson.slug);
+    let journey = journey::of(&site.progress);
     let words = match site.progress.lessons().next() {
+        _ if journey.is_begun(lesson) => format!("Continue: {}", lesson.title),
         None => "Start the first lesson".to_owned(),
-        Some(_) if progress.done.is_empty() => format!("Next: {}", lesson.title),
-        Some(_) => format!("Continue: {}", lesson.title),
-    };
-    let steps = &lesson.steps;
-    let furthest = steps.iter().rposition(|step| progress.is_done(&step.id));
-    let address = match furthest.and_then(|index| steps.get(index + 1)) {
-        Some(step) => Address::of_step(&lesson.slug, &step.id),
-        None => Address::lesson(&lesson.slug).to_string(),
+        Some(_) => format!("Next: {}", lesson.title),
     };
     el("a")
         .class("black")
         .id("begin")
-        .set("href", address)
+        .set("href", journey.resume(lesson))
         .text(words)
 }
 
@@ -201,7 +196,11 @@ fn playgrounds() -> El {
     let row = el("div").class("row").children(systems().iter().map(link));
     section("Playgrounds", about)
         .class("track playgrounds")
-        .child(row)
+        .child(
+            el("details")
+                .child(el("summary").class("btn").text("Choose a system"))
+                .child(row),
+        )
 }
 
 fn history_link() -> El {

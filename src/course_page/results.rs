@@ -26,7 +26,7 @@ pub fn view(
     let history = HISTORY_WORDS.split(' ').any(is_typed).then(history_link);
     let found = hits.iter().filter_map(|hit| {
         let lesson = LessonRef::find(hit.slug)?;
-        Some(tile(site, review, lesson, false).child(reason(hit)))
+        Some(tile(site, review, lesson, false, None).child(reason(hit)))
     });
     let hint = (hits.is_empty() && term.is_none() && history.is_none())
         .then(|| el("p").text("Try fewer words, or look the topic up in the glossary."));

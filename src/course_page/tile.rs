@@ -1,22 +1,31 @@
 //! A lesson on the map: its picture, title, duration, prerequisites and progress.
 
+use faultline_curriculum::roadmap::Path;
 use faultline_sharing::Address;
 use faultline_storage::review::Review;
 
 use super::review::goals_solved;
 use super::thumbnail::thumbnail;
-use crate::app::Site;
 use crate::app::el::{El, el};
 use crate::app::outline::outline;
 use crate::app::progress::Standing;
+use crate::app::{Site, journey};
 use crate::content::LessonRef;
 
-/// The whole tile leads to the lesson, by the link in its title.
-pub fn tile(site: &Site, review: &Review, lesson: LessonRef, is_next: bool) -> El {
+/// The whole tile leads to the lesson, by the link in its title. On a path, whose order says what
+/// to take when, it leaves out the course's own advice.
+pub fn tile(
+    site: &Site,
+    review: &Review,
+    lesson: LessonRef,
+    is_next: bool,
+    path: Option<&Path>,
+) -> El {
     let progress = site.progress.of(&lesson.0.slug);
     let LessonRef(data) = lesson;
-    let steps = data.steps.len();
-    let done = progress.steps_done(data);
+    let journey = journey::of(&site.progress);
+    let (done, steps) = journey.steps_done(data);
+    let minutes = journey.roadmap.main_minutes(data);
     let state = match done {
         0 => String::new(),
         _ if done == steps => ", done".to_owned(),
@@ -38,8 +47,7 @@ pub fn tile(site: &Site, review: &Review, lesson: LessonRef, is_next: bool) -> E
         0 if done == 0 || goals == 0 => None,
         solved => Some(el("small").text(goals_solved(solved, goals))),
     };
-    let optional = outline()
-        .is_optional(&data.slug)
+    let optional = (path.is_none() && outline().is_optional(&data.slug))
         .then(|| el("span").class("optional").text("Optional"));
     // A circle that fills.
     let circle = el("i")
@@ -47,11 +55,12 @@ pub fn tile(site: &Site, review: &Review, lesson: LessonRef, is_next: bool) -> E
         .set("style", format!("--done:{}%", 100 * done / steps.max(1)));
     let time = el("small")
         .child(circle)
-        .text(format!("{} min{state}{standing}", data.minutes))
+        .text(format!("{minutes} min{state}{standing}"))
         .child_some(optional);
     let required = data
         .requires
         .iter()
+        .filter(|slug| path.is_none_or(|path| !path.lessons.contains(slug)))
         .filter_map(|slug| LessonRef::find(slug));
     let required: Vec<&str> = required.map(|lesson| lesson.0.title.as_str()).collect();
     let required =

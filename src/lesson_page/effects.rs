@@ -10,8 +10,8 @@ use yew::Context;
 
 use super::tools::CodeTools;
 use super::{LessonPage, Msg, OpenLesson, goal, phone, top};
-use crate::app::dom;
 use crate::app::part::Lazy as _;
+use crate::app::{dom, journey};
 use crate::content::{fetch, link};
 use crate::workspace::popover::FIRST_ITEM;
 use crate::workspace::{door, share};
@@ -96,6 +96,7 @@ impl LessonPage {
             }
 
             Effect::SaveProgress(progress) => site.on_progress.emit((&data.slug, progress)),
+            Effect::SaveBookmark(step) => journey::save_bookmark(&data.slug, step),
             Effect::SavePinnedPanel(panel) => door::pin(panel),
             Effect::SaveShowsTools(shows) => door::save_shows_tools(shows),
             Effect::SaveVote(vote) => save_vote(vote.as_deref()),

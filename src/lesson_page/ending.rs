@@ -7,12 +7,11 @@ use yew::prelude::*;
 use super::{recap, vote};
 use crate::app::el::{El, button_of, el};
 use crate::app::{dom, outline};
-use crate::content::LessonRef;
 use crate::workspace::keys::Press;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    pub lesson: LessonRef,
+    pub recap: recap::Props,
     pub slide: Slide,
     pub on_press: Callback<Press>,
 }
@@ -46,7 +45,7 @@ fn Ending(props: &Props) -> Html {
             let words = "The questions did not load. Check your connection, then go back a step to try again.";
             slide
                 .child_some(lacks_questions.then(|| el("p").set("role", "alert").text(words)))
-                .child(recap::for_room(props.lesson))
+                .child(recap::for_room(&props.recap))
         }
     }
     .into()

@@ -52,7 +52,7 @@ use web_sys::{Element, HtmlInputElement, Window};
 use yew::prelude::*;
 
 use crate::app::part::Lazy as _;
-use crate::app::{Site, dom, error_pages, opening};
+use crate::app::{Site, dom, error_pages, journey, opening};
 use crate::content::{LessonRef, OpenError, Whole, open};
 use crate::workspace::door;
 use crate::workspace::intent::{Intent, Workspace};
@@ -393,11 +393,12 @@ impl LessonPage {
         };
         let Props { site, address, .. } = ctx.props();
         let (guest, draw) = guest.map(|one| (one.activity, one.draw)).unzip();
+        let following = journey::of(&site.progress).following(lesson.0);
         let opening = Opening {
             lesson: lesson.0,
             extras,
             is_in_course: lesson.is_in_course(),
-            next_lesson: lesson.following().map(|next| next.0.slug.as_str()),
+            next_lesson: following.map(|next| next.slug.as_str()),
             session,
             expected,
             address: address.clone(),

@@ -110,7 +110,7 @@ impl PageView<'_> {
             _ => "Check yourself",
         };
         let props = ending::Props {
-            lesson: self.lesson(),
+            recap: self.recap(),
             slide,
             on_press: self.link.callback(Message::Press),
         };
@@ -141,6 +141,7 @@ impl PageView<'_> {
                 workspace: self.workspace.clone(),
                 lesson: self.lesson(),
                 steps: self.state.step_list(),
+                recap: self.recap(),
             };
             let content = Callback::from(move |tools: &'static Tools| (tools.modal)(&props));
             html! { <><Part<Tools> {content} />{ self.definitions() }</> }

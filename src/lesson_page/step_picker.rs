@@ -40,12 +40,13 @@ impl PageView<'_> {
                 Ordering::Greater => "later",
             })
         };
-        let place = format!("Step {} of {}", index + 1, steps.len());
+        let place = self.state.content().place(index);
         let dots = el("span")
             .class("dots")
             .set("role", "img")
             .set("aria-label", place)
-            .children((0..steps.len()).map(dot));
+            .set("data-steps", steps.len().to_string())
+            .children((0..self.state.content().step_count(index)).map(dot));
         let picker = el("button")
             .class("back step-picker")
             .id("jump")
@@ -83,18 +84,29 @@ pub fn content(props: &ModalProps) -> Html {
             .on_click(workspace.on_intent.reform(move |_| Intent::Step(index)));
         el("li").child(button)
     };
-    let list = el("ol").class("menu").children(
-        lesson
-            .steps
-            .iter()
-            .zip(&steps.entries)
-            .enumerate()
-            .map(item),
-    );
+    let mut items = lesson
+        .steps
+        .iter()
+        .zip(&steps.entries)
+        .enumerate()
+        .map(item);
+    let main = items
+        .by_ref()
+        .take(steps.deeper_start.unwrap_or(usize::MAX));
+    let main = el("ol").class("menu").children(main);
+    let deeper = steps.deeper_start.map(|_| {
+        el("section")
+            .child(el("h3").text("Go deeper"))
+            .child(el("ol").class("menu").children(items))
+    });
     let challenges = steps.offers_challenges.then(|| {
         html! { <Challenges lesson={LessonRef(lesson)} is_room={workspace.presenting} /> }
     });
-    el("div").child(list).child_some(challenges).into()
+    el("div")
+        .child(main)
+        .child_some(deeper)
+        .child_some(challenges)
+        .into()
 }
 
 fn is_step(LessonRef(lesson): LessonRef, id: &str) -> bool {
@@ -127,7 +139,10 @@ fn Challenges(&Props { lesson, is_room }: &Props) -> Html {
             .child_some((!is_room).then(|| goal_standing(slug, &goal.id)))
     };
     let challenges = goals.iter().filter(|goal| !is_step(lesson, &goal.id));
-    el("div").children(challenges.map(challenge)).into()
+    el("section")
+        .child(el("h3").text("Challenges"))
+        .children(challenges.map(challenge))
+        .into()
 }
 
 fn goal_standing(slug: &str, id: &str) -> El {

@@ -58,6 +58,8 @@ pub struct ModalProps {
     pub lesson: LessonRef,
     /// Its steps.
     pub steps: StepList,
+    /// Its recap.
+    pub recap: recap::Props,
 }
 
 /// Plain functions, so that they are called without waiting once they have loaded.
@@ -167,7 +169,7 @@ fn door(props: &DoorProps) -> Html {
 
 fn modal(props: &ModalProps) -> Html {
     match props.modal {
-        Modal::Recap => recap::content(props.lesson),
+        Modal::Recap => recap::content(props.recap.clone()),
         Modal::Steps => step_picker::content(props),
         Modal::Share => share::content(&props.workspace, props.lesson),
         Modal::Backup => progress_dialog::content(&props.site, false),

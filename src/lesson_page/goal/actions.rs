@@ -51,11 +51,12 @@ impl GoalView<'_> {
         }
         // On a phone it takes the place of the answer, where a double tap would skip the feedback.
         let follows_answer = page.fills_phone() && active.board().feedback.is_some();
-        let on_click = page
-            .presses(Press::Onward)
-            .filter_reform(move |event: MouseEvent| {
-                (!follows_answer || event.detail() < 2).then_some(event)
-            });
+        let go_onward = page.presses(Press::Onward);
+        let on_click = yew::Callback::from(move |event: MouseEvent| {
+            if !follows_answer || event.detail() < 2 {
+                go_onward.emit(event);
+            }
+        });
         let onward = button_of("black", active.main_button(page.state))
             .id("go")
             .state("aria-disabled", active.is_main_button_idle(page.state))

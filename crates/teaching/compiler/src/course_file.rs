@@ -1,4 +1,6 @@
-//! `course.toml`: the course's title, the built-in lessons that it includes, and its tracks.
+//! `course.toml`: the course's title, the built-in lessons that it includes, its paths and tracks.
+
+use std::collections::BTreeSet;
 
 use faultline_curriculum::{Track, text_problem};
 use faultline_input::nearest::did_you_mean;
@@ -9,6 +11,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::Selection;
+use crate::paths::PathEntry;
 
 /// Characters of a course's title.
 const MAX_TITLE: usize = 60;
@@ -26,6 +29,8 @@ pub(crate) struct CourseFile {
     pub featured: Vec<Text>,
     #[serde(default)]
     pub optional: Vec<Text>,
+    #[serde(default)]
+    pub paths: Vec<PathEntry>,
     #[serde(default)]
     tracks: Vec<Spanned<Track>>,
     /// The tracks of earlier releases, which other courses may still name.
@@ -81,19 +86,7 @@ pub(crate) fn check(selection: &Selection, diagnostics: &mut Diagnostics) -> Vec
     }
     let known = selection.known();
     for list in [&file.featured, &file.optional] {
-        for (index, name) in list.iter().enumerate() {
-            let slug = name.get_ref();
-            if !known.contains(&**slug) {
-                let hint = did_you_mean(slug, known.iter().copied());
-                diagnostics.add(
-                    &source,
-                    name.span(),
-                    format!("{slug:?} is not a lesson{hint}"),
-                );
-            } else if list[..index].contains(name) {
-                diagnostics.add(&source, name.span(), format!("{slug:?} is listed twice"));
-            }
-        }
+        check_slugs(list, &known, &source, diagnostics);
     }
     let mut tracks: Vec<(Track, usize)> = Vec::new();
     for track in file.tracks {
@@ -115,4 +108,26 @@ pub(crate) fn check(selection: &Selection, diagnostics: &mut Diagnostics) -> Vec
         tracks.push((track, span.start));
     }
     tracks
+}
+
+/// Checks that a list names only lessons, and each of them once.
+pub(crate) fn check_slugs(
+    list: &[Text],
+    known: &BTreeSet<&str>,
+    source: &Source,
+    diagnostics: &mut Diagnostics,
+) {
+    for (index, name) in list.iter().enumerate() {
+        let slug = name.get_ref();
+        if !known.contains(&**slug) {
+            let hint = did_you_mean(slug, known.iter().copied());
+            diagnostics.add(
+                source,
+                name.span(),
+                format!("{slug:?} is not a lesson{hint}"),
+            );
+        } else if list[..index].contains(name) {
+            diagnostics.add(source, name.span(), format!("{slug:?} is listed twice"));
+        }
+    }
 }

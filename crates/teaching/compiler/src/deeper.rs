@@ -1,8 +1,13 @@
 //! Where the optional "Go deeper" part of a lesson begins.
 
 use faultline_curriculum::Lesson;
-use faultline_parser::Files;
+use faultline_curriculum::roadmap::MainPart;
+use faultline_parser::folder::QUESTIONS;
 use faultline_parser::manifest::Manifest;
+use faultline_parser::{Diagnostics, Files};
+
+use crate::draft::Draft;
+use crate::questions;
 
 /// The id of the first optional step of a lesson that was compiled from these files.
 pub fn deeper_step_of(files: &Files, lesson: &Lesson) -> Option<String> {
@@ -12,4 +17,35 @@ pub fn deeper_step_of(files: &Files, lesson: &Lesson) -> Option<String> {
     let manifest: Manifest = toml::from_str(text).ok()?;
     let mut steps = manifest.steps.into_inner().into_iter();
     Some(steps.find(|step| step.deeper)?.id.into_inner())
+}
+
+/// What comes before that step.
+pub(crate) fn main_part(files: &Files, lesson: &Lesson) -> Option<MainPart> {
+    let first = deeper_step_of(files, lesson)?;
+    Some(MainPart {
+        steps: lesson.steps.iter().position(|step| step.id == first)?,
+        questions: questions::counts(files, lesson).0,
+    })
+}
+
+/// Checks that the lesson's goals and closing questions agree with its optional part.
+pub(crate) fn check(files: &Files, draft: &Draft, diagnostics: &mut Diagnostics) {
+    let steps = draft.manifest.steps.get_ref();
+    if let Some(first) = steps.iter().position(|step| step.deeper) {
+        if let Some(closing) = steps[..first].last()
+            && draft
+                .goals
+                .iter()
+                .any(|goal| goal.id == *closing.id.get_ref())
+        {
+            let message = "the step before deeper leads to the recap, so it cannot be a goal";
+            diagnostics.add(&draft.toml, closing.id.span(), message);
+        }
+    } else if questions::counts(files, &draft.lesson).1 > 0 {
+        let path = format!("{}/{QUESTIONS}", draft.lesson.slug);
+        diagnostics.add_file(
+            &path,
+            "a question has deeper, but no step in lesson.toml does",
+        );
+    }
 }

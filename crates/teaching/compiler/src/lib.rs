@@ -23,6 +23,7 @@ mod options;
 #[cfg(feature = "python")]
 mod outline;
 mod painted;
+mod paths;
 mod play;
 mod protocol;
 mod questions;
@@ -162,6 +163,7 @@ fn lint_lessons(
                 }
             }
         }
+        deeper::check(&selection.files, draft, &mut diagnostics);
         if draft.manifest.is_strict() {
             glossary.check_teaches(draft, &mut diagnostics);
             rules::check_feedback(
@@ -264,5 +266,6 @@ fn read<'a>(
     syllabus::check_numbers(&folders, selection, diagnostics);
     syllabus::check_order(files, &own_tracks, &slugs, diagnostics);
     syllabus::check_prerequisites(&mut course, &drafts, selection, diagnostics);
+    paths::check(selection, &course, diagnostics);
     (course, drafts, glossary)
 }

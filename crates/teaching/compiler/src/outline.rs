@@ -3,18 +3,14 @@
 use faultline_curriculum::outline::{GoalOutline, LessonOutline, Outline};
 use faultline_curriculum::{Course, Lesson};
 use faultline_goals::Goal;
-use faultline_parser::folder::COURSE_FILE;
 use faultline_systems::text::capitalised;
 
-use crate::course_file::CourseFile;
 use crate::{Selection, goals_of, incidents_about, questions_of};
 
 impl Selection {
     /// The outline of the course that was compiled from this selection.
     pub fn outline(&self, course: &Course) -> Outline {
-        // A lesson that an instructor has picked may be homework, so it does not stay optional.
-        let is_built_in = !self.files.contains_key(COURSE_FILE) && self.slugs() == self.known();
-        let file = CourseFile::of(if is_built_in { &self.base } else { &self.files });
+        let file = self.home_file();
         let lesson = |lesson: &Lesson| {
             let goals = goals_of(&self.files, lesson).into_iter();
             let questions = questions_of(&self.files, lesson).into_iter();

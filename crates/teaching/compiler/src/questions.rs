@@ -40,12 +40,24 @@ struct Entry {
     answer: Text,
     why: Text,
     shuffle: Option<bool>,
+    #[serde(default)]
+    deeper: bool,
 }
 
 /// The closing questions of a lesson that was compiled from these files, with their options in the
-/// order in which they are shown.
+/// order in which they are shown. Those on its "Go deeper" part come last.
 pub fn questions_of(files: &Files, lesson: &Lesson) -> Vec<Question> {
     read(files, lesson, &mut Diagnostics::default())
+}
+
+/// How many questions are on the lesson's main part, and how many on its "Go deeper" part.
+pub(crate) fn counts(files: &Files, lesson: &Lesson) -> (usize, usize) {
+    let text = files.get(&format!("{}/{QUESTIONS}", lesson.slug));
+    let File { questions } = text
+        .and_then(|text| toml::from_str(text).ok())
+        .unwrap_or_default();
+    let deeper = questions.iter().filter(|entry| entry.deeper).count();
+    (questions.len() - deeper, deeper)
 }
 
 pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics) -> Vec<Question> {
@@ -56,11 +68,14 @@ pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics
     };
     let source = Source { path, text };
     let file = toml::from_str(text).map_err(|error| diagnostics.add_toml_error(&source, &error));
-    let File { questions: entries } = file.unwrap_or_default();
+    let File {
+        questions: mut entries,
+    } = file.unwrap_or_default();
     if let Some(extra) = entries.get(MAX_QUESTIONS) {
         let message = format!("a lesson may have at most {MAX_QUESTIONS} questions");
         diagnostics.add(&source, extra.id.span(), message);
     }
+    entries.sort_by_key(|entry| entry.deeper);
     let mut questions = Vec::new();
     for (index, entry) in entries.iter().enumerate().take(MAX_QUESTIONS) {
         let problems = entry.problems(&entries[..index]);

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_curriculum::{Block, Inline, Lesson, Track};
 use faultline_input::nearest::did_you_mean;
+use faultline_parser::folder::COURSE_FILE;
 use faultline_parser::{Files, manifest};
 use faultline_systems::protocol;
 
@@ -138,6 +139,13 @@ impl Selection {
             next += 1;
         }
         tracks
+    }
+
+    /// The file whose paths and featured and optional lessons apply. A lesson that an instructor has
+    /// picked may be homework, so it is neither left optional nor hidden behind our paths.
+    pub(crate) fn home_file(&self) -> CourseFile {
+        let is_built_in = !self.files.contains_key(COURSE_FILE) && self.slugs() == self.known();
+        CourseFile::of(if is_built_in { &self.base } else { &self.files })
     }
 
     /// The tracks of earlier releases, if the course names any of them. Such a course was planned

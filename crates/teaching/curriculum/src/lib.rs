@@ -15,6 +15,7 @@ pub mod outline;
 mod prose;
 pub mod puzzle;
 pub mod question;
+pub mod roadmap;
 pub mod specimen;
 pub mod staging;
 pub mod suite;

@@ -2,10 +2,10 @@
 //!
 //! | file | what is in it |
 //! | --- | --- |
-//! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title |
+//! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title, then the roadmap |
 //! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the part of the program to prefetch |
 //! | `SLUG.txt` | a line with the subtitle, then a lesson's first narration or a system's summary, for the same purpose |
-//! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, its goals' ids, its closing questions for print, the steps that show sweeps, and an incident's diagnosis step |
+//! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, and the size of its main part |
 //! | `SLUG.goals.bin` | its goals |
 //! | `SLUG.incident.bin` | its monitoring and post-mortem, if it is an incident |
 //! | `SLUG.questions.bin` | its closing questions |
@@ -63,8 +63,9 @@ pub fn page_files_of(
     let systems = course.systems();
     let protocols: Vec<_> = systems.iter().filter_map(|one| one.protocol).collect();
     let systems: Vec<_> = systems.iter().map(|one| (one.name, one.title)).collect();
+    let roadmap = selection.roadmap(course);
     let mut files = vec![
-        ("index.bin".to_owned(), encoded(&(index, systems))),
+        ("index.bin".to_owned(), encoded(&(index, systems, &roadmap))),
         (
             "outline.bin".to_owned(),
             encoded(&selection.outline(course)),
@@ -103,6 +104,7 @@ pub fn page_files_of(
                 closing_questions(&questions, false),
                 charted,
                 incident.as_ref().map(|incident| &incident.diagnosis),
+                roadmap.main_part(&lesson.slug),
             )),
         ));
         if !goals.is_empty() {

@@ -41,6 +41,8 @@ pub enum Effect {
     CopyLink,
     /// Adds to the reader's progress in the lesson.
     SaveProgress(LessonProgress),
+    /// Remembers the step that the reader is at, by its id.
+    SaveBookmark(&'static str),
     /// Remembers which panel is always open.
     SavePinnedPanel(Option<Door>),
     /// Remembers whether a lesson's tools are in sight.

@@ -44,6 +44,8 @@ pub enum Press {
     Resume,
     /// Blank the projected screen, or bring it back.
     Blank,
+    /// From the end of the main part, on to the optional steps.
+    Deeper,
     /// On to the next lesson.
     NextLesson,
     /// The speaker's window.

@@ -10,6 +10,7 @@
 //! | what a key or a button does | [`keys`], then `update` |
 //! | what a key must not do before a class | `update/safeguards.rs` |
 //! | what the page says | [`narration`], and [`speaker`] for the speaker view |
+//! | where *Continue* and *Next* lead | [`journey`] |
 //! | how time runs | [`playback`] |
 //! | something that takes the page over | [`activity`], as [`goal`] and [`incident`] do |
 
@@ -21,6 +22,7 @@ pub mod faults;
 pub mod goal;
 pub mod incident;
 pub mod intent;
+pub mod journey;
 pub mod keys;
 pub mod link;
 mod message;

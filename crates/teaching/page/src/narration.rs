@@ -244,7 +244,7 @@ impl LessonState {
     fn main_button(&self, index: usize) -> MainButton {
         let (walkthrough, session) = (&self.walkthrough, self.session());
         let steps = &self.lesson().steps;
-        let (step, is_last) = (&steps[index], index + 1 == steps.len());
+        let (step, is_last) = (&steps[index], self.content.ends_at(index));
         if self.awaits_goal() && !walkthrough.shows_bars(session) {
             return MainButton::AwaitingGoal;
         }
@@ -338,6 +338,7 @@ impl LessonState {
         let is_challenge = |id: &String| steps.iter().all(|step| step.id != *id);
         StepList {
             entries: steps.iter().enumerate().map(entry).collect(),
+            deeper_start: self.content.deeper_start(),
             offers_challenges: extras.goals.iter().any(is_challenge) && diagnosis.is_none(),
         }
     }
@@ -348,6 +349,8 @@ impl LessonState {
 pub struct StepList {
     /// One for each step.
     pub entries: Vec<StepEntry>,
+    /// The index of the first that stands under "Go deeper".
+    pub deeper_start: Option<usize>,
     /// Whether the goals that are not steps are listed too.
     pub offers_challenges: bool,
 }

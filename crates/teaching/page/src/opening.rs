@@ -2,6 +2,7 @@
 
 use faultline_curriculum::Lesson;
 use faultline_curriculum::option_order::OptionOrder;
+use faultline_curriculum::roadmap::MainPart;
 use faultline_run::{Run, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;
@@ -23,6 +24,8 @@ pub struct Extras {
     pub sweeps: Vec<String>,
     /// If it is an incident, the id of the step in which the cause is named.
     pub diagnosis: Option<String>,
+    /// What comes before its "Go deeper" part, if it has one.
+    pub main_part: Option<MainPart>,
 }
 
 /// All that [`LessonState::open`](crate::LessonState::open) needs.

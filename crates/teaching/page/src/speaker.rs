@@ -145,7 +145,9 @@ impl LessonState {
             ..StepNotes::titled("Recap")
         };
         let questions = self.ending.remaining().iter().map(StepNotes::of_question);
-        let mut notes = questions.chain([recap]);
+        let deeper = self.content.deeper_start().filter(|_| self.offers_deeper());
+        let deeper = deeper.map(|start| StepNotes::of(&self.lesson().steps[start]));
+        let mut notes = questions.chain([recap]).chain(deeper);
         let (place, onward, offer, vote) = match slide {
             Slide::Loading => return step,
             Slide::Question(question) => (
@@ -160,7 +162,8 @@ impl LessonState {
                     .content
                     .next_lesson()
                     .map(|_| ("Next lesson", Press::NextLesson));
-                ("Recap".to_owned(), None, next, None)
+                let deeper = self.offers_deeper().then_some(("Go deeper", Press::Deeper));
+                ("Recap".to_owned(), deeper, next, None)
             }
         };
         Cue {
@@ -179,6 +182,7 @@ impl LessonState {
         let (lesson, session) = (self.lesson(), self.session());
         let index = self.walkthrough.narrated_step(session);
         let (step, next) = (&lesson.steps[index], lesson.steps.get(index + 1));
+        let next = next.filter(|_| !self.content.ends_at(index));
         let activity = self.activity.loaded().and_then(|one| one.cue(self));
         let onward = match (self.walkthrough.onward(session), next) {
             _ if self.activity.has_stage() => {
@@ -221,7 +225,7 @@ impl LessonState {
         Cue {
             title: lesson.title.clone(),
             minutes: lesson.minutes,
-            place: format!("Step {} of {}", index + 1, lesson.steps.len()),
+            place: self.content.place(index),
             now,
             next: next.map(StepNotes::of).or(ending),
             notes: html::blocks(&lesson.notes),

@@ -53,6 +53,8 @@ pub struct LessonState {
     pub(crate) exercise: ExerciseState,
     pub(crate) search: SearchState,
     pub(crate) fingerprints: Fingerprints,
+    /// The step that was bookmarked last, or that needs no bookmark.
+    pub(crate) bookmarked: usize,
     /// The address lags behind the run, and its timer is running.
     pub(crate) is_address_due: bool,
     /// What came with the latest message.

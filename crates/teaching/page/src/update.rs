@@ -1,6 +1,7 @@
 //! Opening a lesson, and the loop that handles its messages. Each submodule handles one concern.
 
 pub(crate) mod address;
+mod deeper;
 mod editor;
 mod ending;
 mod exercise;
@@ -21,6 +22,7 @@ use faultline_sharing::Address;
 
 use crate::activity::{ActivitySlot, Entry};
 use crate::door::Door;
+use crate::journey::main_steps_done;
 use crate::keys::Press;
 use crate::opening::Opening;
 use crate::playback::Playback;
@@ -54,7 +56,12 @@ impl LessonState {
         walkthrough.presenting = is_presenting;
         walkthrough.set_option_order(extras.order.clone());
         // Whoever has been through the lesson is asked again.
-        if known.done.len() + 1 < lesson.steps.len() && lesson.story.is_none() {
+        let starts_over = session.step_index() == 0
+            && extras
+                .main_part
+                .is_some_and(|main| main_steps_done(&known, lesson, main.steps) == main.steps);
+        let is_through = starts_over || known.done.len() + 1 >= lesson.steps.len();
+        if !is_through && lesson.story.is_none() {
             walkthrough.guesses = known.guesses;
         }
         if let Some(vote) = &opening.saved_vote {
@@ -82,6 +89,8 @@ impl LessonState {
             None if address.embeds() => Placement::Embedded,
             None => Placement::Page,
         };
+        // Somebody else's run says nothing of where the reader is, and a reload says nothing new.
+        let bookmarked = if is_link { session.step_index() } else { 0 };
         let mut page = Self {
             content: Content::new(
                 lesson,
@@ -108,6 +117,7 @@ impl LessonState {
             exercise: Default::default(),
             search: Default::default(),
             fingerprints: Fingerprints::new(opening.expected),
+            bookmarked,
             is_address_due: false,
             environment,
             inbox: VecDeque::new(),
@@ -159,6 +169,7 @@ impl LessonState {
         }
         self.load_ending_if_wanted();
         self.watch_for_stop();
+        self.save_bookmark();
         if has_news {
             self.emit(Effect::UpdateSpeakerView);
             let vote = self.walkthrough.saved_vote(self.session());

@@ -12,6 +12,8 @@
 //! `docs/formats.md` describes the keys and their formats.
 
 pub mod backup;
+#[doc(hidden)]
+pub mod bookmarks;
 pub mod draft;
 pub mod history;
 pub mod incidents;

@@ -1,7 +1,8 @@
 //! A lesson's steps as the parts of an essay. Nothing is simulated here.
 
 use faultline_compiler::{
-    arrange_options, goals_of, incident_of, incidents_about, questions_of, sweeps_of,
+    arrange_options, deeper_step_of, goals_of, incident_of, incidents_about, questions_of,
+    sweeps_of,
 };
 use faultline_curriculum::{Block, Inline, Lesson, Link, Step, plain};
 use faultline_goals::Goal;
@@ -22,6 +23,8 @@ const SECTION_STEPS: usize = 3;
 const OPEN_LINES: usize = 24;
 const SPOILER_WARNING: &str =
     "This article gives the cause away. To find it yourself, play the incident first.";
+const DEEPER_NOTE: &str =
+    "That completes the main lesson. The rest is optional, and you can skip to the recap.";
 
 impl Article {
     /// The text of a lesson that was compiled from these files, with its options as written.
@@ -37,6 +40,7 @@ impl Article {
             lesson: &lesson,
             solutions,
             goals,
+            deeper: deeper_step_of(files, &lesson),
             sweeps: sweeps_of(files, &lesson),
             wording: Wording::new(&plan),
             plan,
@@ -90,6 +94,8 @@ struct Composer<'a> {
     solutions: &'a Solutions,
     goals: Vec<Goal>,
     sweeps: Vec<StepSweep>,
+    /// The id of the first optional step.
+    deeper: Option<String>,
     plan: Plan,
     source: Source<'a>,
     wording: Wording,
@@ -192,6 +198,19 @@ impl Composer<'_> {
 
     fn section(&mut self, index: usize, plan: &mut StepPlan, is_task: bool) {
         let step = &self.lesson.steps[index];
+        if self.deeper.as_ref() == Some(&step.id) {
+            self.paragraph(DEEPER_NOTE);
+            let title = match plan.section.take().filter(|title| !title.is_empty()) {
+                Some(title) => format!("Go deeper: {title}"),
+                None => "Go deeper".to_owned(),
+            };
+            self.parts.push(Part::Section {
+                id: step.id.clone(),
+                title,
+            });
+            self.last_section = Some(index);
+            return;
+        }
         let is_due = (self.last_section).is_none_or(|last| {
             let follows_question = !self.lesson.steps[index - 1].options.is_empty();
             index >= last + SECTION_STEPS && !follows_question

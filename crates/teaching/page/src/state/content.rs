@@ -33,9 +33,10 @@ impl Content {
         placement: Placement,
     ) -> Self {
         if placement == Placement::Embedded {
-            // An embedded stage has no room for a goal.
+            // An embedded stage has no room for a goal, or for a recap half-way.
             extras.goals.clear();
             extras.diagnosis = None;
+            extras.main_part = None;
         }
         Self {
             lesson,
@@ -83,7 +84,29 @@ impl Content {
         }
     }
 
-    /// The name of what follows the last step.
+    /// The index of the first step of its "Go deeper" part.
+    pub fn deeper_start(&self) -> Option<usize> {
+        self.extras.main_part.map(|part| part.steps)
+    }
+
+    /// How many steps a reader at this one is told of: the optional ones count once they begin.
+    pub fn step_count(&self, step: usize) -> usize {
+        self.deeper_start()
+            .filter(|start| step < *start)
+            .unwrap_or(self.lesson.steps.len())
+    }
+
+    /// Where a step is, such as "Step 2 of 11".
+    pub fn place(&self, step: usize) -> String {
+        format!("Step {} of {}", step + 1, self.step_count(step))
+    }
+
+    /// Whether a step leads to the closing questions and the recap.
+    pub(crate) fn ends_at(&self, step: usize) -> bool {
+        step + 1 == self.step_count(step)
+    }
+
+    /// The name of what follows such a step.
     pub fn ending(&self) -> &'static str {
         match self.extras.questions.is_empty() {
             true => "Recap",

@@ -68,6 +68,8 @@ enum Download {
 pub(crate) struct Ending {
     download: Download,
     questions: Vec<Question>,
+    /// At the end of the main part, only this many are asked.
+    limit: Option<usize>,
     /// Past the last question is the recap.
     index: usize,
     is_revealed: bool,
@@ -107,12 +109,26 @@ impl Ending {
             Some(questions) => (Download::Ready, questions),
             None => (Download::Failed, Vec::new()),
         };
-        self.index = self.index.min(self.questions.len());
+        self.index = self.index.min(self.count());
+    }
+
+    /// The ending keeps its place, so after the optional steps it goes on with their questions.
+    pub fn set_limit(&mut self, limit: Option<usize>) {
+        self.limit = limit;
+        if let Some(limit) = limit.filter(|limit| self.index >= *limit) {
+            (self.index, self.is_revealed) = (limit, false);
+        }
+    }
+
+    fn count(&self) -> usize {
+        self.questions.len().min(self.limit.unwrap_or(usize::MAX))
     }
 
     /// The current question and those after it, with their answers.
     pub fn remaining(&self) -> &[Question] {
-        self.questions.get(self.index..).unwrap_or_default()
+        self.questions
+            .get(self.index..self.count())
+            .unwrap_or_default()
     }
 
     pub fn slide(&self) -> Slide {
@@ -127,7 +143,7 @@ impl Ending {
         let hands = self.votes.get(&self.index).copied();
         let options = question.options.iter().cloned();
         Slide::Question(ClosingQuestion {
-            place: (self.index, self.questions.len()),
+            place: (self.index, self.count()),
             ask: question.ask.clone(),
             choices: options.zip(hands.unwrap_or_default()).collect(),
             has_vote: hands.is_some(),
@@ -139,11 +155,11 @@ impl Ending {
 
     /// The index of the question that waits for its answer.
     pub fn open_question(&self) -> Option<usize> {
-        (self.index < self.questions.len() && !self.is_revealed).then_some(self.index)
+        (self.index < self.count() && !self.is_revealed).then_some(self.index)
     }
 
     pub fn go_onward(&mut self) {
-        if self.index < self.questions.len() {
+        if self.index < self.count() {
             self.index += usize::from(self.is_revealed);
             self.is_revealed = !self.is_revealed;
         }
@@ -154,7 +170,7 @@ impl Ending {
         if self.download == Download::Failed {
             self.download = Download::NotAsked;
         }
-        if self.questions.is_empty() || self.open_question() == Some(0) {
+        if self.count() == 0 || self.open_question() == Some(0) {
             return false;
         }
         self.index -= usize::from(!self.is_revealed);
@@ -163,7 +179,7 @@ impl Ending {
     }
 
     pub fn skip_questions(&mut self) {
-        (self.index, self.is_revealed) = (self.questions.len(), false);
+        (self.index, self.is_revealed) = (self.count(), false);
     }
 
     /// The hands for the open question, which this puts to a vote if need be.

@@ -15,6 +15,14 @@ impl LessonState {
     }
 
     pub(super) fn load_ending_if_wanted(&mut self) {
+        if self.shows_ending() {
+            let main = self
+                .content
+                .extras()
+                .main_part
+                .filter(|_| self.offers_deeper());
+            self.ending.set_limit(main.map(|part| part.questions));
+        }
         let has_questions = !self.content.extras().questions.is_empty();
         if self.shows_ending() && has_questions && self.ending.request() {
             self.emit(Effect::LoadQuestions);
@@ -25,6 +33,7 @@ impl LessonState {
     pub(super) fn press_in_ending(&mut self, press: Press) -> bool {
         let is_recap = matches!(self.ending.slide(), Slide::Recap { .. });
         match press {
+            Press::Onward | Press::Advance if is_recap && self.offers_deeper() => self.go_deeper(),
             Press::Onward | Press::Advance if is_recap => {
                 self.tell_presenter("This is the end of the lesson.");
             }
@@ -43,6 +52,7 @@ impl LessonState {
             }
             Press::Hands(choice, hands) => self.count_closing(choice, |_| hands.into()),
             Press::Blank
+            | Press::Deeper
             | Press::Help
             | Press::NextLesson
             | Press::Present

@@ -23,6 +23,7 @@ impl LessonState {
             Press::Advance => self.advance_by_remote(),
             Press::Backward => self.go_backward(),
             Press::Again => self.restart_lesson(),
+            Press::Deeper => self.go_deeper(),
             Press::NextLesson => {
                 if let Some(slug) = self.content.next_lesson() {
                     self.emit(Effect::Navigate(Address::lesson(slug).to_string()));

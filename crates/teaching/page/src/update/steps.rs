@@ -8,7 +8,7 @@ use faultline_sim::Span;
 use faultline_storage::progress::LessonProgress;
 
 use crate::activity::Entry;
-use crate::state::{LeadIn, Modal};
+use crate::state::{LeadIn, Modal, Placement};
 use crate::{Control, Effect, LessonState, Region};
 
 impl LessonState {
@@ -37,6 +37,10 @@ impl LessonState {
             Onward::Ask => {
                 self.status.announce("Choose an answer first.");
                 self.emit(Effect::Focus(Control::Answers));
+            }
+            Onward::Take if self.offers_deeper() => {
+                self.save_progress();
+                self.panels.set_modal(Some(Modal::Recap));
             }
             // The editor knows what is to be run.
             Onward::Take if self.is_exercise() => self.emit(Effect::RunEditor),
@@ -83,8 +87,10 @@ impl LessonState {
         let is_busy = self.playback.is_playing()
             || self.playback.is_searching()
             || self.session().needs_recording();
-        // A program that happens to meet the step's checks is no request to go on.
-        let may_arrive = || self.walkthrough.is_playing() || !self.runs_own_program();
+        // A program that happens to meet the step's checks is no request to go on, and letting
+        // the run play is none to go deeper.
+        let may_arrive =
+            || self.walkthrough.is_playing() || !(self.runs_own_program() || self.offers_deeper());
         if !is_busy && self.selection.popover().is_none() && may_arrive() {
             match self.walkthrough.arrive(self.playback.session_unseen()) {
                 Arrival::Waiting => {}
@@ -153,7 +159,7 @@ impl LessonState {
 
     fn announce_step(&mut self) {
         let (steps, index) = (&self.lesson().steps, self.session().step_index());
-        let mut words = format!("Step {} of {}. ", index + 1, steps.len());
+        let mut words = self.content.place(index) + ". ";
         if self.walkthrough.shows_answer(self.session())
             && let Some(before) = steps[..index].last()
             && let Some(right) = before.right()
@@ -166,10 +172,26 @@ impl LessonState {
         self.status.announce(words);
     }
 
+    pub(super) fn save_bookmark(&mut self) {
+        let index = self.session().step_index();
+        let is_own = self.content.is_course_lesson()
+            && self.content.placement() == Placement::Page
+            && !self.is_presenting();
+        // A challenge has no place among the steps.
+        if let Some(step) = self.lesson().steps.get(index)
+            && step.id == self.session().step_id()
+            && std::mem::replace(&mut self.bookmarked, index) != index
+            && is_own
+        {
+            self.emit(Effect::SaveBookmark(&step.id));
+        }
+    }
+
     pub(super) fn save_progress(&mut self) {
         if !self.content.is_course_lesson() {
             return;
         }
+        self.mark_closing_step();
         let steps = self.lesson().steps.iter().map(|step| &step.id);
         let done = steps.filter(|id| self.session().is_done(id));
         let progress = LessonProgress {

@@ -1,11 +1,13 @@
 //! The lesson page's logic, on the real lessons. [`support::Tab`] stands in for the browser.
 
 mod address;
+mod deeper;
 mod ending;
 mod exercises;
 mod faults;
 mod goals;
 mod incidents;
+mod journey;
 mod panels;
 mod presenting;
 mod safeguards;

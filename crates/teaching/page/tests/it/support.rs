@@ -9,8 +9,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{LazyLock, Mutex, PoisonError};
 use std::task::Poll;
 
-use faultline_course::author::Files;
+use faultline_course::author::{Files, Selection};
 use faultline_course::{Course, Engine as _, Recorded, RecordingRequest, Session, compile};
+use faultline_curriculum::roadmap::Roadmap;
 use faultline_page::door::Door;
 use faultline_page::goal::Records;
 use faultline_page::incident::Recorder;
@@ -33,6 +34,8 @@ pub const EXERCISE: &str = "#/31-echo?step=empty";
 pub static FILES: LazyLock<Files> =
     LazyLock::new(|| faultline_lessons::read_folder(&checkout().join("lessons")).unwrap());
 pub static COURSE: LazyLock<Course> = LazyLock::new(|| compile(&FILES).unwrap());
+pub static ROADMAP: LazyLock<Roadmap> =
+    LazyLock::new(|| Selection::new(FILES.clone(), Files::new()).roadmap(&COURSE));
 
 fn checkout() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
@@ -60,6 +63,7 @@ pub fn record(request: &RecordingRequest) -> Recorded {
 pub struct Device {
     storage: RefCell<BTreeMap<String, String>>,
     pub progress: RefCell<Progress>,
+    pub bookmarks: RefCell<String>,
     pub shows_tools: Cell<bool>,
     pub pinned_panel: Cell<Option<Door>>,
     pub vote: RefCell<Option<String>>,

@@ -363,7 +363,7 @@ impl ActiveGoal {
         release_stage(page);
         match self.run_before.take() {
             Some(run) => _ = page.playback.change(|session| session.go_to(&run)),
-            None if self.goal.is_challenge() => page.go_to_step(usize::MAX),
+            None if self.goal.is_challenge() => page.go_to_end(),
             None => page.take_step(Session::take_step),
         }
         page.emit(Effect::Focus(Control::Page));

@@ -20,10 +20,11 @@ use faultline_page::narration::{MainButton, Narration, Preface, Text};
 use faultline_page::opening::{Extras, Opening, first_run};
 use faultline_page::playback::{HasPlayback as _, Tick};
 use faultline_page::{Control, Effect, Environment, LessonState, Message, Notice, Timer, clock};
+use faultline_storage::bookmarks;
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 
-use super::{COURSE, Device, FILES, InstantRecorder, record};
+use super::{COURSE, Device, FILES, InstantRecorder, ROADMAP, record};
 
 const FRAME_MS: u32 = 100;
 /// More than anything in a lesson plays for.
@@ -114,6 +115,7 @@ fn compiled(lesson: &Lesson) -> (Lesson, Extras) {
         questions: closing_questions(&questions_of(&FILES, lesson), false),
         sweeps: sweeps.into_iter().map(|sweep| sweep.step).collect(),
         diagnosis: incident_of(&FILES, lesson).map(|incident| incident.diagnosis),
+        main_part: ROADMAP.main_part(&lesson.slug),
     };
     (shown, extras)
 }
@@ -203,6 +205,12 @@ impl Tab {
                 Effect::WriteAddress(Some(address)) => self.address = address,
                 Effect::SaveProgress(news) => {
                     self.device.add_progress(&self.state.lesson().slug, news);
+                }
+                Effect::SaveBookmark(step) => {
+                    let slug = &self.state.lesson().slug;
+                    self.device
+                        .bookmarks
+                        .replace_with(|text| bookmarks::with_visit(text, slug, step));
                 }
                 Effect::SaveShowsTools(shows) => self.device.shows_tools.set(shows),
                 Effect::SavePinnedPanel(door) => self.device.pinned_panel.set(door),
@@ -360,12 +368,14 @@ impl Tab {
     }
 
     /// Gets to the next step the quickest way: it skips a goal, gives the first answer, has a
-    /// presenter run an exercise's solution, and skips whatever plays.
+    /// presenter run an exercise's solution, goes deeper, and skips whatever plays.
     pub fn go_on(&mut self) -> &mut Self {
         let step = self.step();
         let is_exercise = self.session().current_step().unwrap().by_code;
         if self.state.activity().has_stage() {
             self.send(GoalMessage::Skip);
+        } else if self.state.offers_deeper() {
+            self.press("Enter").send(Press::Deeper);
         } else if is_exercise {
             self.press("f d f");
         } else if matches!(self.narration().button, MainButton::Answers(_)) {

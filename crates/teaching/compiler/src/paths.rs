@@ -1,0 +1,115 @@
+//! The `[[paths]]` of `course.toml`, and the roadmap that is made of them.
+
+use faultline_curriculum::roadmap::{Path, Roadmap, WHOLE_COURSE};
+use faultline_curriculum::{Course, Lesson, text_problem};
+use faultline_parser::folder::COURSE_FILE;
+use faultline_parser::manifest::Text;
+use faultline_parser::{Diagnostics, Source};
+use faultline_run::is_name;
+use serde::Deserialize;
+
+use crate::course_file::{CourseFile, check_slugs};
+use crate::{Selection, deeper};
+
+/// More would be a second catalogue rather than a choice.
+const MAX_PATHS: usize = 7;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PathEntry {
+    id: Text,
+    title: Text,
+    summary: Text,
+    lessons: Vec<Text>,
+}
+
+impl Selection {
+    /// The roadmap of the course that was compiled from this selection.
+    #[doc(hidden)]
+    pub fn roadmap(&self, course: &Course) -> Roadmap {
+        // Our paths would hide the lessons that an instructor has added.
+        let has_own_lessons = self.slugs().iter().any(|slug| !self.is_included(slug));
+        let file = if has_own_lessons {
+            CourseFile::of(&self.files)
+        } else {
+            self.home_file()
+        };
+        let paths = file.paths.into_iter().map(|entry| Path {
+            id: entry.id.into_inner(),
+            title: entry.title.into_inner(),
+            summary: entry.summary.into_inner(),
+            lessons: entry.lessons.into_iter().map(Text::into_inner).collect(),
+        });
+        // Without one of its lessons, a path would not be what its title promises.
+        let is_whole = |path: &Path| {
+            path.lessons
+                .iter()
+                .all(|slug| course.lesson(slug).is_some())
+        };
+        let main_part =
+            |lesson: &Lesson| Some((lesson.slug.clone(), deeper::main_part(&self.files, lesson)?));
+        Roadmap {
+            paths: paths.filter(is_whole).collect(),
+            main_parts: course.lessons.iter().filter_map(main_part).collect(),
+        }
+    }
+}
+
+/// Checks the paths of a course's own file.
+pub(crate) fn check(selection: &Selection, course: &Course, diagnostics: &mut Diagnostics) {
+    let Some((path, text)) = selection.files.get_key_value(COURSE_FILE) else {
+        return;
+    };
+    let (source, paths) = (
+        Source { path, text },
+        CourseFile::of(&selection.files).paths,
+    );
+    let known = selection.known();
+    for (index, path) in paths.iter().enumerate() {
+        check_slugs(&path.lessons, &known, &source, diagnostics);
+        let mut fault = |at: &Text, message: String| diagnostics.add(&source, at.span(), message);
+        if let Some(problem) = path.problem(&paths[..index]) {
+            fault(&path.id, problem);
+        }
+        for (name, text, most) in [("title", &path.title, 60), ("summary", &path.summary, 200)] {
+            if let Some(problem) = text_problem(text.get_ref(), most) {
+                fault(text, format!("a path's {name} {problem}"));
+            }
+        }
+        for (place, name) in path.lessons.iter().enumerate() {
+            let mut later = path.lessons[place + 1..].iter().map(Text::get_ref);
+            if let Some(lesson) = course.lesson(name.get_ref())
+                && let Some(late) = later.find(|slug| lesson.requires.contains(slug))
+            {
+                fault(
+                    name,
+                    format!(
+                        "{:?} must come after its prerequisite {late:?}",
+                        lesson.slug
+                    ),
+                );
+            }
+        }
+    }
+}
+
+impl PathEntry {
+    fn problem(&self, earlier: &[Self]) -> Option<String> {
+        let id = self.id.get_ref();
+        if !(1..=40).contains(&id.len()) || !is_name(id) {
+            Some("a path's id must be 1 to 40 characters from a-z 0-9 - _".to_owned())
+        } else if id == WHOLE_COURSE {
+            Some(format!(
+                "the id {id:?} is reserved for the whole course, which is always offered"
+            ))
+        } else if earlier.iter().any(|other| other.id == self.id) {
+            Some(format!("duplicate path {id:?}"))
+        } else if self.lessons.is_empty() {
+            Some(format!("the path {id:?} needs at least one lesson"))
+        } else if earlier.len() == MAX_PATHS {
+            Some(format!("a course may have at most {MAX_PATHS} paths"))
+        } else {
+            None
+        }
+    }
+}

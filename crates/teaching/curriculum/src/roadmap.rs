@@ -1,0 +1,58 @@
+//! The short ways through a course: its paths, and where a lesson can be left early.
+
+use serde::{Deserialize, Serialize};
+
+use crate::lesson::Lesson;
+
+/// The id that stands for the whole course, which no path may have.
+pub const WHOLE_COURSE: &str = "all";
+
+/// See the [module](self).
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Roadmap {
+    /// The paths, of which a newcomer is on the first.
+    pub paths: Vec<Path>,
+    /// By slug, for the lessons that have a "Go deeper" part.
+    pub main_parts: Vec<(String, MainPart)>,
+}
+
+/// A few lessons for one purpose, from any tracks.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Path {
+    /// What a learner's choice is saved as.
+    pub id: String,
+    /// Its name.
+    pub title: String,
+    /// What it offers, and to whom.
+    pub summary: String,
+    /// Their slugs, in order.
+    pub lessons: Vec<String>,
+}
+
+/// How much of a lesson comes before its "Go deeper" part.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+pub struct MainPart {
+    /// This many of its steps: at least one, but not all.
+    pub steps: usize,
+    /// This many of its closing questions.
+    pub questions: usize,
+}
+
+impl Roadmap {
+    /// None for a lesson without a "Go deeper" part.
+    pub fn main_part(&self, slug: &str) -> Option<MainPart> {
+        let (_, part) = self.main_parts.iter().find(|(one, _)| one == slug)?;
+        Some(*part)
+    }
+
+    /// How many steps it takes to finish a lesson.
+    pub fn main_steps(&self, lesson: &Lesson) -> usize {
+        self.main_part(&lesson.slug)
+            .map_or(lesson.steps.len(), |part| part.steps)
+    }
+
+    /// Those steps' share of the lesson's time.
+    pub fn main_minutes(&self, lesson: &Lesson) -> usize {
+        (lesson.minutes as usize * self.main_steps(lesson)).div_ceil(lesson.steps.len().max(1))
+    }
+}

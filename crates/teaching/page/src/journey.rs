@@ -1,0 +1,180 @@
+//! Where a learner is in the course: on which path, how far in each lesson, and what comes next.
+
+use faultline_curriculum::outline::Outline;
+use faultline_curriculum::roadmap::{Path, Roadmap, WHOLE_COURSE};
+use faultline_curriculum::{Course, Lesson, Step};
+use faultline_sharing::Address;
+use faultline_storage::bookmarks;
+use faultline_storage::progress::{LessonProgress, Progress};
+use faultline_systems::text::pluralise;
+
+/// The course, and what the device knows of the learner.
+pub struct Journey<'a> {
+    /// The lessons, with or without their prose.
+    pub course: &'static Course,
+    /// Its paths, and the lessons' main parts.
+    pub roadmap: &'static Roadmap,
+    /// The steps that are done.
+    pub progress: &'a Progress,
+    /// The stored [`bookmarks`].
+    pub bookmarks: String,
+    /// The id of the path that the learner chose; empty if they have not.
+    pub choice: String,
+}
+
+/// How many of a lesson's first `main` steps count as done, which is all once it is finished.
+///
+/// Saved progress may be from before steps were added or moved, so gaps are allowed. The closing
+/// step alone is not enough, because it may once have stood earlier.
+pub(crate) fn main_steps_done(progress: &LessonProgress, lesson: &Lesson, main: usize) -> usize {
+    let steps = &lesson.steps[..main];
+    let is_done = |step: &Step| progress.is_done(&step.id);
+    let has_closed = steps.iter().rev().take(2).all(is_done)
+        && steps.iter().filter(|step| step.by_code).all(is_done);
+    match has_closed || lesson.steps.last().is_some_and(is_done) {
+        true => main,
+        false => steps.iter().filter(|step| is_done(step)).count(),
+    }
+}
+
+impl Journey<'_> {
+    /// How many of the steps that it takes to finish a lesson are done, and how many there are.
+    pub fn steps_done(&self, lesson: &Lesson) -> (usize, usize) {
+        let main = self.roadmap.main_steps(lesson);
+        (
+            main_steps_done(&self.progress.of(&lesson.slug), lesson, main),
+            main,
+        )
+    }
+
+    /// Whether a lesson's main part is done.
+    pub fn is_finished(&self, lesson: &Lesson) -> bool {
+        let (done, all) = self.steps_done(lesson);
+        done == all
+    }
+
+    /// Whether the learner has done any step of a lesson, or gone to one.
+    pub fn is_begun(&self, lesson: &Lesson) -> bool {
+        !self.progress.of(&lesson.slug).done.is_empty() || self.bookmark(lesson).is_some()
+    }
+
+    /// The path that the learner is on; none for the whole course. Until they choose, it is the
+    /// first that has all their work, so that none of it is out of sight.
+    pub fn path(&self) -> Option<&'static Path> {
+        if self.choice == WHOLE_COURSE {
+            return None;
+        }
+        let paths = &self.roadmap.paths;
+        let has_all_work = |path: &&Path| {
+            let mut begun = self
+                .course
+                .lessons
+                .iter()
+                .filter(|lesson| self.is_begun(lesson));
+            begun.all(|lesson| path.lessons.contains(&lesson.slug))
+        };
+        let chosen = paths.iter().find(|path| path.id == self.choice);
+        chosen.or_else(|| paths.iter().find(has_all_work))
+    }
+
+    /// That path, if a lesson is on it.
+    pub fn path_through(&self, lesson: &Lesson) -> Option<&'static Path> {
+        self.path()
+            .filter(|path| path.lessons.contains(&lesson.slug))
+    }
+
+    /// The lessons of a path or of the whole course, in order.
+    pub fn lessons(&self, path: Option<&Path>) -> Vec<&'static Lesson> {
+        match path {
+            Some(path) => path
+                .lessons
+                .iter()
+                .filter_map(|slug| self.course.lesson(slug))
+                .collect(),
+            None => self.course.syllabus().collect(),
+        }
+    }
+
+    /// What follows a lesson on the learner's path or, if it is not on that, in the course.
+    pub fn following(&self, lesson: &Lesson) -> Option<&'static Lesson> {
+        let lessons = self.lessons(self.path_through(lesson)).into_iter();
+        lessons.skip_while(|one| one.slug != lesson.slug).nth(1)
+    }
+
+    /// The lesson of a path to take next: one that was begun, or else the first that was not.
+    pub fn next_on(&self, path: &Path) -> Option<&'static Lesson> {
+        let interrupted = self
+            .interrupted()
+            .filter(|one| path.lessons.contains(&one.slug));
+        let open = self
+            .lessons(Some(path))
+            .into_iter()
+            .filter(|one| !self.is_finished(one));
+        interrupted.or_else(|| open.min_by_key(|one| !self.is_begun(one)))
+    }
+
+    /// Where *Continue* leads; none once every lesson is finished.
+    pub fn next(&self, outline: &Outline) -> Option<&'static Lesson> {
+        let steps_done = |lesson: &Lesson| match self.is_finished(lesson) {
+            true => lesson.steps.len(),
+            false => self.steps_done(lesson).0,
+        };
+        self.interrupted()
+            .or_else(|| self.next_on(self.path()?))
+            .or_else(|| outline.next(self.course, &steps_done))
+    }
+
+    /// The address at which to take a lesson up.
+    pub fn resume(&self, lesson: &Lesson) -> String {
+        let progress = self.progress.of(&lesson.slug);
+        let before_end = &lesson.steps[..self.roadmap.main_steps(lesson).saturating_sub(1)];
+        let furthest = before_end
+            .iter()
+            .rposition(|step| progress.is_done(&step.id));
+        let step = self.open_bookmark(lesson).or_else(|| {
+            furthest
+                .filter(|_| !self.is_finished(lesson))
+                .map(|index| index + 1)
+        });
+        match step {
+            None | Some(0) => Address::lesson(&lesson.slug).to_string(),
+            Some(index) => Address::of_step(&lesson.slug, &lesson.steps[index].id),
+        }
+    }
+
+    /// How long it takes to finish some lessons, in round terms.
+    pub fn duration(&self, lessons: &[&Lesson]) -> String {
+        let minutes: usize = lessons
+            .iter()
+            .map(|one| self.roadmap.main_minutes(one))
+            .sum();
+        let half_hours = (minutes + 15) / 30;
+        match minutes {
+            ..56 => format!("{} min", minutes.next_multiple_of(5)),
+            56..300 if half_hours % 2 == 1 => format!("{}\u{bd} hours", half_hours / 2),
+            _ => pluralise((minutes + 30) / 60, "hour"),
+        }
+    }
+
+    /// The latest lesson, if the learner left it in the middle.
+    fn interrupted(&self) -> Option<&'static Lesson> {
+        let latest =
+            bookmarks::read(&self.bookmarks).find_map(|(slug, _)| self.course.lesson(slug));
+        latest.filter(|lesson| self.open_bookmark(lesson).is_some())
+    }
+
+    fn bookmark(&self, lesson: &Lesson) -> Option<usize> {
+        let (_, id) = bookmarks::read(&self.bookmarks).find(|(slug, _)| *slug == lesson.slug)?;
+        lesson.steps.iter().position(|step| step.id == id)
+    }
+
+    /// The bookmark, unless it is in a part of the lesson that is finished.
+    fn open_bookmark(&self, lesson: &Lesson) -> Option<usize> {
+        let (index, all) = (self.bookmark(lesson)?, lesson.steps.len());
+        let is_over = match index < self.roadmap.main_steps(lesson) {
+            true => self.is_finished(lesson),
+            false => self.progress.of(&lesson.slug).steps_done(lesson) == all,
+        };
+        (!is_over).then_some(index)
+    }
+}

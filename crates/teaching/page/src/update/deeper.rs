@@ -1,0 +1,40 @@
+//! The end of a lesson's main part, and the way from there into its optional steps.
+
+use faultline_session::Session;
+
+use crate::{Control, Effect, LessonState};
+
+impl LessonState {
+    /// Whether the current step closes the main part, and optional steps follow.
+    pub fn offers_deeper(&self) -> bool {
+        self.content.deeper_start() == Some(self.session().step_index() + 1)
+    }
+
+    /// Does what the closing step's button would do in a lesson that had no such break.
+    pub(super) fn go_deeper(&mut self) {
+        if self.offers_deeper() && !self.walkthrough.is_playing() {
+            self.panels.set_modal(None);
+            self.take_step(Session::take_step);
+            self.emit(Effect::Focus(Control::Page));
+        }
+    }
+
+    /// Goes to the end of the main part, or of the optional one if the learner has been there.
+    pub(crate) fn go_to_end(&mut self) {
+        let last = self.lesson().steps.last();
+        let has_seen_all = last.is_some_and(|step| self.session().is_done(&step.id));
+        let start = self.content.deeper_start().filter(|_| !has_seen_all);
+        self.go_to_step(start.map_or(usize::MAX, |start| start - 1));
+    }
+
+    /// Like the last step, the closing one has nothing to do, so it is done once it is reached.
+    pub(super) fn mark_closing_step(&mut self) {
+        let (steps, index) = (&self.lesson().steps, self.session().step_index());
+        let before = steps[..index].last();
+        if self.offers_deeper() && before.is_none_or(|step| self.session().is_done(&step.id)) {
+            self.playback
+                .session_unseen()
+                .mark_done([&*steps[index].id]);
+        }
+    }
+}

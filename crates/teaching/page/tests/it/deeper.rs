@@ -1,0 +1,59 @@
+//! A lesson's main part, and the optional steps after its recap.
+
+use faultline_page::keys::Press;
+use faultline_page::state::{Modal, Slide};
+
+use crate::support::{Tab, assert_says};
+
+const CLOSING: &str = "#/09-bully?step=same-silence";
+
+#[test]
+fn the_main_part_ends_in_the_recap_from_which_one_can_go_deeper() {
+    let mut tab = Tab::open("#/09-bully?step=two-leaders");
+    let (closing, all) = (tab.step() + 1, tab.state.lesson().steps.len());
+    assert_eq!(tab.send(Press::Deeper).rest().step(), closing - 1);
+    assert_says(
+        tab.go_on().announcement(),
+        &format!("Step {closing} of {closing}."),
+    );
+    assert_eq!(tab.button(), "Check yourself");
+    assert_eq!(tab.state.step_list().deeper_start, Some(closing));
+
+    tab.press("End").rest().press("Enter").rest();
+    assert_eq!(
+        (tab.step(), tab.state.panels().modal()),
+        (closing, Some(Modal::Recap))
+    );
+    tab.send(Press::Deeper).rest();
+    assert_says(
+        tab.announcement(),
+        &format!("Step {} of {all}.", closing + 1),
+    );
+    assert_eq!(tab.state.panels().modal(), None);
+    assert_eq!(tab.moment(), Tab::open("#/09-bully?step=back").moment());
+}
+
+#[test]
+fn an_embedded_stage_has_no_recap_half_way() {
+    assert!(Tab::open(CLOSING).state.offers_deeper());
+    assert!(!Tab::open(&format!("{CLOSING}&embed")).state.offers_deeper());
+}
+
+#[test]
+fn a_remote_leads_through_both_parts_and_asks_each_question_after_its_own() {
+    let mut tab = Tab::present(CLOSING);
+    let mut seen = Vec::new();
+    for _ in 0..40 {
+        let cue = tab.press("PageDown").rest().state.cue(true);
+        match (tab.state.slide(), cue.onward) {
+            (Some(Slide::Recap { .. }), Some((button, _))) => seen.push(button),
+            (Some(_), _) => seen.push(cue.place),
+            (None, _) => seen.push("steps".to_owned()),
+        }
+    }
+    seen.dedup();
+    assert_eq!(
+        seen.join(", "),
+        "Question 1 of 2, Question 2 of 2, Go deeper, steps, Question 3 of 3, Recap"
+    );
+}

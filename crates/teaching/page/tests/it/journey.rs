@@ -1,0 +1,137 @@
+//! Paths, finished lessons, and where *Continue* leads.
+
+use faultline_course::Lesson;
+use faultline_course::outline::Outline;
+use faultline_page::intent::Intent;
+use faultline_page::journey::Journey;
+use faultline_storage::progress::Progress;
+
+use crate::support::{BULLY, COURSE, ROADMAP, Tab, pinned};
+
+fn journey<'a>(progress: &'a Progress, choice: &str) -> Journey<'a> {
+    Journey {
+        course: &COURSE,
+        roadmap: &ROADMAP,
+        progress,
+        bookmarks: String::new(),
+        choice: choice.to_owned(),
+    }
+}
+
+fn lesson(slug: &str) -> &'static Lesson {
+    COURSE.lesson(slug).unwrap()
+}
+
+fn continues_at(tab: &Tab) -> String {
+    let progress = tab.device.progress.borrow();
+    let journey = Journey {
+        bookmarks: tab.device.bookmarks.borrow().clone(),
+        ..journey(&progress, "")
+    };
+    journey.resume(journey.next(&Outline::default()).unwrap())
+}
+
+#[test]
+fn continue_returns_to_a_step_that_was_only_jumped_to() {
+    let mut tab = Tab::open(BULLY);
+    assert_eq!(continues_at(&tab), "#/01-nodes");
+    tab.send(Intent::Step(4)).rest();
+    let there = format!("{BULLY}?step={}", tab.session().step_id());
+    assert_eq!(continues_at(&tab), there);
+    // Neither a glance at the start nor a lecture moves the bookmark.
+    assert_eq!(
+        continues_at(tab.visit(BULLY).press("f").send(Intent::Step(1))),
+        there
+    );
+    let other = "#/05-sharding?step=four";
+    assert_eq!(continues_at(&tab.visit(other)), other);
+}
+
+#[test]
+fn continue_leaves_a_lesson_after_its_main_part_unless_the_learner_went_deeper() {
+    let closing = "#/09-bully?step=same-silence";
+    assert_eq!(continues_at(Tab::open(closing).press("Enter")), closing);
+    let mut tab = Tab::open("#/09-bully?step=two-leaders");
+    assert_eq!(continues_at(tab.go_on()), "#/01-nodes");
+    assert_eq!(continues_at(tab.go_on()), "#/09-bully?step=back");
+    assert_eq!(continues_at(tab.go_on().go_on()), "#/01-nodes");
+}
+
+#[test]
+fn the_next_lesson_is_on_the_learners_path() {
+    let progress = Progress::default();
+    for (choice, slug, next) in [
+        ("", "05-sharding", Some(6)),
+        ("all", "05-sharding", Some(13)),
+        ("on-call", "05-sharding", Some(13)),
+        ("write-the-code", "01-nodes", Some(28)),
+        ("withdrawn", "01-nodes", Some(2)),
+        ("key-ideas", "10-breaker", None),
+    ] {
+        let following = journey(&progress, choice).following(lesson(slug));
+        assert_eq!(following.map(|one| one.number), next, "{choice} {slug}");
+    }
+}
+
+#[test]
+fn a_learner_who_has_not_chosen_sees_all_their_work() {
+    for (stored, path) in [
+        ("", Some("key-ideas")),
+        ("31-echo silent", Some("write-the-code")),
+        ("31-echo silent\n09-bully pings", None),
+    ] {
+        let progress = Progress::parse(stored).unwrap();
+        assert_eq!(journey(&progress, "").path().map(|one| &*one.id), path);
+    }
+}
+
+#[test]
+fn times_are_rounded() {
+    let progress = Progress::default();
+    for (minutes, words) in [
+        (12, "15 min"),
+        (58, "1 hour"),
+        (80, "1½ hours"),
+        (110, "2 hours"),
+        (1_110, "19 hours"),
+    ] {
+        let lesson = Lesson {
+            minutes,
+            ..lesson("31-echo").clone()
+        };
+        assert_eq!(journey(&progress, "").duration(&[&lesson]), words);
+    }
+}
+
+/// For every point at which a learner could have stopped in an earlier release.
+#[test]
+fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
+    let releases =
+        ["1386b63", "84052046", "d0ac6bed"].map(|one| pinned(&format!("{one}/steps.txt")));
+    for line in releases.iter().flat_map(|text| text.lines()) {
+        let words: Vec<_> = line
+            .split(' ')
+            .filter_map(|word| word.split('=').next())
+            .collect();
+        let lesson = lesson(words[0]);
+        let main = &lesson.steps[..ROADMAP.main_steps(lesson)];
+        for count in 2..=words.len() {
+            let (done, left) = words.split_at(count);
+            let progress = Progress::parse(&done.join(" ")).unwrap();
+            let journey = journey(&progress, "");
+            if journey.is_finished(lesson) {
+                assert!(
+                    main.iter().all(|step| !left.contains(&&*step.id)),
+                    "{progress}"
+                );
+            } else {
+                let address = journey.resume(lesson);
+                let id = address.split_once('=').map_or(&*main[0].id, |(_, id)| id);
+                assert!(
+                    !left.is_empty() && main.iter().any(|step| step.id == id),
+                    "{progress}"
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The choice between the paths and the whole course, and the lessons of the chosen path.
+
+use faultline_curriculum::roadmap::{Path, WHOLE_COURSE};
+use faultline_systems::text::pluralise;
+use yew::prelude::*;
+
+use super::catalogue::Props;
+use super::tile::tile;
+use crate::app::el::{El, el};
+use crate::app::journey::Journey;
+use crate::content::LessonRef;
+
+/// A card for each path and one for the whole course; nothing if there is no choice.
+pub fn cards(journey: &Journey, on_choose: &Callback<&'static str>) -> Option<El> {
+    let (paths, current) = (&journey.roadmap.paths, journey.path());
+    let cards = paths.iter().map(Some).chain([None]);
+    let cards =
+        cards.map(|path| card(journey, path, on_choose).state("aria-pressed", path == current));
+    (!paths.is_empty()).then(|| {
+        el("div")
+            .class("paths")
+            .set("role", "group")
+            .set("aria-label", "Paths")
+            .children(cards)
+    })
+}
+
+fn card(journey: &Journey, path: Option<&'static Path>, on_choose: &Callback<&'static str>) -> El {
+    let (id, title, summary) = match path {
+        Some(path) => (&*path.id, &*path.title, &*path.summary),
+        None => (
+            WHOLE_COURSE,
+            "The whole course",
+            "Every lesson, arranged by topic. Take them in order, or pick what you need.",
+        ),
+    };
+    let lessons = journey.lessons(path);
+    let finished = lessons
+        .iter()
+        .filter(|lesson| journey.is_finished(lesson))
+        .count();
+    let count = match finished {
+        0 => pluralise(lessons.len(), "lesson"),
+        _ => format!("{finished} of {} done", lessons.len()),
+    };
+    let circle = el("i").set("aria-hidden", "true").set(
+        "style",
+        format!("--done:{}%", 100 * finished / lessons.len().max(1)),
+    );
+    let facts = format!("{count} \u{b7} about {}", journey.duration(&lessons));
+    el("button")
+        .set("type", "button")
+        .id(format!("path-{id}"))
+        .on_click(on_choose.reform(move |_| id))
+        .child(el("b").text(title))
+        .child(el("span").text(summary))
+        .child(el("small").child(circle).text(facts))
+}
+
+/// A path's lessons in order, and the way into the next of them.
+pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
+    let (lessons, next) = (journey.lessons(Some(path)), journey.next_on(path));
+    let is_begun = lessons.iter().any(|lesson| journey.is_begun(lesson));
+    let way_in = match next {
+        Some(lesson) => el("a")
+            .class("btn")
+            .id("follow-path")
+            .set("href", journey.resume(lesson))
+            .text(if is_begun {
+                "Continue"
+            } else {
+                "Start this path"
+            }),
+        None => el("p").text("You have finished this path."),
+    };
+    let tiles = lessons.into_iter().map(LessonRef).map(|lesson| {
+        let is_next = next.map(LessonRef) == Some(lesson);
+        tile(&props.site, &props.review, lesson, is_next, Some(path))
+    });
+    el("section")
+        .class("track path")
+        .child(
+            el("div")
+                .child(el("h2").text(path.title.as_str()))
+                .child(way_in),
+        )
+        .child(el("ul").children(tiles))
+}

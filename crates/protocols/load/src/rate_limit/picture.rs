@@ -83,7 +83,10 @@ fn headline(run: &Scene<RateLimit>) -> Block {
         .max_by_key(|([sent, ..], _)| *sent)
         .unwrap_or_default();
     let [sent, allowed, rejected] = [sent, allowed, rejected].map(grouped);
-    figure(allowed).and(format!("of {sent} passed, {rejected} rejected\n({who})"))
+    figure(allowed)
+        .and(format!("of the {}'s {sent} passed,\n", who.to_lowercase()))
+        .and(format!("{rejected} rejected"))
+        .strong()
 }
 
 /// The recent moments, of equal length, the last of which is now: when the first begins and how long
@@ -155,7 +158,7 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
             let low = others.is_empty().then(|| outcomes(run, NodeId(last)));
             either([if_tall(charts)].into_iter().chain(low))
         }
-        Key::Address => column(clients(run).map(|(_, id)| outcomes(run, id))),
+        Key::Address => column(clients(run).map(|(_, id)| outcomes(run, id).boxed())),
     };
     Picture::new(either([form, column(clients(run).map(totals)).gap(0.3)]))
 }

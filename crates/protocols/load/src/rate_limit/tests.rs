@@ -145,6 +145,9 @@ fn the_chart_shows_a_double_burst_only_at_a_fixed_window() {
 fn the_results_of_a_shared_limit_are_about_the_good_user() {
     let lab = run("key=address arrivals=poisson", "", "20s");
     let [good, bad] = numbers(&lab, ["client.good.rejected", "client.bad.rejected"]);
-    testing::expect_said(&lab, &[&format!("{good} rejected (Good user)")]);
+    testing::expect_said(
+        &lab,
+        &["of the good user's", &format!("passed, {good} rejected")],
+    );
     assert!(on_a_phone(&lab, 1).contains(&format!("{bad} rejected")));
 }

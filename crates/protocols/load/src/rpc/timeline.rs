@@ -9,6 +9,7 @@ use faultline_view::picture::*;
 use super::picture::{colour, is_duplicate};
 use super::process::{Line as Happened, Order, SERVER, Semantics};
 use super::{Letter, Rpc};
+use crate::charts::if_tall;
 
 const CLIENT: NodeId = NodeId(1);
 /// How many timeouts of the past are shown.
@@ -21,7 +22,6 @@ const LANES: [NodeId; 2] = [CLIENT, SERVER];
 fn lane(node: NodeId) -> usize {
     usize::from(node == SERVER)
 }
-use crate::charts::if_tall;
 
 /// The client's lane above the server's, with the messages between them; beneath, the list.
 pub(super) fn picture(run: &Scene<Rpc>) -> Picture {

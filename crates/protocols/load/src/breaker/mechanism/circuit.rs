@@ -166,7 +166,9 @@ impl Circuit {
                 (end.x - exit.x - 6.0).max(0.0),
             );
         }
-        self.latest(start.moved(unit * 0.2, 0.0), entry, pen);
+        let is_direct = breaker.is_none() && !is_cut;
+        let reach = if is_direct { end } else { entry };
+        self.latest(start.moved(unit * 0.2, 0.0), reach, pen);
 
         // The breaker is part of the client, so the network begins behind it.
         (drawn.links, drawn.sides) = Default::default();
@@ -213,6 +215,12 @@ impl Circuit {
                 (0.62 * unit, way.min(2.6 * unit)),
                 (Tone::Muted, true),
             );
+        } else if let Latest::Over(End::Replied(_)) = latest {
+            let (near, far) = (start.moved(0.5 * unit, 0.0), entry.moved(-0.5 * unit, 0.0));
+            for (ends, side, tone) in [([near, far], -1.0, REQUEST), ([far, near], 1.0, tone)] {
+                let ends = ends.map(|end| end.moved(0.0, side * lane));
+                pen.arrow(&ends, Stroke::new(tone, unit * 0.14));
+            }
         } else if let Latest::Over(end) = latest {
             pen.badge(middle, 0.62 * unit, look(end).0, tone);
         }

@@ -6,8 +6,15 @@ const GESTURES: [&str; 4] = ["click", "press", "drag", "tap"];
 const LEADS: [&str; 9] = [
     "and", "or", "then", "now", "so", "can", "may", "also", "please",
 ];
-/// The lesson page's panels.
-const PANELS: [&str; 5] = ["Code it", "Break it", "Change it", "Type it", "Look inside"];
+/// The lesson page's panels, and the button that shows them.
+const PANELS: [&str; 6] = [
+    "Explore this run",
+    "Code it",
+    "Break it",
+    "Change it",
+    "Type it",
+    "Look inside",
+];
 /// Words that usually, but not always, speak of the lesson page.
 const SUSPECTS: [&str; 23] = [
     "clicked",

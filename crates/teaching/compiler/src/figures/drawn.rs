@@ -43,8 +43,7 @@ impl DrawnCheck {
                 continue;
             };
             let similar = laptop.iter().find(|one| {
-                (one.unit == Unit::None) == (number.unit == Unit::None)
-                    && (number.quotes(one) || one.quotes(&number))
+                (one.unit == Unit::None) == (number.unit == Unit::None) && number.quotes(one)
             });
             let advice = match similar.filter(|_| !number.is_among(&laptop)) {
                 Some(one) => format!(

@@ -104,7 +104,7 @@ impl Diagram for Bullying {
         }
         let (banner, mut area) = area.split_top(2.0 * unit);
         self.banner(banner, pen);
-        if area.height >= 21.0 * unit {
+        if area.height >= 22.0 * unit {
             let (rest, row) = area.split_bottom(1.5 * unit);
             legend(row, pen);
             area = rest;

@@ -251,7 +251,13 @@ fn client(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
 }
 
 fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
-    let (version, is_new) = (run.disk(id).held.version, is_new(run, id));
+    let (settings, version) = (run.config(), run.disk(id).held.version);
+    // Between Alice and Bob nothing says "pending", so only the colour sets such a write apart.
+    let is_overtaken = settings.bob().is_some()
+        && settings
+            .nodes()
+            .any(|other| run.disk(other).held.version > version);
+    let is_new = is_new(run, id) && !is_overtaken;
     let label = match version {
         0 => "–".to_owned(),
         _ => format!("v{version}"),

@@ -8,7 +8,7 @@ use faultline_view::mechanism::Pen;
 use super::{Spread, UPDATE};
 
 /// The least and the greatest width of a column, in units.
-const PITCH: (f32, f32) = (2.6, 4.5);
+const PITCH: (f32, f32) = (2.9, 9.0);
 
 /// Shows as many of the latest rounds as fit.
 pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {

@@ -8,6 +8,7 @@ use faultline_view::{Label, NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
 use super::replicas::enclose;
 use super::{Operations, Quorums, RULE};
+use crate::quorum::process::CLIENT;
 
 /// The height of a line of text above or below the cluster, in units.
 const ROW: f32 = 1.5;
@@ -58,42 +59,42 @@ impl Seats {
         }
     }
 
-    /// Names the two quorums, and a replica that they share.
+    /// Names the two quorums, and a replica that they share or that a read has added.
     fn tags(&self, quorums: &Quorums, pen: &mut Pen) {
         let Quorums { write, read, .. } = quorums;
-        let shared = write.survivors.iter().find(|id| quorums.is_in_both(**id));
-        let written = match write.is_written_back {
-            true => "Written back",
-            false => "Write quorum",
-        };
-        for (id, of, words, tone, side) in [
-            (
-                shared.filter(|_| read.is_quorum),
-                write,
-                "in both",
-                Tone::Ink,
-                Side::Left,
-            ),
-            (
-                write.survivors.first(),
-                write,
-                written,
-                write.tone,
-                Side::Right,
-            ),
-            (
-                read.survivors.last(),
-                read,
-                "Read quorum",
-                read.tone,
-                Side::Left,
-            ),
-        ] {
-            if let Some(id) = id.filter(|_| of.is_quorum) {
+        let mut tag = |id: Option<&NodeId>, words: &'static str, tone, side| {
+            if let Some(id) = id {
                 let tag = Callout::new(self.around(*id), side).line(words, pen.body(tone).bold());
                 pen.callout(tag.optional(true));
             }
+        };
+        let [written, heard] = [write, read].map(|one| match one.is_quorum {
+            true => one.survivors.as_slice(),
+            false => &[],
+        });
+        if write.is_written_back {
+            let has_acked = |id: NodeId| {
+                quorums
+                    .exchanges
+                    .iter()
+                    .any(|one| (one.from, one.to) == (id, CLIENT))
+            };
+            let added = written.iter().find(|id| !has_acked(**id));
+            tag(added, "Written back", write.tone, Side::Left);
+        } else if written == heard {
+            return tag(written.first(), "Both quorums", Tone::Ink, Side::Right);
+        } else {
+            let shared = written.iter().find(|id| heard.contains(id));
+            tag(shared, "in both", Tone::Ink, Side::Left);
         }
+        tag(written.first(), "Write quorum", write.tone, Side::Right);
+        let only_read = heard.iter().rfind(|id| !written.contains(id));
+        tag(
+            only_read.or(heard.last()),
+            "Read quorum",
+            read.tone,
+            Side::Left,
+        );
     }
 }
 

@@ -324,7 +324,7 @@ def summary(cluster: Cluster) -> list[object]:
     share = f"{len(gone)} of {done}" if done else 0
     figure = Figure(share, "writes lost", "bad" if gone else None, note)
     if STAMPS != "local" and GAP >= POLL:  # There is more NTP than writing.
-        return [figure, *exchanges(cluster)]
+        return [figure, *exchanges(cluster)] if done else exchanges(cluster)
     return [figure, stamps(cluster)]
 
 
@@ -382,12 +382,13 @@ def replicas(cluster: Cluster) -> list[object]:
         rows.append(row)
     if STAMPS == "local":
         headings = ["", "keeps", "discarded"]
-        title = "The higher timestamp wins"
+        title = "What the replicas store"
         caption = "value @ timestamp"
     else:
         headings = ["", "keeps", "offset", "estimate"]
         title = "What the replicas know"
-        caption = "The dashed line is the true time."
+        has_estimate = cluster.count("ntp") > 0
+        caption = "The dashed line is the true time." if has_estimate else ""
     return [Table(headings, rows, title=title, caption=caption)]
 
 

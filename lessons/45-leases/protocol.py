@@ -229,7 +229,7 @@ def timeline(cluster: Cluster, file: list[str]) -> Timeline:
     caption = "A bar says how a turn ended. Arrows are writes."
     if EXPIRES:
         caption += f" The lock expires after {LEASE:g} s unless renewed."
-    lanes = ["Client A", "Client B", "File"]
+    lanes = ["Client A", "Client B", "Store"]
     lines = Timeline(lanes, 16, title="Turns with the lock", caption=caption)
     changes = cluster.events("lease", "free", by=Lock, last=30)
     for e, end in zip(changes, [*changes[1:], None], strict=False):
@@ -240,14 +240,14 @@ def timeline(cluster: Cluster, file: list[str]) -> Timeline:
             lines.span(*span, text, COLOURS[e.holder])
     for e in cluster.received("write", by=Store, recent=16):
         lane = f"Client {e.src}"
-        lines.arrow(lane, e.cause.time, "File", e.time, COLOURS[e.src])
+        lines.arrow(lane, e.cause.time, "Store", e.time, COLOURS[e.src])
     for e in cluster.events("write", by=Store, recent=16):
         if e.entry in file:
-            lines.mark("File", e.time, "saved", COLOURS[e.entry[0]])
+            lines.mark("Store", e.time, "saved", COLOURS[e.entry[0]])
         else:
-            lines.mark("File", e.time, "erased", "bad")
+            lines.mark("Store", e.time, "erased", "bad")
     for e in cluster.sent("reject", recent=16):
-        lines.mark("File", e.time, "rejected", "bad", solid=False)
+        lines.mark("Store", e.time, "rejected", "bad", solid=False)
     return lines
 
 

@@ -494,7 +494,9 @@ def lost_attempts(cluster: Cluster) -> set[int]:
 @stage
 def progress(cluster: Cluster) -> list[object]:
     found = ", ".join(f"{word} {n}" for word, n in counts(cluster).items())
-    return [f"Output: {found or 'nothing yet'}", task_bars(cluster)]
+    seconds = job_time(cluster)
+    label = f"Done in {seconds:.1f} s" if seconds else "Output"
+    return [f"{label}: {found or 'nothing yet'}", task_bars(cluster)]
 
 
 @stage

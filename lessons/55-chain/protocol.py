@@ -538,10 +538,12 @@ def summary(cluster: Cluster) -> list[object]:
         ["Writer", *Server.names, "Reader"],
         length=6,
         title="The path of each request",
-        caption="Each arrow is one hop. Acks are left out.",
+        caption="Each arrow is one hop. Acks are dashed.",
     )
     for m in cluster.received("write", "update", "write_ok", "state", last=24):
         lines.arrow(m.src, m.cause.time, m.dest, m.time, "blue")
+    for m in cluster.received("ack", last=8):
+        lines.arrow(m.src, m.cause.time, m.dest, m.time, "grey", solid=False)
     for m in cluster.received("read", "read_ok", "ask", "ask_ok", last=16):
         lines.arrow(m.src, m.cause.time, m.dest, m.time, "green")
     for op in history(cluster).answered[-24:]:
@@ -554,9 +556,11 @@ def summary(cluster: Cluster) -> list[object]:
             lines.mark("Writer", op["end"], text, "blue")
     for e in cluster.events("timeout", recent=6):
         lines.mark(e.node, e.time, "timeout", "grey", solid=False)
-    if seconds := write_latency(cluster):
-        return [Figure(f"{seconds:.1f} s", "for the latest write"), lines]
-    return [Figure(0, "writes acknowledged so far"), lines]
+    if answered := history(cluster).answered:
+        op = answered[-1]
+        took = f"{op['end'] - op['start']:.1f} s"
+        return [Figure(took, f"for the latest {op['op']}"), lines]
+    return [Figure(0, "requests answered so far"), lines]
 
 
 @narration

@@ -221,7 +221,7 @@ def customers(cluster: Cluster) -> list[object]:
 def blast_radius(cluster: Cluster) -> list[object]:
     count, total = cut_off(cluster), len(CUSTOMERS)
     chart = Chart("Customers", length=14, faults=False)
-    chart.line("Still served", total - count, "blue", filled=True)
+    chart.line("Cut off", count, "bad", filled=True)
     chart.line("On one worker", on_last_worker(cluster), "orange")
     colour = "bad" if count else None
     return [Figure(f"{count} of {total}", "customers cut off", colour), chart]

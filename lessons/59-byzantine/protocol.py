@@ -239,8 +239,8 @@ def style(cluster: Cluster, msg: Event) -> Style:
     return Style(msg.value, COLOURS[msg.value])
 
 
-def testimony(cluster: Cluster, speaker: str, to: str) -> Tile | None:
-    """What one general has told another; dashed until it has arrived."""
+def testimony(cluster: Cluster, speaker: str, to: str) -> Tile | Text | None:
+    """What one general has told another; in brackets until it has arrived."""
     if speaker == to:
         return None
     listener = vars(cluster[to])
@@ -256,7 +256,8 @@ def testimony(cluster: Cluster, speaker: str, to: str) -> Tile | None:
         heard = getattr(cluster[speaker], "heard", {})
         draft = ORDER if speaker == COMMANDER else heard.get(COMMANDER, "")
     value = said[-1].value if said else script.get(to, draft)
-    return Tile(value, COLOURS.get(value), solid=False)
+    # A dashed box would look like something that a goal lets you click.
+    return Text(f"({value})", COLOURS[value]) if value else Text("…", "grey")
 
 
 @stage
@@ -277,7 +278,7 @@ def who_said_what(cluster: Cluster) -> list[object]:
     caption = "Each lieutenant sees only its own column."
     rows.append(["Decision", *verdicts])
     legend = Legend(
-        {"attack": "blue", "retreat": "purple"}, note="Dashed: not yet heard."
+        {"attack": "blue", "retreat": "purple"}, note="Brackets: not yet heard."
     )
     return [
         legend,

@@ -302,11 +302,11 @@ def exchanges(cluster: Cluster) -> list:
             lines.span(lane[e.node], start, end, "waits", solid=False)
         look = (f"x = {x} lost", "bad") if x in gone else (f"x = {x}", "blue")
         lines.mark(lane[e.node], end, *look)
-    rows = [
-        [e.node, *e.t, f"{abs(e.now - e.time):.1f} s"]
-        for e in cluster.events("ntp", last=2)
-    ]
-    headings = ["Replica", "t1", "t2", "t3", "t4", "Error"]
+    rows = []
+    for e in cluster.events("ntp", last=2):
+        offset = f"{round(e.now - e.t[3], 1) or 0:.1f} s".replace("-", "−")
+        rows.append([e.node, *e.t, offset, f"{abs(e.now - e.time):.1f} s"])
+    headings = ["", "t1", "t2", "t3", "t4", "Offset", "Error"]
     caption = "The request is timed from t1 to t2, the reply from t3 to t4."
     return [lines, Table(headings, rows, caption=caption) if rows else None]
 

@@ -222,7 +222,7 @@ def blast_radius(cluster: Cluster) -> list[object]:
     count, total = cut_off(cluster), len(CUSTOMERS)
     chart = Chart("Customers", length=14, faults=False)
     chart.line("Cut off", count, "bad", filled=True)
-    chart.line("On one worker", on_last_worker(cluster), "orange")
+    chart.line("On one worker", on_last_worker(cluster), "grey")
     colour = "bad" if count else None
     return [Figure(f"{count} of {total}", "customers cut off", colour), chart]
 

@@ -47,10 +47,8 @@ fn headline(run: &Scene<Registry>) -> Block {
     let system = &run.system;
     if system.expected.total(run.now()) > 0.0 {
         let count = grouped(system.expired_running.into());
-        let words = "false positives: entries of\nrunning nodes that expired";
-        let brief = text(count.clone()).strong().and(" false positives");
         let tone = failure_tone(system.expired_running > 0);
-        return either([figure(count).tone(tone).and(words), brief]);
+        return figure(count).tone(tone).and("false positives");
     }
     let dead = system
         .states

@@ -9,9 +9,9 @@ use faultline_view::display::Dash;
 use faultline_view::picture::{Block, Picture, column, either, figure, text};
 use faultline_view::{Label, Tone, View};
 
-use super::process::{Line as Happened, SERVER, Semantics};
+use super::process::{Keep, Line as Happened, SERVER, Semantics};
 use super::{Rpc, mechanism, timeline};
-use crate::charts::{failure_tone, heaps, over_time, with_detail};
+use crate::charts::{failure_tone, heaps, if_tall, over_time, stacked};
 use crate::recorders::Count;
 
 /// A lone client's requests are followed one by one if they are at least this far apart.
@@ -135,7 +135,9 @@ fn totals(run: &Scene<Rpc>) -> Picture {
         (never, "never ran", Tone::Series(3)),
     ];
     counts.retain(|(count, ..)| *count > 0);
-    let full = column([with_detail(outcomes, table), brief.clone()]).gap(0.2);
+    // Acknowledgements keep the table at one reply for each client, which is not worth a chart.
+    let table = table.filter(|_| run.config().keep != Keep::UntilSeen);
+    let full = column([if_tall(stacked(outcomes, table)), brief.clone()]).gap(0.2);
     let low = (!counts.is_empty()).then(|| heaps(&counts));
     Picture::new(either([full].into_iter().chain(low).chain([brief])))
 }

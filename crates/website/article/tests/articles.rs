@@ -377,3 +377,16 @@ fn the_style_sheet_darkens_every_colour_as_the_painter_does() {
         }
     }
 }
+
+#[test]
+fn the_optional_part_has_a_section_that_says_so() {
+    let (files, course) = ours();
+    let lesson = course.lesson("38-two-generals").unwrap();
+    let text = Article::new(&files, lesson, &Solutions::Shown).text();
+    let (main, optional) = text.split_once("## Go deeper: The FLP result").unwrap();
+    assert_has(
+        main,
+        &["[Figure of step dead-or-slow]", "The rest is optional"],
+    );
+    assert_has(optional, &["[Figure of step ballots]"]);
+}

@@ -26,6 +26,7 @@ const ROOMY: Visit = Visit {
     still: false,
     at_start: false,
     keeps: false,
+    has_tools: true,
 };
 /// Beside the stage, the editor loads by itself after a timer of at least this length.
 const EDITOR_TIMER_MS: u32 = 2_000;

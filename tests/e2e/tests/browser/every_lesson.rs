@@ -95,7 +95,7 @@ async fn the_figures_are_those_that_the_sentences_name() -> Result<()> {
 
         // The course page knows how far one has come, also after the page was closed.
         page.open("").await?;
-        page.wait_for_text("[data-lesson='05-sharding']", "steps done")
+        page.wait_for_text("[data-lesson='05-sharding']", ", done")
             .await?;
         page.assert_accessible().await
     })
@@ -124,6 +124,13 @@ async fn a_lesson_is_worked_by_keyboard_alone() -> Result<()> {
             } else {
                 tab_to(page, "#goal-skip, #main:not(.turn) #go").await?;
                 press(page, [Key::Enter.into()]).await?;
+            }
+            if lesson::label(page, ".dots").await? == format!("Step {at} of {at}") {
+                for button in ["#quiz-skip", "#go-deeper"] {
+                    page.wait_for(button).await?;
+                    tab_to(page, button).await?;
+                    press(page, [Key::Enter.into()]).await?;
+                }
             }
             eventually(async || {
                 // What plays is skipped by the same key, wherever the focus is.

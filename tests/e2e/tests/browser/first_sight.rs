@@ -27,7 +27,8 @@ const SHARE: &str = "
 #[tokio::test]
 async fn the_course_page_lists_every_lesson() -> Result<()> {
     visit("all-lessons", Visit::at_start(), async |page| {
-        page.wait_for("#begin").await?;
+        page.click("#path-all").await?;
+        page.wait_for(".tracks").await?;
         let script = "return [...document.querySelectorAll('[data-lesson]')]
             .map((one) => `#/${one.dataset.lesson}`).sort();";
         let mut all = course::all();

@@ -1,4 +1,4 @@
-//! The home page: its live cluster, its search, and the review of goals and closing questions.
+//! The home page: its live cluster, paths and search, and the review of goals and closing questions.
 
 use std::fs;
 
@@ -60,8 +60,7 @@ async fn no_track_leaves_one_tile_on_its_last_row() -> Result<()> {
         .filter((tile) => tile.offsetWidth < tile.parentElement.offsetWidth - 1)
         .map((tile) => tile.dataset.lesson);";
     visit("home-grid", Visit::at_start(), async |page| {
-        page.wait_for_text(".featured", "Consistent hashing")
-            .await?;
+        page.click("#path-all").await?;
         page.wait_for_text("[data-lesson='13-hash']", "Optional")
             .await?;
         for width in [390, 768, 1024, 1366, 1920] {
@@ -69,6 +68,29 @@ async fn no_track_leaves_one_tile_on_its_last_row() -> Result<()> {
             assert_eq!(page.run(LONELY).await?, json!([]), "at {width}");
         }
         Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_chosen_path_is_remembered_and_leads_on_from_the_recap() -> Result<()> {
+    visit("home-paths", Visit::at_start(), async |page| {
+        page.wait_for("#path-key-ideas[aria-pressed=true]").await?;
+        page.until("document.querySelectorAll('.tile').length <= 10")
+            .await?;
+        page.click("#path-write-the-code").await?;
+        page.wait_for(".path [data-lesson='31-echo']").await?;
+
+        lesson::open(page, "#/01-nodes?step=bob").await?;
+        page.click("#go").await?;
+        page.click("#quiz-skip").await?;
+        page.wait_for("#next-lesson[href='#/28-ball'] + #go-deeper")
+            .await?;
+        page.assert_accessible().await?;
+        page.open("").await?;
+        page.wait_for("#begin[href='#/01-nodes?step=bob']")
+            .await
+            .map(drop)
     })
     .await
 }

@@ -22,6 +22,7 @@ const ROOMY: Visit = Visit {
     still: false,
     at_start: false,
     keeps: false,
+    has_tools: true,
 };
 
 /// Pixels across the diagram between two places where an arrow's head is looked for.

@@ -146,3 +146,17 @@ fn format_3_accepts_what_any_view_shows() {
     let course = compile(&files(&edits)).unwrap();
     assert_eq!(course.lessons[0].steps[0].staging.view, Shown::Both);
 }
+
+#[test]
+fn goals_and_questions_agree_with_the_optional_part() {
+    let unmarked = (TOML, "deeper = true", "");
+    let found = faults(&[unmarked, (TOML, "\"sweep\"", "\"sweep\"\ndeeper = true")]);
+    assert!(found.contains("cannot be a goal"), "{found}");
+
+    let mut files = files(&[unmarked]);
+    let question = "[[questions]]\nid = 'q'\nask = 'Which?'\noptions = ['A', 'B', 'C']\n\
+                    answer = 'A'\nwhy = 'It is first.'\ndeeper = true";
+    files.insert("60-battery/questions.toml".to_owned(), question.to_owned());
+    let found = format!("{:?}", lint(&files, Some(&engine())));
+    assert!(found.contains("a question has deeper"), "{found}");
+}

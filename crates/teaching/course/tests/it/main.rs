@@ -40,6 +40,7 @@ mod session;
 mod stored;
 mod story;
 mod sweeps;
+mod teaching_plans;
 mod text;
 mod tiny;
 mod tracks;

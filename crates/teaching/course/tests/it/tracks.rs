@@ -1,4 +1,4 @@
-//! The order of study, optional lessons, and the track ids of earlier releases.
+//! The order of study, paths, optional lessons, and the track ids of earlier releases.
 
 use faultline_course::Lesson;
 use faultline_course::author::{Files, Selection, compile};
@@ -66,7 +66,7 @@ fn an_instructors_lesson_stays_beside_those_of_its_track() {
 fn coding_lessons_are_optional_and_no_other_lesson_requires_them() {
     let course = course();
     let outline = Selection::new(lessons(), Files::new()).outline(&course);
-    assert_eq!((course.tracks.len(), outline.featured.len()), (8, 7));
+    assert_eq!(course.tracks.len(), 8);
     for lesson in course
         .lessons
         .iter()
@@ -129,4 +129,73 @@ fn the_next_lesson_is_optional_only_for_a_learner_who_is_taking_those() {
     assert_eq!(next(&[1, 20], &[]), Some(21));
     assert_eq!(next(&[1, 2], &[20]), Some(3));
     assert_eq!(next(&Vec::from_iter(1..100), &[]), None);
+}
+
+fn path(id: &str, lessons: &[&str]) -> String {
+    format!("[[paths]]\nid = {id:?}\ntitle = 'T'\nsummary = 'S'\nlessons = {lessons:?}\n")
+}
+
+fn path_ids(selection: &Selection) -> Vec<String> {
+    let paths = selection.roadmap(&selection.compile().unwrap()).paths;
+    paths.into_iter().map(|path| path.id).collect()
+}
+
+#[test]
+fn the_built_in_paths_are_short_and_include_their_prerequisites() {
+    let (course, mut all) = (course(), Selection::new(Files::new(), lessons()));
+    all.include("all").unwrap();
+    let paths = all.roadmap(&course).paths;
+    assert_eq!(paths[0].lessons[0], "01-nodes");
+    for path in paths {
+        let mut required = path
+            .lessons
+            .iter()
+            .flat_map(|slug| &course.lesson(slug).unwrap().requires);
+        assert!(
+            path.lessons.len() <= 10 && required.all(|slug| path.lessons.contains(slug)),
+            "{}",
+            path.id
+        );
+    }
+}
+
+#[test]
+fn a_course_offers_only_its_own_paths_and_only_whole_ones() {
+    let paths = path("short", &["60-tiny"]) + &path("long", &["01-nodes", "60-tiny"]);
+    let mut own = own_course(
+        &format!("include = ['01-nodes', '91-table-errors']\n{paths}"),
+        "first-steps",
+    );
+    assert_eq!(path_ids(&own), ["short", "long"]);
+    own.keep_only(&["60-tiny".to_owned()]).unwrap();
+    assert_eq!(path_ids(&own), ["short"]);
+    assert!(path_ids(&own_course("include = ['all']", "first-steps")).is_empty());
+}
+
+#[test]
+fn paths_are_checked() {
+    let one = path("a", &["60-tiny"]);
+    for (paths, wanted) in [
+        (path("a", &["60-tin"]), "is not a lesson"),
+        (path("a", &["60-tiny", "60-tiny"]), "is listed twice"),
+        (
+            path("a", &["02-scaling", "01-nodes"]),
+            "after its prerequisite",
+        ),
+        (path("a", &[]), "at least one lesson"),
+        (path("all", &["60-tiny"]), "is reserved"),
+        (path("a b", &["60-tiny"]), "a path's id"),
+        (one.replace("'T'", "''"), "a path's title"),
+        (one.repeat(2), "duplicate path"),
+        (
+            (0..8)
+                .map(|id| path(&format!("p{id}"), &["60-tiny"]))
+                .collect(),
+            "at most 7",
+        ),
+    ] {
+        let file = format!("include = ['01-nodes', '02-scaling']\n{paths}");
+        let found = own_course(&file, "first-steps").compile().unwrap_err();
+        assert!(found[0].to_string().contains(wanted), "{wanted}: {found:?}");
+    }
 }

@@ -108,6 +108,7 @@ fn times_are_rounded() {
 fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
     let releases =
         ["1386b63", "84052046", "d0ac6bed"].map(|one| pinned(&format!("{one}/steps.txt")));
+    let mut forgiven = Vec::new();
     for line in releases.iter().flat_map(|text| text.lines()) {
         let words: Vec<_> = line
             .split(' ')
@@ -120,10 +121,8 @@ fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
             let progress = Progress::parse(&done.join(" ")).unwrap();
             let journey = journey(&progress, "");
             if journey.is_finished(lesson) {
-                assert!(
-                    main.iter().all(|step| !left.contains(&&*step.id)),
-                    "{progress}"
-                );
+                let unseen = main.iter().filter(|step| left.contains(&&*step.id));
+                forgiven.extend(unseen.map(|step| format!("{} {}", lesson.slug, step.id)));
             } else {
                 let address = journey.resume(lesson);
                 let id = address.split_once('=').map_or(&*main[0].id, |(_, id)| id);
@@ -134,4 +133,7 @@ fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
             }
         }
     }
+    // It used to follow the step that now closes the lesson, so stopping just there looks like
+    // having jumped over it.
+    assert_eq!(forgiven, ["01-nodes after-all"]);
 }

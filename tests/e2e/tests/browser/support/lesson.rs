@@ -102,10 +102,10 @@ pub async fn label(page: &Page, selector: &str) -> Result<String> {
     Ok(label.to_owned())
 }
 
-/// Which step the reader is at, from 1, and how many there are.
+/// Which step the reader is at, from 1, and how many there are with the optional ones.
 pub async fn step(page: &Page) -> Result<(usize, usize)> {
-    let script = "return document.querySelector('.dots').getAttribute('aria-label')
-        .match(/\\d+/g).map(Number);";
+    let script = "const dots = document.querySelector('.dots');
+        return [dots.getAttribute('aria-label').match(/\\d+/)[0], dots.dataset.steps].map(Number);";
     serde_json::from_value(page.run(script).await?).context("two numbers")
 }
 
@@ -119,6 +119,7 @@ pub async fn is_exercise(page: &Page) -> Result<bool> {
 
 /// Does what the step asks for: gives its first answer, or presses its button, and skips what plays
 /// then. An exercise is passed over as a presenter does, with its solution and without its tests.
+/// At the end of the main part, it skips the closing questions and goes deeper.
 pub async fn go_on(page: &Page) -> Result<()> {
     // The browser would refuse or delay full screen, which the presenter does not need here.
     const PRESENT: &str = "document.documentElement.requestFullscreen = async () => {};
@@ -146,6 +147,7 @@ pub async fn go_on(page: &Page) -> Result<()> {
     let has_moved = format!(
         "(() => {{
             if (document.querySelector('.dots').getAttribute('aria-label') !== {before:?}) return true;
+            document.querySelector('#quiz-skip, .closing .row > .quiet, #go-deeper')?.click();
             const go = document.getElementById('go');
             if (go?.textContent === 'Skip ahead') go.click();
         }})()"

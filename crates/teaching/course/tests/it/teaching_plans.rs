@@ -1,0 +1,85 @@
+//! The plans and syllabus tables of `docs/teaching.md`, against the lessons' prerequisites and times.
+
+use faultline_course::Course;
+use faultline_course::author::{Files, Selection};
+
+use crate::lessons::{course, lessons};
+
+const GUIDE: &str = include_str!("../../../../../docs/teaching.md");
+const LESSON_COLUMNS: [&str; 3] = ["take first", "lessons", "homework"];
+/// A "Go deeper" part, and the lesson that it needs beyond its own lesson's prerequisites.
+const DEEPER_NEEDS: (&str, &str) = ("38+", "47-paxos");
+
+fn cells(row: &str) -> impl Iterator<Item = &str> {
+    row.trim_matches('|').split('|').map(str::trim)
+}
+
+/// What is wrong with a table, read from left to right and from top to bottom.
+fn faults(course: &Course, table: &str) -> Vec<String> {
+    let roadmap = Selection::new(lessons(), Files::new()).roadmap(course);
+    let (mut faults, mut taken) = (Vec::new(), Vec::new());
+    let header = table.lines().next().unwrap();
+    for row in table.lines().skip(2) {
+        let mut needed = 0;
+        let columns = || cells(header).zip(cells(row));
+        let lists = columns().filter(|(column, _)| LESSON_COLUMNS.contains(column));
+        let words = lists.flat_map(|(_, cell)| cell.split([' ', ',', '(', ')']));
+        for word in words.filter(|word| word.starts_with(|c: char| c.is_ascii_digit())) {
+            let number = word.trim_end_matches('+').parse().ok();
+            let Some(lesson) = course.lessons.iter().find(|one| Some(one.number) == number) else {
+                faults.push(format!("{word} is not a lesson"));
+                continue;
+            };
+            let extra = (word == DEEPER_NEEDS.0).then_some(DEEPER_NEEDS.1);
+            let required = lesson.requires.iter().map(String::as_str).chain(extra);
+            let missing = required.filter(|slug| !taken.contains(slug));
+            faults.extend(missing.map(|slug| format!("{word} needs {slug}")));
+            taken.push(lesson.slug.as_str());
+            needed += match word.ends_with('+') {
+                true => lesson.minutes as usize,
+                false => roadmap.main_minutes(lesson),
+            };
+            if word.ends_with('+') && roadmap.main_part(&lesson.slug).is_none() {
+                faults.push(format!("{word} has no deeper part"));
+            }
+        }
+        for (column, cell) in columns() {
+            let needed = match column {
+                "minutes alone" => needed,
+                "minutes in a room" => 2 * needed,
+                _ => continue,
+            };
+            if !(needed..=needed * 3 / 2).contains(&cell.parse::<usize>().unwrap()) {
+                faults.push(format!("{row} takes {needed} minutes"));
+            }
+        }
+    }
+    faults
+}
+
+#[test]
+fn every_plan_respects_prerequisites_and_allows_the_right_time() {
+    let course = course();
+    let tables: Vec<_> = GUIDE
+        .split("\n\n")
+        .filter(|block| block.contains("| lessons |"))
+        .collect();
+    assert_eq!(tables.len(), 5);
+    let found: Vec<_> = tables
+        .iter()
+        .flat_map(|table| faults(&course, table))
+        .collect();
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn a_bad_plan_is_noticed() {
+    let table = "| lessons | minutes alone |\n| --- | --- |\n| 02, (01), 99, 30, 38+, 91+ | 5 |";
+    let found = faults(&course(), table).join("; ");
+    let wanted =
+        "02 needs 01-nodes; 99 is not a lesson; 38+ needs 47-paxos; 91+ has no deeper part; ";
+    assert!(
+        found.starts_with(wanted) && found.ends_with("minutes"),
+        "{found}"
+    );
+}

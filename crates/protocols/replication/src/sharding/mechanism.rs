@@ -98,7 +98,7 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
         ring,
         dial: Dial::new(run),
         samples: (is_modulo && keys.compares_hashes()).then(|| Samples::new(run)),
-        remainders: (is_modulo && !keys.compares_hashes()).then(|| Remainders::new(run)),
+        remainders: Remainders::new(run).filter(|_| is_modulo && !keys.compares_hashes()),
         loads: nodes.members.iter().map(load).collect(),
         lookup: Lookup::new(run),
         virtual_nodes: keys.settings.virtual_nodes,

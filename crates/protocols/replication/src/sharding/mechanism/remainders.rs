@@ -18,11 +18,15 @@ pub struct Remainders {
 }
 
 impl Remainders {
-    pub fn new(run: &Scene<Sharding>) -> Self {
+    /// None unless the table holds the whole pattern: a part would show the wrong share of moves.
+    pub fn new(run: &Scene<Sharding>) -> Option<Self> {
         let [before, after, _] = placements(run);
         let mut clusters = vec![before.members.clone(), after.members.clone()];
         clusters.dedup();
-        Self { clusters }
+        let is_whole = clusters
+            .iter()
+            .all(|members| HASHES.is_multiple_of(members.len()));
+        is_whole.then_some(Self { clusters })
     }
 
     fn has_changed(&self) -> bool {

@@ -255,3 +255,12 @@ fn the_results_count_what_stayed_and_follow_only_a_key_looked_up_since() {
         assert_eq!(says("key_7"), is_followed);
     }
 }
+
+#[test]
+fn the_table_of_remainders_is_left_out_where_it_would_understate_the_moves() {
+    for (nodes, has_table) in [(3, true), (4, false)] {
+        let lab = play::<Sharding>(&format!("strategy=modulo nodes={nodes}"), "", "5s", 1);
+        let said = lab.view().mechanism.describe().concat();
+        assert_eq!(said.contains("of these 12"), has_table, "{said}");
+    }
+}

@@ -42,6 +42,7 @@ fn counter(index: usize, words: &str, hands: u32, on_press: &Callback<Press>) ->
         }
     };
     let field = el("input")
+        .set_some("id", (index == 0).then_some("first-total"))
         .set("inputmode", "numeric")
         .set("maxlength", "4")
         .set("autocomplete", "off")

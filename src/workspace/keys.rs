@@ -57,6 +57,16 @@ impl Reader {
         self.clicked.replace(button);
     }
 
+    /// During a vote, the first Tab goes to the totals rather than to the faults on the stage.
+    fn note_tab(&self, event: &Event, key: &Key) {
+        self.clicked.take();
+        let is_first = target_of(event).is_some_and(|target| target.id() == "main");
+        if is_first && !key.has_shift && exists(".room #first-total") {
+            event.prevent_default();
+            dom::focus("first-total");
+        }
+    }
+
     /// A remote control works wherever the focus is. Fields, the log, the charts and the stage
     /// would keep its keys for themselves.
     fn read_remote(&self, event: &Event) {
@@ -64,7 +74,7 @@ impl Reader {
             return;
         };
         let is_remote = match key.name.as_str() {
-            "Tab" => return drop(self.clicked.take()),
+            "Tab" => return self.note_tab(event, &key),
             "F5" => true,
             "PageDown" | "PageUp" => exists(".room, .speaker") && !has_dialog(),
             _ => false,

@@ -90,9 +90,9 @@ resultsStyle.replaceSync(`
     .line .marks { grid-area: 1 / 3 / 3; }
     .seeds { display: none; }
     .explanation { flex-direction: column; align-items: stretch; gap: 0.3em; }
-    .explanation > div { display: contents; }
+    .explanation > div { display: var(--detail-display, contents); }
     .found { order: -2; }
-    .show { order: var(--show-order, -1); width: auto; }
+    .show { order: var(--show-order, -1); width: auto; min-height: var(--show-height, 2.6em); }
   }
   @media (pointer: coarse) {
     .link, .line[data-action], .plain, .black, .show { min-height: 2.5rem; }

@@ -6,6 +6,7 @@ extern crate faultline_runtime as faultline_systems;
 pub mod capstone;
 mod caption;
 pub mod datacenter;
+mod detail;
 mod host;
 pub mod hosted;
 mod latency_chart;

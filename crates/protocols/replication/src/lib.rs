@@ -6,5 +6,6 @@ extern crate faultline_runtime as faultline_systems;
 pub mod bully;
 pub mod gossip;
 mod halo;
+mod low_pane;
 pub mod quorum;
 pub mod sharding;

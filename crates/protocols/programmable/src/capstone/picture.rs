@@ -10,6 +10,7 @@ use faultline_view::{Label, Panel, Tone, View};
 use super::judge::QUORUM;
 use super::process::MACHINES;
 use super::{Capstone, mechanism};
+use crate::detail::with_detail;
 
 /// The picture shows so much of the past, seconds, at least and at most.
 const SHOWN: std::ops::RangeInclusive<f64> = 30.0..=120.0;
@@ -71,14 +72,10 @@ fn headline(run: &Scene<Capstone>) -> Block {
 }
 
 fn stage(run: &Scene<Capstone>) -> Picture {
-    let charts = [
-        chart(outcomes(run)).high(3.0),
-        chart(copies(run)).high(2.0).optional(),
-    ];
+    let charts = with_detail(chart(outcomes(run)), chart(copies(run))).high(1.0);
     let why = run.system.judge.fault.clone();
     let why = why.map(|why| text(why).tone(Tone::Bad).size(TextSize::Small).optional());
-    let both = column(charts).gap(0.3).high(1.0);
-    Picture::new(column([both].into_iter().chain(why)).gap(0.3))
+    Picture::new(column([charts].into_iter().chain(why)).gap(0.3))
 }
 
 fn outcomes(run: &Scene<Capstone>) -> Chart {

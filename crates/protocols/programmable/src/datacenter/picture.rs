@@ -1,4 +1,4 @@
-//! The results: how busy each machine was, beside the queues or the search for the capacity.
+//! The results: how busy each machine was, the queues, and the search for the capacity.
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
@@ -10,6 +10,7 @@ use super::process::RATE_MAX;
 use super::program::Kind;
 use super::users::{HOT_USER, User};
 use super::{Attempt, DataCenter, charts, complete_percent, failure, latest, mechanism, score};
+use crate::detail::with_detail;
 
 /// How many machines have a bar: the most for which there is room.
 const BARS: [usize; 3] = [12, 6, 2];
@@ -142,17 +143,17 @@ impl<'a> Moment<'a> {
         Picture::new(column(all).gap(0.2))
     }
 
-    /// Both charts if they fit, or else the utilisation alone.
+    /// The utilisation comes first, except in a search with a lone worker, whose bar has no others
+    /// to be compared with.
     fn charts(&self) -> Block {
-        let [many, some, few] =
-            BARS.map(|most| chart(charts::utilisation(self.run, self.attempt, most)));
-        let course = chart(match self.run.system.attempts.len() {
-            ..=1 => charts::queues(self.run),
-            _ => charts::search(&self.run.system),
-        });
-        let bars = either([many, some.clone()]).high(1.0).wide(1.0);
-        let beside = row([bars.clone(), course.clone().wide(1.0)]).high(1.0);
-        either([beside, column([some, course]).gap(0.3), bars, few])
+        let system = &self.run.system;
+        let bars = BARS.map(|most| chart(charts::utilisation(self.run, self.attempt, most)));
+        let bars = either(bars).high(1.0).wide(1.0);
+        match (system.attempts.len(), system.all(Kind::Worker).count()) {
+            (..=1, _) => with_detail(bars, chart(charts::queues(self.run))),
+            (_, 1) => with_detail(chart(charts::search(system)), bars),
+            _ => with_detail(bars, chart(charts::search(system))),
+        }
     }
 
     /// Once a simulation is over: the score and how it comes about in the design challenge, which is

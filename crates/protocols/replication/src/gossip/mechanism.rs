@@ -89,7 +89,14 @@ impl Diagram for Spread {
         let has_growth = pen.shows("curve")
             && cluster.nodes.len() > RING_NODES as usize
             && self.darkens_fresh_nodes();
-        let is_alone = !pen.shows("tree") && !has_growth;
+        let is_alone = !pen.shows("tree");
+        if is_alone && has_growth {
+            let (heading, columns) = area.split_top(2.8 * unit);
+            pen.reserve(heading);
+            self.heading(false, heading, pen);
+            growth::paint(self, columns, pen);
+            return;
+        }
         if is_alone {
             area = area.inset((area.width - 52.0 * unit).max(0.0) / 2.0, 0.0);
         }
@@ -99,11 +106,11 @@ impl Diagram for Spread {
         if has_legend_row {
             (area, legend) = area.split_bottom(1.6 * unit);
         }
-        let (mut heading, mut field, beside) = if is_upright {
+        let (mut heading, field, beside) = if is_upright {
             let (heading, rest) = area.split_top(2.8 * unit);
             (heading, rest, None)
         } else {
-            let aspect = if area.width > 60.0 * unit && pen.shows("tree") {
+            let aspect = if area.width > 60.0 * unit && !is_alone {
                 1.5
             } else {
                 1.15
@@ -129,12 +136,6 @@ impl Diagram for Spread {
         let has_chain = tree.is_some() && cluster.nodes.len() > RING_NODES as usize;
         if let Some(area) = tree {
             branches::paint(self, has_chain, area, pen);
-        } else if has_growth && let Some(area) = beside {
-            growth::paint(self, area, pen);
-        } else if has_growth && field.height > 16.0 * unit {
-            let (rest, strip) = field.split_bottom(7.5 * unit);
-            growth::paint(self, strip, pen);
-            field = rest;
         }
         self.legend(cluster, has_chain, legend, pen);
         field::paint(self, cluster, has_chain, field, pen);
@@ -168,7 +169,7 @@ impl Diagram for Spread {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        // The curve of growth takes the place of a tree that is hidden or does not fit.
+        // The curve of growth has the stage to itself until the tree is revealed.
         &["curve", "tree"]
     }
 }

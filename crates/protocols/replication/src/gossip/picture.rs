@@ -11,6 +11,7 @@ use faultline_view::{Tone, View};
 use super::mechanism::UPDATE;
 use super::theory::Epidemic;
 use super::{Gossip, mechanism, row as node_row};
+use crate::low_pane::chart_or_heaps;
 
 /// Up to so many nodes each is shown by itself.
 const ROWS_MAX: u32 = 16;
@@ -28,12 +29,22 @@ pub(super) fn view(run: &Scene<Gossip>) -> View {
     }
     View {
         headline: headline(run),
-        stage: Picture::new(chart(spread(run))),
+        stage: stage(run),
         cluster: mechanism::cluster(run),
         mechanism: mechanism::diagram(run),
         panels,
         ..View::default()
     }
+}
+
+fn stage(run: &Scene<Gossip>) -> Picture {
+    let census = run.system.census(run);
+    let uninformed = census.live.saturating_sub(census.informed);
+    let counts = [
+        (census.informed.into(), "with the update", UPDATE),
+        (uninformed.into(), "without it", Tone::Muted),
+    ];
+    Picture::new(chart_or_heaps(chart(spread(run)), &counts))
 }
 
 /// When the last update reached everyone, in seconds, and how many nodes that was. None if the

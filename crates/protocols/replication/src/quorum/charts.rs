@@ -10,6 +10,7 @@ use faultline_view::picture::{Picture, chart, either};
 use super::mechanism::READ;
 use super::process::Scenario;
 use super::{Outcome, Quorum};
+use crate::low_pane::chart_or_heaps;
 
 const STALE: Tone = Tone::Series(2);
 
@@ -17,7 +18,16 @@ pub(super) fn results(run: &Scene<Quorum>) -> Picture {
     let (availability, now) = (&run.system.availability, run.now());
     let reads = reads(run);
     if !availability.has_lapsed(now) {
-        return Picture::new(chart(reads));
+        let count = |outcome: Outcome| {
+            let last = run.system.reads[outcome as usize].points().last();
+            last.map_or(0, |(_, count)| *count as u64)
+        };
+        let counts = [
+            (count(Outcome::Good), "fresh", READ),
+            (count(Outcome::Stale), "stale", STALE),
+            (count(Outcome::Failed), "failed", Tone::Bad),
+        ];
+        return Picture::new(chart_or_heaps(chart(reads), &counts));
     }
     let with_lanes = reads
         .clone()

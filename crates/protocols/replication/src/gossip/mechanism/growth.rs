@@ -7,10 +7,12 @@ use faultline_view::mechanism::Pen;
 
 use super::{Spread, UPDATE};
 
-/// The least and the greatest width of a column, in units.
-const PITCH: (f32, f32) = (2.9, 9.0);
+/// The width that a column's count needs, in units.
+const LABEL_WIDTH: f32 = 2.9;
+/// Only this many of the latest rounds are shown.
+const COLUMNS_MAX: u64 = 40;
 
-/// Shows as many of the latest rounds as fit.
+/// Where the columns are narrow, only every few are labelled, counting back from the latest.
 pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {
     let all = &spread.tree.infections;
     let Some(origin) = all.first() else {
@@ -21,18 +23,25 @@ pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {
     let (plot, axis) = area.split_bottom(1.3 * unit);
     let name = pen.text("round", axis.at(0.0, 0.55), quiet);
     let plot = plot.split_left(name.width + 0.3 * unit).1;
-    let columns = ((plot.width / (PITCH.0 * unit)) as u64).clamp(1, spread.round);
-    let pitch = (plot.width / columns as f32).min(PITCH.1 * unit);
+    let columns = spread.round.min(COLUMNS_MAX);
+    // Push takes about log₂ N + ln N rounds. Room for that many gives all modes the same scale.
+    let nodes = (spread.census.live as usize).max(all.len());
+    let usual = 1.7 * (nodes.ilog2() + 1) as f32;
+    let pitch = (plot.width - unit) / usual.max(columns as f32);
+    let stride = ((LABEL_WIDTH * unit / pitch).ceil() as u64).max(1);
     for (place, round) in (spread.round - columns + 1..=spread.round).enumerate() {
         let end = origin.at + spread.period * round;
         let reached = all.partition_point(|one| one.at <= end);
-        let height = ((plot.height - 1.3 * unit) * reached as f32 / all.len() as f32).max(1.0);
+        let height = ((plot.height - 1.3 * unit) * reached as f32 / nodes as f32).max(1.0);
         let top = Point::new(
             plot.x + (place as f32 + 0.5) * pitch,
             plot.bottom() - height,
         );
         let column = Rect::new(top.x - 0.36 * pitch, top.y, 0.72 * pitch, height);
         pen.list.rect(column, 0.0, Some(Tone::Area(4).into()), None);
+        if !(spread.round - round).is_multiple_of(stride) {
+            continue;
+        }
         let style = pen.small(UPDATE).bold().centered();
         pen.text(&grouped(reached as u64), top.moved(0.0, -0.7 * unit), style);
         let at = Point::new(top.x, axis.at(0.0, 0.55).y);

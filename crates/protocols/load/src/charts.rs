@@ -69,18 +69,27 @@ pub fn if_tall(charts: Block) -> Block {
     with_least_height(charts, 10.0)
 }
 
-/// The same for a chart that has a second beneath it, but only in a pane that is taller than a
-/// lesson's stage, because a step shows one picture.
+/// The same for a chart with a second beneath it. That is for a very tall pane, or the narrow one
+/// beside the mechanism; a lesson's wide stage shows one picture.
 pub fn with_detail(main: Chart, detail: Option<Chart>) -> Block {
-    let both = detail.map(|detail| with_least_height(stacked(main.clone(), [detail]), 23.5));
-    either(both.into_iter().chain([if_tall(chart(main))]))
+    let both = stacked(main.clone(), detail);
+    let wide = column([chart(main), strut(38.0, 0.0)]).gap(0.0);
+    either([
+        with_least_height(both.clone(), 28.0),
+        if_tall(wide),
+        if_tall(both),
+    ])
 }
 
-/// The height is in multiples of the type's size.
 fn with_least_height(block: Block, height: f32) -> Block {
-    // An empty drawing acts as a strut. It is made for type of 16 pixels, and may shrink to 55%.
-    let strut = drawing(1.0, height * 16.0 / 0.55, |_| {});
-    row([block.wide(1.0).high(1.0), strut]).gap(0.0)
+    row([block.wide(1.0).high(1.0), strut(0.0, height)]).gap(0.0)
+}
+
+/// An empty block with a least width and height, in multiples of the type's size.
+fn strut(width: f32, height: f32) -> Block {
+    // A drawing is made for type of 16 pixels, and may shrink to 55%.
+    let [width, height] = [width, height].map(|length| (length * 16.0 / 0.55).max(1.0));
+    drawing(width, height, |_| {})
 }
 
 /// Counts as heaps of dots side by side, each above a caption such as "7 rejected".

@@ -154,7 +154,14 @@ fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
     let low = with_outages(run, Axis::new("", "")).lane("", together);
     let apart = with_states(run, apart);
     said.extend(apart.describe());
-    vec![chart(apart).says(said.join(" ")), chart(low)]
+    let apart = chart(apart).says(said.join(" "));
+    // Its two lanes would fit where the four of a run with a breaker do not, and so not compare.
+    let apart = if settings.breaker {
+        apart
+    } else {
+        if_tall(apart)
+    };
+    vec![apart, chart(low)]
 }
 
 /// The load over time or, in a low pane, what the headline counts.

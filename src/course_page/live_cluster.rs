@@ -134,9 +134,7 @@ impl Component for LiveCluster {
             .id("live-play")
             .on_click(ctx.link().callback(|_| Msg::PlayOrPause));
         frame
-            .child(el("p").child(
-                el("mark").text("Each circle is a computer, or node. Click one to crash it."),
-            ))
+            .child(el("p").child(el("mark").text("Click or tap a computer to crash it")))
             .child(canvases("live", &self.stage, &[pane], false))
             .child(player.read(status).child(pause))
             .into()
@@ -204,13 +202,13 @@ fn status(session: &Session) -> El {
     };
     let (up, all) = (read("nodes_up"), read("param.nodes"));
     let state = match read("leader") {
-        _ if 2 * up <= all => "too few to choose a leader; click one to restart it".to_owned(),
+        _ if 2 * up <= all => "too few to agree; click one to restart it".to_owned(),
         0 => "choosing a new leader".to_owned(),
         leader => format!("node {leader} leads"),
     };
     el("p")
         .class("live-status")
-        .child(el("b").text("Live simulation"))
+        .child(el("b").text("Live"))
         .child(
             el("span")
                 .id("live-status")

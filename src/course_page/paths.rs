@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::catalogue::Props;
 use super::tile::tile;
+use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::journey::Journey;
 use crate::content::LessonRef;
@@ -19,6 +20,7 @@ pub fn cards(journey: &Journey, on_choose: &Callback<&'static str>) -> Option<El
     (!paths.is_empty()).then(|| {
         el("div")
             .class("paths")
+            .id("paths")
             .set("role", "group")
             .set("aria-label", "Paths")
             .children(cards)
@@ -51,7 +53,13 @@ fn card(journey: &Journey, path: Option<&'static Path>, on_choose: &Callback<&'s
     el("button")
         .set("type", "button")
         .id(format!("path-{id}"))
-        .on_click(on_choose.reform(move |_| id))
+        .on_click(on_choose.reform(move |_| {
+            // Otherwise the lessons that this brings up could all be below the window.
+            if let Some(cards) = dom::document().get_element_by_id("paths") {
+                cards.scroll_into_view();
+            }
+            id
+        }))
         .child(el("b").text(title))
         .child(el("span").text(summary))
         .child(el("small").child(circle).text(facts))
@@ -79,10 +87,6 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
     });
     el("section")
         .class("track path")
-        .child(
-            el("div")
-                .child(el("h2").text(path.title.as_str()))
-                .child(way_in),
-        )
+        .child(el("div").child(el("h2").text("Your path")).child(way_in))
         .child(el("ul").children(tiles))
 }

@@ -7,7 +7,13 @@ use faultline_view::picture::{Block, dots, drawing, either, grid, group, row, te
 /// An empty drawing of this height can shrink to about nine times the type's size.
 const STRUT: f32 = 260.0;
 
-/// The chart or, where its lines would merge, a heap of dots for each count, such as "7 stale".
+/// The chart or, where its lines would merge, a simpler picture.
+pub(crate) fn chart_or(chart: Block, simpler: Block) -> Block {
+    let tall = row([chart.wide(1.0).high(1.0), drawing(1.0, STRUT, |_| {})]).gap(0.0);
+    either([tall, simpler])
+}
+
+/// The chart, or a heap of dots for each count, such as "7 stale".
 pub(crate) fn chart_or_heaps(chart: Block, counts: &[(u64, &str, Tone)]) -> Block {
     let counts = counts.iter().filter(|(count, ..)| *count > 0);
     let (heaps, captions): (Vec<Block>, Vec<Block>) = counts
@@ -22,6 +28,5 @@ pub(crate) fn chart_or_heaps(chart: Block, counts: &[(u64, &str, Tone)]) -> Bloc
     if heaps.is_empty() {
         return chart;
     }
-    let tall = row([chart.wide(1.0).high(1.0), drawing(1.0, STRUT, |_| {})]).gap(0.0);
-    either([tall, grid([heaps, captions]).gap(0.4)])
+    chart_or(chart, grid([heaps, captions]).gap(0.4))
 }

@@ -143,13 +143,20 @@ impl<'a> Moment<'a> {
         Picture::new(column(all).gap(0.2))
     }
 
-    /// The utilisation comes first, except in a search with a lone worker, whose bar has no others
-    /// to be compared with.
+    /// The utilisation comes first, but a lone worker's bar has no others to be compared with, so
+    /// it leads only where it explains why a single simulation failed.
     fn charts(&self) -> Block {
         let system = &self.run.system;
         let bars = BARS.map(|most| chart(charts::utilisation(self.run, self.attempt, most)));
         let bars = either(bars).high(1.0).wide(1.0);
         match (system.attempts.len(), system.all(Kind::Worker).count()) {
+            (1, 1)
+                if self
+                    .attempt
+                    .is_none_or(|one| failure(self.run, one).is_none()) =>
+            {
+                with_detail(chart(charts::queues(self.run)), bars)
+            }
             (..=1, _) => with_detail(bars, chart(charts::queues(self.run))),
             (_, 1) => with_detail(chart(charts::search(system)), bars),
             _ => with_detail(bars, chart(charts::search(system))),

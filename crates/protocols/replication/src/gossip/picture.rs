@@ -5,13 +5,14 @@ use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
 use faultline_runtime::text::grouped;
 use faultline_view::chart::{Axis, Chart, Line};
-use faultline_view::picture::{Block, Picture, chart, figure};
+use faultline_view::display::Rect;
+use faultline_view::picture::{Block, Picture, chart, column, drawing, figure, text};
 use faultline_view::{Tone, View};
 
 use super::mechanism::UPDATE;
 use super::theory::Epidemic;
 use super::{Gossip, mechanism, row as node_row};
-use crate::low_pane::chart_or_heaps;
+use crate::low_pane::chart_or;
 
 /// Up to so many nodes each is shown by itself.
 const ROWS_MAX: u32 = 16;
@@ -19,6 +20,10 @@ const ROWS_MAX: u32 = 16;
 const CURVE_POINTS: u32 = 192;
 /// The time axis starts out this much longer than the spread is expected to take.
 const BEYOND: f64 = 1.1;
+/// There is always room for this many columns, so that two short runs have the same scale.
+const COLUMNS_MIN: u64 = 16;
+/// Only this many of the latest rounds have a column.
+pub(super) const COLUMNS_MAX: u64 = 40;
 
 pub(super) fn view(run: &Scene<Gossip>) -> View {
     let mut panels = Vec::new();
@@ -38,13 +43,50 @@ pub(super) fn view(run: &Scene<Gossip>) -> View {
 }
 
 fn stage(run: &Scene<Gossip>) -> Picture {
-    let census = run.system.census(run);
-    let uninformed = census.live.saturating_sub(census.informed);
-    let counts = [
-        (census.informed.into(), "with the update", UPDATE),
-        (uninformed.into(), "without it", Tone::Muted),
-    ];
-    Picture::new(chart_or_heaps(chart(spread(run)), &counts))
+    let curve = chart(spread(run));
+    Picture::new(match columns(run) {
+        Some(columns) => chart_or(curve, columns),
+        None => curve,
+    })
+}
+
+/// A column for each round since the last update, filled by the share of nodes that had it.
+fn columns(run: &Scene<Gossip>) -> Option<Block> {
+    let (settings, start) = (run.config(), run.system.news?.at);
+    let last = match finish(run) {
+        Some(_) => run.system.spread_rounds(run),
+        None => run
+            .now()
+            .since(start)
+            .as_nanos()
+            .div_ceil(settings.period.as_nanos()),
+    };
+    let counts = run.system.informed.points();
+    let shown = last.min(COLUMNS_MAX);
+    let (width, height) = (340.0, 64.0);
+    let pitch = width / shown.max(COLUMNS_MIN) as f32;
+    let columns = drawing(width, height, |list| {
+        for (place, round) in (last - shown + 1..=last).enumerate() {
+            let end = start + settings.period * round;
+            let count = counts
+                .iter()
+                .rfind(|(at, _)| *at <= end)
+                .map_or(0.0, |point| point.1);
+            let share = (count / f64::from(settings.nodes)).min(1.0) as f32;
+            let whole = Rect::new(place as f32 * pitch, 0.0, 0.8 * pitch, height);
+            list.rect(whole, 0.0, Some(Tone::Hair.into()), None);
+            list.rect(
+                whole.split_bottom(share * height).1,
+                0.0,
+                Some(UPDATE.into()),
+                None,
+            );
+        }
+    });
+    let caption = text("Informed nodes, up to ")
+        .and(format!("round {last}"))
+        .strong();
+    Some(column([columns.wide(1.0).high(1.0), caption]).gap(0.2))
 }
 
 /// When the last update reached everyone, in seconds, and how many nodes that was. None if the

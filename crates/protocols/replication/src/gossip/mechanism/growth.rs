@@ -6,11 +6,10 @@ use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::Pen;
 
 use super::{Spread, UPDATE};
+use crate::gossip::picture::COLUMNS_MAX;
 
 /// The width that a column's count needs, in units.
 const LABEL_WIDTH: f32 = 2.9;
-/// Only this many of the latest rounds are shown.
-const COLUMNS_MAX: u64 = 40;
 
 /// Where the columns are narrow, only every few are labelled, counting back from the latest.
 pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {

@@ -5,6 +5,8 @@
 pub(crate) enum Stop {
     /// The question of the step at an index.
     Question(usize),
+    /// The goal of the step at an index.
+    Goal(usize),
     /// A goal's decision.
     Decision,
     /// The result of a vote.

@@ -8,7 +8,7 @@ use crate::keys::Press;
 use crate::state::{LeadIn, Stop};
 use crate::{Effect, LessonState, Message, Timer};
 
-/// A press this soon after a question appears was meant to skip what was playing before it.
+/// A press this soon after a question or a goal appears was meant to skip what was playing before it.
 const SETTLE_MS: u32 = 800;
 
 const KEEPS_ANSWER: &str = "That could give the answer away. Page ↓ continues.";
@@ -46,8 +46,7 @@ impl LessonState {
             Close if self.has_hands() && !self.has_something_open() => {
                 self.tell_presenter(KEEPS_VOTES)
             }
-            Compare | Join | Redo if stop.is_some() => self.tell_presenter(KEEPS_ANSWER),
-            Undo if stop.is_some() && !self.activity.has_stage() => {
+            Compare | Join | Redo | Undo if stop.is_some() && !self.activity.has_stage() => {
                 self.tell_presenter(KEEPS_ANSWER)
             }
             Play if stop == Some(Stop::Decision) => self.tell_presenter(KEEPS_ANSWER),
@@ -116,7 +115,11 @@ impl LessonState {
         if self.shows_ending() {
             self.ending.open_question().map(Stop::Closing)
         } else if self.activity.has_stage() {
-            self.activity.decision().map(|_| Stop::Decision)
+            Some(
+                self.activity
+                    .decision()
+                    .map_or(Stop::Goal(session.step_index()), |_| Stop::Decision),
+            )
         } else if walkthrough.shows_bars(session) {
             Some(Stop::Result)
         } else {

@@ -120,6 +120,15 @@ fn a_late_skip_does_not_answer_the_question_that_has_just_appeared() {
 }
 
 #[test]
+fn a_late_skip_does_not_solve_the_goal_that_has_just_appeared() {
+    let mut tab = Tab::present("#/09-bully?step=healed");
+    tab.press("PageDown")
+        .wait_until(|tab| tab.state.activity().has_stage());
+    assert!(tab.press("PageDown").goal().is_untouched());
+    assert!(!tab.rest().press("PageDown").goal().is_untouched());
+}
+
+#[test]
 fn playing_stops_at_the_next_question() {
     let asked_at = Tab::open("#/09-bully?step=mended").time();
     for keys in ["Space", "End", "PageDown Space Space"] {
@@ -185,6 +194,7 @@ fn a_remote_waits_at_every_decision() {
     for made in 0..tab.goal().board().checklist.len() {
         assert_eq!(tab.wait(10_000).goal().board().moves, made);
         assert_eq!(tab.verdict(), "");
+        assert_eq!(tab.button(), "Show the answer");
         assert_eq!(
             tab.state.cue(true).now.options.len(),
             1,

@@ -191,6 +191,7 @@ impl ActiveGoal {
             MainAction::Retry if self.was_only_watched() => "Now make a move",
             MainAction::Retry => "Try again",
             MainAction::Elect(_) => "Play the top answer",
+            MainAction::Choose if page.is_presenting() => return self.remote_button(page),
             MainAction::Choose if self.goal.kind() == Kind::Diagnose => "Choose a cause",
             MainAction::Choose => "Next decision",
         };
@@ -199,7 +200,8 @@ impl ActiveGoal {
 
     /// Whether the black button has nothing to do for the moment.
     pub fn is_main_button_idle(&self, page: &LessonState) -> bool {
-        self.is_verdict_new() || matches!(self.main_action(page), MainAction::Choose)
+        self.is_verdict_new()
+            || matches!(self.main_action(page), MainAction::Choose) && !page.is_presenting()
     }
 
     fn is_verdict_new(&self) -> bool {

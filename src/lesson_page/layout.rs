@@ -31,8 +31,6 @@ impl PageView<'_> {
         let activity = self.component.draw_activity.and_then(|draw| draw(self));
         let activity = activity.unwrap_or_default();
         let is_briefing = state.activity().is_briefing();
-        // An activity with a strip of its own, such as an incident, lays out the whole page itself.
-        let fills_phone = self.fills_phone() && activity.strip.is_none();
         let (marks, doors) = activity
             .strip
             .or(is_briefing.then(Default::default))
@@ -66,7 +64,7 @@ impl PageView<'_> {
             .main()
             .class_if(class, state.is_presenting(), "room")
             .flag("data-tools-hidden", !state.shows_tools())
-            .flag("data-fills-phone", fills_phone)
+            .flag("data-fills-phone", self.fills_phone())
             .child_some(state.is_presenting().then(|| self.spoken_title()))
             .child(above)
             .child(

@@ -240,12 +240,12 @@ impl Tuning {
     fn caption(&self, trial: usize, is_won: bool) -> String {
         let all = self.terms.trials.len();
         match (is_won, self.terms.trials[trial].scenario.as_str()) {
-            (false, "") => "The stage replays a run that failed.".to_owned(),
-            (false, scenario) => format!("The stage replays a run that failed: {scenario}."),
+            (false, "") => format!("Tested on {all} runs. This one failed."),
+            (false, scenario) => format!("This run failed: {scenario}."),
             (true, "") if self.terms.plot.is_some() => {
                 "This is the run that came closest to failing.".to_owned()
             }
-            (true, "") => format!("This is run 1 of {all}; they differ only by chance."),
+            (true, "") => format!("Tested on {all} similar runs. This is the first."),
             (true, scenario) => format!("This is the hardest run: {scenario}."),
         }
     }

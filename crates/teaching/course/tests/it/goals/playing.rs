@@ -142,10 +142,7 @@ fn a_failed_setting_is_replayed_and_plotted() {
     let fixture = Fixture::new();
     let mut attempt = fixture.start("patience");
     let board = attempt.act(&Input::Onward).unwrap();
-    assert_eq!(
-        board.caption.unwrap(),
-        "The stage replays a run that failed: a crash."
-    );
+    assert_eq!(board.caption.unwrap(), "This run failed: a crash.");
     assert_eq!(attempt.evaluate("status('3')").unwrap(), "down");
     let chart = finish(&mut attempt, "timeout=500ms")
         .unwrap()

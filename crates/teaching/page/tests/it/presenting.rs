@@ -60,10 +60,11 @@ fn hands_are_counted_and_typed_and_survive_a_reload_and_undo() {
 
 #[test]
 fn a_votes_result_has_only_its_question_and_a_goal_waits_for_it() {
-    let mut tab = Tab::present("#/10-breaker?step=open");
+    let mut tab = Tab::present("#/37-old-answer?step=faster");
     tab.press("a PageDown").send(Message::SkipAhead).rest();
     assert!(tab.state.walkthrough().shows_bars(tab.session()));
-    let question = "If the probe fails, how many more failures will reopen the breaker?";
+    let question =
+        "If no node crashes and no message is lost, can a follower read break linearizability?";
     assert_eq!(tab.text(), question);
     assert_eq!(tab.heading(), "The result of the vote");
     assert!(!tab.state.activity().has_stage());

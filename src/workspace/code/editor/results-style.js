@@ -84,10 +84,11 @@ resultsStyle.replaceSync(`
   section li { margin: 0.15em 0 0 2.7em; list-style: disc; }
   section > .muted { margin-top: 0.45em; }
 
-  @container (max-width: 27rem) {
+  @container (max-width: 30em) {
     .head, .line { --pitch: 1.55em; }
     .name, .detail { grid-column: 1 / 3; }
-    .line .marks { grid-area: 1 / 3 / 3; }
+    .line .marks { grid-area: 1 / 3 / 3; font-size: var(--marks-size, 1em); }
+    .head .kinds { display: var(--detail-display, flex); }
     .seeds { display: none; }
     .explanation { flex-direction: column; align-items: stretch; gap: 0.3em; }
     .explanation > div { display: var(--detail-display, contents); }

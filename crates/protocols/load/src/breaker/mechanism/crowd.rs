@@ -200,7 +200,7 @@ impl Crowd {
         };
         let timed_out = self.timed_out();
         for (awaited, count, words) in [
-            (true, self.queue.len() - timed_out, "waiting"),
+            (true, self.queue.len() - timed_out, "still wanted"),
             (false, timed_out, "timed out"),
         ] {
             requests(

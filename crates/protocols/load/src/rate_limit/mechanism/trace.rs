@@ -258,7 +258,8 @@ pub fn paint(traces: &[Trace], axis: &Axis, area: Rect, is_named: bool, pen: &mu
                 label(track.center().y),
                 pen.small(tone).bold().right(),
             );
-            let headroom = if has_level || kind > 0 {
+            // Rejections have no room for a stack, so one beside them would seem the greater number.
+            let headroom = if has_level || !trace.responses[1].is_empty() {
                 0.0
             } else {
                 level.height

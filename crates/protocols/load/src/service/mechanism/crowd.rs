@@ -104,7 +104,9 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         routing.paint_title(title, pen);
         let decision = routing.decision(&flow.lanes).unwrap_or_default();
         let at = hub.moved(unit * 3.3, unit * 0.5);
-        let wordings = [&*decision, &decision.replace("server ", ""), ""];
+        // Without the word "server", its numbers would read as the lengths of queues.
+        let brief = decision.split(" over ").next().unwrap_or_default();
+        let wordings = [&*decision, brief, ""];
         pen.text_within(&wordings, at, pen.small(Tone::Ink), below.right() - at.x);
     }
 }

@@ -184,7 +184,7 @@ impl Worker {
         }
     }
 
-    /// Its only value in large type, after its key if there is room.
+    /// Its only value in large type, after or beneath its key if there is room.
     fn paint_entry(&self, within: Rect, pen: &mut Pen) {
         let (middle, quiet) = (within.center(), pen.small(Tone::Muted).centered());
         let Some((key, value)) = self.memory.first() else {
@@ -205,7 +205,13 @@ impl Worker {
             );
         } else {
             let style = pen.small(Tone::Ink).bold().centered();
-            pen.text_within(&[value, &self.amount(), ""], middle, style, within.width);
+            let key_style = pen.small(Tone::Ink).centered();
+            let mut at = middle;
+            if within.height >= pen.unit * 2.4 && key_style.width(&key) <= within.width {
+                pen.text(&key, middle.moved(0.0, -0.6 * pen.unit), key_style);
+                at.y += 0.6 * pen.unit;
+            }
+            pen.text_within(&[value, &self.amount(), ""], at, style, within.width);
         }
     }
 

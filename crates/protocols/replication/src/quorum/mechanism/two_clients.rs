@@ -87,7 +87,11 @@ impl Seats {
             let shared = written.iter().find(|id| heard.contains(id));
             tag(shared, "in both", Tone::Ink, Side::Left);
         }
-        tag(written.first(), "Write quorum", write.tone, Side::Right);
+        let name = match written.len() < write.members.len() {
+            true => "From the write quorum",
+            false => "Write quorum",
+        };
+        tag(written.first(), name, write.tone, Side::Right);
         let only_read = heard.iter().rfind(|id| !written.contains(id));
         tag(
             only_read.or(heard.last()),
@@ -180,7 +184,11 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
         (&cluster.nodes[0], &quorums.write, None, top, 0.0),
         (bob, &quorums.read, quorums.successive_reads, bottom, 1.0),
     ] {
-        let (pieces, gap) = (status(client, operations, versions, pen), unit * 0.5);
+        let (mut pieces, gap) = (status(client, operations, versions, pen), unit * 0.5);
+        // Bob's line is mirrored, so that his name stays beneath his laptop.
+        if across > 0.0 {
+            pieces.reverse();
+        }
         let width: f32 = pieces
             .iter()
             .map(|(words, style)| style.width(words) + gap)
@@ -250,7 +258,10 @@ fn replica(node: &TopologyNode, at: Point, radius: f32, pen: &mut Pen) {
         format!("Node {}", node.name),
         at.moved(0.0, -large.size * 0.52),
     );
-    pen.text_within(&[&name, &node.name], above, small, radius * 1.65);
+    // In a small circle, the badge of a fault would cover the end of the full name.
+    let is_covered = node.status != NodeStatus::Up && radius < pen.unit * 1.8;
+    let name: &str = if is_covered { &node.name } else { &name };
+    pen.text_within(&[name, &node.name], above, small, radius * 1.65);
     let (below, room) = (at.moved(0.0, small.size * 0.55), radius * 1.65);
     let (version, state) = (
         large.width(&node.label) + 4.0,

@@ -65,7 +65,7 @@ impl Dial {
         let area = pen.area.split_bottom(unit * 0.9).0;
         let (center, orbit) = (
             area.center(),
-            area.width.min(area.height) / 2.0 - unit * 1.9,
+            (area.width - unit * 2.0).min(area.height) / 2.0 - unit * 1.9,
         );
         // On a phone, node B's count needs the room on the right.
         let spare = area.width / 2.0 - orbit;

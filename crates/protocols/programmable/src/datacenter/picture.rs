@@ -158,7 +158,10 @@ impl<'a> Moment<'a> {
                 with_detail(chart(charts::queues(self.run)), bars)
             }
             (..=1, _) => with_detail(bars, chart(charts::queues(self.run))),
-            (_, 1) => with_detail(chart(charts::search(system)), bars),
+            // A search that fails throughout ends with so little traffic that the bars are empty.
+            (_, workers) if workers == 1 || !system.attempts.iter().any(Attempt::survived) => {
+                with_detail(chart(charts::search(system)), bars)
+            }
             _ => with_detail(bars, chart(charts::search(system))),
         }
     }

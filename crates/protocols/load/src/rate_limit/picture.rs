@@ -84,7 +84,7 @@ fn headline(run: &Scene<RateLimit>) -> Block {
         .unwrap_or_default();
     let [sent, allowed, rejected] = [sent, allowed, rejected].map(grouped);
     figure(allowed)
-        .and(format!("of the {}'s {sent} passed,\n", who.to_lowercase()))
+        .and(format!("passed, of the {}'s {sent};\n", who.to_lowercase()))
         .and(format!("{rejected} rejected"))
         .strong()
 }

@@ -147,7 +147,7 @@ fn the_results_of_a_shared_limit_are_about_the_good_user() {
     let [good, bad] = numbers(&lab, ["client.good.rejected", "client.bad.rejected"]);
     testing::expect_said(
         &lab,
-        &["of the good user's", &format!("passed, {good} rejected")],
+        &["passed, of the good user's", &format!("; {good} rejected")],
     );
     assert!(on_a_phone(&lab, 1).contains(&format!("{bad} rejected")));
 }

@@ -141,6 +141,12 @@ impl Goal {
         }
     }
 
+    /// Whether the learner's decisions steer the run, rather than predict it.
+    #[doc(hidden)]
+    pub fn is_steered(&self) -> bool {
+        matches!(&self.terms, Terms::Decide(terms) if terms.command.is_some())
+    }
+
     /// Whether it stands apart from the lesson's steps.
     pub fn is_challenge(&self) -> bool {
         self.task.is_some()

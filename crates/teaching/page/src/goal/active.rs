@@ -8,7 +8,7 @@ mod words;
 use std::rc::Rc;
 
 use faultline_attempts::{Input, Play};
-use faultline_goals::{Board, Goal, Kind, Offer, Subject};
+use faultline_goals::{Board, Goal, Kind, Offer, Subject, Verdict};
 use faultline_run::Run;
 use faultline_sim::Time;
 use faultline_storage::history;
@@ -66,6 +66,8 @@ pub struct ActiveGoal {
     unjudged: Option<Run>,
     /// The address of the learner's solution from an earlier attempt.
     saved_solution: Option<String>,
+    /// The feedback on a right decision, which stays while the next one is asked.
+    confirmation: Option<Verdict>,
     hints_seen: usize,
     shows_hint: bool,
     is_untouched: bool,
@@ -134,6 +136,7 @@ impl ActiveGoal {
             run_before: matches!(entry, Entry::Puzzle(_)).then(|| run.clone()),
             unjudged: Some(run),
             saved_solution,
+            confirmation: None,
             hints_seen: 0,
             shows_hint: false,
             is_untouched: true,
@@ -230,6 +233,7 @@ impl ActiveGoal {
         {
             return self.act(page, input);
         }
+        self.run_on_after_right_decision(page);
         if let Some(destination) = self.play.take_destination() {
             page.playback.play_until(destination);
         }
@@ -260,6 +264,21 @@ impl ActiveGoal {
         }
         self.mark_stage(page);
         self.announce(page);
+    }
+
+    /// A learner who steers the run is stopped only by a mistake. A room wants every pause.
+    fn run_on_after_right_decision(&mut self, page: &mut LessonState) {
+        if !self.goal.is_steered() || self.author != Author::Learner || page.is_presenting() {
+            return;
+        }
+        let feedback = self.play.board(page.session()).feedback;
+        if feedback.as_ref().is_some_and(|feedback| feedback.is_won) {
+            self.confirmation = feedback;
+            let outcome = page
+                .playback
+                .change(|session| self.play.act(session, &Input::Onward));
+            page.status.report(outcome.map_err(not_possible));
+        }
     }
 
     /// Lets the judge work for a while; returns whether it has caught up.

@@ -82,11 +82,11 @@ fn requests_are_routed_by_clicking_servers() {
     assert_eq!(tab.press("Enter").focus(), Some(Control::FirstOffer));
     assert_says(tab.choose("answer 3").rest().verdict(), "Not quite.");
     tab.press("z").rest();
-    for server in ["2", "2", "1", "1", "2"] {
+    // A right answer needs no second click.
+    for server in ["2", "2", "1", "1"] {
         assert_says(tab.click(server).rest().verdict(), "Right.");
-        tab.press("Enter").rest();
     }
-    assert_says(tab.verdict(), "Solved: 5 of 5 right.");
+    assert_says(tab.click("2").rest().verdict(), "Solved: 5 of 5 right.");
     assert_eq!(tab.press("Enter").rest().step(), 4);
 }
 
@@ -213,6 +213,8 @@ fn a_double_click_is_one_move_but_another_answer_is_refused() {
     tab.choose("answer 2").choose("answer 2").rest();
     assert_says(tab.verdict(), "Right.");
     assert_eq!((tab.refusal(), tab.goal().board().moves), ("", 1));
+    tab.choose("answer 3").choose("answer 3").rest();
+    assert_eq!((tab.refusal(), tab.goal().board().moves), ("", 2));
     assert_says(tab.choose("answer 1").refusal(), "not possible");
 }
 

@@ -298,6 +298,7 @@ impl ActiveGoal {
             .playback
             .change(|session| self.play.act(session, &input));
         if outcome.is_ok() {
+            self.confirmation = None;
             self.note_input(&input);
         }
         page.status.report(outcome.map_err(not_possible));

@@ -13,7 +13,8 @@ impl ActiveGoal {
             .board
             .verdict
             .as_ref()
-            .or(self.board.feedback.as_ref())?;
+            .or(self.board.feedback.as_ref())
+            .or(self.confirmation.as_ref())?;
         let heading = match self.author {
             Author::Solution if self.board.is_won() => "That is one solution.",
             _ => &verdict.heading,
@@ -93,6 +94,9 @@ impl ActiveGoal {
     /// The verdict, the question, or what is still to do.
     pub(in crate::goal) fn status(&self) -> String {
         let board = &self.board;
+        if let (Some(right), Some(question)) = (&self.confirmation, &board.question) {
+            return format!("{} {} {question}", right.heading, right.reason);
+        }
         if let Some((_, verdict)) = self.outcome() {
             return format!("{} {}", verdict.heading, verdict.reason);
         }

@@ -49,7 +49,9 @@ impl GoalView<'_> {
         let preface = match self.hint() {
             None if !goal.is_challenge() => page
                 .answer_feedback(index)
-                .map(|line| line.flag("data-read", !active.is_untouched())),
+                .map(|line| line.flag("data-read", !active.is_untouched()))
+                // A phone shortens it until it has the focus.
+                .map(|line| line.set_some("tabindex", page.fills_phone().then_some("0"))),
             hint => hint,
         };
         let (told, card, controls) = match page.fills_phone() {

@@ -1,5 +1,7 @@
 //! A step as a newcomer meets it: few controls, and all that matters on one screen.
 
+use std::collections::BTreeSet;
+
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
@@ -33,7 +35,7 @@ async fn the_tools_wait_behind_one_button_that_remembers() -> Result<()> {
         lesson::open(page, SHARDING).await?;
         assert_eq!(
             controls(page).await?.join(" "),
-            "title article more-toggle why go jump press-play tools"
+            "title article more-toggle go jump press-play tools"
         );
         assert_sound(page, "body", false, "without the tools").await?;
         page.assert_accessible().await?;
@@ -73,24 +75,39 @@ async fn use_fingers(page: &Page) -> Result<()> {
     Ok(())
 }
 
+/// Unlike [`lesson::follow`], it does not wait for a painted stage, which a post-mortem lacks.
+async fn open_step(page: &Page, address: &str) -> Result<()> {
+    let leave =
+        format!("window.oldStage = document.getElementById('stage'); location.hash = {address:?};");
+    page.run(&leave).await?;
+    page.until("!window.oldStage.isConnected").await?;
+    page.wait_for("#app:has(#stage):not(:has([aria-busy], #waiting))")
+        .await?;
+    lesson::rest(page).await
+}
+
 /// The three lessons have every kind of step between them; a full sweep takes all the others too.
 #[tokio::test]
 async fn every_step_fits_a_phone() -> Result<()> {
     visit("calm-phone", newcomer(PHONES[0]), async |page| {
         use_fingers(page).await?;
-        let mut faults = Vec::new();
+        lesson::open(page, SHARDING).await?;
+        let mut misfits = BTreeSet::new();
         for address in course::changed_and(&["10-breaker", "13-hash", "91-table-errors"]) {
             for step in &COURSE.lesson(&address[2..]).context("a lesson")?.steps {
                 let address = format!("{address}?step={}", step.id);
-                lesson::follow(page, &address).await?;
+                open_step(page, &address).await?;
                 for (width, height) in PHONES {
                     page.resize(width, height).await?;
-                    let found = fit_faults(page).await?.into_iter();
-                    faults.extend(found.map(|fault| format!("{address} at {width} px: {fault}")));
+                    for fault in fit_faults(page).await? {
+                        // A full sweep takes many minutes, so each fault is shown at once.
+                        eprintln!("{address} at {width} px: {fault}");
+                        misfits.insert(address.clone());
+                    }
                 }
             }
         }
-        ensure!(faults.is_empty(), "{}", faults.join("\n"));
+        ensure!(misfits.is_empty(), "these do not fit: {misfits:?}");
         Ok(())
     })
     .await

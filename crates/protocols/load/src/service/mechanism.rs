@@ -155,6 +155,10 @@ fn cluster(run: &Scene<Service>, members: &[Member], lanes: &[Lane]) -> Topology
         lane.map_or(Tone::Ink, |lane| lane.tone)
     };
     let style = |flight: &Flight<'_, Message>| match flight.message {
+        // The keys of generated traffic are beside the point.
+        Message::Request(_) if matches!(interest(run, flight), Interest::Routine) => {
+            MessageStyle::request("Request").tone(tone(flight.to))
+        }
         Message::Request(one) => MessageStyle::request(request(&one.rpc)).tone(tone(flight.to)),
         Message::Reply(reply) => match reply.status() {
             200 => MessageStyle::reply("200 OK").tone(tone(reply.node)),
@@ -210,8 +214,10 @@ fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNo
     };
     let station = &member.server.station;
     let first = station.serving(0, run.own_time(id)).next();
-    // The arc shows the work that is left, if the worker is serving just one request.
-    let is_alone = !member.down && station.load(0) == 1;
+    // The arc shows the work that is left, if the worker is serving just one request. Where
+    // traffic is served side by side, it would make the others look as if they were queueing.
+    let is_serial = settings.discipline == Discipline::Fifo || settings.arrivals == Pace::None;
+    let is_alone = is_serial && !member.down && station.load(0) == 1;
     let first = first.filter(|_| is_alone && lane.workers.is_none());
     let is_only = run.node_count() == settings.first_server().0 + 1;
     TopologyNode {

@@ -58,8 +58,14 @@ pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
     let (system, settings) = (&run.system, run.config());
     let census = system.census(run);
     let progress = system.progress(run, census);
+    let spread = system.spread.span(run.now()).unwrap_or_default();
     let elapsed = match (progress, system.news) {
-        (Progress::Complete, _) | (_, None) => system.spread.span(run.now()).unwrap_or_default(),
+        (_, None) => spread,
+        // A node that was down may have caught up long after all the others.
+        (Progress::Complete, Some(news)) => {
+            let last = system.tree.infections.last();
+            last.map_or(spread, |last| spread.max(last.at.since(news.at)))
+        }
         (_, Some(news)) => run.now().since(news.at),
     };
     let mode = match settings.mode {

@@ -287,7 +287,7 @@ fn paint_responses(
     pen: &mut Pen,
 ) {
     let y = track.center().y;
-    let style = pen.small(tone).bold().centered().on(tone);
+    let style = pen.small(tone).bold().centered();
     let least = style.width("×12") + 5.0;
     let bin = match axis.pixels(axis.window, track) / least {
         bins @ 1.0.. => axis.window / f64::from(libm::floorf(bins)),
@@ -332,8 +332,9 @@ fn paint_responses(
             let halo = pill.inset(-4.0, -3.0);
             pen.list.rect(halo, 3.0, Some(Tone::Mark.into()), None);
         }
+        let (fill, edge) = (Tone::Paper.into(), Stroke::new(tone, 1.5));
         pen.list
-            .rect(pill, style.size * 0.45, Some(tone.into()), None);
+            .rect(pill, style.size * 0.45, Some(fill), Some(edge));
         pen.text(&words, pill.center(), style);
         let pitch = (headroom / (count as f32).max(axis.capacity as f32)).min(radius * 2.4);
         for place in (0..count).filter(|_| pitch >= 7.0) {

@@ -34,7 +34,7 @@ impl Exchange {
         let outcome = match &first.over {
             _ if questions.len() > 1 => tally(&questions),
             None if waited > silent => words(["silence", &format!("for {}", seconds(waited)), ""]),
-            None => words(["", "waiting", ""]),
+            None => words(["", "no reply yet", ""]),
             Some((_, None)) => match late_answer(run, first) {
                 Some(_) => words(["silence →", "late reply", ""]),
                 None => words(["silence", "→ timeout", ""]),

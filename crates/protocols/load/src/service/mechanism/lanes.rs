@@ -242,7 +242,7 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let queue = if flow.is_fifo { "Queue" } else { "In progress" };
     let workers = match columns.inside.1 {
         _ if flow.by_hand => "",
-        width if width < 19.0 * unit => "Workers and requests",
+        width if width < 19.0 * unit => "Each box is a worker",
         _ => "Each disc is a request being served",
     };
     for (words, (x, width)) in [

@@ -85,7 +85,14 @@ impl Seats {
             return tag(written.first(), "Both quorums", Tone::Ink, Side::Right);
         } else {
             let shared = written.iter().find(|id| heard.contains(id));
-            tag(shared, "in both", Tone::Ink, Side::Left);
+            // A lone survivor is named below, and has no room for a second tag.
+            let is_lone_survivor = written.len() == 1 && write.members.len() > 1;
+            tag(
+                shared.filter(|_| !is_lone_survivor),
+                "in both",
+                Tone::Ink,
+                Side::Left,
+            );
         }
         let name = match written.len() < write.members.len() {
             true => "From the write quorum",

@@ -244,11 +244,6 @@ impl ActiveGoal {
         let mut board = self.play.board(page.session());
         self.excuse_watching(&mut board);
         self.mark_as_shared(&mut board);
-        if let (Some(_), Some(question)) = (&self.confirmation, &mut board.question) {
-            // Otherwise the next question may look just like the one that was answered.
-            let (number, all) = (board.moves + 1, board.checklist.len());
-            *question = format!("Decision {number} of {all}. {question}");
-        }
         let has_ended = board.verdict.is_some() && board.verdict != self.board.verdict;
         if board.feedback != self.board.feedback
             || board.question != self.board.question && !self.is_untouched

@@ -86,7 +86,6 @@ fn requests_are_routed_by_clicking_servers() {
     for server in ["2", "2", "1", "1"] {
         assert_says(tab.click(server).rest().verdict(), "Right.");
     }
-    assert_says(tab.announcement(), "Decision 5 of 5.");
     assert_says(tab.click("2").rest().verdict(), "Solved: 5 of 5 right.");
     assert_eq!(tab.press("Enter").rest().step(), 4);
 }

@@ -66,11 +66,11 @@ async fn two_rows_of_buttons_never_cover_the_focus() -> Result<()> {
             open(page, address).await?;
             let script = format!(
                 "const control = document.querySelector({control:?});
-                 const bar = document.querySelector('.turn-actions');
+                 const buttons = [...document.querySelectorAll('.turn-actions button')].filter((one) => one.checkVisibility());
                  const bottom = () => control.getBoundingClientRect().bottom;
                  scrollBy(0, bottom() - innerHeight + 60);
                  control.focus();
-                 return bottom() <= bar.getBoundingClientRect().top;"
+                 return buttons.length > 0 && buttons.every((one) => bottom() <= one.getBoundingClientRect().top);"
             );
             ensure!(page.run(&script).await? == true, "{control} is covered");
         }

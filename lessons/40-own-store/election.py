@@ -64,3 +64,8 @@ class Raft(Node):
         if self.check_term(msg.term):
             self.leader = msg.src
             self.reset_timer()
+
+    def on_request(self, msg):
+        """Ignore the clients, since there is no log for their requests yet."""
+
+    on_read = on_write = on_cas = on_request

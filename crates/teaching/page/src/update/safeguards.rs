@@ -42,7 +42,7 @@ impl LessonState {
         }
         let stop = self.stop();
         match press {
-            Backward | Solve | Undo if self.has_hands() => self.tell_presenter(KEEPS_VOTES),
+            Backward | Join | Solve | Undo if self.has_hands() => self.tell_presenter(KEEPS_VOTES),
             Close if self.has_hands() && !self.has_something_open() => {
                 self.tell_presenter(KEEPS_VOTES)
             }

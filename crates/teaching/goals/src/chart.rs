@@ -27,7 +27,7 @@ impl Chart {
             )
             .level(&format!("Goal: {}", number(self.target)), self.target)
             .cursor(dial.chosen as f64)
-            .placeholder("Each test leaves a point here");
+            .placeholder("Each test leaves a dot here");
         if self.theory.iter().any(Option::is_some) {
             let values = self.theory.iter().map(|value| value.unwrap_or(f64::NAN));
             let points = (0..).map(f64::from).zip(values).collect();

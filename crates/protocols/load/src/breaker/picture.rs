@@ -19,6 +19,8 @@ use crate::charts::{failure_tone, heaps, if_tall, over_long_time};
 const CAPACITY_IN_SIGHT: f64 = 4.0;
 /// The share of the time between two requests that the mark of one takes.
 const MARK_WIDTH: f64 = 0.5;
+/// A half-open state shorter than this share of the run cannot be seen, so the legend omits it.
+const VISIBLE_SHARE: f64 = 0.005;
 /// Rows of the table of calls, the latest.
 const CALL_ROWS: usize = 6;
 
@@ -209,11 +211,13 @@ fn with_states(run: &Scene<Breaker>, chart: Chart) -> Chart {
         return chart;
     }
     if run.system.alone {
+        let least = run.now().as_secs_f64() * VISIBLE_SHARE;
         let states =
             run.system
                 .roles
                 .of(SHOWN, run.now())
                 .filter_map(|(role, from, to)| match role {
+                    Role::Breaker(State::HalfOpen) if to.since(from).as_secs_f64() < least => None,
                     Role::Breaker(state) => Some(stretch(from, to, label(state), tone(state))),
                     _ => None,
                 });

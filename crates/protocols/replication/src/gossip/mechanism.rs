@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::{grouped, listed, pluralise};
-use faultline_sim::{Span, Time};
+use faultline_sim::{NodeId, Span, Time};
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
 use faultline_view::{Tone, Topology};
@@ -26,6 +26,8 @@ pub(super) const UPDATE: Tone = Tone::Series(0);
 const SPREADING: Tone = Tone::Series(2);
 /// Nodes that had the update and replaced it with an older version.
 const OVERWRITTEN: Tone = Tone::Series(3);
+/// Nodes in a crowd that got the update through anti-entropy.
+const REPAIRED: Tone = Tone::Ink;
 /// Up to this many nodes stand on a ring; more are a crowd of dots.
 const RING_NODES: u32 = 16;
 
@@ -52,6 +54,23 @@ struct Spread {
     rule: String,
     is_rumour: bool,
     can_overwrite: bool,
+    repaired: Vec<NodeId>,
+}
+
+/// Where rounds only push, any other message that informs a node belongs to anti-entropy.
+fn repaired(run: &Scene<Gossip>) -> Vec<NodeId> {
+    if !matches!(run.config().mode, Mode::Push) || run.node_count() <= RING_NODES {
+        return Vec::new();
+    }
+    let is_repaired = |id: &NodeId| {
+        let node = run.node(*id);
+        run.is_up(*id)
+            && node.learned_from.is_some()
+            && !node.was_pushed
+            && run.system.is_known_to(node)
+    };
+    let told = run.system.tree.infections.iter().skip(1);
+    told.map(|one| one.node).filter(is_repaired).collect()
 }
 
 pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
@@ -84,6 +103,7 @@ pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
         rule: format!("{mode}, fanout {}", settings.fanout),
         is_rumour: settings.is_rumour(),
         can_overwrite: settings.can_forget(),
+        repaired: repaired(run),
     })
 }
 
@@ -248,6 +268,11 @@ impl Spread {
         let has_fresh = informed != UPDATE && self.darkens_fresh_nodes();
         let keys = [
             (true, Key::Dot(informed), "informed"),
+            (
+                !self.repaired.is_empty(),
+                Key::Dot(REPAIRED),
+                "by anti-entropy",
+            ),
             (self.is_rumour, Key::Dot(SPREADING), "spreading"),
             (self.can_overwrite, Key::Dot(OVERWRITTEN), "overwritten"),
             (true, Key::Hollow, "not yet"),

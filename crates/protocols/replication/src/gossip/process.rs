@@ -173,6 +173,8 @@ pub struct Node {
     pub updated_at: Option<Time>,
     /// The node whose message last changed its versions.
     pub learned_from: Option<NodeId>,
+    /// Whether that message was a push. Only the picture asks.
+    pub(super) was_pushed: bool,
     /// Rounds that it still takes part in, where that has an end.
     pub hot: u32,
     /// How many exchanges it has begun.
@@ -252,7 +254,7 @@ impl Node {
         }
     }
 
-    fn learn(&mut self, from: NodeId, heard: &Versions, out: &mut Outbox<'_, Self>) {
+    fn learn(&mut self, from: NodeId, heard: &Versions, is_push: bool, out: &mut Outbox<'_, Self>) {
         let before = self.versions.clone();
         match out.config().merge {
             Merge::Larger => self.versions.merge(heard),
@@ -265,6 +267,7 @@ impl Node {
         if change.newer > 0 || change.older > 0 {
             out.note(|| format!("Learned {heard} from Node {}", from.0 + 1));
             self.learned_from = Some(from);
+            self.was_pushed = is_push;
             self.changed(out);
         }
     }
@@ -292,6 +295,7 @@ impl Process for Node {
             versions: settings.blank.clone(),
             updated_at: None,
             learned_from: None,
+            was_pushed: false,
             hot: settings.hot_rounds,
             exchanges: 0,
             waiting: Vec::new(),
@@ -315,7 +319,7 @@ impl Process for Node {
     fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
         match message {
             Message::Push { exchange, versions } => {
-                self.learn(from, &versions, out);
+                self.learn(from, &versions, true, out);
                 out.send(from, Message::Ack { exchange });
             }
             Message::Ack { exchange } => self.on_answer(exchange, out),
@@ -327,7 +331,7 @@ impl Process for Node {
                 // The answer is what was known before, or a node that overwrites would only
                 // hear its own words again.
                 let own = self.versions.clone();
-                self.learn(from, &versions, out);
+                self.learn(from, &versions, false, out);
                 let versions = match out.config().merge {
                     Merge::Larger => self.versions.clone(),
                     Merge::Latest => own,
@@ -336,7 +340,7 @@ impl Process for Node {
             }
             Message::State { exchange, versions } => {
                 self.on_answer(exchange, out);
-                self.learn(from, &versions, out);
+                self.learn(from, &versions, false, out);
             }
         }
     }

@@ -80,7 +80,7 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
         (None, count) => format!("{count} nodes share the keys"),
     };
     let (members, ring) = (nodes.members.iter(), is_ring.then(|| Ring::new(run, held)));
-    let progress = progress(run);
+    let progress = progress(run, held);
     let note = match ring.as_ref().and_then(Ring::crowd) {
         Some((keys, _)) => format!(
             "{} keys hash to almost the same spot.",
@@ -124,7 +124,7 @@ fn rule_in_force(run: &Scene<Sharding>) -> &'static str {
 }
 
 /// How far the last move has come.
-fn progress(run: &Scene<Sharding>) -> String {
+fn progress(run: &Scene<Sharding>, held: &[KeySet]) -> String {
     let system = &run.system;
     let count = |count: usize| match (count, system.nodes().replication) {
         (1, 1) => "1\u{a0}key".to_owned(),
@@ -136,10 +136,20 @@ fn progress(run: &Scene<Sharding>) -> String {
     match (system.lost, system.misplaced, &system.change) {
         (0, 0, None) => String::new(),
         (0, 0, Some(_)) => format!("{} moved.", count(system.moved)),
-        (0, left, _) => format!("{} still to move.", count(left)),
+        (0, left, _) => {
+            // As in the nodes' own counts, a key has moved once its owner has it.
+            let owned = system.nodes().owned.iter().zip(held);
+            match owned
+                .map(|(owned, held)| owned.difference(held).count())
+                .sum::<usize>()
+            {
+                0 => format!("{} still to be acknowledged.", count(left)),
+                missing => format!("{} still to move.", count(missing)),
+            }
+        }
         // A key that was deleted on sending may yet arrive.
         (lost, ..) if run.in_flight().any(is_transfer) => {
-            format!("{} on no disk.", count(lost))
+            format!("{} sent but not received.", count(lost))
         }
         (lost, ..) => format!("Keys lost: {}.", grouped(lost as u64)),
     }
@@ -184,14 +194,13 @@ fn describe(run: &Scene<Sharding>, held: &[KeySet], id: NodeId) -> TopologyNode 
     };
     let change = run.system.change.as_ref();
     let before = change.map_or(load, |change| change.held[node.index()].count_ones(..));
-    let gain = match load.abs_diff(before) as u64 {
-        0 => String::new(),
-        more if load > before => format!("+{}", grouped(more)),
-        fewer => format!("−{}", grouped(fewer)),
+    let earlier = match load == before {
+        true => String::new(),
+        false => format!("had {}", grouped(before as u64)),
     };
     TopologyNode {
         state: state.into(),
-        caption: gain.into(),
+        caption: earlier.into(),
         tone: if is_member || load > 0 {
             tone(node)
         } else {

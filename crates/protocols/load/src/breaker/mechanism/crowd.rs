@@ -117,6 +117,15 @@ impl Crowd {
         let height = body.height.min(9.0 * unit) - 0.6 * unit;
         let tray = Rect::new(left, middle - height / 2.0, right - left, height);
         (layout.spots[0].half, layout.spots[0].tray) = ((1.9 * unit, 1.9 * unit), Some(tray));
+        // The clients are drawn over the links, and would hide a cross among them.
+        for loss in &mut drawn.losses {
+            if let Some((from, to)) = layout.route(loss.from, loss.to) {
+                let clear = block.right() + 0.8 * unit;
+                if loss.way < 1.0 && from.toward(to, loss.way).x < clear {
+                    loss.way = ((clear - from.x) / (to.x - from.x)).clamp(0.0, 1.0);
+                }
+            }
+        }
         self.tray(tray, pen);
         layout.paint(&drawn, pen);
         decorate_server(cluster, &layout, pen);

@@ -264,7 +264,10 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             };
             title.width = end - title.x - unit * 0.5;
         }
-        routing.paint_title(title, pen);
+        // On a phone, the title would be squeezed between the readout and the client's name.
+        if !pen.is_narrow() || flow.readout.is_none() || is_uneven || pen.shows("policy") {
+            routing.paint_title(title, pen);
+        }
         routing.paint_table(&flow.lanes, table, pen);
     }
 }

@@ -7,7 +7,7 @@ use faultline_view::mechanism::{ClusterLayout, Pen, Side};
 use faultline_view::{Tone, Topology};
 
 use super::cluster::DETAILED_NODES;
-use super::{RING_NODES, Spread, UPDATE};
+use super::{REPAIRED, RING_NODES, Spread, UPDATE};
 use crate::gossip::tree::Infection;
 use crate::halo;
 
@@ -46,6 +46,14 @@ pub(super) fn paint(
     }
     let (layout, thinned) = (sunflower(cluster, area, pen), thinned(cluster));
     layout.paint(&thinned, pen);
+    if !spread.repaired.is_empty() {
+        let centers = spread
+            .repaired
+            .iter()
+            .map(|id| layout.spots[id.index()].center);
+        pen.list
+            .circles(centers, layout.radius, Some(REPAIRED.into()), None);
+    }
     trails(&thinned, &layout, pen);
     tree(spread, &layout, pen);
     if has_chain {

@@ -2,7 +2,7 @@
 //! longer link is a slower one.
 
 use faultline_sim::NodeId;
-use faultline_view::display::{Point, Rect};
+use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Callout, ClusterLayout, Pen, Side, TextStyle};
 use faultline_view::{Label, NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
@@ -47,19 +47,55 @@ impl Seats {
         Rect::around(self.places[id.index()], reach, reach)
     }
 
-    /// An outline cannot skip a replica, so each run of neighbours has its own.
+    /// Whether a write-back reached the outer two of three replicas.
+    fn is_bent(&self, operations: &Operations) -> bool {
+        operations.is_written_back
+            && self.places.len() == 5
+            && operations.survivors == [NodeId(1), NodeId(3)]
+    }
+
+    /// Encloses the outer two of three replicas in an arc that passes the middle one.
+    fn bend(&self, reach: f32, tone: Tone, pen: &mut Pen) {
+        use core::f32::consts::TAU;
+        let (first, middle) = (self.places[1], self.places[2]);
+        let (half, heading) = (first.distance(middle), first.direction_to(middle));
+        let bulge = 2.0 * reach;
+        let radius = (half * half + bulge * bulge) / (2.0 * bulge);
+        let outwards = libm::atan2f(heading.y, heading.x) / TAU + 0.5;
+        let center = middle.at_turn(bulge - radius, outwards);
+        let sweep = libm::atan2f(half, radius - bulge) / TAU;
+        let (start, end) = (outwards - sweep, outwards + sweep);
+        let mut outline = Vec::new();
+        for (around, distance, from, to) in [
+            (center, radius + reach, start, end),
+            (center.at_turn(radius, end), reach, end, end + 0.5),
+            (center, radius - reach, end, start),
+            (center.at_turn(radius, start), reach, start - 0.5, start),
+        ] {
+            let point =
+                |step: u8| around.at_turn(distance, from + (to - from) * f32::from(step) / 24.0);
+            outline.extend((0..=24).map(point));
+        }
+        let (tint, edge) = (Paint::new(tone, 0.11), pen.outline(tone));
+        pen.list.polyline(outline, true, Some(tint), Some(edge));
+    }
+
+    /// A straight outline cannot skip a replica, so each run of neighbours has its own.
     fn quorum(&self, operations: &Operations, pads: f32, pen: &mut Pen) {
+        let reach = self.radius + pads * self.pad;
+        if self.is_bent(operations) {
+            return self.bend(reach, operations.tone, pen);
+        }
         for run in operations
             .survivors
             .chunk_by(|one, next| one.0 + 1 == next.0)
         {
             let ends = [run[0], run[run.len() - 1]].map(|id| self.places[id.index()]);
-            let reach = self.radius + pads * self.pad;
             enclose(&ends[..run.len().min(2)], reach, operations, pen);
         }
     }
 
-    /// Names the two quorums, and a replica that they share or that a read has added.
+    /// Names the two quorums, and a replica that they share.
     fn tags(&self, quorums: &Quorums, pen: &mut Pen) {
         let Quorums { write, read, .. } = quorums;
         let mut tag = |id: Option<&NodeId>, words: &'static str, tone, side| {
@@ -72,18 +108,11 @@ impl Seats {
             true => one.survivors.as_slice(),
             false => &[],
         });
-        if write.is_written_back {
-            let has_acked = |id: NodeId| {
-                quorums
-                    .exchanges
-                    .iter()
-                    .any(|one| (one.from, one.to) == (id, CLIENT))
-            };
-            let added = written.iter().find(|id| !has_acked(**id));
-            tag(added, "Written back", write.tone, Side::Left);
-        } else if written == heard {
+        if written == heard {
             return tag(written.first(), "Both quorums", Tone::Ink, Side::Right);
-        } else {
+        }
+        // A bent outline runs where this tag would go.
+        if !self.is_bent(write) {
             let shared = written.iter().find(|id| heard.contains(id));
             // A lone survivor is named below, and has no room for a second tag.
             let is_lone_survivor = written.len() == 1 && write.members.len() > 1;
@@ -104,7 +133,11 @@ impl Seats {
             only_read.or(heard.last()),
             "Read quorum",
             read.tone,
-            Side::Left,
+            if self.is_bent(write) {
+                Side::Right
+            } else {
+                Side::Left
+            },
         );
     }
 }
@@ -125,8 +158,12 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
         }
     }
     let mut layout = ClusterLayout::at(&bare, pen, area, &seats.places, seats.radius);
-    for spot in &mut layout.spots {
-        spot.side = Side::Left;
+    for ((id, spot), node) in (0..).map(NodeId).zip(&mut layout.spots).zip(&cluster.nodes) {
+        // An ack leaves to the left, where "Crashed" would lie on it.
+        spot.side = match node.status != NodeStatus::Up && has_acked(quorums, id) {
+            true => Side::Right,
+            false => Side::Left,
+        };
     }
     let size = seats.radius.min(unit * 1.7);
     for client in [0, bob as usize] {
@@ -143,6 +180,9 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
         if holds_two_lines && node.kind != NodeKind::Client {
             replica(node, *at, seats.radius, pen);
         }
+    }
+    if quorums.write.is_written_back {
+        write_back(quorums, &layout, pen);
     }
     seats.tags(quorums, pen);
     // The distances predict whose reply will come first, which is settled once Bob has one.
@@ -165,6 +205,30 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
             let ground = Rect::around(at, style.width(distance) / 2.0 + 2.0, unit * 0.6);
             pen.list.rect(ground, 0.0, Some(Tone::Paper.into()), None);
             pen.text(distance, at, style);
+        }
+    }
+}
+
+fn has_acked(quorums: &Quorums, id: NodeId) -> bool {
+    let mut exchanges = quorums.exchanges.iter();
+    exchanges.any(|one| (one.from, one.to) == (id, CLIENT))
+}
+
+/// Draws an arrow from Bob to each replica that he added to the write quorum, beneath its reply.
+fn write_back(quorums: &Quorums, layout: &ClusterLayout, pen: &mut Pen) {
+    let (unit, write) = (pen.unit, &quorums.write);
+    let added = write
+        .survivors
+        .iter()
+        .filter(|id| !has_acked(quorums, **id));
+    let routes = added.filter_map(|id| layout.route(quorums.replicas + 1, id.0));
+    for (index, (from, to)) in routes.rev().enumerate() {
+        let ends = [from, to].map(|end| end.moved(0.0, unit));
+        pen.arrow(&ends, Stroke::new(write.tone, unit * 0.12));
+        if index == 0 {
+            let around = Rect::around(ends[0].toward(ends[1], 0.25), unit * 0.3, unit * 0.3);
+            let label = Callout::new(around, Side::Below);
+            pen.callout(label.line("Written back", pen.small(write.tone).bold()));
         }
     }
 }

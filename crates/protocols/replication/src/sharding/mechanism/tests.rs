@@ -35,8 +35,16 @@ fn a_new_node_takes_over_arcs_and_their_keys() {
         ],
     );
     let nodes = lab.view().cluster.nodes;
-    let gains: Vec<_> = nodes[1..].iter().map(|node| &*node.caption).collect();
-    assert_eq!(gains, ["−57", "−79", "−110", "+246"]);
+    let number = |words: &str| {
+        words
+            .split_whitespace()
+            .find_map(|word| word.parse::<i32>().ok())
+    };
+    let gains: Vec<_> = nodes[1..]
+        .iter()
+        .filter_map(|node| Some(number(&node.state)? - number(&node.caption)?))
+        .collect();
+    assert_eq!(gains, [-57, -79, -110, 246]);
 
     seek(&mut lab, "1100ms");
     expect(&lab, &["still to move"]);
@@ -172,7 +180,7 @@ fn sha_256_has_the_same_row_of_bits_as_the_program_beside_it() {
 fn a_key_is_not_called_lost_while_it_travels() {
     let set = "keys=3 lookups_per_s=0 transfer=unacknowledged transfer_gap=30ms";
     let mut lab = play::<Sharding>(set, "1045ms crash D", "1044ms", 42);
-    expect(&lab, &["1 key on no disk."]);
+    expect(&lab, &["1 key sent but not received."]);
     seek(&mut lab, "2s");
     expect(&lab, &["Keys lost: 1."]);
 }

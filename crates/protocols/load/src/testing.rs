@@ -43,12 +43,16 @@ pub fn on_a_phone(lab: &Lab, panes: u8) -> String {
         DisplayList::new(),
     );
     Stage::new([(&lab.view(), size)], &[]).paint([&mut list]);
-    let texts = list
-        .shapes()
+    texts(&list).join(" ")
+}
+
+/// Every text that has been painted.
+pub fn texts(list: &DisplayList) -> Vec<&str> {
+    list.shapes()
         .iter()
         .filter_map(|shape| match &shape.geometry {
             Geometry::Text(text) => Some(list.str(text.content)),
             _ => None,
-        });
-    texts.collect::<Vec<_>>().join(" ")
+        })
+        .collect()
 }

@@ -11,7 +11,7 @@ use faultline_view::picture::Stage;
 use super::Breaker;
 use super::circuit_breaker::State;
 use super::process::{End, Line, Outcome};
-use crate::testing::{expect_told, on_a_phone, peak_and_last};
+use crate::testing::{expect_told, on_a_phone, peak_and_last, texts};
 
 const GUIDE: Pairs = &[("2s", "fail"), ("13s", "recover")];
 
@@ -237,14 +237,7 @@ fn the_state_is_named_at_every_size() {
         for height in [220.3, 300.0, 371.7, 600.0] {
             let size = Size::new(width as f32, height);
             Stage::new([(&view, size)], &[]).paint([&mut list]);
-            let texts = list
-                .shapes()
-                .iter()
-                .filter_map(|shape| match &shape.geometry {
-                    Geometry::Text(text) => Some(list.str(text.content)),
-                    _ => None,
-                });
-            let texts: Vec<&str> = texts.collect();
+            let texts = texts(&list);
             for name in ["closed: sending", "Server failing"] {
                 assert!(texts.contains(&name), "no {name} at {size:?}: {texts:?}");
             }

@@ -110,17 +110,13 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
     if is_up && node.candidate {
         edge = edge.dashed(Dash::Dashed);
     }
-    shape(node.kind, spot, Some(Tone::Paper.into()), None, pen);
-    if node.status == NodeStatus::Down {
-        hatch(spot, pen);
-    }
     let fill = match (is_solid, is_tinted) {
         (true, _) => Some(Paint::from(tone)),
         (_, true) => Some(Paint::new(tone, TINT)),
         _ if node.status == NodeStatus::Paused => Some(Tone::Hair.into()),
         _ => None,
     };
-    shape(node.kind, spot, fill, Some(edge), pen);
+    pen.node_shape(node, spot.center, spot.half, fill, edge);
 
     let ink = if is_up { Tone::Ink } else { tone };
     let factor = (spot.half.0.min(spot.half.1) * 0.7 / pen.unit).min(1.25);
@@ -143,10 +139,43 @@ fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
     true
 }
 
-fn shape(kind: NodeKind, spot: &Spot, fill: Option<Paint>, edge: Option<Stroke>, pen: &mut Pen) {
-    let (rect, (wide, high)) = (spot.rect(), spot.half);
+impl Pen<'_> {
+    /// A node's shape alone, hatched if it has crashed. `half` is half its width and height.
+    #[doc(hidden)]
+    pub fn node_shape(
+        &mut self,
+        node: &TopologyNode,
+        center: Point,
+        half: (f32, f32),
+        fill: Option<Paint>,
+        edge: Stroke,
+    ) {
+        shape(
+            node.kind,
+            center,
+            half,
+            Some(Tone::Paper.into()),
+            None,
+            self,
+        );
+        if node.status == NodeStatus::Down {
+            hatch(center, half.0.min(half.1) * 0.95, self);
+        }
+        shape(node.kind, center, half, fill, Some(edge), self);
+    }
+}
+
+fn shape(
+    kind: NodeKind,
+    center: Point,
+    (wide, high): (f32, f32),
+    fill: Option<Paint>,
+    edge: Option<Stroke>,
+    pen: &mut Pen,
+) {
+    let rect = Rect::around(center, wide, high);
     match kind {
-        NodeKind::Server => pen.list.circles([spot.center], wide, fill, edge),
+        NodeKind::Server => pen.list.circles([center], wide, fill, edge),
         NodeKind::Box => pen.list.rect(rect, pen.unit * 0.55, fill, edge),
         NodeKind::Client => {
             let screen = Rect::new(rect.x + wide * 0.22, rect.y, wide * 1.56, high * 1.6);
@@ -177,13 +206,12 @@ fn shape(kind: NodeKind, spot: &Spot, fill: Option<Paint>, edge: Option<Stroke>,
 }
 
 /// Slanting lines across the circle that fits a node.
-fn hatch(spot: &Spot, pen: &mut Pen) {
-    let radius = spot.half.0.min(spot.half.1) * 0.95;
+fn hatch(center: Point, radius: f32, pen: &mut Pen) {
     let (across, along) = (Point::new(0.707, 0.707), Point::new(0.707, -0.707));
     let chord = |index: i8| {
         let offset = f32::from(index) * radius / 3.5;
         let half = (radius * radius - offset * offset).sqrt();
-        let middle = spot.center.along(across, offset);
+        let middle = center.along(across, offset);
         (middle.along(along, -half), middle.along(along, half))
     };
     let stroke = Stroke::new(Tone::Bad, (radius * 0.07).clamp(1.0, 3.0)).faded(0.25);

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_course::{ProgramError, Recorded, RecordingRequest, Runner};
+use faultline_script::ErrorCause;
 use faultline_systems::Lab;
 use faultline_systems::text::pluralise;
 
@@ -89,5 +90,14 @@ impl Runner for Engine {
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), ProgramError> {
         program::engine(program::UNNAMED).run(recording, steps, work)
+    }
+
+    fn run_or_diagnose(
+        &self,
+        recording: &RecordingRequest,
+        steps: u64,
+        work: &mut dyn FnMut(&mut Lab),
+    ) -> Result<(), (ProgramError, ErrorCause)> {
+        program::engine(program::UNNAMED).run_or_diagnose(recording, steps, work)
     }
 }

@@ -10,7 +10,7 @@ use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
 use faultline_course::ProgramError;
-use faultline_script::{Limits, Source, run_live, take_printed};
+use faultline_script::{Kind, Limits, Source, run_live, take_printed};
 use faultline_sim::Time;
 use faultline_systems::code::{Datum, Entries, Program};
 use faultline_systems::own_nodes::message::Body;
@@ -85,9 +85,11 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     match run_live(source, &limits, seed, FUNCTIONS, BUILTINS, work) {
         Ok(served) => served.map(|()| ExitCode::SUCCESS),
         Err(fault) => {
+            // There is no time limit here, so only a breakdown of the engine stops a program.
+            let is_engine_fault = fault.kind == Kind::Stopped;
             let (why, fault) = (fault.to_string(), ProgramError::from(fault));
             program::explain(&fault, &text, &name);
-            Err(match fault.is_engine_fault() {
+            Err(match is_engine_fault {
                 true => Failure::Undecided(why),
                 false => Failure::Failed(why),
             })

@@ -10,7 +10,7 @@ use faultline_course::{
     Course, MAX_CODE_BYTES, Panes, ProgramError, Recorded, RecordingRequest, Run, Session,
     StackFrame,
 };
-use faultline_script::{Diagnosis, Exceeded, Limits, Python};
+use faultline_script::{Diagnosis, ErrorCause, Exceeded, Limits, Python};
 use faultline_sim::Span;
 use faultline_systems::{Lab, protocol, registry};
 
@@ -99,7 +99,7 @@ pub fn record(recording: &RecordingRequest, name: &str) -> Result<Recorded, Fail
     let name = name_in(recording, name);
     let recorded = timed_engine(name)?.record_or_diagnose(recording);
     recorded.map_err(|diagnosis| {
-        if !outgrew_protocol(&diagnosis.error, recording) {
+        if !outgrew_protocol(diagnosis.cause, recording) {
             explain(&diagnosis.error, &recording.code, name);
         }
         refusal(&diagnosis, recording, name)
@@ -119,8 +119,8 @@ fn name_in<'a>(run: &RecordingRequest, name: &'a str) -> &'a str {
 }
 
 /// Whether the lesson's own protocol reached a limit by sheer length of run. No line is to blame then.
-fn outgrew_protocol(fault: &ProgramError, run: &RecordingRequest) -> bool {
-    is_protocol(run) && Exceeded::by(fault).is_some()
+fn outgrew_protocol(cause: ErrorCause, run: &RecordingRequest) -> bool {
+    is_protocol(run) && Exceeded::of(cause).is_some()
 }
 
 fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str) -> Failure {
@@ -128,8 +128,8 @@ fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str) -> Failure
     if diagnosis.missing_parameter == Some(fallback::SERVICES) {
         return Failure::NeedsServices(format!("{name}:{fault}"));
     }
-    let Some(limit) = Exceeded::by(fault) else {
-        return failure(fault, name);
+    let Some(limit) = Exceeded::of(diagnosis.cause) else {
+        return failure(diagnosis, name);
     };
     let remedy = match limit {
         Exceeded::Time => format!(", or allow more time, as in {TIME_VARIABLE}=5m"),
@@ -143,11 +143,11 @@ fn refusal(diagnosis: &Diagnosis, run: &RecordingRequest, name: &str) -> Failure
     })
 }
 
-fn failure(fault: &ProgramError, name: &str) -> Failure {
-    let text = format!("{name}:{fault}");
-    match fault.is_engine_fault() {
-        true => Failure::Undecided(text),
-        false => Failure::Refused(text),
+fn failure(diagnosis: &Diagnosis, name: &str) -> Failure {
+    let text = format!("{name}:{}", diagnosis.error);
+    match diagnosis.cause {
+        ErrorCause::Engine => Failure::Undecided(text),
+        _ => Failure::Refused(text),
     }
 }
 

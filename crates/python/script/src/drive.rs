@@ -1,5 +1,6 @@
 //! A run that a program drives: it places commands there, and waits in virtual time.
 
+use faultline_run::ErrorCause;
 use faultline_runtime::Lab;
 use faultline_runtime::code::{Datum, ProgramCommand, Refusal};
 use faultline_runtime::text::grouped;
@@ -7,7 +8,6 @@ use faultline_sim::{Span, Time};
 use rustpython_vm::VirtualMachine;
 use rustpython_vm::builtins::PyBaseExceptionRef;
 
-use crate::error::Kind;
 use crate::meter;
 
 /// Events of a run in all.
@@ -72,8 +72,8 @@ impl DrivenRun {
             };
             self.lab.seek(next, 1);
             if self.lab.events() > EVENTS_MAX {
-                return Err(Halt::Failed(meter::trip(
-                    Kind::Limit,
+                return Err(Halt::Failed(meter::exceed(
+                    ErrorCause::Events,
                     too_many_events(),
                     vm,
                 )));

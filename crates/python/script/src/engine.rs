@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_run::outcome::{SeedResult, numbers};
 use faultline_run::{
-    Engine, ProgramError, Recorded, RecordedPane, RecordingRequest, Runner, designs,
+    Engine, ErrorCause, ProgramError, Recorded, RecordedPane, RecordingRequest, Runner, designs,
 };
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program, Tape};
 use faultline_runtime::{Lab, SystemInfo};
@@ -13,7 +13,7 @@ use faultline_sim::Time;
 use crate::drive::{EVENTS_MAX, too_many_events};
 use crate::protocol::Audience;
 use crate::record::Options;
-use crate::{CodeError, Kind, Limits, Source, Stats, vm};
+use crate::{CodeError, Kind, Limits, Source, Stats, cause, vm};
 
 /// Events of a run between two looks at whether its program has failed.
 const EVENTS_AT_ONCE: u64 = 256;
@@ -38,6 +38,8 @@ pub struct Python<'a> {
 pub struct Diagnosis {
     /// What is wrong with the program.
     pub error: ProgramError,
+    /// Whether it, a limit or the engine is to blame.
+    pub cause: ErrorCause,
     /// A parameter that the program needs the run to turn on.
     pub missing_parameter: Option<&'static str>,
 }
@@ -46,6 +48,7 @@ impl From<CodeError> for Diagnosis {
     fn from(error: CodeError) -> Self {
         Self {
             error: error.into(),
+            cause: ErrorCause::Program,
             missing_parameter: None,
         }
     }
@@ -74,6 +77,16 @@ impl Runner for Python<'_> {
         steps: u64,
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), ProgramError> {
+        self.run_or_diagnose(recording, steps, work)
+            .map_err(|(error, _)| error)
+    }
+
+    fn run_or_diagnose(
+        &self,
+        recording: &RecordingRequest,
+        steps: u64,
+        work: &mut dyn FnMut(&mut Lab),
+    ) -> Result<(), (ProgramError, ErrorCause)> {
         // The host's clock is still asked, as a sign of life, but it cannot end the run.
         let clock = self.limits.clock.clone().map(|clock| {
             Rc::new(move || {
@@ -87,7 +100,9 @@ impl Runner for Python<'_> {
             ..self.limits.clone()
         };
         // Even an empty program is loaded: without one, a system would use its built-in behaviour.
-        Python { limits, ..*self }.pane(recording, 0, Audience::Suite, None, work)?;
+        Python { limits, ..*self }
+            .pane(recording, 0, Audience::Suite, None, work)
+            .map_err(|diagnosis| (diagnosis.error, diagnosis.cause))?;
         Ok(())
     }
 }
@@ -202,6 +217,7 @@ impl Python<'_> {
                 && !lab.seek(stop, EVENTS_AT_ONCE).reached
             {
                 if lab.events() > EVENTS_MAX {
+                    cause::note(ErrorCause::Events);
                     return Err(too_many_events());
                 }
                 let done = lab.now().as_secs_f64() / until.as_secs_f64().max(1e-9);
@@ -223,11 +239,13 @@ impl Python<'_> {
             missing_parameter = recorder.missing_parameter.get();
             result
         });
-        let (result, tape, stats) = recorded.map_err(|error| Diagnosis {
+        let diagnose = |error: CodeError| Diagnosis {
             error: error.into(),
+            cause: cause::latest(),
             missing_parameter,
-        })?;
-        let result = result.map_err(|message| self.fault_of_all(message))?;
+        };
+        let (result, tape, stats) = recorded.map_err(diagnose)?;
+        let result = result.map_err(|message| diagnose(self.fault_of_all(message)))?;
         Ok((result, tape, stats))
     }
 }

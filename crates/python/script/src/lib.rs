@@ -14,6 +14,7 @@
 //! `corrections` holds all that we change because RustPython differs from CPython.
 
 pub mod backstop;
+mod cause;
 mod compile;
 mod corrections;
 mod data;
@@ -42,6 +43,8 @@ pub use engine::Diagnosis;
 pub use engine::Python as Starlark;
 pub use engine::Python;
 pub use error::{Call, CodeError, Kind};
+#[doc(hidden)]
+pub use faultline_run::ErrorCause;
 pub use limits::{Clock, Limits};
 pub use live::{Live, leads_to};
 pub use messages::Exceeded;

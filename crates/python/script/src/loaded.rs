@@ -3,7 +3,7 @@
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
-use faultline_run::ProgramError;
+use faultline_run::{ErrorCause, ProgramError};
 use faultline_runtime::code::{Answers, Builtin, Datum, FunctionSpec};
 use faultline_sim::{Stream, Time};
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyFunction};
@@ -17,7 +17,7 @@ use crate::error::{CodeError, Kind};
 use crate::protocol::Hosting;
 use crate::realm::Realm;
 use crate::vm::import;
-use crate::{data, messages, meter, panic, stack, system, vm};
+use crate::{cause, data, messages, meter, panic, stack, system, vm};
 
 /// Names of texts that a program finds, such as `nodes`.
 pub type Names = Vec<(&'static str, Vec<String>)>;
@@ -87,6 +87,7 @@ impl Loaded {
             Err(fault) if shared.is_from_demo(&fault) => {
                 shared.demo_fault.get_or_init(|| fault);
                 meter::refund_since(steps);
+                cause::clear();
                 attempt()
             }
             result => result,
@@ -186,6 +187,7 @@ impl Loaded {
                     "the return values of {function} {}",
                     messages::TOO_MUCH_RETURNED
                 );
+                cause::note(ErrorCause::TapeSize);
                 return Err(shared.code.fault_at(function, Kind::Limit, message));
             }
         }

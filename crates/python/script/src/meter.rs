@@ -4,6 +4,7 @@
 
 use std::cell::{Cell, RefCell};
 
+use faultline_run::ErrorCause;
 use faultline_runtime::text::grouped;
 use rustpython_vm::builtins::PyBaseExceptionRef;
 use rustpython_vm::gc_state::gc_state;
@@ -12,7 +13,7 @@ use rustpython_vm::{PyResult, VirtualMachine};
 use crate::error::Kind;
 use crate::limits::Limits;
 use crate::stack::{self, Frame};
-use crate::{backstop, memory};
+use crate::{backstop, cause, memory};
 
 /// Steps between two looks at the clock.
 const STEPS_PER_LOOK: u64 = 256;
@@ -313,7 +314,7 @@ pub fn allow_bytes(bytes: usize, vm: &VirtualMachine) -> PyResult<()> {
 pub fn check_time(vm: &VirtualMachine) -> PyResult<()> {
     backstop::beat();
     match limit(|limits| limits.clock.clone()) {
-        Some(is_up) if is_up() => Err(trip(Kind::Stopped, OUT_OF_TIME, vm)),
+        Some(is_up) if is_up() => Err(exceed(ErrorCause::Time, OUT_OF_TIME, vm)),
         _ => Ok(()),
     }
 }
@@ -337,7 +338,8 @@ fn look(spent: u64, vm: &VirtualMachine) -> PyResult<()> {
         return Err(interrupt(vm));
     }
     if steps() >= deadline {
-        return Err(trip(Kind::Limit, steps_message(), vm));
+        let (limit, message) = exceeded_steps();
+        return Err(exceed(limit, message, vm));
     }
     if is_full {
         collect_if_affordable();
@@ -349,15 +351,18 @@ fn look(spent: u64, vm: &VirtualMachine) -> PyResult<()> {
 }
 
 /// A call that merely took the last of a long run's steps is no reason to suspect its loops.
-fn steps_message() -> String {
+fn exceeded_steps() -> (ErrorCause, String) {
     STATE.with_borrow(|state| {
         let (most, allowed) = (
             state.limits.steps,
             state.deadline.saturating_sub(state.began),
         );
         match state.deadline == most && allowed < most.min(state.limits.question_steps) / 2 {
-            true => format!("{TOO_MANY_STEPS_IN_ALL} {}", grouped(most)),
-            false => TOO_MANY_STEPS.to_owned(),
+            true => (
+                ErrorCause::RunSteps,
+                format!("{TOO_MANY_STEPS_IN_ALL} {}", grouped(most)),
+            ),
+            false => (ErrorCause::CallSteps, TOO_MANY_STEPS.to_owned()),
         }
     })
 }
@@ -374,7 +379,23 @@ pub fn memory_message() -> String {
 }
 
 fn out_of_memory(vm: &VirtualMachine) -> PyBaseExceptionRef {
-    trip(Kind::Limit, memory_message(), vm)
+    exceed(ErrorCause::Memory, memory_message(), vm)
+}
+
+/// Ends the program at a limit that callers tell apart from its mistakes.
+pub fn exceed(
+    limit: ErrorCause,
+    message: impl Into<String>,
+    vm: &VirtualMachine,
+) -> PyBaseExceptionRef {
+    if STATE.with_borrow(|state| !state.is_muted && state.trip.is_none()) {
+        cause::note(limit);
+    }
+    let kind = match limit {
+        ErrorCause::Time => Kind::Stopped,
+        _ => Kind::Limit,
+    };
+    trip(kind, message, vm)
 }
 
 /// Ends the program. The first reason is the one that is reported.

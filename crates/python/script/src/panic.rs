@@ -4,12 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::panic::{self, AssertUnwindSafe, PanicHookInfo};
 use std::sync::Once;
 
-use faultline_run::ProgramError;
+use faultline_run::{ErrorCause, ProgramError};
 use rustpython_vm::vm::thread::with_current_vm;
 
 use crate::error::Kind;
 use crate::meter::Trip;
-use crate::{backstop, stack, vm};
+use crate::{backstop, cause, stack, vm};
 
 /// Characters kept of the panic's own message.
 const REASON_CHARS_MAX: usize = 120;
@@ -35,7 +35,10 @@ pub fn contain<R>(work: impl FnOnce() -> R) -> Result<R, Trip> {
         // The VM unwinds its own frames, and the recording ends with the error.
         let result = panic::catch_unwind(AssertUnwindSafe(work));
         IS_CONTAINED.set(was_contained);
-        result.map_err(|_| CAUGHT.take().unwrap_or_else(|| trip(None)))
+        result.map_err(|_| {
+            cause::note(ErrorCause::Engine);
+            CAUGHT.take().unwrap_or_else(|| trip(None))
+        })
     })
 }
 

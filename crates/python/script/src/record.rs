@@ -18,7 +18,7 @@ use crate::loaded::{Loaded, Names, Shared};
 use crate::protocol::{Audience, Hosting};
 use crate::text::Source;
 use crate::vm::import;
-use crate::{messages, meter, vm};
+use crate::{cause, messages, meter, vm};
 
 /// What a recording took.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -141,6 +141,7 @@ impl Options<'_> {
         if let Some(open) = LATEST.take().upgrade() {
             open.end();
         }
+        cause::clear();
         let recorder = Rc::new(self.recorder(Code::read(source)?)?);
         LATEST.set(Rc::downgrade(&recorder));
         meter::begin(self.limits);

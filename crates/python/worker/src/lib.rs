@@ -9,7 +9,7 @@ use std::cell::{Cell, RefCell};
 
 use faultline_run::explore::{Exploration, ExploreRequest, Explored, Trial};
 use faultline_run::{Engine, EngineReply, EngineRequest, ProgramError, RecordingRequest};
-use faultline_script::{Limits, Python, Source, backstop, check, record};
+use faultline_script::{Diagnosis, ErrorCause, Limits, Python, Source, backstop, check, record};
 use faultline_systems::{Lab, find, hosted, protocol, registry};
 use wasm_bindgen::prelude::*;
 
@@ -160,11 +160,11 @@ thread_local! {
 /// Goes on with a search until it is time to tell.
 fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, String> {
     let tell_at = js_sys::Date::now() + OUTCOMES_EVERY_MS;
-    let failed = |fault: ProgramError| {
-        let ProgramError { line, message, .. } = &fault;
-        match fault.is_engine_fault() {
-            true => message.clone(),
-            false => format!("In one of the runs your program fails at line {line}: {message}"),
+    let failed = |diagnosis: Diagnosis| {
+        let ProgramError { line, message, .. } = diagnosis.error;
+        match diagnosis.cause {
+            ErrorCause::Engine => message,
+            _ => format!("In one of the runs your program fails at line {line}: {message}"),
         }
     };
     let last = SEARCH.take().filter(|(last, _)| *last == request);
@@ -173,7 +173,7 @@ fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, 
         None => {
             let begin = |lab: &mut Lab| Exploration::new(request.clone(), lab);
             let begun = engine(&request.run, &|_| {})
-                .start(&request.run, begin)
+                .start_or_diagnose(&request.run, begin)
                 .map_err(failed)?;
             (request, begun.map_err(|why| why.to_string())?)
         }
@@ -185,7 +185,7 @@ fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, 
         }
         let one = |trial: &Trial| {
             progress(0.0);
-            engine(&trial.run, &|_| {}).start(&trial.run, |lab| trial.outcome(lab))
+            engine(&trial.run, &|_| {}).start_or_diagnose(&trial.run, |lab| trial.outcome(lab))
         };
         let outcomes: Result<_, _> = trials.iter().map(one).collect();
         search.take(outcomes.map_err(failed)?);

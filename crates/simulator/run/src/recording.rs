@@ -83,6 +83,28 @@ impl ProgramError {
     }
 }
 
+/// What ended a program. [`ProgramError`] is a stored type, and cannot carry this itself.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum ErrorCause {
+    /// A mistake of its own.
+    Program,
+    /// A breakdown of the engine.
+    Engine,
+    /// The wall clock.
+    Time,
+    /// The limit on the steps of one call.
+    CallSteps,
+    /// The limit on the steps of all calls together.
+    RunSteps,
+    /// The limit on its memory.
+    Memory,
+    /// The limit on the size of its recorded answers.
+    TapeSize,
+    /// The limit on the simulator's events.
+    Events,
+}
+
 /// One entry of a traceback.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Eq, Serialize)]
 pub struct StackFrame {
@@ -119,6 +141,22 @@ pub trait Runner {
         steps: u64,
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), ProgramError>;
+
+    /// [`run`](Self::run), with an error's cause.
+    #[doc(hidden)]
+    fn run_or_diagnose(
+        &self,
+        recording: &RecordingRequest,
+        steps: u64,
+        work: &mut dyn FnMut(&mut Lab),
+    ) -> Result<(), (ProgramError, ErrorCause)> {
+        // A runner from outside this project has only the message to report a breakdown with.
+        self.run(recording, steps, work)
+            .map_err(|error| match error.is_engine_fault() {
+                true => (error, ErrorCause::Engine),
+                false => (error, ErrorCause::Program),
+            })
+    }
 }
 
 /// What a pane's program answered.

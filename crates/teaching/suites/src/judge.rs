@@ -3,7 +3,7 @@
 use faultline_curriculum::suite::{Failure, Kind, Requirement, Suite, Verdict};
 use faultline_curriculum::{Check, Found, Readings, fragment};
 use faultline_run::explore::{inject_random_faults, is_driven};
-use faultline_run::{ProgramError, Runner, TimedCommand};
+use faultline_run::{ErrorCause, ProgramError, Runner, TimedCommand};
 use faultline_sim::Time;
 use faultline_systems::checker::Violation;
 use faultline_systems::text::grouped;
@@ -16,12 +16,6 @@ use crate::timeline::CaseEvent;
 /// The events that one run may take.
 const EVENTS_MAX: u64 = 5_000_000;
 const MILLISECOND_NS: u64 = 1_000_000;
-/// How the errors begin that come only after all the work that a run may do.
-const LIMITS: [&str; 3] = [
-    "this takes too many steps",
-    "this exceeds the memory limit",
-    "the run takes more than",
-];
 
 /// A program under test.
 pub(crate) struct Subject {
@@ -53,7 +47,7 @@ impl Subject {
         let until = Time::from_nanos(case.until);
         let (mut violations, mut has_started, mut is_finished) = (Vec::new(), false, true);
         let mut must_repeat = false;
-        let done = runner.run(&request, self.suite.steps, &mut |lab| {
+        let done = runner.run_or_diagnose(&request, self.suite.steps, &mut |lab| {
             has_started = true;
             if let Some((search, attempt)) = self.suite.search.as_ref().zip(attempt) {
                 inject_random_faults(lab, &search.faults, attempt, until, EVENTS_MAX);
@@ -89,21 +83,21 @@ impl Subject {
             if is_finished {
                 Ok(())
             } else {
-                Err(too_many_events())
+                Err((too_many_events(), ErrorCause::Events))
             }
         });
-        let is_exhausted = done.as_ref().is_err_and(|error| {
-            let message = error.message.to_lowercase();
-            LIMITS.iter().any(|limit| message.starts_with(limit))
+        let is_exhausted = done.as_ref().is_err_and(|(_, cause)| {
+            use ErrorCause::{CallSteps, Events, Memory, RunSteps};
+            matches!(cause, CallSteps | RunSteps | Memory | Events)
         });
         let mut failures: Vec<_> = match done {
-            Err(error) => {
-                let can_repeat = has_started && !is_exhausted && !error.is_engine_fault();
+            Err((error, cause)) => {
+                let can_repeat = has_started && !is_exhausted && cause != ErrorCause::Engine;
                 let occasion = can_repeat.then(|| {
                     self.occasion(runner, case)
                         .or_else(|| occasion::at_start(&error))
                 });
-                vec![self.error(case, error, occasion.flatten())]
+                vec![self.error(case, error, cause, occasion.flatten())]
             }
             Ok(()) => (violations.into_iter())
                 .map(|(one, violation)| self.failure(case, one.kind, &one.text, violation))
@@ -127,7 +121,13 @@ impl Subject {
         found
     }
 
-    fn error(&self, case: &Case, error: ProgramError, occasion: Option<(Time, String)>) -> Failure {
+    fn error(
+        &self,
+        case: &Case,
+        error: ProgramError,
+        cause: ErrorCause,
+        occasion: Option<(Time, String)>,
+    ) -> Failure {
         // A hint may end in a line of code, such as "if n != 0:".
         let stop = if error.message.ends_with(['?', ':']) {
             ""
@@ -135,7 +135,7 @@ impl Subject {
             "."
         };
         let mut violation = Violation {
-            is_undecided: error.is_engine_fault(),
+            is_undecided: cause == ErrorCause::Engine,
             ..Violation::new(format!("{}{stop}", error.message))
         };
         if let Some((at, sentence)) = occasion {

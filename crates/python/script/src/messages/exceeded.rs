@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_run::ProgramError;
+use faultline_run::{ErrorCause, ProgramError};
 
 use crate::{drive, meter};
 
@@ -24,7 +24,19 @@ pub enum Exceeded {
 }
 
 impl Exceeded {
-    /// The limit that an error reports, if it is one of these.
+    /// The limit that ended a program, if it is one of these.
+    #[doc(hidden)]
+    pub fn of(cause: ErrorCause) -> Option<Self> {
+        match cause {
+            ErrorCause::Time => Some(Self::Time),
+            ErrorCause::RunSteps => Some(Self::Steps),
+            ErrorCause::Memory | ErrorCause::TapeSize => Some(Self::Memory),
+            ErrorCause::Events => Some(Self::Events),
+            ErrorCause::Program | ErrorCause::Engine | ErrorCause::CallSteps => None,
+        }
+    }
+
+    /// The limit that an error's message reports, for callers that have nothing else to go by.
     pub fn by(error: &ProgramError) -> Option<Self> {
         match error.message.as_str() {
             meter::OUT_OF_TIME => Some(Self::Time),

@@ -1,5 +1,6 @@
 //! The script engine: its results, its messages and its limits.
 
+mod causes;
 mod corrections;
 mod differential;
 mod fuzz;

@@ -152,18 +152,20 @@ pub(crate) fn adopt(store: &dyn Store, slug: &str, version: &Version) -> Result<
     if version.code.trim().is_empty() || known.iter().any(|(_, other)| covers(other)) {
         return Ok(());
     }
-    // Named by its FNV-1a hash, so two tabs that adopt at the same moment cannot collide.
-    let hash = version
-        .code
-        .bytes()
-        .fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
-            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-        });
+    // Named by its hash, so two tabs that adopt at the same moment cannot collide.
+    let hash = hash(&version.code);
     save(
         store,
         &key(slug, &format!("{hash:x}")),
         &version.to_string(),
     )
+}
+
+/// FNV-1a, with 64 bits.
+pub(crate) fn hash(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+    })
 }
 
 /// Stores any value. If the store is full, the oldest autosaves make room; no other version is ever

@@ -24,6 +24,8 @@ pub mod recovery;
 pub mod results;
 pub mod review;
 pub mod shown;
+#[doc(hidden)]
+pub mod studio;
 
 /// What all our keys start with. Other sites on the same origin share the storage.
 pub const PREFIX: &str = "faultline.";

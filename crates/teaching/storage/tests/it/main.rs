@@ -7,6 +7,7 @@ mod progress;
 mod released;
 mod results;
 mod shown;
+mod studio;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

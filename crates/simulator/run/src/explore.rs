@@ -15,6 +15,7 @@ mod plan;
 mod random;
 mod shrink;
 mod states;
+mod survey;
 mod trial;
 mod turbulence;
 mod workloads;
@@ -41,6 +42,8 @@ use workloads::Workload;
 const BATCH: usize = 32;
 /// The first batch is smaller, since a shallow bug shows in a few runs.
 const FIRST_BATCH: usize = 8;
+/// Every batch is small for a design, whose runs have a hundred times as many events.
+const DESIGN_BATCH: usize = 4;
 /// Batches of random trials before the first others.
 const RANDOM_FIRST: u64 = 128;
 /// The most plans that are kept to be tried.
@@ -81,6 +84,7 @@ pub struct Exploration {
     /// Whether faults must be chosen before the run, because a program drives it.
     is_driven: bool,
     is_idle: bool,
+    has_design: bool,
     /// The network without faults.
     healthy: Link,
     workloads: Vec<Workload>,
@@ -203,6 +207,7 @@ impl Exploration {
             nodes: Nodes::of(lab),
             is_driven: is_driven(lab),
             is_idle: !has_workload && lab.kernel().counts().sent == 0,
+            has_design: lab.info().takes_design(),
             healthy: *lab.kernel().network().default_link(),
             workloads,
             events_max: lab.events() * 4 + if has_workload { 5_000 } else { 1_000 },
@@ -224,6 +229,13 @@ impl Exploration {
         self.batches += 1;
         self.trying = match &mut self.found {
             Some(found) => found.smaller(self.run.seed),
+            None if self.has_design => {
+                if self.batches == 1 {
+                    self.next = self.survey();
+                }
+                let plan = |_| self.next.pop_front().unwrap_or_else(|| self.random_plan());
+                (0..DESIGN_BATCH).map(plan).collect()
+            }
             None if self.batches == 1 && self.workloads.len() > 1 => self.workloads_alone(),
             None if self.batches <= RANDOM_FIRST || !self.batches.is_multiple_of(4) => {
                 let count = match self.batches {
@@ -262,6 +274,7 @@ impl Exploration {
             if let Some(broken) = outcome.broken {
                 self.found_in = Some(number);
                 let effort = match self.run.protocol.is_empty() {
+                    true if self.has_design => Effort::DESIGN,
                     true => Effort::FULL,
                     false => Effort::SPARING,
                 };

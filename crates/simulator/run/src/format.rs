@@ -16,9 +16,10 @@ pub mod v3;
 
 pub use faultline_input::text;
 
+use faultline_runtime::design::DESIGN;
 use faultline_runtime::{SystemInfo, Values};
 
-use crate::run::{Run, over};
+use crate::run::{Run, over, sets_design};
 
 /// The contents of a link or a run file.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,6 +45,11 @@ impl Run {
     #[must_use]
     pub fn with_all_params(&self, system: &SystemInfo) -> Run {
         let all = |values: &Values| {
+            // Its text has every setting, and outlives a change to an example.
+            if let Some(design) = values.design() {
+                let text = (DESIGN.to_owned(), design.text.clone());
+                return over(&[text], &values.overrides());
+            }
             values
                 .iter()
                 .map(|(spec, value)| (spec.name.to_owned(), value.to_string()))
@@ -65,13 +71,17 @@ impl Run {
         system: &SystemInfo,
         spell: fn(&Values) -> Vec<(String, String)>,
     ) -> Option<Run> {
-        let parse = |params: &[(String, String)]| Values::parse(system.params, params).ok();
+        let parse = |params: &[(String, String)]| system.values(params).ok();
         let mut run = self.clone();
         run.params = spell(&parse(&self.params)?);
         // A pane's preset gives way to the shared parameters, so their spelling matters to it.
         let shared = parse(&run.params)?;
         for pane in &mut run.panes {
-            pane.set = parse(&over(&self.params, &pane.set))?.differences_from(&shared);
+            let own = parse(&over(&self.params, &pane.set))?;
+            pane.set = own.differences_from(&shared);
+            if own.design().is_some() && sets_design(&pane.set) {
+                pane.set = over(&pane.set, &spell(&own));
+            }
         }
         Some(run)
     }

@@ -10,6 +10,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use faultline_runtime::design::{DESIGN, owner};
 use faultline_runtime::text::{readable, shortened};
 use faultline_sim::Time;
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -200,17 +201,7 @@ impl Run {
         check_name("lesson", &self.lesson, true)?;
         check_name("step", &self.step, true)?;
         check_params("parameter", &self.params)?;
-        at_most("program", self.code.len(), MAX_CODE_BYTES, "bytes")?;
-        if let Some(bad) = self
-            .code
-            .chars()
-            .find(|c| c.is_control() && !matches!(c, '\n' | '\t'))
-        {
-            return Err(limit(
-                "program",
-                format!("contains the control character {bad:?}"),
-            ));
-        }
+        check_file("program", &self.code)?;
         at_most("list of panes", self.panes.len(), MAX_PANES, "entries")?;
         for pane in &self.panes {
             check_name("pane", &pane.id, false)?;
@@ -401,10 +392,22 @@ fn check_time(what: &str, at: u64) -> Result<(), LinkError> {
     ))
 }
 
+/// Text of many lines, as programs and designs are.
+fn check_file(what: &str, text: &str) -> Result<(), LinkError> {
+    check_text(what, text, MAX_CODE_BYTES, &['\n', '\t'])
+}
+
 /// Text on one line, as commands and values are.
 fn check_line(what: &str, text: &str, allowed: usize) -> Result<(), LinkError> {
+    check_text(what, text, allowed, &[])
+}
+
+fn check_text(what: &str, text: &str, allowed: usize, controls: &[char]) -> Result<(), LinkError> {
     at_most(what, text.len(), allowed, "bytes")?;
-    match text.chars().find(|c| c.is_control()) {
+    match text
+        .chars()
+        .find(|c| c.is_control() && !controls.contains(c))
+    {
         Some(bad) => Err(limit(
             what,
             format!("contains the control character {bad:?}"),
@@ -436,8 +439,15 @@ pub(crate) fn check_params(what: &str, params: &[(String, String)]) -> Result<()
         "entries",
     )?;
     for (index, (name, value)) in params.iter().enumerate() {
-        check_name(what, name, false)?;
-        check_line(&format!("{what} {name}"), value, MAX_VALUE_BYTES)?;
+        match owner(name) {
+            // The user has named the part.
+            Some(_) => check_line(what, name, MAX_COMMAND_BYTES)?,
+            None => check_name(what, name, false)?,
+        }
+        match name.as_str() {
+            DESIGN => check_file(DESIGN, value)?,
+            _ => check_line(&format!("{what} {name}"), value, MAX_VALUE_BYTES)?,
+        }
         if params[..index].iter().any(|(earlier, _)| earlier == name) {
             return Err(limit(what, format!("{name} is set twice")));
         }

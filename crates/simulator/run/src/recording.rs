@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_runtime::code::{Program, Tape};
-use faultline_runtime::{Lab, SystemInfo, Values, protocol};
+use faultline_runtime::{Lab, SystemInfo, protocol};
 use serde::{Deserialize, Serialize};
 
 use crate::error::{RunError, listed};
@@ -246,7 +246,7 @@ impl RecordingRequest {
             given: pane.to_string(),
             allowed: self.panes.len().to_string(),
         })?;
-        let values = Values::parse(info.params, &pane.params)?;
+        let values = info.values(&pane.params)?;
         let lab = match (&info.code, program) {
             (Some(code), Some(program)) => (code.start)(&values, self.seed, program),
             _ => (info.start)(&values, self.seed),

@@ -2,6 +2,7 @@
 
 use faultline_runtime::CommandError;
 use faultline_runtime::commands::{Names, Words, read_fault};
+use faultline_runtime::design::{DESIGN, owner};
 use faultline_sim::Fault;
 use serde::{Deserialize, Serialize};
 
@@ -173,6 +174,7 @@ impl Run {
         let is_set = |name: &str| params.iter().any(|(other, _)| other == name);
         for pane in &mut self.panes {
             pane.set.retain(|(name, _)| !is_set(name));
+            drop_replaced_settings(&mut pane.set, params);
         }
     }
 
@@ -203,9 +205,21 @@ impl Run {
     }
 }
 
+pub(crate) fn sets_design(params: &[(String, String)]) -> bool {
+    params.iter().any(|(name, _)| name == DESIGN)
+}
+
+/// A new design comes with its own settings, and may lack the parts that the old ones name.
+fn drop_replaced_settings(params: &mut Vec<(String, String)>, set: &[(String, String)]) {
+    if sets_design(set) {
+        params.retain(|(name, _)| owner(name).is_none());
+    }
+}
+
 /// `set` over `params`: each name once, in the order first met.
 pub fn over(params: &[(String, String)], set: &[(String, String)]) -> Vec<(String, String)> {
     let mut all = params.to_vec();
+    drop_replaced_settings(&mut all, set);
     for (name, value) in set {
         match all.iter_mut().find(|(known, _)| known == name) {
             Some((_, old)) => old.clone_from(value),

@@ -6,7 +6,7 @@ use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::{legibility, sentences};
 
-use crate::{Lab, MetricValue, PropertyState, System, Values};
+use crate::{Lab, MetricValue, PropertyState, System};
 
 /// Parameters with their values, or times with commands.
 pub type Pairs<'a> = &'a [(&'a str, &'a str)];
@@ -20,7 +20,9 @@ pub fn told(lab: &Lab, count: usize) -> Vec<String> {
 
 /// A run of a system with these parameters and commands, at a time such as "10s".
 pub fn run<S: System>(set: Pairs, commands: Pairs, until: &str, seed: u64) -> Lab {
-    let values = Values::parse(S::info().params, set).unwrap_or_else(|error| panic!("{error}"));
+    let values = S::info()
+        .values(set)
+        .unwrap_or_else(|error| panic!("{error}"));
     let mut lab = Lab::start::<S>(&values, seed);
     for (at, text) in commands {
         lab.insert(at.parse().unwrap(), text)

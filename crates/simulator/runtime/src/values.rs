@@ -1,12 +1,17 @@
 //! The values of a system's parameters, read from text and checked against their specs.
 
+#[doc(hidden)]
+pub mod design;
+
 use std::fmt;
+use std::sync::Arc;
 
 use faultline_sim::Span;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
 use crate::text::{excerpt, listed};
 use crate::{FromValue, ParamKind, ParamSpec, Preset, Value, number};
+use design::{DESIGN, DesignParams};
 
 /// Every parameter of a system with its value, in the order of the system's specs.
 ///
@@ -32,12 +37,16 @@ pub struct Values {
     values: Vec<Value>,
     /// Which of them were set; the others are presets or defaults.
     is_set: Vec<bool>,
+    /// In the studio, where the specs and the defaults come from.
+    design: Option<Arc<DesignParams>>,
 }
 
 /// Whether both run alike: not whether a value was set, or is there anyway.
 impl PartialEq for Values {
     fn eq(&self, other: &Self) -> bool {
-        self.specs == other.specs && self.values == other.values
+        self.specs == other.specs
+            && self.values == other.values
+            && self.design_source() == other.design_source()
     }
 }
 
@@ -45,6 +54,14 @@ fn use_one_of(names: &str) -> String {
     match names {
         "" => "the system has none".to_owned(),
         names => format!("use {names}"),
+    }
+}
+
+fn not_allowed(name: &str, given: &str, allowed: &str) -> String {
+    match (name, given) {
+        // From `design::mistake`.
+        (DESIGN, "") => allowed.to_owned(),
+        _ => format!("'{given}' is not allowed; use {allowed}"),
     }
 }
 
@@ -60,7 +77,7 @@ pub enum ParamError {
         allowed: String,
     },
     /// The value is of the wrong type or outside the range.
-    #[error("{name}: '{given}' is not allowed; use {allowed}")]
+    #[error("{name}: {}", not_allowed(.name, .given, .allowed))]
     NotAllowed {
         /// The parameter's name.
         name: &'static str,
@@ -193,6 +210,7 @@ impl Values {
             specs,
             values: specs.iter().map(|spec| spec.kind.default_value()).collect(),
             is_set: vec![false; specs.len()],
+            design: None,
         }
     }
 
@@ -217,11 +235,18 @@ impl Values {
     /// # Errors
     /// An unknown name, or a value that the parameter does not allow; nothing is changed then.
     pub fn set(&mut self, name: &str, text: &str) -> Result<(), ParamError> {
+        if let Some(design) = self.design().filter(|_| name.trim() == DESIGN) {
+            *self = Self::of_design((design.reader)(text)?);
+            return Ok(());
+        }
         let index = self
             .index(name.trim())
             .ok_or_else(|| ParamError::UnknownName {
                 given: excerpt(name),
-                allowed: listed(self.specs.iter().map(|spec| spec.name), "or"),
+                allowed: match self.design {
+                    Some(_) => design::names_near(self.specs, name),
+                    None => listed(self.specs.iter().map(|spec| spec.name), "or"),
+                },
             })?;
         self.values[index] = self.specs[index].parse(text)?;
         self.is_set[index] = true;
@@ -234,7 +259,10 @@ impl Values {
         let specs = self.specs;
         for (index, spec) in specs.iter().enumerate() {
             if !self.is_set[index] {
-                self.values[index] = spec.kind.default_value();
+                self.values[index] = match &self.design {
+                    Some(design) => design.values[index],
+                    None => spec.kind.default_value(),
+                };
             }
         }
         for (index, spec) in specs.iter().enumerate() {
@@ -266,6 +294,16 @@ impl Values {
     /// What must be set in `base` (which has the same specs) to have these values, as text: a
     /// parameter that another one's choice sets is not named again.
     pub fn differences_from(&self, base: &Values) -> Vec<(String, String)> {
+        if let (Some(_), Some(source)) = (&self.design, self.design_source()) {
+            if base.design_source() != Some(source) {
+                let mut differences = self.overrides();
+                differences.insert(0, (DESIGN.to_owned(), source.to_owned()));
+                return differences;
+            }
+            if base.design.is_none() {
+                return self.overrides();
+            }
+        }
         let mut built = base.clone();
         let mut differences = Vec::new();
         for (index, (spec, value)) in self.iter().enumerate() {

@@ -48,7 +48,9 @@ impl Exploration {
         let (claim, round) = (turns[(number % count) as usize], number / count);
         let random = &mut Stream::derive(self.run.seed, Purpose::Chaos, number);
         let end = Time::from_nanos(self.run.until);
-        let watches = strategy != Strategy::Nemesis || round % 5 > 0 && !self.is_driven;
+        // In a design's traffic, a nemesis spends all its faults within the first moments.
+        let blind_every = if self.has_design { 3 } else { 5 };
+        let watches = strategy != Strategy::Nemesis || round % blind_every > 0 && !self.is_driven;
         let nemesis = watches.then(|| random.range(0, u64::MAX));
         Plan {
             claim,

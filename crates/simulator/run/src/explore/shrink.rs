@@ -28,6 +28,7 @@ pub struct Effort {
     seeds: u64,
     at_once: usize,
     runs_max: usize,
+    moves_earlier: bool,
 }
 
 impl Effort {
@@ -35,12 +36,21 @@ impl Effort {
         seeds: SEEDS,
         at_once: AT_ONCE,
         runs_max: usize::MAX,
+        moves_earlier: true,
     };
     /// For a protocol in Python, whose runs are a hundred times slower and made one at a time.
     pub const SPARING: Self = Self {
         seeds: 30,
         at_once: 1,
         runs_max: 300,
+        moves_earlier: true,
+    };
+    /// For a design, whose runs are slow too. Its faults are easier to follow once traffic flows.
+    pub const DESIGN: Self = Self {
+        seeds: 2,
+        at_once: 2,
+        runs_max: 200,
+        moves_earlier: false,
     };
 }
 
@@ -167,8 +177,8 @@ impl Shrinking {
         self.aim = match self.aim {
             Some(Aim::Single(nemesis)) => Some(nemesis.map_or(Aim::Fewer, Aim::Luckier)),
             Some(Aim::Luckier(_)) => Some(Aim::Fewer),
-            Some(Aim::Fewer) => Some(Aim::Earlier),
-            Some(Aim::Earlier) => Some(Aim::Rounder),
+            Some(Aim::Fewer) if self.effort.moves_earlier => Some(Aim::Earlier),
+            Some(Aim::Fewer | Aim::Earlier) => Some(Aim::Rounder),
             _ => None,
         };
     }

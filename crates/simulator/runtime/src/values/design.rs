@@ -32,6 +32,8 @@ pub struct DesignParams {
     pub values: Vec<Value>,
     /// Reads another design.
     pub reader: Reader,
+    /// Checks overrides together, since each may be in range and their sum beyond a limit.
+    pub check: fn(&Values) -> Result<(), ParamError>,
 }
 
 /// Declares the parameter, given the examples' names and titles. It must come first, and the
@@ -109,6 +111,9 @@ impl SystemInfo {
                     values.set(name.as_ref(), text.as_ref())?;
                 }
             }
+        }
+        if let Some(design) = values.design() {
+            (design.check)(&values)?;
         }
         Ok(values)
     }

@@ -7,7 +7,7 @@ use faultline_sim::Span;
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::picture::{
-    Block, chart, column, dots, drawing, either, grid, group, row, space, text,
+    Block, chart, column, dots, either, grid, group, space, strut, text, with_least_height,
 };
 
 use crate::recorders::SHOWN_SECONDS;
@@ -79,17 +79,6 @@ pub fn with_detail(main: Chart, detail: Option<Chart>) -> Block {
         if_tall(wide),
         if_tall(both),
     ])
-}
-
-fn with_least_height(block: Block, height: f32) -> Block {
-    row([block.wide(1.0).high(1.0), strut(0.0, height)]).gap(0.0)
-}
-
-/// An empty block with a least width and height, in multiples of the type's size.
-fn strut(width: f32, height: f32) -> Block {
-    // A drawing is made for type of 16 pixels, and may shrink to 55%.
-    let [width, height] = [width, height].map(|length| (length * 16.0 / 0.55).max(1.0));
-    drawing(width, height, |_| {})
 }
 
 /// Counts as heaps of dots side by side, each above a caption such as "7 rejected".

@@ -2,7 +2,8 @@
 
 use faultline_runtime::Lab;
 use faultline_runtime::testing::replay;
-use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::mechanism::{self, Focus};
 use faultline_view::picture::Stage;
 
 /// The highest and the last value of a line, which must reach the present.
@@ -43,16 +44,16 @@ pub fn on_a_phone(lab: &Lab, panes: u8) -> String {
         DisplayList::new(),
     );
     Stage::new([(&lab.view(), size)], &[]).paint([&mut list]);
-    texts(&list).join(" ")
+    list.texts().join(" ")
 }
 
-/// Every text that has been painted.
-pub fn texts(list: &DisplayList) -> Vec<&str> {
-    list.shapes()
-        .iter()
-        .filter_map(|shape| match &shape.geometry {
-            Geometry::Text(text) => Some(list.str(text.content)),
-            _ => None,
-        })
-        .collect()
+/// The mechanism on a phone, without some of its parts.
+pub fn mechanism_on_a_phone(lab: &Lab, hidden: &[&str]) -> DisplayList {
+    let focus = Focus {
+        hidden: hidden.iter().map(|part| (*part).to_owned()).collect(),
+        ..Focus::default()
+    };
+    let mut list = DisplayList::new();
+    mechanism::paint(&lab.view(), Size::new(358.0, 340.0), &focus, &mut list);
+    list
 }

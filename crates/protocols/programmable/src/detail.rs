@@ -1,11 +1,11 @@
 //! A second chart, for panes with room to spare.
 
-use faultline_view::picture::{Block, column, drawing, either, row};
+use faultline_view::picture::{Block, column, either, strut, with_least_height};
 
-/// An empty drawing of this height cannot shrink enough to fit a lesson's stage.
-const STRUT: f32 = 684.0;
-/// Nor can one of this width fit a phone, whose stage may be very tall.
-const BEAM: f32 = 1_000.0;
+/// Taller than a lesson's stage, in multiples of the type's size.
+const LEAST_HEIGHT: f32 = 23.51;
+/// Wider than a phone, whose stage may be very tall.
+const LEAST_WIDTH: f32 = 34.375;
 
 /// Puts `detail` beneath `main`, but only in a pane that is taller than a lesson's stage, because a
 /// step shows one picture.
@@ -13,9 +13,8 @@ pub(crate) fn with_detail(main: Block, detail: Block) -> Block {
     let both = column([
         main.clone().high(3.0),
         detail.high(2.0),
-        drawing(BEAM, 1.0, |_| {}),
+        strut(LEAST_WIDTH, 0.0),
     ])
     .gap(0.3);
-    let tall = row([both.wide(1.0).high(1.0), drawing(1.0, STRUT, |_| {})]).gap(0.0);
-    either([tall, main])
+    either([with_least_height(both, LEAST_HEIGHT), main])
 }

@@ -2,15 +2,14 @@
 
 use faultline_runtime::text::grouped;
 use faultline_view::Tone;
-use faultline_view::picture::{Block, dots, drawing, either, grid, group, row, text};
+use faultline_view::picture::{Block, dots, either, grid, group, text, with_least_height};
 
-/// An empty drawing of this height can shrink to about nine times the type's size.
-const STRUT: f32 = 260.0;
+/// In multiples of the type's size.
+const LEAST_CHART_HEIGHT: f32 = 8.94;
 
 /// The chart or, where its lines would merge, a simpler picture.
 pub(crate) fn chart_or(chart: Block, simpler: Block) -> Block {
-    let tall = row([chart.wide(1.0).high(1.0), drawing(1.0, STRUT, |_| {})]).gap(0.0);
-    either([tall, simpler])
+    either([with_least_height(chart, LEAST_CHART_HEIGHT), simpler])
 }
 
 /// The chart, or a heap of dots for each count, such as "7 stale".

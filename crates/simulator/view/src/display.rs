@@ -110,6 +110,20 @@ impl DisplayList {
             .unwrap_or_default()
     }
 
+    /// Every text, in painting order.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn texts(&self) -> Vec<&str> {
+        let texts = self
+            .shapes
+            .iter()
+            .filter_map(|shape| match &shape.geometry {
+                Geometry::Text(text) => Some(self.str(text.content)),
+                _ => None,
+            });
+        texts.collect()
+    }
+
     /// The target at a point of the canvas, or the nearest within `slop_px` of it (a finger is
     /// wider than a dot).
     #[must_use]

@@ -92,7 +92,7 @@ mod stage;
 
 pub use block::*;
 pub use charts::chart;
-pub use drawing::{Drawing, word};
+pub use drawing::{Drawing, strut, with_least_height, word};
 pub use frame::{Fill, Frame, FrameShape, Line};
 pub use over::*;
 pub(crate) use paint::paint;

@@ -23,6 +23,8 @@ pub(super) const RETRY: Tone = Tone::Series(2);
 const PROBE: Tone = Tone::Series(3);
 /// Playback slows down for the probes of this many clients; a crowd probes all the time.
 const FOLLOWED_CLIENTS: u32 = 3;
+/// The state machine beneath many clients. Without it, the caption gives their threshold.
+const CROWD_STATES: &str = "crowd-states";
 
 pub(super) fn cluster(run: &Scene<Breaker>) -> Topology {
     ClusterView::of(run)
@@ -160,8 +162,9 @@ impl Diagram for BreakerDiagram {
         pen.unit = pen.unit.max(fitting.min(24.0));
         let (unit, mut area) = (pen.unit, pen.area);
         let breaker = self.machine.as_ref().filter(|_| pen.shows("breaker"));
-        let machine = breaker.filter(|_| pen.shows("states"));
         let is_crowd = matches!(self.clients, Clients::Many(_));
+        let is_summarised = is_crowd && !pen.shows(CROWD_STATES);
+        let machine = breaker.filter(|_| pen.shows("states") && !is_summarised);
         let least_beside = if is_crowd { 48.0 } else { 72.0 };
         let is_beside = area.height < 22.0 * unit && area.width > least_beside * unit;
         let widest = if is_beside && machine.is_some() {
@@ -174,8 +177,13 @@ impl Diagram for BreakerDiagram {
         if has_room && pen.shows("caption") && breaker.is_some() == self.machine.is_some() {
             let (row, rest) = area.split_top(2.1 * unit);
             let style = pen.scaled(if pen.is_narrow() { 1.0 } else { 1.2 }, Tone::Ink);
-            let caption = self.caption(machine.is_some());
-            pen.text_within(&[caption], row.at(0.0, 0.4), style, row.width);
+            match breaker.filter(|_| is_summarised) {
+                Some(breaker) => breaker.paint_threshold(row.at(0.0, 0.4), style, pen),
+                None => {
+                    let caption = self.caption(machine.is_some());
+                    pen.text_within(&[caption], row.at(0.0, 0.4), style, row.width);
+                }
+            }
             area = rest;
         }
         let (network, panel) = match machine {
@@ -216,7 +224,14 @@ impl Diagram for BreakerDiagram {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        &["breaker", "failures", "states", "countdown", "caption"]
+        &[
+            "breaker",
+            "failures",
+            "states",
+            "countdown",
+            "caption",
+            CROWD_STATES,
+        ]
     }
 }
 

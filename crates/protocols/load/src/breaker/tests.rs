@@ -4,14 +4,14 @@ use faultline_runtime::testing::{Pairs, expect_said, is_violated, number, replay
 use faultline_runtime::{Interest, Lab, MetricValue};
 use faultline_sim::Span;
 use faultline_testing::seeds;
-use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism::{self, CONTROLS, Focus};
 use faultline_view::picture::Stage;
 
 use super::Breaker;
 use super::circuit_breaker::State;
 use super::process::{End, Line, Outcome};
-use crate::testing::{expect_told, on_a_phone, peak_and_last, texts};
+use crate::testing::{expect_told, mechanism_on_a_phone, on_a_phone, peak_and_last};
 
 const GUIDE: Pairs = &[("2s", "fail"), ("13s", "recover")];
 
@@ -237,7 +237,7 @@ fn the_state_is_named_at_every_size() {
         for height in [220.3, 300.0, 371.7, 600.0] {
             let size = Size::new(width as f32, height);
             Stage::new([(&view, size)], &[]).paint([&mut list]);
-            let texts = texts(&list);
+            let texts = list.texts();
             for name in ["closed: sending", "Server failing"] {
                 assert!(texts.contains(&name), "no {name} at {size:?}: {texts:?}");
             }
@@ -283,12 +283,8 @@ fn a_goal_can_hide_the_steppers_and_the_caption() {
         };
         let mut list = DisplayList::new();
         mechanism::paint(&view, Size::new(1_278.0, 390.0), &focus, &mut list);
-        ["Threshold", "The probe failed"].map(|words| {
-            list.shapes().iter().any(|shape| match &shape.geometry {
-                Geometry::Text(text) => list.str(text.content).starts_with(words),
-                _ => false,
-            })
-        })
+        ["Threshold", "The probe failed"]
+            .map(|words| list.texts().iter().any(|text| text.starts_with(words)))
     };
     assert_eq!(shown(CONTROLS), [false, true]);
     assert_eq!(shown("caption"), [true, false]);
@@ -395,4 +391,15 @@ fn a_phone_has_one_large_chart_or_none() {
         !shared.contains("Capacity") && shared.contains(&format!("{sent} sent")),
         "{shared}"
     );
+}
+
+#[test]
+fn a_crowd_without_its_state_machine_still_shows_the_threshold() {
+    let lab = run::<Breaker>(&[("clients", "20"), ("threshold", "1")], &[], "1s", 1);
+    let shown = |hidden: &[&str]| {
+        let list = mechanism_on_a_phone(&lab, hidden);
+        ["1 failure", "Half-open"].map(|words| list.texts().contains(&words))
+    };
+    assert_eq!(shown(&[]), [true, true]);
+    assert_eq!(shown(&["crowd-states"]), [true, false]);
 }

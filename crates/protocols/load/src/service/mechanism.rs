@@ -18,6 +18,7 @@ use faultline_view::display::Point;
 use faultline_view::mechanism::{Diagram, Pen, TextStyle};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
+use super::figures::whole_percent;
 use super::process::{CLIENT, Message};
 use super::questions::{given_up, request};
 use super::settings::Pace;
@@ -48,6 +49,8 @@ struct Lane {
     /// The most that it has had at once.
     peak: u32,
     share: f32,
+    /// The same, rounded for reading.
+    percent: u64,
     /// The median latency of its responses.
     latency: Option<Span>,
     /// None where the queue tells the whole story.
@@ -65,6 +68,8 @@ pub(super) struct Flow {
     is_fifo: bool,
     /// The client only makes the calls that a user asks for.
     by_hand: bool,
+    /// The write that timed out, if no other call has.
+    unconfirmed: Option<String>,
 }
 
 pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow) {
@@ -79,6 +84,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
     let compares = settings.is_balanced() && readout.as_ref().is_some_and(Readout::is_uneven);
     let shows_workers =
         is_few && !compares && (by_hand || drawn.len() == 1 || drawn.iter().any(has_pool));
+    let counts: Vec<u32> = members.iter().map(|one| one.count).collect();
     let lane = |(index, one): (usize, &Member)| {
         let queued = match is_fifo && !one.down {
             true => one.server.station.waiting() as u32,
@@ -102,6 +108,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
             active: one.active(),
             peak: one.server.peak,
             share: one.share as f32,
+            percent: whole_percent(one.count, &counts),
             latency: median_ms.map(|ms| Span::from_millis(1).scaled(ms)),
             workers: shows_workers.then(|| Workers::of(run, one)),
             exchange: (by_hand && is_few).then(|| Exchange::with(run, one)),
@@ -114,6 +121,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
         readout,
         is_fifo,
         by_hand,
+        unconfirmed: by_hand.then(|| calls::unconfirmed_write(run)).flatten(),
     };
     (cluster(run, drawn, &flow.lanes), flow)
 }
@@ -256,6 +264,11 @@ impl Diagram for Flow {
         let routing = self.routing.as_ref();
         let mut said = routing.map_or_else(Vec::new, |routing| routing.describe(&self.lanes));
         said.extend(self.readout.as_ref().map(Readout::describe));
+        said.extend(
+            self.unconfirmed
+                .iter()
+                .map(|write| format!("{write} timed out.")),
+        );
         if self.servers > LANES_MAX {
             let (drawn, longest) = (self.lanes.len(), self.most_active());
             said.push(format!(
@@ -276,7 +289,7 @@ impl Diagram for Flow {
                 sentence += &format!(" and {} more timed out", lane.abandoned);
             }
             if routing.is_some() {
-                sentence += &format!(", and gets {:.0}% of the traffic", lane.share * 100.0);
+                sentence += &format!(", and gets {}% of the traffic", lane.percent);
             }
             said.push(sentence + ".");
             said.extend(

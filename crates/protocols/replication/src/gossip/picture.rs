@@ -10,6 +10,7 @@ use faultline_view::picture::{Block, Picture, chart, column, drawing, figure, te
 use faultline_view::{Tone, View};
 
 use super::mechanism::UPDATE;
+use super::progress::Progress;
 use super::theory::Epidemic;
 use super::{Gossip, mechanism, row as node_row};
 use crate::low_pane::chart_or;
@@ -103,13 +104,19 @@ fn finish(run: &Scene<Gossip>) -> Option<(f64, f64)> {
     (stands && !system.spread.goes_on()).then_some((at.as_secs_f64(), count))
 }
 
-/// How many know the news, and after how many rounds all do.
+/// How many know the news while it spreads. Once that has ended, well or badly, the figure is how
+/// long it took to reach all, so that two outcomes side by side answer the same question.
 fn headline(run: &Scene<Gossip>) -> Block {
     let census = run.system.census(run);
     let live = grouped(census.live.into());
     if finish(run).is_none() {
         let informed = grouped(census.informed.into());
-        return figure(informed).and(format!("of {live} have\nthe update"));
+        return match run.system.progress(run, census) {
+            Progress::Lost | Progress::DiedOut if run.system.spread.goes_on() => {
+                figure("Never").and(format!("reached all nodes:\n{informed} of {live} have it"))
+            }
+            _ => figure(informed).and(format!("of {live} have\nthe update")),
+        };
     }
     let rounds = run.system.spread_rounds(run);
     let unit = if rounds == 1 { "round" } else { "rounds" };

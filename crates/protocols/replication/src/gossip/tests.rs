@@ -308,3 +308,9 @@ fn the_headline_does_not_count_a_node_that_restarts_without_the_update() {
     seek(&mut lab, "30s");
     expect_said(&lab, &["3 of 4 have the update"]);
 }
+
+#[test]
+fn the_headline_of_a_lost_update_is_not_a_count_to_mistake_for_rounds() {
+    let lab = play::<Gossip>("nodes=100 merge=latest", "", "30s", 18);
+    expect_said(&lab, &["Never reached all nodes", "0 of 100 have it"]);
+}

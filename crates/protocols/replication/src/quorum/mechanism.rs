@@ -65,6 +65,8 @@ struct Quorums {
     distances: Option<Vec<(NodeId, String)>>,
     /// If Bob reads: the messages that decided the last requests.
     exchanges: Vec<Exchange>,
+    /// The replicas to which a read wrote a failed write back, whether or not it waited for them.
+    written_back_to: Vec<NodeId>,
     /// The versions that the last two reads returned, if no write has begun since the first.
     successive_reads: Option<[u32; 2]>,
     /// Of the request that the client is waiting for: who has replied, and its colour.
@@ -134,6 +136,7 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
         exchanges: settings
             .bob()
             .map_or_else(Vec::new, |bob| exchanges::of(run, bob)),
+        written_back_to: written_back_to(run).unwrap_or_default(),
         successive_reads: successive_reads(system),
         replied: replied.unwrap_or_default(),
     })
@@ -155,6 +158,25 @@ fn written_back<'a>(run: &'a Scene<Quorum>, request: &Request) -> Option<&'a [No
     };
     let mut reads = run.system.earlier_read.iter().chain(&run.system.last_read);
     reads.find_map(|read| read.written_back(new.version))
+}
+
+fn written_back_to(run: &Scene<Quorum>) -> Option<Vec<NodeId>> {
+    let write = run.system.last_write.as_deref()?;
+    let (Kind::Write(new), None) = (&write.kind, &write.answer) else {
+        return None;
+    };
+    let mut reads = run.system.earlier_read.iter().chain(&run.system.last_read);
+    let read = reads.find(|read| read.written_back(new.version).is_some())?;
+    let counted = read.replies.iter().take(read.needed as usize);
+    let had_it: Vec<_> = counted
+        .filter(|(_, held)| held == new)
+        .map(|(id, _)| *id)
+        .collect();
+    let has_got_it =
+        |id: &NodeId| !had_it.contains(id) && !run.is_down(*id) && run.disk(*id).held == *new;
+    // A read that finds the value on a write quorum sends nothing.
+    (had_it.len() < run.config().w as usize)
+        .then(|| run.config().nodes().filter(has_got_it).collect())
 }
 
 /// A replica that has lost its disk since no longer counts for the write that it acknowledged.
@@ -367,6 +389,12 @@ impl Diagram for Quorums {
                 Some((outcome, _)) => format!("The last {name} {outcome}, counting {members}."),
                 None => format!("No {name} has finished yet."),
             });
+        }
+        if !self.written_back_to.is_empty() {
+            sentences.push(format!(
+                "The write-back reached {}.",
+                nodes(&self.written_back_to)
+            ));
         }
         if self.write.is_quorum && self.read.is_quorum {
             let mut both = self.write.members.clone();

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::block::{Block, drawing, row};
 use super::sizes::Sizes;
 use crate::display::{Anchor, DisplayList, Family, Paint, Point, Rect, Text, Weight};
 use crate::panel::Tone;
@@ -46,6 +47,19 @@ impl Drawing {
         // Words that would be too small to read say nothing.
         list.add_list(&self.shapes, corner, scale, sizes.smallest);
     }
+}
+
+/// An empty block with a least width and height, in multiples of the type's size.
+#[doc(hidden)]
+pub fn strut(width: f32, height: f32) -> Block {
+    let [width, height] = [width, height].map(|length| (length * TYPE / SMALLEST).max(1.0));
+    drawing(width, height, |_| {})
+}
+
+/// A block that gives way to the next of an `either` below this multiple of the type's size.
+#[doc(hidden)]
+pub fn with_least_height(block: Block, height: f32) -> Block {
+    row([block.wide(1.0).high(1.0), strut(0.0, height)]).gap(0.0)
 }
 
 /// Adds a word to a drawing, with its middle at a point; in ink it is bold.

@@ -229,3 +229,12 @@ fn odd_pictures_are_painted_without_harm() {
         let _ = sentences::panel(&Panel::from(picture));
     }
 }
+
+#[test]
+fn a_block_gives_way_below_its_least_height() {
+    for (height, expected) in [(100.0, "low"), (400.0, "tall")] {
+        let choice = either([with_least_height(text("tall"), 10.0), text("low")]);
+        let list = painted(Picture::new(choice), Size::new(358.0, height));
+        assert_eq!(list.texts(), [expected]);
+    }
+}

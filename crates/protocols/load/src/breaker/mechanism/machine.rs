@@ -102,6 +102,20 @@ impl Machine {
             .collect()
     }
 
+    /// The threshold in a sentence, as a label of its own so that a lesson can highlight it.
+    pub fn paint_threshold(&self, at: Point, style: TextStyle, pen: &mut Pen) {
+        let end = pen.text("Each breaker opens after", at, style).right();
+        let failures = match self.rules.threshold {
+            1 => "1 failure".to_owned(),
+            threshold => format!("{threshold} failures"),
+        };
+        pen.text(
+            &failures,
+            Point::new(end + 0.4 * pen.unit, at.y),
+            style.bold(),
+        );
+    }
+
     pub fn paint(&self, panel: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         pen.panel(panel);

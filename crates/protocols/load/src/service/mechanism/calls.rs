@@ -136,8 +136,16 @@ fn tally(questions: &[Question]) -> [String; 3] {
     [String::new(), words.join(", "), String::new()]
 }
 
+/// The only call that has timed out, if it was a write: "PUT user_7". It may have taken effect, so
+/// it stays in sight when a later call takes its place beside the server.
+pub fn unconfirmed_write(run: &Scene<Service>) -> Option<String> {
+    let (.., ended) = run.log().rev().find(|(.., ended)| ended.reply.is_none())?;
+    (run.counter("timeouts") == 1 && matches!(ended.rpc, Rpc::Put { .. }))
+        .then(|| request(&ended.rpc))
+}
+
 /// Draws the timeout as a ring around the client, and takes its label over to keep it outside.
-pub fn paint_timeout(node: &mut TopologyNode, spot: &Spot, pen: &mut Pen) {
+pub fn paint_timeout(node: &mut TopologyNode, write: &str, spot: &Spot, pen: &mut Pen) {
     if node.status != NodeStatus::Up {
         return;
     }
@@ -154,10 +162,18 @@ pub fn paint_timeout(node: &mut TopologyNode, spot: &Spot, pen: &mut Pen) {
         node.timer.take().unwrap_or(0.0),
         Tone::Muted,
     );
+    let bad = pen.small(Tone::Bad);
+    // A long key would push the label off a narrow canvas.
+    let write = if bad.width(write) > 7.0 * pen.unit {
+        "PUT"
+    } else {
+        write
+    };
     let take = std::mem::take::<Label>;
     let label = Callout::new(Rect::around(spot.center, radius, radius), Side::Below)
         .line(take(&mut node.label), pen.body(Tone::Ink).bold())
         .line(take(&mut node.state), pen.small(Tone::Muted))
-        .line(take(&mut node.caption), pen.small(Tone::Bad));
+        .line(take(&mut node.caption), bad)
+        .line(write.to_owned(), bad);
     pen.callout(label);
 }

@@ -159,7 +159,8 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             node.state = Label::default();
         }
     } else if flow.by_hand {
-        calls::paint_timeout(&mut cluster.nodes[0], &layout.spots[0], pen);
+        let write = flow.unconfirmed.as_deref().unwrap_or_default();
+        calls::paint_timeout(&mut cluster.nodes[0], write, &layout.spots[0], pen);
     }
     for (index, lane) in flow.lanes.iter().enumerate() {
         let spot = &mut layout.spots[first + index];

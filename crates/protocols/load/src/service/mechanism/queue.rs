@@ -111,7 +111,7 @@ pub fn paint_caption(
 pub fn paint_share(lane: &Lane, servers: f32, within: Rect, pen: &mut Pen) {
     // A full bar is three fair shares, so that the bars of many servers can still be compared.
     let filled = lane.share * (servers / 3.0).max(1.0);
-    let percent = format!("{:.0}%", lane.share * 100.0);
+    let percent = format!("{}%", lane.percent);
     paint_gauge(&percent, filled, lane.tone, within, pen);
 }
 

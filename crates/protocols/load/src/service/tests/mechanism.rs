@@ -5,6 +5,8 @@ use faultline_runtime::testing::{illegible, seek};
 use faultline_view::Tone;
 
 use super::run;
+use crate::service::figures::whole_percent;
+use crate::testing::mechanism_on_a_phone;
 
 pub fn expect_described(lab: &Lab, words: &str) {
     let said = lab.view().mechanism.describe().join(" ");
@@ -114,4 +116,27 @@ fn the_mechanism_is_legible_in_every_state() {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn shares_never_add_up_to_more_than_the_whole() {
+    let shares = |counts: [u32; 3]| counts.map(|count| whole_percent(count, &counts));
+    assert_eq!(shares([478, 457, 65]), [48, 46, 6]);
+    assert_eq!(shares([7, 7, 7]), [33; 3]);
+    assert_eq!(shares([0, 0, 0]), [0; 3]);
+    for code in 1..8_000 {
+        let counts = [code % 20, code / 20 % 20, code / 400];
+        let total: u64 = shares(counts).iter().sum();
+        assert!((98..=100).contains(&total), "{counts:?}");
+    }
+}
+
+#[test]
+fn a_write_that_timed_out_stays_in_sight_after_the_next_call() {
+    let set = "policy=none arrivals=none timeout=1s";
+    for (resumed, is_shown) in [("100ms", false), ("2s", true)] {
+        let commands = format!("0s pause 1; 0s put k Bob; {resumed} resume 1; 3s get k");
+        let list = mechanism_on_a_phone(&run(set, &commands, "5s"), &[]);
+        assert_eq!(list.texts().contains(&"PUT k"), is_shown);
+    }
 }

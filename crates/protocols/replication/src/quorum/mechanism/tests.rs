@@ -140,6 +140,7 @@ fn a_write_back_completes_the_quorum_of_a_failed_write() {
         &[
             "always overlap",
             "wrote it back to nodes 1 and 3",
+            "The write-back reached nodes 2 and 3.",
             "node 3 in common",
         ],
     );

@@ -172,6 +172,7 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
     for exchange in &quorums.exchanges {
         exchange.paint_arrow(&layout, pen);
     }
+    let written_back = write_back(quorums, &layout, pen);
     layout.paint(&bare, pen);
     for exchange in &quorums.exchanges {
         exchange.paint_label(&layout, pen);
@@ -181,8 +182,8 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
             replica(node, *at, seats.radius, pen);
         }
     }
-    if quorums.write.is_written_back {
-        write_back(quorums, &layout, pen);
+    if let Some(label) = written_back {
+        pen.callout(label);
     }
     seats.tags(quorums, pen);
     // The distances predict whose reply will come first, which is settled once Bob has one.
@@ -214,23 +215,26 @@ fn has_acked(quorums: &Quorums, id: NodeId) -> bool {
     exchanges.any(|one| (one.from, one.to) == (id, CLIENT))
 }
 
-/// Draws an arrow from Bob to each replica that he added to the write quorum, beneath its reply.
-fn write_back(quorums: &Quorums, layout: &ClusterLayout, pen: &mut Pen) {
+/// Draws an arrow from Bob to each replica that his write-back reached, beside its reply.
+/// Returns their label, to be placed once the cluster has been drawn.
+fn write_back(quorums: &Quorums, layout: &ClusterLayout, pen: &mut Pen) -> Option<Callout> {
     let (unit, write) = (pen.unit, &quorums.write);
-    let added = write
-        .survivors
-        .iter()
-        .filter(|id| !has_acked(quorums, **id));
+    let added = quorums.written_back_to.iter();
     let routes = added.filter_map(|id| layout.route(quorums.replicas + 1, id.0));
+    let mut label = None;
     for (index, (from, to)) in routes.rev().enumerate() {
-        let ends = [from, to].map(|end| end.moved(0.0, unit));
+        // The replies converge on Bob, so only the lowest has room beneath it.
+        let shift = if index == 0 { -unit } else { unit };
+        let across = from.direction_to(to).perpendicular();
+        let ends = [from, to].map(|end| end.along(across, shift));
         pen.arrow(&ends, Stroke::new(write.tone, unit * 0.12));
         if index == 0 {
             let around = Rect::around(ends[0].toward(ends[1], 0.25), unit * 0.3, unit * 0.3);
-            let label = Callout::new(around, Side::Below);
-            pen.callout(label.line("Written back", pen.small(write.tone).bold()));
+            let style = pen.small(write.tone).bold();
+            label = Some(Callout::new(around, Side::Below).line("Written back", style));
         }
     }
+    label
 }
 
 /// Writes the lines above Alice and beneath Bob, and returns the room between them.

@@ -200,16 +200,6 @@ fn painted(lab: &Lab, hidden: &[&str], (width, height): (f32, f32)) -> DisplayLi
     list
 }
 
-fn labels(list: &DisplayList) -> Vec<&str> {
-    let shapes = list.shapes().iter();
-    shapes
-        .filter_map(|shape| match &shape.geometry {
-            Geometry::Text(text) => Some(list.str(text.content)),
-            _ => None,
-        })
-        .collect()
-}
-
 #[test]
 fn without_traffic_the_stage_shows_only_the_rule_and_its_outcome() {
     for (set, wanted) in [
@@ -222,7 +212,7 @@ fn without_traffic_the_stage_shows_only_the_rule_and_its_outcome() {
         let lab = play::<Sharding>(set, "", "5s", 1);
         for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
             let list = painted(&lab, &[TRAFFIC, LOOKUP], size);
-            let labels = labels(&list);
+            let labels = list.texts();
             assert!(wanted.iter().all(|one| labels.contains(one)), "{labels:?}");
             assert!(!labels.contains(&"Client"), "{labels:?}");
         }
@@ -232,7 +222,7 @@ fn without_traffic_the_stage_shows_only_the_rule_and_its_outcome() {
 #[test]
 fn before_the_overview_the_traffic_has_no_ring_beside_it() {
     let lab = play::<Sharding>("lookups_per_s=0", "", "5s", 1);
-    let has_ring = |hidden: &[&str]| labels(&painted(&lab, hidden, PHONE)).contains(&"hash 0");
+    let has_ring = |hidden: &[&str]| painted(&lab, hidden, PHONE).texts().contains(&"hash 0");
     assert!(has_ring(&[]) && !has_ring(&[OVERVIEW]));
 }
 

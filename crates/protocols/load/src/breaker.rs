@@ -3,7 +3,8 @@
 //! Without one, a server that has just recovered is kept busy with calls whose callers have given
 //! up ("Metastable failures in distributed systems", Bronson and others, 2021).
 
-mod circuit_breaker;
+#[doc(hidden)]
+pub mod circuit_breaker;
 mod client;
 mod console;
 mod events;

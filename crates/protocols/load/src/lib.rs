@@ -8,6 +8,8 @@ mod recorders;
 #[cfg(test)]
 mod testing;
 
+#[doc(hidden)]
+pub mod backoff;
 pub mod breaker;
 pub mod rate_limit;
 pub mod registry;

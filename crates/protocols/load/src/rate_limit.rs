@@ -6,7 +6,8 @@ mod client;
 mod console;
 mod events;
 mod history;
-mod limiter;
+#[doc(hidden)]
+pub mod limiter;
 mod mechanism;
 mod picture;
 mod playground;

@@ -15,7 +15,8 @@ mod load;
 mod mechanism;
 mod picture;
 mod playground;
-mod policy;
+#[doc(hidden)]
+pub mod policy;
 mod process;
 mod questions;
 mod server;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use faultline_isolation::Transaction;
 use faultline_linearizability::Operation;
 use faultline_sim::{
-    CommandId, Entry, EntryId, FaultKind, Kernel, Model as _, NodeId, Placed, Span, Time, Timeline,
-    World,
+    CommandId, Entry, EntryId, FaultKind, Kernel, Limits, Model as _, NodeId, Placed, Span, Time,
+    Timeline, World,
 };
 use faultline_view::{Label, View};
 use serde::Serialize;
@@ -171,6 +171,7 @@ pub struct Lab {
     programs: Vec<(u64, u32)>,
     nodes_at_start: u32,
     program: Option<Rc<dyn Program>>,
+    is_heavy: bool,
 }
 
 impl Lab {
@@ -193,13 +194,18 @@ impl Lab {
     }
 
     fn of<S: System>(built: (S, World<S::Process>), values: &Values, seed: u64) -> Self {
-        Self::at_start(Box::new(Watched::new(built)), values, seed)
+        Self::at_start(Box::new(Watched::new(built)), S::HEAVY, values, seed)
     }
 
-    fn at_start(scene: Box<dyn DynScene>, values: &Values, seed: u64) -> Self {
+    fn at_start(
+        scene: Box<dyn DynScene>,
+        heavy: Option<Limits>,
+        values: &Values,
+        seed: u64,
+    ) -> Self {
         let nodes_at_start = scene.kernel().node_count();
         let commands = scene.script(values);
-        let mut timeline = Timeline::new(LabModel(scene));
+        let mut timeline = Timeline::with_limits(LabModel(scene), heavy.unwrap_or_default());
         let mut script = 0;
         for (at, own) in commands {
             script = timeline.insert(at, Command::System(own)).0;
@@ -212,6 +218,7 @@ impl Lab {
             programs: Vec::new(),
             nodes_at_start,
             program: None,
+            is_heavy: heavy.is_some(),
         }
     }
 
@@ -276,6 +283,35 @@ impl Lab {
             events: progress.events,
             reached: progress.done,
         }
+    }
+
+    /// Like [`seek`](Self::seek), but quicker over a long way, because the trace is only complete
+    /// once the cursor has arrived.
+    #[doc(hidden)]
+    pub fn skip_to(&mut self, to: Time, max_events: u64) -> Progress {
+        let progress = self.timeline.skip_within(to, max_events);
+        Progress {
+            events: progress.events,
+            reached: progress.done,
+        }
+    }
+
+    /// A clone that keeps no trace, which makes it cheaper to create and to run.
+    #[doc(hidden)]
+    pub fn untraced(&self) -> Self {
+        Self {
+            timeline: self.timeline.untraced(),
+            values: self.values.clone(),
+            programs: self.programs.clone(),
+            program: self.program.clone(),
+            ..*self
+        }
+    }
+
+    /// Whether its system is [heavy](System::HEAVY).
+    #[doc(hidden)]
+    pub fn is_heavy(&self) -> bool {
+        self.is_heavy
     }
 
     /// Moves one event forward; false when there is none.

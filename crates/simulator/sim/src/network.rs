@@ -56,6 +56,8 @@ pub struct Network {
     arrivals: LiteMap<(NodeId, NodeId), Time>,
     /// Whether every link is like the default one, and that only takes time.
     plain: bool,
+    /// Cached, because every message asks when it is sent and when it arrives.
+    has_cuts: bool,
 }
 
 /// The group of nodes that a partition does not name.
@@ -76,6 +78,7 @@ impl Network {
             slowness: LiteMap::new(),
             arrivals: LiteMap::new(),
             plain: false,
+            has_cuts: false,
         };
         network.refresh();
         network
@@ -204,10 +207,7 @@ impl Network {
 
     /// Whether a partition is in force or a link is cut.
     pub fn has_cuts(&self) -> bool {
-        self.is_partitioned()
-            || !self.cuts.is_empty()
-            || self.link.cut
-            || self.links.iter().any(|(_, link)| link.cut)
+        self.has_cuts
     }
 
     /// The group of a node while a partition is in force; `None` for the unnamed rest.
@@ -223,7 +223,8 @@ impl Network {
     }
 
     fn is_cut_directly(&self, from: NodeId, to: NodeId) -> bool {
-        from != to
+        self.has_cuts
+            && from != to
             && (self.group(from) != self.group(to) && self.is_exposed(from, to)
                 || self.cuts.contains(&(from, to))
                 || self.link(from, to).cut)
@@ -270,6 +271,10 @@ impl Network {
     }
 
     fn refresh(&mut self) {
+        self.has_cuts = self.is_partitioned()
+            || !self.cuts.is_empty()
+            || self.link.cut
+            || self.links.iter().any(|(_, link)| link.cut);
         let mut wiring = std::mem::take(&mut self.wiring);
         wiring.reroute(|from, to| self.is_cut_directly(from, to));
         self.wiring = wiring;
@@ -313,11 +318,16 @@ impl Network {
         // Every stage draws whether or not it is switched on, so that switching one on leaves
         // the draws of the others as they were.
         let drawn = link.latency.draw(&mut stream);
-        let lost = stream.percent(link.loss_percent) && self.is_exposed(from, to);
-        let held_back = stream.percent(link.reorder_percent);
-        let extra = stream.span(Span::ZERO, link.reorder_by);
-        let twice = stream.percent(link.duplicate_percent) && self.is_exposed(from, to);
-        let copy_latency = link.latency.draw(&mut stream);
+        let (mut lost, mut held_back, mut twice) = (false, false, false);
+        let (mut extra, mut copy_latency) = (Span::ZERO, Span::ZERO);
+        // The stream ends with this message, so draws that nothing reads can be left out.
+        if !link.is_reliable() || !self.rules.is_empty() {
+            lost = stream.percent(link.loss_percent) && self.is_exposed(from, to);
+            held_back = stream.percent(link.reorder_percent);
+            extra = stream.span(Span::ZERO, link.reorder_by);
+            twice = stream.percent(link.duplicate_percent) && self.is_exposed(from, to);
+            copy_latency = link.latency.draw(&mut stream);
+        }
 
         let mut delay = Span::ZERO;
         let mut duplicate = twice;

@@ -4,13 +4,11 @@ use faultline_runtime::traffic::{Answer, Calls, Demand, Source};
 use faultline_sim::{Outbox, Purpose, Span, Stream, TimerId};
 
 use super::circuit_breaker::{CircuitBreaker, Permit, State};
-use super::process::{Backoff, End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
+use super::process::{End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
 use super::process::{Timer, Try};
 
 /// A program that sleeps between calls wakes a little late.
 const LATE_WAKING: (Span, Span) = (Span::from_micros(100), Span::from_millis(1));
-/// The longest wait before another try, in first waits.
-const WAITS_MAX: u64 = 64;
 
 /// A message to the server that has no reply so far.
 #[derive(Clone, Copy, Debug)]
@@ -160,7 +158,8 @@ impl Client {
         if end.is_ok() || one.r#try > out.config().retries {
             self.end_call(one, one.r#try, end, out);
         } else {
-            let after = wait(one.r#try - 1, out);
+            let (backoff, first) = (out.config().backoff, out.config().retry_pause);
+            let after = backoff.wait(first, one.r#try - 1, out.random());
             let r#try = one.r#try + 1;
             out.set_timer(Timer::Retry(Try { r#try, ..one }), after);
         }
@@ -210,19 +209,5 @@ impl Client {
             out.log(Line::Change { to, failures });
         }
         result
-    }
-}
-
-/// How long to wait before another try, after so many.
-fn wait(before: u32, out: &mut Outbox<'_, Node>) -> Span {
-    // One draw in every case, so that another policy moves no later draw.
-    let share = out.random().unit();
-    let times = 1_u64.checked_shl(before).unwrap_or(WAITS_MAX);
-    let first = out.config().retry_pause;
-    let whole = Span(first.as_nanos().saturating_mul(times.min(WAITS_MAX)));
-    match out.config().backoff {
-        Backoff::None => Span::ZERO,
-        Backoff::Exponential => whole,
-        Backoff::Jitter => whole.scaled(share),
     }
 }

@@ -11,8 +11,9 @@ use faultline_view::{Label, Panel, Tone, View};
 
 use super::circuit_breaker::State;
 use super::mechanism::{self, REQUEST, RETRY, tone};
-use super::process::{Backoff, End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
+use super::process::{End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
 use super::{Breaker, Role, Tripped, ok_percent, sent_in_vain};
+use crate::backoff::Backoff;
 use crate::charts::{failure_tone, heaps, if_tall, over_long_time};
 
 /// A capacity of more than this many times the load is left out, since it would flatten the lines.

@@ -9,6 +9,7 @@ use faultline_sim::{NodeId, Outbox, Process, Span, Time};
 use super::circuit_breaker::{Rules, State};
 use super::client::Client;
 use super::server::Server;
+use crate::backoff::Backoff;
 
 /// The server's number in the kernel; the clients follow.
 pub const SERVER: NodeId = NodeId(0);
@@ -99,17 +100,6 @@ pub enum Calling {
     InTurn,
     #[choice("At random")]
     Poisson,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Backoff {
-    #[choice("None")]
-    None,
-    #[choice("Exponential")]
-    Exponential,
-    /// "Full jitter" (Brooker, "Exponential Backoff and Jitter", 2015).
-    #[choice("Exponential with jitter")]
-    Jitter,
 }
 
 impl Settings {

@@ -46,7 +46,7 @@ pub struct Settings {
     /// How long a client waits for a reply.
     #[param("Timeout", default = "5s", range = "10ms"..="60s")]
     pub timeout: Span,
-    /// How long a client waits before its first retry. The wait doubles with each further retry.
+    /// How long a client waits before its first retry. Each further retry waits that much longer.
     #[param("Initial backoff", default = "100ms", range = "1ms"..="10s")]
     pub retry_wait: Span,
     /// The pause between the end of a client's request and its next one.

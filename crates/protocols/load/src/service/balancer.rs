@@ -13,10 +13,6 @@ use super::settings::Settings;
 const FIRST: u32 = BALANCER.0 + 1;
 /// So many health checks in a row without an answer take a node out.
 const MISSED_MAX: u32 = 2;
-/// How much a new latency counts in a node's average.
-const AVERAGE_SHARE: f64 = 0.2;
-/// A node's average counts half after so long without an answer.
-const AVERAGE_HALF_LIFE: Span = Span::from_secs(2);
 
 /// A request that was handed on.
 #[derive(Clone, Copy, Debug)]
@@ -99,11 +95,8 @@ impl Balancer {
         if let Err(place) = self.place(node) {
             let under_way = self.calls.iter().filter(|(.., call)| call.node == node);
             let worker = Worker {
-                node,
                 active: under_way.count() as u32,
-                average_ms: 0.0,
-                measured: Time::ZERO,
-                weight: 1.0 / settings.slowness_of(node),
+                ..Worker::new(node, 1.0 / settings.slowness_of(node))
             };
             self.workers.insert(place, worker);
         }
@@ -151,14 +144,9 @@ impl Balancer {
         policy::ask(&**program, turn, request, &self.workers, number)
     }
 
-    /// What a node took long ago says little: without this, one that was slow once would never be
-    /// asked again, and so never be found quick.
     fn fade_averages(&mut self, clock: Time) {
-        for worker in self.workers.iter_mut().filter(|one| one.active == 0) {
-            while worker.average_ms > 0.0 && clock.since(worker.measured) >= AVERAGE_HALF_LIFE {
-                worker.average_ms /= 2.0;
-                worker.measured += AVERAGE_HALF_LIFE;
-            }
+        for worker in &mut self.workers {
+            worker.fade(clock);
         }
     }
 
@@ -184,14 +172,7 @@ impl Balancer {
     /// A node has one request less, after so long.
     fn end_call(&mut self, node: NodeId, latency: Span, clock: Time) {
         if let Ok(place) = self.place(node) {
-            let worker = &mut self.workers[place];
-            let latency_ms = latency.as_millis_f64();
-            worker.measured = clock;
-            worker.active = worker.active.saturating_sub(1);
-            worker.average_ms = match worker.average_ms > 0.0 {
-                true => worker.average_ms + AVERAGE_SHARE * (latency_ms - worker.average_ms),
-                false => latency_ms,
-            };
+            self.workers[place].end_call(latency, clock);
         }
     }
 

@@ -2,7 +2,7 @@
 
 use faultline_derive::Choice;
 use faultline_runtime::code::{Datum, Program, Turn};
-use faultline_sim::{NodeId, Stream, Time};
+use faultline_sim::{NodeId, Span, Stream, Time};
 
 use super::process::{Request, Rpc};
 
@@ -53,8 +53,46 @@ pub struct Worker {
 
 /// Milliseconds that a request under way counts for in [`Policy::Adaptive`].
 const ACTIVE_COST_MS: f64 = 100.0;
+/// How much a new latency counts in a node's average.
+const AVERAGE_SHARE: f64 = 0.2;
+/// A node's average counts half after so long without an answer.
+const AVERAGE_HALF_LIFE: Span = Span::from_secs(2);
 
 impl Worker {
+    /// A node that has not been given a request yet.
+    pub fn new(node: NodeId, weight: f64) -> Self {
+        Self {
+            node,
+            active: 0,
+            average_ms: 0.0,
+            measured: Time::ZERO,
+            weight,
+        }
+    }
+
+    /// Records that one of its requests was answered or timed out.
+    pub fn end_call(&mut self, latency: Span, clock: Time) {
+        let latency_ms = latency.as_millis_f64();
+        self.measured = clock;
+        self.active = self.active.saturating_sub(1);
+        self.average_ms = match self.average_ms > 0.0 {
+            true => self.average_ms + AVERAGE_SHARE * (latency_ms - self.average_ms),
+            false => latency_ms,
+        };
+    }
+
+    /// Lets an idle node's average decay. Otherwise a node that was slow once would never be asked
+    /// again, and so never be found quick.
+    pub fn fade(&mut self, clock: Time) {
+        while self.active == 0
+            && self.average_ms > 0.0
+            && clock.since(self.measured) >= AVERAGE_HALF_LIFE
+        {
+            self.average_ms /= 2.0;
+            self.measured += AVERAGE_HALF_LIFE;
+        }
+    }
+
     /// What [`Policy::Adaptive`] minimises.
     pub fn cost_ms(&self) -> f64 {
         self.average_ms + ACTIVE_COST_MS * f64::from(self.active)
@@ -163,13 +201,13 @@ fn by_weight(workers: &[Worker], random: &mut Stream) -> usize {
 }
 
 /// The function that a learner's program defines.
-pub const PICK: &str = "pick";
+pub(super) const PICK: &str = "pick";
 /// How many ids a message names.
 const IDS_MAX: usize = 8;
 
 /// Which of the workers a learner's `pick(request, workers)` picks, as a position in the list;
 /// none if it picks nobody, or has failed. `number` is what a node is called.
-pub fn ask(
+pub(super) fn ask(
     program: &dyn Program,
     turn: Turn,
     request: &Request,
@@ -230,11 +268,8 @@ mod tests {
 
     fn workers(active: &[u32]) -> Vec<Worker> {
         let worker = |(index, &active): (u32, &u32)| Worker {
-            node: NodeId(index),
             active,
-            average_ms: 0.0,
-            measured: Time::ZERO,
-            weight: 1.0,
+            ..Worker::new(NodeId(index), 1.0)
         };
         (0..).zip(active).map(worker).collect()
     }

@@ -2,6 +2,7 @@
 
 use faultline_derive::Choice;
 use faultline_runtime::code::Datum;
+use faultline_sim::Fingerprint;
 use sha2::{Digest, Sha256};
 
 use super::hasher::Hasher;
@@ -14,6 +15,16 @@ impl Hash {
     /// The SHA-256 digest of a text.
     pub fn of(text: &str) -> Self {
         Self::of_bytes(&Sha256::digest(text.as_bytes()).into())
+    }
+
+    /// A hash of a numbered key that is cheap enough to compute for every request.
+    #[doc(hidden)]
+    pub fn of_key(key: u64) -> Self {
+        let mut digest = Fingerprint::new();
+        Self(std::array::from_fn(|_| {
+            digest.word(key);
+            digest.value()
+        }))
     }
 
     fn of_bytes(bytes: &[u8; 32]) -> Self {
@@ -59,8 +70,9 @@ impl Hash {
 
     /// The integer modulo `n`, which is at least 1.
     pub fn modulo(self, n: u32) -> u32 {
-        let n = u128::from(n.max(1));
-        let digit = |rest: u128, word: &u64| (rest << 64 | u128::from(*word)) % n;
+        // In halves of words, because WebAssembly has no 128-bit division.
+        let half = |rest: u64, half: u64| (rest << 32 | half) % u64::from(n.max(1));
+        let digit = |rest: u64, word: &u64| half(half(rest, word >> 32), word & 0xFFFF_FFFF);
         self.0.iter().fold(0, digit) as u32
     }
 
@@ -163,6 +175,21 @@ impl Placer {
         self.rank(keys, hashes, 1).places
     }
 
+    /// The index of the node that owns a hash.
+    ///
+    /// # Panics
+    /// Under rendezvous hashing or a learner's router, which need the key itself.
+    #[doc(hidden)]
+    pub fn owner(&self, hash: Hash) -> u32 {
+        let n = self.nodes.len() as u32;
+        match self.strategy {
+            Some(Strategy::Modulo) => hash.modulo(n),
+            Some(Strategy::Jump) => jump(self.hasher.jump_key(hash), n),
+            Some(Strategy::Ring) => self.point(hash).owner,
+            Some(Strategy::Rendezvous) | None => panic!("this strategy needs the key"),
+        }
+    }
+
     /// Places each key on so many different nodes, at most all of them. A ring takes the next
     /// nodes clockwise, rendezvous the highest scores, and the others the next nodes of the list.
     pub(super) fn rank(&self, keys: &[String], hashes: &[Hash], replicas: usize) -> Ranking {
@@ -173,9 +200,8 @@ impl Placer {
         };
         match self.strategy {
             None => (self.hasher.route_all(keys, &self.nodes).into_iter()).for_each(list_from),
-            Some(Strategy::Modulo) => hashes.for_each(|hash| list_from(hash.modulo(n))),
-            Some(Strategy::Jump) => {
-                hashes.for_each(|hash| list_from(jump(self.hasher.jump_key(*hash), n)));
+            Some(Strategy::Modulo | Strategy::Jump) => {
+                hashes.for_each(|hash| list_from(self.owner(*hash)));
             }
             Some(Strategy::Ring) => hashes.for_each(|hash| self.walk(*hash, replicas, &mut places)),
             Some(Strategy::Rendezvous) => return self.heaviest(keys, replicas),

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use faultline_isolation::Transaction;
-use faultline_sim::{Entry, Fault, FaultError, Flight, Monitor, NodeId, Process, Time, World};
+use faultline_sim::{
+    Entry, Fault, FaultError, Flight, Limits, Monitor, NodeId, Process, Time, World,
+};
 use faultline_view::paint::node_name;
 use faultline_view::{Label, View};
 
@@ -32,6 +34,11 @@ pub trait System: Clone + 'static {
     /// The metrics with their meanings; [`metrics!`](crate::metrics) declares them together with
     /// how they are read.
     const METRICS: &'static [MetricSpec] = &[];
+
+    /// Tighter limits on the trace and the checkpoints, for a system whose ordinary runs have
+    /// millions of events. A page also replays such a run over several frames.
+    #[doc(hidden)]
+    const HEAVY: Option<Limits> = None;
 
     /// The registry's entry.
     fn info() -> &'static SystemInfo;

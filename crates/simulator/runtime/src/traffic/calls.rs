@@ -1,9 +1,8 @@
 //! A client's requests under way.
 
-use faultline_sim::{Outbox, Process, Span, Time};
-use litemap::LiteMap;
+use std::collections::VecDeque;
 
-use super::pop_first;
+use faultline_sim::{Outbox, Process, Span, Time};
 
 /// So many requests that were given up are remembered, the latest, to know a late answer from
 /// one that comes twice.
@@ -39,6 +38,43 @@ pub enum Answer<T> {
     Unknown,
 }
 
+/// Values sorted by request number. The oldest mostly leave first, so a sorted vector would move
+/// thousands of them for each request of an overloaded client.
+#[derive(Clone, Debug)]
+struct ByNumber<V>(VecDeque<(u32, V)>);
+
+impl<V> ByNumber<V> {
+    fn place(&self, number: u32) -> Result<usize, usize> {
+        self.0.binary_search_by_key(&number, |(one, _)| *one)
+    }
+
+    fn insert(&mut self, number: u32, value: V) {
+        if self.0.back().is_none_or(|(last, _)| *last < number) {
+            return self.0.push_back((number, value));
+        }
+        match self.place(number) {
+            Ok(place) => self.0[place].1 = value,
+            Err(place) => self.0.insert(place, (number, value)),
+        }
+    }
+
+    fn get(&self, number: u32) -> Option<&V> {
+        Some(&self.0[self.place(number).ok()?].1)
+    }
+
+    fn remove(&mut self, number: u32) -> Option<V> {
+        Some(self.0.remove(self.place(number).ok()?)?.1)
+    }
+
+    fn iter(&self) -> impl DoubleEndedIterator<Item = (&u32, &V)> {
+        self.0.iter().map(|(number, value)| (number, value))
+    }
+
+    fn len(&self) -> usize {
+        self.0.len()
+    }
+}
+
 /// A client's requests under way, in the order in which they were sent.
 ///
 /// All have the same time-out, so one timer is enough: [`watch`](Self::watch) sets it, and when
@@ -48,8 +84,8 @@ pub struct Calls<T> {
     timeout: Span,
     last: u32,
     /// By number: when sent, when it is given up by the client's clock, and what is kept.
-    open: LiteMap<u32, (Time, Time, T)>,
-    given_up: LiteMap<u32, Time>,
+    open: ByNumber<(Time, Time, T)>,
+    given_up: ByNumber<Time>,
     /// Whether a timer is set for the oldest.
     watched: bool,
     answered: u64,
@@ -62,8 +98,8 @@ impl<T> Calls<T> {
         Self {
             timeout,
             last: 0,
-            open: LiteMap::new(),
-            given_up: LiteMap::new(),
+            open: ByNumber(VecDeque::new()),
+            given_up: ByNumber(VecDeque::new()),
             watched: false,
             answered: 0,
             timed_out: 0,
@@ -87,7 +123,7 @@ impl<T> Calls<T> {
 
     /// An answer came.
     pub fn answer(&mut self, now: Time, number: u32) -> Answer<T> {
-        if let Some((sent, _, about)) = self.open.remove(&number) {
+        if let Some((sent, _, about)) = self.open.remove(number) {
             self.answered += 1;
             return Answer::InTime {
                 call: Call {
@@ -98,7 +134,7 @@ impl<T> Calls<T> {
                 latency: now.since(sent),
             };
         }
-        match self.given_up.remove(&number) {
+        match self.given_up.remove(number) {
             Some(sent) => Answer::Late {
                 latency: now.since(sent),
             },
@@ -124,7 +160,7 @@ impl<T> Calls<T> {
 
     /// When the oldest request is given up by the client's clock, unless its answer comes first.
     pub fn deadline(&self) -> Option<Time> {
-        let (_, (_, deadline, _)) = self.open.first()?;
+        let (_, (_, deadline, _)) = self.open.0.front()?;
         Some(*deadline)
     }
 
@@ -134,10 +170,10 @@ impl<T> Calls<T> {
         if self.deadline()? > clock {
             return None;
         }
-        let (number, (sent, _, about)) = pop_first(&mut self.open)?;
+        let (number, (sent, _, about)) = self.open.0.pop_front()?;
         self.timed_out += 1;
         if self.given_up.len() == GIVEN_UP_MAX {
-            pop_first(&mut self.given_up);
+            self.given_up.0.pop_front();
         }
         self.given_up.insert(number, sent);
         Some(Call {
@@ -149,7 +185,7 @@ impl<T> Calls<T> {
 
     /// A request under way.
     pub fn get(&self, number: u32) -> Option<&T> {
-        self.open.get(&number).map(|(.., about)| about)
+        self.open.get(number).map(|(.., about)| about)
     }
 
     /// The requests under way, the oldest first: number, when sent, and what is kept with it.
@@ -187,7 +223,7 @@ impl<T> Calls<T> {
 
     /// About how many bytes the requests hold, besides the value itself.
     pub fn size_bytes(&self) -> usize {
-        // A tree's nodes are about two thirds full.
+        // The buffers are about two thirds full.
         let one = size_of::<(u32, Time, Time, T)>() * 3 / 2;
         self.open.len() * one + self.given_up.len() * size_of::<(u32, Time)>() * 3 / 2
     }

@@ -10,8 +10,6 @@ use faultline_derive::Choice;
 use faultline_sim::{Span, Time};
 use litemap::LiteMap;
 
-use super::pop_first;
-
 /// How a worker treats the requests it has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Discipline {
@@ -101,8 +99,8 @@ pub struct Station<T> {
     waiting: VecDeque<Job<T>>,
     /// How many requests are being served, over all workers.
     in_service: u32,
-    /// How many workers serve any.
-    busy: u32,
+    /// The workers that serve any, in order, so that idle ones cost nothing.
+    busy: Vec<u32>,
     slowness: u64,
     /// Up to when `given` is right.
     now: Time,
@@ -125,7 +123,7 @@ impl<T> Station<T> {
             workers: (0..workers).map(worker).collect(),
             waiting: VecDeque::new(),
             in_service: 0,
-            busy: 0,
+            busy: Vec::new(),
             slowness: SLOWNESS_UNIT,
             now: Time::ZERO,
             arrived: 0,
@@ -162,11 +160,11 @@ impl<T> Station<T> {
             work,
             about,
         };
-        let worker = self.next_worker();
-        if self.plan.discipline == Discipline::Fifo && !self.is_idle(worker) {
+        let is_full = self.busy.len() == self.workers.len();
+        if self.plan.discipline == Discipline::Fifo && is_full {
             self.waiting.push_back(job);
         } else {
-            self.serve(worker, job);
+            self.serve(self.next_worker(), job);
         }
         Ok(())
     }
@@ -176,8 +174,8 @@ impl<T> Station<T> {
     pub fn next_worker(&self) -> u32 {
         let count = self.workers.len() as u32;
         let after_last = (1..=count).map(|step| (self.last + step) % count);
-        after_last
-            .min_by_key(|&worker| self.workers[worker as usize].jobs.len())
+        let idle = after_last.clone().find(|&worker| self.is_idle(worker));
+        idle.or_else(|| after_last.min_by_key(|&worker| self.load(worker)))
             .unwrap_or(0)
     }
 
@@ -188,7 +186,8 @@ impl<T> Station<T> {
     fn serve(&mut self, index: u32, job: Job<T>) {
         let worker = &mut self.workers[index as usize];
         if worker.jobs.is_empty() {
-            self.busy += 1;
+            let place = self.busy.partition_point(|&other| other < index);
+            self.busy.insert(place, index);
         }
         let done = worker.given.saturating_add(parts(job.work));
         worker.jobs.insert((done, job.number), job);
@@ -199,21 +198,34 @@ impl<T> Station<T> {
     /// When the next request is done, if nothing changes before; never earlier than the last
     /// call of a method that changed something.
     pub fn next(&self) -> Option<Time> {
-        let left = |worker: &Worker<T>| {
+        let left = |&index: &u32| {
+            let worker = &self.workers[index as usize];
             let (&(done, _), _) = worker.jobs.first()?;
             let left = u128::from(done - worker.given);
-            Some(left * worker.jobs.len() as u128)
+            Some(match worker.jobs.len() {
+                1 => left,
+                jobs => left * jobs as u128,
+            })
         };
-        let left = self.workers.iter().filter_map(left).min()?;
+        let left = self.busy.iter().filter_map(left).min()?;
         // Rounded up: when that time has come the request is done, and not a part too early.
-        let (gain, cost) = self.rate();
-        let nanos = (left * cost).div_ceil(gain);
+        let nanos = if self.is_at_full_speed() {
+            left.div_ceil(u128::from(PARTS))
+        } else {
+            let (gain, cost) = self.rate();
+            (left * cost).div_ceil(gain)
+        };
         Some(self.now + Span(u64::try_from(nanos).unwrap_or(u64::MAX)))
+    }
+
+    /// The usual case, which avoids 128-bit division: that is slow in WebAssembly.
+    fn is_at_full_speed(&self) -> bool {
+        self.slowness == SLOWNESS_UNIT && self.busy() <= self.plan.cores
     }
 
     /// How many parts of work a busy worker does in how many nanoseconds.
     fn rate(&self) -> (u128, u128) {
-        let busy = u128::from(self.busy.max(1));
+        let busy = u128::from(self.busy().max(1));
         let cores = u128::from(self.plan.cores.max(1)).min(busy);
         let gain = cores * u128::from(SLOWNESS_UNIT) * u128::from(PARTS);
         (gain, busy * u128::from(self.slowness))
@@ -223,26 +235,28 @@ impl<T> Station<T> {
     /// there is none.
     pub fn finish(&mut self, now: Time) -> Option<Done<T>> {
         self.advance(now);
-        let is_done = |worker: &Worker<T>| {
+        let is_done = |&index: &u32| {
+            let worker = &self.workers[index as usize];
             let first = worker.jobs.first();
             first.is_some_and(|(&(done, _), _)| done <= worker.given)
         };
-        let index = self.workers.iter().position(is_done)?;
-        let worker = &mut self.workers[index];
-        let (_, job) = pop_first(&mut worker.jobs)?;
+        let place = self.busy.iter().position(is_done)?;
+        let index = self.busy[place];
+        let worker = &mut self.workers[index as usize];
+        let first = *worker.jobs.first()?.0;
+        let job = worker.jobs.remove(&first)?;
         if worker.jobs.is_empty() {
             // An idle worker's count may begin again, and so never grows too large.
             worker.given = 0;
-            self.busy -= 1;
+            self.busy.remove(place);
         }
         self.in_service -= 1;
-        let worker = index as u32;
-        if self.is_idle(worker)
+        if self.is_idle(index)
             && let Some(next) = self.waiting.pop_front()
         {
-            self.serve(worker, next);
+            self.serve(index, next);
         }
-        Some(Done { job, worker })
+        Some(Done { job, worker: index })
     }
 
     /// Brings all requests to where they are now.
@@ -252,16 +266,20 @@ impl<T> Station<T> {
             return;
         }
         self.now = now;
-        let (gain, cost) = self.rate();
-        let work = u128::from(gone.as_nanos()) * gain;
-        for worker in &mut self.workers {
+        let work = if self.is_at_full_speed() {
+            parts(gone)
+        } else {
+            let (gain, cost) = self.rate();
+            u64::try_from(u128::from(gone.as_nanos()) * gain / cost).unwrap_or(u64::MAX)
+        };
+        for &index in &self.busy {
+            let worker = &mut self.workers[index as usize];
             let Some((&(done, _), _)) = worker.jobs.first() else {
                 continue;
             };
-            let share = work / (cost * worker.jobs.len() as u128);
-            let given = u128::from(worker.given) + share;
+            let share = work / worker.jobs.len() as u64;
             // Nobody gets more than is left: who is done waits to be taken.
-            worker.given = given.min(u128::from(done)) as u64;
+            worker.given = worker.given.saturating_add(share).min(done);
         }
     }
 
@@ -277,7 +295,7 @@ impl<T> Station<T> {
 
     /// How many workers are busy.
     pub fn busy(&self) -> u32 {
-        self.busy
+        self.busy.len() as u32
     }
 
     /// How many requests a worker serves.

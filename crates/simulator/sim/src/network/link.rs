@@ -119,10 +119,11 @@ impl Link {
 
     /// Whether the link does nothing but take time.
     pub(super) fn only_takes_time(&self) -> bool {
-        self.loss_percent <= 0.0
-            && self.duplicate_percent <= 0.0
-            && self.reorder_percent <= 0.0
-            && !self.fifo
-            && !self.cut
+        self.is_reliable() && !self.fifo && !self.cut
+    }
+
+    /// Whether the link never loses, duplicates or holds back a message by chance.
+    pub(super) fn is_reliable(&self) -> bool {
+        self.loss_percent <= 0.0 && self.duplicate_percent <= 0.0 && self.reorder_percent <= 0.0
     }
 }

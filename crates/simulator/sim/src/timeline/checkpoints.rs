@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::destination::{Destination, steps};
 use super::{Limits, Model};
-use crate::Time;
+use crate::{EntryId, Time};
 
 /// The most steps between two looks at what was recorded, so that the recorder stays small.
 const BITE_STEPS_MAX: u64 = 4096;
@@ -67,6 +67,14 @@ impl<M: Model> Checkpoints<M> {
         });
         // The start of the run is before every destination.
         &self.list[reachable.saturating_sub(1)]
+    }
+
+    /// The latest checkpoint from which a replay records an entry.
+    pub(super) fn before_entry(&self, id: EntryId) -> &Checkpoint<M> {
+        let before = self
+            .list
+            .partition_point(|point| point.model.next_entry() <= id);
+        &self.list[before.saturating_sub(1)]
     }
 
     fn last_steps(&self) -> u64 {

@@ -5,6 +5,9 @@ use std::collections::VecDeque;
 use super::Model;
 use crate::{Entry, EntryId, Time};
 
+/// A model that records from this id on keeps no entries.
+pub(super) const NEVER: EntryId = EntryId(u64::MAX);
+
 #[derive(Clone)]
 pub(super) struct Entries {
     list: VecDeque<Entry>,
@@ -61,6 +64,7 @@ impl Entries {
     /// The first id that a model which stands at `next` must record.
     pub(super) fn resume_from(&self, next: EntryId) -> EntryId {
         match self.ids() {
+            _ if self.limit == 0 => NEVER,
             Some((first, end)) if (first..=end).contains(&next.0) => EntryId(end),
             _ => EntryId(0),
         }

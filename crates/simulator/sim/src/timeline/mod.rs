@@ -11,6 +11,7 @@ mod checkpoints;
 mod destination;
 mod entries;
 mod model;
+mod untraced;
 
 pub use model::{Action, Model, Refusal};
 
@@ -88,6 +89,8 @@ pub struct Timeline<M: Model> {
     next_command: u64,
     checkpoints: Checkpoints<M>,
     entries: Entries,
+    /// Whether an unfinished [skip](Self::skip_within) has left entries out.
+    has_skipped: bool,
     furthest: Time,
     limits: Limits,
 }
@@ -95,20 +98,25 @@ pub struct Timeline<M: Model> {
 /// A fork: both go their own way from here, sharing the checkpoints they have in common.
 impl<M: Model> Clone for Timeline<M> {
     fn clone(&self) -> Self {
+        self.fork_with(self.entries.clone())
+    }
+}
+
+impl<M: Model> Timeline<M> {
+    fn fork_with(&self, entries: Entries) -> Self {
         Self {
             model: self.model.clone(),
             applied: self.applied,
             commands: self.commands.clone(),
             next_command: self.next_command,
             checkpoints: self.checkpoints.clone(),
-            entries: self.entries.clone(),
+            entries,
+            has_skipped: self.has_skipped,
             furthest: self.furthest,
             limits: self.limits,
         }
     }
-}
 
-impl<M: Model> Timeline<M> {
     /// A timeline that starts with the model as it is.
     pub fn new(model: M) -> Self {
         Self::with_limits(model, Limits::default())
@@ -121,6 +129,7 @@ impl<M: Model> Timeline<M> {
         Self {
             checkpoints: Checkpoints::new(&model, limits),
             entries,
+            has_skipped: false,
             furthest: model.now(),
             model,
             applied: 0,
@@ -280,8 +289,7 @@ impl<M: Model> Timeline<M> {
             // The cursor may have come back from a later time: what is known of the stretch up to
             // the change stays so, since going on may leap over it from checkpoint to checkpoint.
             self.entries.forget_at(at, self.model.next_entry());
-            self.model
-                .keep_entries_from(self.entries.resume_from(self.model.next_entry()));
+            self.resume_recording();
             // At the cursor's own time, the command applies now if nothing else comes first.
             if self.model.now() == at && self.model.next_time().is_none_or(|next| next > at) {
                 self.go(Destination::Time(at), 0);
@@ -299,16 +307,30 @@ impl<M: Model> Timeline<M> {
         let checkpoint = self.checkpoints.latest(destination);
         self.model = checkpoint.model.as_ref().clone();
         self.applied = checkpoint.applied;
-        self.model
-            .keep_entries_from(self.entries.resume_from(self.model.next_entry()));
+        self.resume_recording();
+    }
+
+    /// Has the model record the entries that are not known yet.
+    fn resume_recording(&mut self) {
+        let from = self.entries.resume_from(self.model.next_entry());
+        self.model.keep_entries_from(from);
     }
 
     fn go(&mut self, destination: Destination, max_events: u64) -> Progress {
+        self.approach(destination);
+        self.run(destination, max_events)
+    }
+
+    /// Restores a checkpoint, unless the cursor is the best place to start from.
+    fn approach(&mut self, destination: Destination) {
         let cursor_is_before = destination.is_at_or_after(&self.model, self.applied);
         let checkpoint = self.checkpoints.latest(destination);
         if !cursor_is_before || checkpoint.steps > self.step_count() {
             self.restore(destination);
         }
+    }
+
+    fn run(&mut self, destination: Destination, max_events: u64) -> Progress {
         let progress = self.advance(destination, max_events);
         self.entries.take_from(&mut self.model);
         self.furthest = self.furthest.max(self.model.now());

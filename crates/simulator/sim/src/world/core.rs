@@ -133,7 +133,9 @@ impl<P: Process> Core<P> {
 
     fn trim_loads(&mut self) {
         let overflowed = self.kernel.trace.take_payloads_overflowed();
-        self.loads.drain(..overflowed.min(self.loads.len()));
+        if overflowed > 0 {
+            self.loads.drain(..overflowed.min(self.loads.len()));
+        }
     }
 
     pub(crate) fn drain_entries(&mut self, into: &mut Vec<Entry>) {

@@ -103,6 +103,30 @@ proptest! {
     }
 
     #[test]
+    fn skipping_arrives_with_the_same_state_and_trace(
+        program in programs(),
+        time in 0..=600u64,
+        bite in 1..40u64,
+    ) {
+        let time = Time::from_millis(time);
+        let mut sought = Timeline::with_limits(program.world(), Limits { entries: 20, ..tight() });
+        for (at, deed) in &program.deeds {
+            sought.insert(*at, deed.clone());
+        }
+        let (mut skipped, mut untraced) = (sought.clone(), sought.untraced());
+        sought.seek(time);
+        untraced.seek(time);
+        while !skipped.skip_within(time, bite).done {}
+        let trace = |timeline: &Timeline<Cluster>| -> Vec<String> {
+            timeline.entries_since(EntryId(0), usize::MAX).map(Entry::to_string).collect()
+        };
+        prop_assert_eq!(trace(&skipped), trace(&sought));
+        prop_assert_eq!(state(skipped.model()), state(sought.model()));
+        prop_assert_eq!(state(untraced.model()), state(sought.model()));
+        prop_assert!(trace(&untraced).is_empty());
+    }
+
+    #[test]
     fn biting_equals_seeking(program in programs(), time in 0..=600u64, bite in 1..40u64) {
         let time = Time::from_millis(time);
         let mut whole = program.timeline();

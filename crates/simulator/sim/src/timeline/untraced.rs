@@ -1,0 +1,74 @@
+//! Running without keeping trace entries that nobody will read. They are still numbered and
+//! fingerprinted.
+
+use super::destination::Destination;
+use super::entries::{Entries, NEVER};
+use super::{Model, Progress, Timeline};
+use crate::{EntryId, Time};
+
+/// The number of events between two estimates of how far the destination is.
+const ESTIMATE_EVERY: u64 = 1_024;
+
+impl<M: Model> Timeline<M> {
+    /// A fork that keeps no trace, for a caller that only reads states.
+    #[doc(hidden)]
+    pub fn untraced(&self) -> Self {
+        let mut fork = self.fork_with(Entries::new(0));
+        fork.limits.entries = 0;
+        fork.resume_recording();
+        fork
+    }
+
+    /// Like [`seek_within`](Self::seek_within), for a caller that reads no entries on the way.
+    /// Those that would be discarded before it arrives are never built.
+    #[doc(hidden)]
+    pub fn skip_within(&mut self, time: Time, max_events: u64) -> Progress {
+        let destination = Destination::Time(time);
+        self.approach(destination);
+        let mut events = 0;
+        loop {
+            if self.is_far_from(time) {
+                self.has_skipped = true;
+                self.model.keep_entries_from(NEVER);
+            }
+            let progress = self.run(destination, ESTIMATE_EVERY.min(max_events - events));
+            self.resume_recording();
+            events += progress.events;
+            if progress.done && std::mem::take(&mut self.has_skipped) {
+                self.refill(destination);
+            }
+            if progress.done || events >= max_events {
+                return Progress { events, ..progress };
+            }
+        }
+    }
+
+    /// Whether, at its mean rate so far, the run will fill the trace twice over before a time.
+    fn is_far_from(&self, time: Time) -> bool {
+        let (recorded, limit) = (self.model.next_entry().0 as f64, self.limits.entries as f64);
+        let (past, ahead) = (
+            self.now().as_nanos() as f64,
+            time.since(self.now()).as_nanos() as f64,
+        );
+        recorded > limit && recorded * ahead > 2.0 * limit * past
+    }
+
+    /// Replays the last stretch if the run went quiet, so that too many entries were skipped.
+    fn refill(&mut self, destination: Destination) {
+        let next = self.model.next_entry().0;
+        let oldest = EntryId(next.saturating_sub(self.limits.entries as u64).max(1));
+        if oldest.0 >= next
+            || self
+                .entry(oldest)
+                .and(self.entry(EntryId(next - 1)))
+                .is_some()
+        {
+            return;
+        }
+        let checkpoint = self.checkpoints.before_entry(oldest);
+        self.model = checkpoint.model.as_ref().clone();
+        self.applied = checkpoint.applied;
+        self.resume_recording();
+        self.run(destination, u64::MAX);
+    }
+}

@@ -5,7 +5,6 @@ use faultline_sweeps::Curves;
 use yew::Callback;
 
 use crate::app::dom;
-use crate::content::address;
 use crate::workspace::code::wire::{self, Heard, Loading, Wire};
 
 /// Each worker has its own copy of the simulator.
@@ -74,11 +73,7 @@ impl Pool {
         let tell = move |heard| tell.emit((id, heard));
         let wire = match needs_python {
             true => Wire::new(tell)?,
-            false => Wire::to(
-                &address("sweep/worker.js"),
-                &cfg!(feature = "split").into(),
-                tell,
-            )?,
+            false => Wire::without_python(tell)?,
         };
         Some(Worker {
             id,

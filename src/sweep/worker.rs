@@ -3,6 +3,8 @@
 //! The browser already has it and the system's code, so a sweep without Python downloads next to
 //! nothing. It answers as the Python engine does, so that the page treats both alike.
 
+mod search;
+
 use std::pin::Pin;
 
 use faultline_run::{EngineReply, EngineRequest, ProgramError};
@@ -49,8 +51,16 @@ async fn answer_all() -> Option<()> {
 }
 
 async fn answer(request: &[u8]) -> Result<EngineReply, Unloaded> {
-    let Ok(EngineRequest::Outcomes { recording, .. }) = postcard::from_bytes(request) else {
-        return Ok(EngineReply::Unknown);
+    let recording = match postcard::from_bytes(request) {
+        Ok(EngineRequest::Outcomes { recording, .. }) => recording,
+        Ok(EngineRequest::Explore(request)) => {
+            let system = load_system(&request.run.system).await?;
+            let progress = search::load().await?(system, request);
+            return Ok(EngineReply::Explored(
+                progress.map_err(|why| why.to_string()),
+            ));
+        }
+        _ => return Ok(EngineReply::Unknown),
     };
     let (mut outcomes, mut fault) = (Vec::new(), None);
     match perform(load_system(&recording.system).await?, &recording) {

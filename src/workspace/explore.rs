@@ -215,7 +215,12 @@ impl Explore {
         };
         self.explored = Explored::default();
         let link = ctx.link().clone();
-        self.state = match Wire::new(move |heard| link.send_message(Msg::Heard(heard))) {
+        let tell = move |heard| link.send_message(Msg::Heard(heard));
+        let wire = match workspace.player.read(Session::system).takes_design() {
+            true => Wire::without_python(tell),
+            false => Wire::new(tell),
+        };
+        self.state = match wire {
             Some(mut wire) => {
                 wire.send(&EngineRequest::Explore(request.clone()));
                 State::Searching(wire, Box::new(request), dom::clock_ms())
@@ -269,8 +274,8 @@ impl Explore {
         }
         let faults = request.faults.unwrap_or_default();
         puzzles::show_answer(workspace, &mut self.puzzles, self.pane, found, faults);
-        // A protocol's violation is drawn on the stage, which the controls would push away.
-        match run.protocol.is_empty() {
+        // A protocol or a design shows its violation on the stage, which the controls would push away.
+        match run.protocol.is_empty() && !workspace.player.read(Session::system).takes_design() {
             true => dom::reveal_soon(".explore"),
             false => dom::show_soon("#stages"),
         }

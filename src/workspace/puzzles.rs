@@ -71,7 +71,8 @@ pub fn show_answer(
         Some(_) => replay_ending(workspace, par.clone()),
         None => act(workspace, par.clone()),
     }
-    if par.fault_count() > 0 {
+    // A design is mended next, so its puzzle would be out of date at once.
+    if par.fault_count() > 0 && !info.takes_design() {
         let property = found.property.clone();
         let puzzle = Puzzle {
             property,

@@ -1,5 +1,6 @@
-// The Web Worker that performs a sweep's runs if they need no Python. It starts the page's own
-// program, which finds no window and serves requests instead (src/sweep/worker.rs).
+// The Web Worker that performs a sweep's runs if they need no Python, and the studio's fault search.
+// It starts the page's own program, which finds no window and serves requests instead
+// (src/sweep/worker.rs).
 //
 // The page first sends whether the program is compressed, and then one `{ id, bytes }` at a time.
 // The replies are those of static/code/worker.js: `{ id, bytes }` or `{ id, unloaded }`.

@@ -113,9 +113,11 @@ impl Wire {
         Self::start(&address("worker.js"), Rc::new(tell))
     }
 
-    /// Starts another script that speaks the same protocol, after a first message of its own.
-    pub fn to(script: &str, first: &JsValue, tell: impl Fn(Heard) + 'static) -> Option<Self> {
-        Self::start(script, Rc::new(tell)).filter(|wire| wire.worker.post_message(first).is_ok())
+    /// Starts the page's own program in a worker, where it speaks the same protocol.
+    pub fn without_python(tell: impl Fn(Heard) + 'static) -> Option<Self> {
+        let is_compressed = cfg!(feature = "split").into();
+        Self::start(&crate::content::address("sweep/worker.js"), Rc::new(tell))
+            .filter(|wire| wire.worker.post_message(&is_compressed).is_ok())
     }
 
     fn start(script: &str, tell: Rc<dyn Fn(Heard)>) -> Option<Self> {

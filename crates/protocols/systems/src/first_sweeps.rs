@@ -52,6 +52,8 @@ pub fn first_sweep(system: &str) -> Option<FirstSweep> {
         "maelstrom" => ("latency_ms_p50", "latency", ""),
         "capstone" => ("writes_failed", "after=5s..40s:5s", ""),
         "datacenter" => ("latency_ms_p95", "rate", ""),
+        // Its axis depends on the design: see `designs::load_axis`.
+        "studio" => ("latency_ms_p99", "", ""),
         _ => return None,
     };
     Some(FirstSweep {

@@ -20,6 +20,8 @@ struct Guide;
 
 pub mod catalogue;
 mod checkers;
+#[doc(hidden)]
+pub mod designs;
 mod first_sweeps;
 pub mod theory;
 

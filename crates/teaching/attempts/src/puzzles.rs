@@ -5,7 +5,7 @@ use faultline_run::Run;
 use faultline_run::format::storage;
 use faultline_session::Session;
 use faultline_sim::FaultKind;
-use faultline_systems::{SystemInfo, Values};
+use faultline_systems::SystemInfo;
 use serde::{Deserialize, Serialize};
 
 /// A puzzle with what a learner has done.
@@ -75,7 +75,7 @@ impl Puzzles {
 
     /// Adds a puzzle on a system; of two on the same run and property the one with fewer faults stays.
     pub fn add(&mut self, mut puzzle: Puzzle, info: &SystemInfo) {
-        if let Ok(values) = Values::parse(info.params, &puzzle.par.params) {
+        if let Ok(values) = info.values(&puzzle.par.params) {
             puzzle.par.params = values.differences();
         }
         let tried = Tried {

@@ -2,7 +2,7 @@
 
 use faultline_run::{Run, TimedCommand, over};
 use faultline_sim::Time;
-use faultline_systems::{Lab, PlacedCommand, Values};
+use faultline_systems::{Lab, PlacedCommand};
 
 use crate::MAX_MOVES;
 use crate::game::GoalSession;
@@ -25,11 +25,15 @@ pub fn moves_in(session: &dyn GoalSession, start: &Run) -> Result<Vec<PlacedComm
         return differs("program");
     }
     let own = start.panes.first().map_or(&[][..], |pane| &pane.set);
-    let values =
-        Values::parse(system.params, &over(&start.params, own)).map_err(|why| why.to_string())?;
-    let mut names = system.params.iter().map(|spec| spec.name);
+    let values = system
+        .values(&over(&start.params, own))
+        .map_err(|why| why.to_string())?;
+    let mut names = values.specs().iter().map(|spec| spec.name);
     if let Some(name) = names.find(|name| values.get(name) != lab.values().get(name)) {
         return differs(&format!("parameter {name}"));
+    }
+    if values != *lab.values() && system.takes_design() {
+        return differs("design");
     }
     let mut given = start.commands.iter().peekable();
     let mut moves = Vec::new();

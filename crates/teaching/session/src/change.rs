@@ -31,6 +31,7 @@ impl Session {
             text: text.to_owned(),
             panes,
         };
+        self.rewind_for(at);
         let placed = place(&mut self.panes, id, &command);
         // Also after a refusal: panes that took the command may have gone back to its time.
         self.return_to(cursor);
@@ -73,6 +74,7 @@ impl Session {
         let (before, cursor) = (self.edits(), self.target());
         let whole = self.placed[index].panes == command.panes;
         let id = if whole { id } else { self.next_id };
+        self.rewind_for(at);
         let placed = place(&mut self.panes, id, &command).map_err(|(_, error)| error)?;
         self.next_id += u64::from(!whole);
         self.take_off(index, command.panes);
@@ -365,6 +367,7 @@ impl Session {
             self.take_off(index, Panes::All);
         }
         for command in &new[..new.len() - last] {
+            self.rewind_for(Time::from_nanos(command.at));
             let placed = place(&mut self.panes, self.next_id, command);
             keep_in_order(&mut self.placed, placed.map_err(|(_, error)| error)?);
             self.next_id += 1;
@@ -375,6 +378,7 @@ impl Session {
     /// Takes a command off some panes; those that keep it have one each.
     fn take_off(&mut self, index: usize, panes: Panes) {
         let placed = self.placed.remove(index);
+        self.rewind_for(placed.at);
         let ids = placed.in_panes.iter().enumerate();
         let taken: Vec<_> = ids
             .map(|(pane, id)| id.filter(|_| panes.contain(pane)))

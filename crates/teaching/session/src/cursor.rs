@@ -9,9 +9,16 @@ use faultline_systems::{Lab, Progress};
 
 use crate::Session;
 
+/// What a change computes at once if seeking is deferred: enough for a command at the cursor.
+const DEFERRED_EVENTS: u64 = 2_000;
+
 impl Session {
     /// Where the cursor stands; on the way to a far place, how far the foremost pane is.
     pub fn now(&self) -> Time {
+        // A fault or a link made during a deferred replay belongs where the user put the cursor.
+        if let Some(wanted) = self.wanted.filter(|_| self.defers_seeking) {
+            return wanted;
+        }
         self.panes
             .iter()
             .map(|pane| pane.lab.now())
@@ -61,7 +68,10 @@ impl Session {
             reached: true,
         };
         for pane in &mut self.panes {
-            let progress = pane.lab.seek(to, share);
+            let progress = match pane.lab.is_heavy() {
+                true => pane.lab.skip_to(to, share),
+                false => pane.lab.seek(to, share),
+            };
             all.events += progress.events;
             all.reached &= progress.reached;
         }
@@ -81,10 +91,40 @@ impl Session {
         self.wanted.unwrap_or_else(|| self.now())
     }
 
+    /// Has every later change of a [heavy](Lab::is_heavy) run return at once, with the cursor on its
+    /// way back: go on with [`Session::settle`]. It would otherwise block the page.
+    #[doc(hidden)]
+    pub fn defer_seeking(&mut self) {
+        self.defers_seeking = self.panes.iter().any(|pane| pane.lab.is_heavy());
+    }
+
+    /// Whether seeking is deferred and the panes are still behind the cursor.
+    #[doc(hidden)]
+    pub fn is_catching_up(&self) -> bool {
+        self.defers_seeking && !self.is_settled()
+    }
+
+    fn events_at_once(&self) -> u64 {
+        match self.defers_seeking {
+            true => DEFERRED_EVENTS,
+            false => SETTLE_EVENTS,
+        }
+    }
+
+    /// If seeking is deferred, goes back to a command that is about to change. A pane would
+    /// otherwise recompute everything from there to its cursor at once.
+    pub(crate) fn rewind_for(&mut self, at: Time) {
+        for pane in &mut self.panes {
+            if self.defers_seeking && pane.lab.now() > at {
+                pane.lab.seek(at, 0);
+            }
+        }
+    }
+
     /// Brings the cursor to `to` after a change.
     pub(crate) fn return_to(&mut self, to: Time) {
         self.wanted = Some(to);
-        self.settle(SETTLE_EVENTS);
+        self.settle(self.events_at_once());
     }
 
     /// Brings the cursor to where a run says.
@@ -104,7 +144,7 @@ impl Session {
     /// Lets the next event or command of any pane happen, and moves the cursor to its time;
     /// false when there is none.
     pub fn step(&mut self) -> bool {
-        if !self.settle(SETTLE_EVENTS).reached {
+        if !self.settle(self.events_at_once()).reached {
             return false;
         }
         let Some(at) = self.next_time() else {
@@ -125,7 +165,7 @@ impl Session {
     /// Takes the last event or command of any pane back, restoring the exact state; false when
     /// nothing happened after the first instant.
     pub fn step_back(&mut self) -> bool {
-        if !self.settle(SETTLE_EVENTS).reached {
+        if !self.settle(self.events_at_once()).reached {
             return false;
         }
         let last: Vec<Option<Time>> = self
@@ -173,7 +213,7 @@ impl Session {
         let now = self.now();
         let mut steps = 0;
         for pane in &self.panes {
-            let mut past = pane.lab.clone();
+            let mut past = pane.lab.untraced();
             while steps < MAX_STEPS && past.step_back() && past.next_time() == Some(now) {
                 steps += 1;
             }

@@ -3,16 +3,21 @@
 
 use faultline_run::explore::Counterexample;
 use faultline_run::{RecordingRequest, Run, TimedCommand};
+use faultline_sim::Time;
+use faultline_systems::designs::trial_end;
 
 use crate::Session;
 
 impl Session {
-    /// A pane's run to the end of the timeline, without faults and with the default workload.
+    /// A pane's run to the end of the timeline, without faults and with the default workload. A
+    /// design, whose runs are costly, runs only for as long as it must.
     pub fn undisturbed(&self, pane: usize) -> RecordingRequest {
         let mut run = self.recorded_as(self.end());
         run.panes = vec![run.panes.swap_remove(pane)];
         let commands = &mut run.panes[0].commands;
         commands.retain(|(at, text)| !TimedCommand::new(*at, text).is_fault());
+        let last = Time::from_nanos(commands.last().map_or(0, |(at, _)| *at));
+        run.until = trial_end(self.lab(pane).values(), last).map_or(run.until, Time::as_nanos);
         if let Some(lesson) = self.lesson() {
             let params = &mut run.panes[0].params;
             params.retain(|(name, _)| !lesson.workload.contains(name));

@@ -9,6 +9,7 @@
 mod change;
 mod code;
 mod cursor;
+mod design;
 mod difference;
 mod disturbed;
 pub mod early_end;
@@ -67,6 +68,8 @@ pub struct Session {
     lead: Option<Span>,
     /// Where the cursor was sent and has not arrived; none when it stands.
     wanted: Option<Time>,
+    /// A change leaves bringing the cursor back to [`Session::settle`].
+    defers_seeking: bool,
     /// The cursor stands between two events of one instant.
     within_instant: bool,
     undo: Vec<Run>,
@@ -144,6 +147,7 @@ impl Session {
             window: None,
             lead: None,
             wanted: None,
+            defers_seeking: false,
             within_instant: false,
             undo: Vec::new(),
             redo: Vec::new(),
@@ -194,7 +198,7 @@ impl Session {
     pub fn values(&self) -> Values {
         self.setup
             .values(&self.run.params)
-            .unwrap_or_else(|_| Values::defaults(self.setup.info.params))
+            .unwrap_or_else(|_| self.setup.info.default_values())
     }
 
     /// The commands on the timelines, in the order they apply. Their ids are the session's. One
@@ -396,7 +400,7 @@ impl Setup {
     }
 
     fn values(&self, params: &[(String, String)]) -> Result<Values, RunError> {
-        Ok(Values::parse(self.info.params, params)?)
+        Ok(self.info.values(params)?)
     }
 
     /// The run with its parameters in normal form: those that differ from the system's defaults

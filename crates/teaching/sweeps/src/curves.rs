@@ -10,7 +10,7 @@ use faultline_systems::{ParamSpec, SystemInfo};
 use crate::Numbers;
 use crate::early_ends::Unfinished;
 use crate::error::SweepError;
-use crate::plan::{Plan, param_named};
+use crate::plan::Plan;
 use crate::statistics::{Summary, summarise};
 use crate::words::{self, Stop};
 
@@ -36,7 +36,7 @@ impl Curves {
     pub fn new(system: &'static SystemInfo, mut plan: Plan) -> Result<Self, SweepError> {
         plan.check(system)?;
         plan.pin_defaults(system);
-        let param = param_named(system, &plan.param)?;
+        let param = plan.spec(system, &plan.param)?;
         let (lines, stops) = (plan.lines.len(), plan.values.len());
         let theory = |line, stop| match plan.style.hides_theory {
             true => None,

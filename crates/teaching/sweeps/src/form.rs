@@ -3,20 +3,22 @@
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sim::{Span, Time};
-use faultline_systems::{MetricSpec, MetricValue, ParamSpec, SystemInfo, Value, first_sweep};
+use faultline_systems::{
+    MetricSpec, MetricValue, ParamSpec, SystemInfo, Value, designs, first_sweep,
+};
 
 use crate::error::SweepError;
 use crate::load_axis::{self, LOAD, LoadAxis};
-use crate::plan::{Plan, param_named};
+use crate::plan::Plan;
 use crate::suggest::{ALONG_AXIS, FOR_LINES, including, values_around};
 use crate::values::{self, magnitude};
 use crate::words::{metric_label, with_unit};
 
 /// The choice of lines that keeps an author's own.
 const OWN_LINES: &str = "*";
-/// Seeds at first: Python is much slower than Rust.
+/// Seeds at first: Python is much slower than Rust, and a design has many more events.
 const SEEDS: u64 = 5;
-const SEEDS_WITH_PROGRAM: u64 = 2;
+const SEEDS_IF_SLOW: u64 = 2;
 /// A metric of each node is offered for this many nodes.
 const MAX_NODES: usize = 9;
 /// The least time that a run goes on after its last command.
@@ -56,18 +58,19 @@ impl Form {
     /// Suggests a sweep of the run on the stage.
     pub fn suggested(session: &Session) -> Self {
         let (system, run) = (session.system(), session.edits());
-        let last = run
-            .commands
-            .last()
-            .map_or(0, |last| last.at + AFTERMATH.as_nanos());
+        let values = session.lab(0).values();
+        let last = run.commands.last().map(|last| Time::from_nanos(last.at));
+        let usual_end =
+            (Time::ZERO + session.duration()).max(last.map_or(Time::ZERO, |at| at + AFTERMATH));
+        let end = designs::trial_end(values, last.unwrap_or(Time::ZERO)).unwrap_or(usual_end);
         let first = Plan {
-            seeds: if run.code.is_empty() {
+            seeds: if run.code.is_empty() && !system.takes_design() {
                 SEEDS
             } else {
-                SEEDS_WITH_PROGRAM
+                SEEDS_IF_SLOW
             },
             run: Run {
-                at: session.duration().as_nanos().max(last),
+                at: end.as_nanos(),
                 steps: 0,
                 ..run
             },
@@ -97,7 +100,12 @@ impl Form {
             .find(|(name, _)| name == metric)
             .or(form.metrics.first());
         form.set(Field::Metric, &metric.cloned().unwrap_or_default().0);
-        form.vary(Field::Param, Field::Values, against);
+        let load = designs::load_axis(values);
+        form.vary(
+            Field::Param,
+            Field::Values,
+            load.as_deref().unwrap_or(against),
+        );
         // Runs that are being compared already make the lines.
         if session.pane_count() == 1 {
             form.vary(Field::By, Field::ByValues, by);
@@ -178,7 +186,7 @@ impl Form {
     }
 
     fn with_own_value(&self, param: &str, usual: &str) -> Option<String> {
-        let usual = values::read(param_named(self.system, param).ok()?, usual).ok()?;
+        let usual = values::read(self.first.spec(self.system, param).ok()?, usual).ok()?;
         Some(joined(&including(
             usual,
             self.first.own_value(self.system, param)?,
@@ -324,19 +332,19 @@ impl Form {
         }
     }
 
-    /// The system's parameters, those of its playground first.
+    /// The parameters that every pane has, those of the playground first.
     fn params(&self) -> Vec<&'static ParamSpec> {
+        let of_pane = |pane| self.first.pane_values(self.system, pane);
+        let others: Vec<_> = (1..self.first.run.panes.len() as u8).map(of_pane).collect();
+        let all = of_pane(0).specs().iter().filter(|spec| {
+            !spec.is_design() && others.iter().all(|other| other.get(spec.name).is_some())
+        });
         let main = self.system.playground.params;
         let first = main
             .iter()
-            .filter_map(|name| param_named(self.system, name).ok());
+            .filter_map(|name| all.clone().find(|spec| spec.name == *name));
         first
-            .chain(
-                self.system
-                    .params
-                    .iter()
-                    .filter(|spec| !main.contains(&spec.name)),
-            )
+            .chain(all.clone().filter(|spec| !main.contains(&spec.name)))
             .collect()
     }
 
@@ -353,6 +361,9 @@ impl Form {
             let (mut values, code) = (now.clone(), system.code.as_ref());
             let has_program = !run.code.is_empty() || system.protocol.is_some();
             values.set(param, &value.to_string()).is_ok()
+                && now
+                    .design()
+                    .is_none_or(|design| (design.check)(&values).is_ok())
                 && (has_program || code.is_none_or(|code| (code.needs)(&values).is_none()))
         };
         let mut values = values_around(spec, current, count);
@@ -368,12 +379,18 @@ fn joined(values: &[Value]) -> String {
 /// The name and label of every metric that can be plotted.
 fn metrics(session: &Session, chosen: &str) -> Vec<(String, String)> {
     let now = session.lab(0).metrics();
+    // A design's parts all differ, unlike a cluster's nodes.
+    let most = if session.system().takes_design() {
+        usize::MAX
+    } else {
+        MAX_NODES
+    };
     let of_spec = |spec: &MetricSpec| {
         let found = || now.iter().filter(|(name, _)| spec.describes(name));
         let mut names: Vec<String> = match spec.name.contains('<') {
             _ if found().any(|(_, value)| matches!(value, MetricValue::Text(_))) => Vec::new(),
             true => found()
-                .take(MAX_NODES)
+                .take(most)
                 .map(|(name, _)| name.to_string())
                 .collect(),
             false => vec![spec.name.to_owned()],

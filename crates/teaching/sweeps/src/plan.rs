@@ -4,6 +4,7 @@ use faultline_curriculum::text_problem;
 use faultline_input::nearest::did_you_mean;
 use faultline_run::error::listed;
 use faultline_run::{Panes, Run, TimedCommand, over};
+use faultline_systems::design::names_near;
 use faultline_systems::text::{excerpt, grouped};
 use faultline_systems::{MetricValue, ParamSpec, SystemInfo, Value, Values};
 use serde::{Deserialize, Serialize};
@@ -104,10 +105,10 @@ impl Plan {
             run,
             seeds: 1,
             param: param.to_owned(),
-            values: values::ascending(param_named(system, param)?, values)?,
             metric: metric.to_owned(),
             ..Self::default()
         };
+        plan.values = values::ascending(plan.spec(system, param)?, values)?;
         plan.lines = plan.pane_lines("");
         Ok(plan)
     }
@@ -121,7 +122,7 @@ impl Plan {
         system: &SystemInfo,
         (param, values): (&str, &str),
     ) -> Result<Self, SweepError> {
-        let values = values::read(param_named(system, param)?, values)?;
+        let values = values::read(self.spec(system, param)?, values)?;
         self.lines.clear();
         for pane in self.pane_lines(param) {
             self.lines.extend(values.iter().map(|value| Variant {
@@ -182,8 +183,34 @@ impl Plan {
     }
 
     pub(crate) fn pane_values(&self, system: &SystemInfo, pane: u8) -> Values {
-        Values::parse(system.params, &self.pane_run(pane).params)
-            .unwrap_or_else(|_| Values::defaults(system.params))
+        system
+            .values(&self.pane_run(pane).params)
+            .unwrap_or_else(|_| system.default_values())
+    }
+
+    /// A parameter that can be varied: the system's, or a setting of the first pane's design.
+    pub(crate) fn spec(
+        &self,
+        system: &SystemInfo,
+        name: &str,
+    ) -> Result<&'static ParamSpec, SweepError> {
+        if !system.takes_design() {
+            return param_named(system, name);
+        }
+        let values = system.values(&self.pane_run(0).params);
+        let specs = values.map_err(SweepError::of)?.specs();
+        let settings = specs.iter().filter(|spec| !spec.is_design());
+        settings
+            .clone()
+            .find(|spec| spec.name == name)
+            .ok_or_else(|| {
+                let name = excerpt(name);
+                SweepError(format!(
+                    "{name:?} is not a setting of the design; use {}{}",
+                    names_near(specs, &name),
+                    did_you_mean(&name, settings.map(|spec| spec.name))
+                ))
+            })
     }
 
     /// What a parameter is in the base run, or in its first pane.
@@ -221,6 +248,10 @@ impl Plan {
     /// Spells out the defaults, so that a link outlives changes to them. Those that a preset sets
     /// stay open, or varying that preset would do nothing.
     pub(crate) fn pin_defaults(&mut self, system: &SystemInfo) {
+        if system.takes_design() {
+            self.run = self.run.with_all_params(system);
+            return;
+        }
         let presets = system.params.iter().flat_map(|spec| spec.presets);
         let open: Vec<_> = presets
             .flat_map(|preset| preset.sets)
@@ -244,7 +275,7 @@ impl Plan {
         }
         self.run.check_limits().map_err(SweepError::of)?;
         self.check_size()?;
-        let spec = param_named(system, &self.param)?;
+        let spec = self.spec(system, &self.param)?;
         let values = values::read(spec, &self.values.join(","))?;
         let is_as_written = values
             .iter()
@@ -264,14 +295,28 @@ impl Plan {
                     spec.name
                 )));
             }
-            for (name, value) in self.run_at(index, 0).params {
-                values::one(param_named(system, &name)?, &value)?;
-            }
+            self.check_params(system, index)?;
             if let Some(metric) = &line.metric {
                 check_metric(system, metric)?;
             }
         }
         self.check_style().map_err(SweepError)
+    }
+
+    fn check_params(&self, system: &SystemInfo, line: usize) -> Result<(), SweepError> {
+        if system.takes_design() {
+            // Either end of the axis may take the design beyond a limit.
+            for stop in [0, self.values.len() - 1] {
+                system
+                    .values(&self.run_at(line, stop).params)
+                    .map_err(SweepError::of)?;
+            }
+            return Ok(());
+        }
+        for (name, value) in self.run_at(line, 0).params {
+            values::one(param_named(system, &name)?, &value)?;
+        }
+        Ok(())
     }
 
     fn check_size(&self) -> Result<(), SweepError> {

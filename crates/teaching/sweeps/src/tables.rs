@@ -249,7 +249,10 @@ impl Curves {
                 .map(|(seed, value)| Sample { seed, value })
                 .collect(),
             ended_early: self.unfinished(line, stop),
-            params: Values::parse(self.system.params, &self.plan.run_at(line, stop).params).ok(),
+            params: self
+                .system
+                .values(&self.plan.run_at(line, stop).params)
+                .ok(),
         }
     }
 }

@@ -5,7 +5,7 @@ use faultline_systems::text::{excerpt, listed};
 use faultline_systems::{MetricSpec, ParamKind, ParamSpec, Value};
 use faultline_view::chart::number;
 
-use crate::plan::{Variant, param_named};
+use crate::plan::Variant;
 use crate::values::magnitude;
 use crate::{Curves, Plan};
 
@@ -153,7 +153,7 @@ impl Curves {
             }
         });
         let setting = |(name, text): &(String, String)| {
-            let spec = param_named(self.system, name).ok()?;
+            let spec = self.plan.spec(self.system, name).ok()?;
             let label = value_label(spec, spec.kind.read(text)?);
             Some(match spec.kind {
                 ParamKind::Choice { .. } => label,

@@ -1,0 +1,61 @@
+//! What sweeps and the fault search need to know about a design from the studio.
+//!
+//! They read it from its parameters, so that they do not bring the studio into a lesson's download.
+
+use faultline_sim::{Span, Time};
+
+use crate::{Value, Values};
+
+/// How long a trial goes on after the last thing that is due, and what its end is rounded up to.
+const AFTERMATH: Span = Span::from_secs(6);
+const ROUND: Span = Span::from_secs(5);
+/// The loads of the first sweep, as percentages of the design's own.
+const LOADS: [i64; 6] = [50, 100, 150, 200, 300, 400];
+
+/// Each part that has a setting, with its value.
+fn each(values: &Values, setting: &str) -> impl Iterator<Item = (&'static str, Value)> {
+    values.iter().filter_map(move |(spec, value)| {
+        let (part, name) = spec.name.rsplit_once('.')?;
+        (name == setting).then_some((part, value))
+    })
+}
+
+/// When one of many runs of a design can end: its last command, its surges and its new machines
+/// have all had their effect, and a failover has had time. None for any other system.
+pub fn trial_end(values: &Values, last_command: Time) -> Option<Time> {
+    values.design()?;
+    let nanos = |value| match value {
+        Value::Span(span) => span.as_nanos(),
+        _ => 0,
+    };
+    let of = |part, setting| values.get(&format!("{part}.{setting}")).map_or(0, nanos);
+    let longest =
+        |setting| each(values, setting).fold(0, |most, (_, value)| nanos(value).max(most));
+    let due = each(values, "traffic")
+        .filter(|(_, traffic)| *traffic != Value::Choice("steady"))
+        .map(|(part, _)| of(part, "surge_at") + of(part, "surge_for"))
+        .chain(["joins_at", "node_joins_at"].map(longest))
+        .fold(last_command.as_nanos(), u64::max);
+    let end = due + 2 * longest("failover_after") + AFTERMATH.as_nanos();
+    Some(Time::from_nanos(end.next_multiple_of(ROUND.as_nanos())))
+}
+
+/// The first sweep's axis, as `--vary` takes it: the load from the first group of clients, as far
+/// as the limits allow. None for any other system.
+pub fn load_axis(values: &Values) -> Option<String> {
+    let design = values.design()?;
+    let param = match each(values, "arrivals").next()? {
+        (part, Value::Choice("closed")) => format!("{part}.users"),
+        (part, _) => format!("{part}.rate"),
+    };
+    let own = values.int(&param);
+    let mut loads = LOADS
+        .map(|percent| (own * percent / 100).to_string())
+        .to_vec();
+    loads.dedup();
+    loads.retain(|load| {
+        let mut values = values.clone();
+        values.set(&param, load).is_ok() && (design.check)(&values).is_ok()
+    });
+    Some(format!("{param}={}", loads.join(",")))
+}

@@ -1,0 +1,56 @@
+//! Changing the design of a run in the studio.
+
+use faultline_run::{Panes, RunError, TimedCommand};
+use faultline_systems::design::DESIGN;
+
+use crate::{BuildError, Session};
+
+impl Session {
+    /// Runs another design, given as an example's name or a file's text, with the same seed. The
+    /// cursor is on its way back: go on with [`Session::settle`].
+    ///
+    /// Commands that name a machine that has gone are taken off the timeline, and returned.
+    ///
+    /// # Errors
+    /// A mistake in the design, or a system that takes none; nothing is changed then.
+    #[doc(hidden)]
+    pub fn set_design(
+        &mut self,
+        panes: Panes,
+        design: &str,
+    ) -> Result<Vec<TimedCommand>, RunError> {
+        let before = self.edits();
+        let dropped = self.amend_design(panes, design)?;
+        self.remember(before);
+        Ok(dropped)
+    }
+
+    /// The same as part of the last change, so that dragging a slider is undone in one step.
+    ///
+    /// # Errors
+    /// As [`Session::set_design`].
+    #[doc(hidden)]
+    pub fn amend_design(
+        &mut self,
+        panes: Panes,
+        design: &str,
+    ) -> Result<Vec<TimedCommand>, RunError> {
+        self.check_panes(panes)?;
+        let (mut run, cursor) = (self.edits(), self.target());
+        run.set(panes, &[(DESIGN.to_owned(), design.to_owned())]);
+        // The limits apply to the normal form, which has no comments or carriage returns.
+        let mut run = run.with_fewest_params(self.system());
+        let mut dropped = Vec::new();
+        while let Err(error) = self.setup.build(&run, &run.commands, 0) {
+            match error {
+                BuildError::Command(refusal) => dropped.push(run.commands.remove(refusal.index)),
+                BuildError::Other(error) => return Err(error),
+            }
+        }
+        run.check_limits()?;
+        self.restart(&run)?;
+        self.wanted = Some(cursor);
+        self.redo.clear();
+        Ok(dropped)
+    }
+}

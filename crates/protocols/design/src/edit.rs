@@ -1,0 +1,67 @@
+//! Edits. Each takes a valid design, and gives either another valid design or a reason why not.
+//!
+//! What is offered is found by trying it, so an offer and its edit cannot disagree.
+
+use crate::error::Result;
+use crate::file::title_or_default;
+use crate::{Connection, Design, DesignError, Item, Kind};
+
+mod insert;
+mod place;
+mod remove;
+
+impl Design {
+    /// Changes one setting, given as text.
+    pub fn set(&self, item: Item, name: &str, text: &str) -> Result<Self> {
+        let mut design = self.copy_with(item)?;
+        design.assign(item, name, text)?;
+        design.validated()
+    }
+
+    /// Renames a part, and with it its machines and parameters.
+    pub fn rename(&self, part: usize, name: &str) -> Result<Self> {
+        let mut design = self.copy_with(Item::Part(part))?;
+        design.parts[part].name = name.trim().to_owned();
+        design.validated()
+    }
+
+    /// Changes the title.
+    pub fn retitle(&self, title: &str) -> Result<Self> {
+        Self {
+            title: title_or_default(title),
+            ..self.clone()
+        }
+        .validated()
+    }
+
+    /// Connects two parts. If the first has such a connection already, that one is redirected.
+    pub fn connect(&self, from: usize, to: usize) -> Result<Self> {
+        let mut design = self.copy_with(Item::Part(from.max(to)))?;
+        let redirects =
+            self.parts[from].kind != Kind::Router && self.connection(from, to).is_none();
+        match self.in_role(from, self.parts[to].kind) {
+            Some(index) if redirects => design.connections[index].to = to,
+            _ => design.connections.push(Connection::new(from, to)),
+        }
+        design.validated()
+    }
+
+    /// The parts to which [`connect`](Self::connect) can connect this one.
+    pub fn targets(&self, from: usize) -> Vec<usize> {
+        (0..self.parts.len())
+            .filter(|&to| self.connect(from, to).is_ok())
+            .collect()
+    }
+
+    /// A copy to edit, provided that the item exists: a selection can outlive what it selected.
+    fn copy_with(&self, item: Item) -> Result<Self> {
+        match self.items().any(|one| one == item) {
+            true => Ok(self.clone()),
+            false => Err(DesignError::new("That is no longer in the design.")),
+        }
+    }
+
+    pub(crate) fn validated(self) -> Result<Self> {
+        self.validate().map(|()| self)
+    }
+}

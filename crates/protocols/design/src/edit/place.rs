@@ -1,0 +1,62 @@
+//! Where a new part goes when nothing is selected.
+
+use super::insert::where_it_goes;
+use crate::error::Result;
+use crate::{Design, DesignError, Item, Kind};
+
+impl Design {
+    /// Adds a part at its [best place](Self::best_place), and returns its index too.
+    pub fn add(&self, kind: Kind) -> Result<(Self, usize)> {
+        self.insert(kind, self.best_place(kind)?)
+    }
+
+    /// Where a part of this kind usually goes.
+    ///
+    /// # Errors
+    /// There is no place for one. The message says what to do instead.
+    pub fn best_place(&self, kind: Kind) -> Result<Item> {
+        let tiers = self.tiers();
+        let rank = |&part: &usize| {
+            let here = self.parts[part].kind;
+            // A consumer sees no reads, and its work is already paced.
+            let is_consumer = self.caller(part, Kind::Queue).is_some();
+            let (depth, height) = (tiers[part], self.parts.len() - tiers[part]);
+            match kind {
+                Kind::Limiter | Kind::Balancer | Kind::Queue => {
+                    (here == Kind::Clients, is_consumer, depth)
+                }
+                Kind::Service => (here != Kind::Service, is_consumer, height),
+                _ => (false, is_consumer, height),
+            }
+        };
+        let fits = |&part: &usize| self.clone().with(kind, Item::Part(part)).is_some();
+        let best = (0..self.parts.len()).filter(fits).min_by_key(rank);
+        best.map(Item::Part)
+            .ok_or_else(|| DesignError::new(self.why_no_place(kind)))
+    }
+
+    fn why_no_place(&self, kind: Kind) -> &'static str {
+        let has = |kind| self.parts_of(kind).next().is_some();
+        match kind {
+            Kind::Database => {
+                "To use a second database, add a shard router, which splits the keys between \
+                 them. For a copy of the same data, give the database more replicas."
+            }
+            Kind::Router if has(kind) => {
+                "The data is already sharded. Add a database to make another shard."
+            }
+            Kind::Router => "Add a database first, so that there is something to shard.",
+            Kind::Balancer | Kind::Cache | Kind::Queue if !has(Kind::Service) => {
+                "Add a service first, because this part works with one."
+            }
+            Kind::Balancer => {
+                "Every service is already balanced. To spread the load further, add instances."
+            }
+            Kind::Cache if has(Kind::Database) => {
+                "Every service already has a cache. To hold more, raise its capacity or add nodes."
+            }
+            Kind::Cache => "Add a database first, so that there is something to cache.",
+            _ => where_it_goes(kind),
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! Taking a part or a connection out, and closing the gap.
+
+use crate::error::Result;
+use crate::{Design, Item, Kind};
+
+impl Design {
+    /// Removes a part, and connects its callers to whatever was behind it.
+    ///
+    /// Parts that only served it go too, such as a service's balancer and cache, a queue's
+    /// consumer, or all but one of a router's shards.
+    pub fn remove(&self, part: usize) -> Result<Self> {
+        let mut design = self.copy_with(Item::Part(part))?;
+        let onward = match self.parts[part].kind {
+            Kind::Router => self.first_shard(part),
+            _ => self.behind(part),
+        };
+        design.bypass(part, onward);
+        design.delete(part);
+        design.pruned()
+    }
+
+    /// Removes a connection, and any parts that requests can then no longer reach.
+    pub fn disconnect(&self, connection: usize) -> Result<Self> {
+        let mut design = self.copy_with(Item::Connection(connection))?;
+        design.connections.remove(connection);
+        design.pruned()
+    }
+
+    /// Leads a part's callers to `onward` instead, and bypasses any that are left without a job.
+    fn bypass(&mut self, part: usize, onward: Option<usize>) {
+        let onward = onward.filter(|_| !self.parts[part].kind.is_aside());
+        while let Some(index) = self.connections.iter().position(|one| one.to == part) {
+            let from = self.connections[index].from;
+            let caller = self.parts[from].kind;
+            if let Some(to) = onward.filter(|&to| caller.may_lead_to(self.parts[to].kind)) {
+                self.connections[index].to = to;
+                continue;
+            }
+            self.connections.remove(index);
+            if !caller.answers() && self.next(from).is_none() {
+                self.bypass(from, onward);
+            }
+        }
+    }
+
+    fn pruned(mut self) -> Result<Self> {
+        for part in 0..self.parts.len() {
+            if let (None, Some(unfillable)) = (self.next(part), self.cache(part)) {
+                self.connections.remove(unfillable);
+            }
+        }
+        while let Some(part) = self.orphan() {
+            self.delete(part);
+        }
+        self.validated()
+    }
+
+    fn delete(&mut self, part: usize) {
+        self.parts.remove(part);
+        self.connections
+            .retain(|one| one.from != part && one.to != part);
+        for connection in &mut self.connections {
+            connection.from -= usize::from(connection.from > part);
+            connection.to -= usize::from(connection.to > part);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! A design's file, which is TOML.
+
+use std::collections::BTreeMap;
+
+mod outline;
+mod read;
+mod typography;
+mod write;
+
+/// The version of the file's layout. Lower numbers belong to Faultline's other formats.
+pub const FORMAT: u32 = 6;
+
+/// Stands for a table's header among its keys, or for the end of the file among the top ones.
+const NO_KEY: &str = "";
+
+/// A person's comments in one table, by the key that each belongs to.
+pub(crate) type Comments = BTreeMap<String, Comment>;
+
+/// The comments on one line of a file, exactly as they are written again.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Comment {
+    above: String,
+    beside: String,
+}
+
+pub(crate) fn title_or_default(title: &str) -> String {
+    match title.trim() {
+        "" => "Untitled design".to_owned(),
+        title => title.to_owned(),
+    }
+}

@@ -1,0 +1,301 @@
+//! Reading a design, with errors that name the part and the line.
+
+use faultline_input::nearest::nearest;
+use faultline_input::text::{decode, max_encoded_length, normalize};
+use toml::Spanned;
+use toml::de::{DeTable, DeValue};
+
+use super::outline::Outline;
+use super::{Comments, FORMAT, NO_KEY, title_or_default, typography};
+use crate::error::{Result, advice, quoted};
+use crate::limits::{FILE_BYTES_MAX, too_long};
+use crate::{Connection, Design, DesignError, Item, Kind, Part};
+
+const TOP_KEYS: [&str; 5] = ["format", "title", "note", "part", "connection"];
+
+impl Design {
+    /// Reads a file in UTF-8 or UTF-16.
+    ///
+    /// # Errors
+    /// It is not text, or [`parse`](Self::parse) refuses it.
+    pub fn read(bytes: &[u8]) -> Result<Self> {
+        if bytes.len() > max_encoded_length(FILE_BYTES_MAX) {
+            return Err(too_long());
+        }
+        let text = decode(bytes).map_err(|error| DesignError {
+            line: Some(error.line),
+            ..DesignError::new("This is neither UTF-8 text nor UTF-16. Save the file as UTF-8.")
+        })?;
+        Self::parse(&text)
+    }
+
+    /// Reads a file's text.
+    ///
+    /// # Errors
+    /// The first mistake in it, or the first rule that the design breaks.
+    pub fn parse(text: &str) -> Result<Self> {
+        let text = normalize(text);
+        if text.len() > FILE_BYTES_MAX {
+            return Err(too_long());
+        }
+        // Valid TOML means what it says, whatever characters its names have.
+        read_toml(&text).unwrap_or_else(|_| {
+            let plain = typography::plain(&text);
+            read_toml(&plain).unwrap_or_else(|error| Err(syntax_error(&plain, &error)))
+        })
+    }
+}
+
+fn read_toml(text: &str) -> std::result::Result<Result<Design>, toml::de::Error> {
+    let root = DeTable::parse(text)?;
+    let design = Design {
+        title: title_or_default(""),
+        note: String::new(),
+        parts: Vec::new(),
+        connections: Vec::new(),
+        comments: Comments::new(),
+    };
+    Ok(Reader {
+        outline: Outline::new(text),
+        design,
+    }
+    .read(root.get_ref()))
+}
+
+fn syntax_error(text: &str, error: &toml::de::Error) -> DesignError {
+    let mut found = Outline::new(text).error(error.span().map_or(0, |span| span.start), "");
+    let line = found
+        .line
+        .and_then(|line| text.lines().nth(line - 1))
+        .unwrap_or_default()
+        .trim();
+    let code = line.split('#').next().unwrap_or_default().trim();
+    let value = code.split_once('=').map_or("", |(_, value)| value.trim());
+    let is_bare = value.starts_with(char::is_alphanumeric)
+        && value.contains(|c: char| c.is_alphabetic() || c == '%');
+    let why = match error.message() {
+        _ if matches!(code, "[part]" | "[connection]") => {
+            format!("write [{code}], with double brackets")
+        }
+        "duplicate key" => "this is already set above".to_owned(),
+        _ if is_bare => "put the value in double quotes".to_owned(),
+        message => message.to_owned(),
+    };
+    found.message = format!("{} is not valid TOML: {why}.", quoted(line));
+    found
+}
+
+/// A key with its value as text, which is how settings are read everywhere else.
+struct Field<'a> {
+    key: &'a str,
+    text: String,
+    offset: usize,
+}
+
+/// The fields of one `[[part]]` or `[[connection]]` that are still to be read, in the file's order.
+struct Table<'a> {
+    offset: usize,
+    fields: Vec<Field<'a>>,
+}
+
+struct Reader<'a> {
+    outline: Outline<'a>,
+    design: Design,
+}
+
+impl<'a> Reader<'a> {
+    fn read(mut self, root: &'a DeTable<'a>) -> Result<Design> {
+        self.check_format(root)?;
+        let (mut parts, mut connections) = (Vec::new(), Vec::new());
+        for (key, value) in root {
+            let (offset, key): (_, &str) = (key.span().start, key.get_ref());
+            match key {
+                "format" => self.outline.add(None, key, offset..value.span().end),
+                "title" => {
+                    self.design.title =
+                        title_or_default(&self.field(None, key, offset, value)?.text)
+                }
+                "note" => {
+                    // A long note may be wrapped over several lines.
+                    let note = self.field(None, key, offset, value)?.text;
+                    self.design.note = note.split_whitespace().collect::<Vec<_>>().join(" ");
+                }
+                "part" => parts = self.tables(key, value, Item::Part)?,
+                "connection" => connections = self.tables(key, value, Item::Connection)?,
+                _ => {
+                    let message = format!(
+                        "A design has no {}. {}",
+                        quoted(key),
+                        advice(key, &TOP_KEYS)
+                    );
+                    return Err(self.outline.error(offset, message));
+                }
+            }
+        }
+        parts.into_iter().try_for_each(|table| self.part(table))?;
+        self.design
+            .check_parts()
+            .map_err(|error| self.outline.locate(error))?;
+        connections
+            .into_iter()
+            .try_for_each(|table| self.connection(table))?;
+        self.outline.attach_comments(&mut self.design);
+        self.design
+            .validated()
+            .map_err(|error| self.outline.locate(error))
+    }
+
+    fn check_format(&self, root: &DeTable) -> Result {
+        let value = root.get("format");
+        let format = value.and_then(|value| text_of(value.get_ref())?.parse::<u32>().ok());
+        let message = match format {
+            Some(FORMAT) => return Ok(()),
+            Some(newer) if newer > FORMAT => format!(
+                "This file has format {newer}, and this version of Faultline reads designs of \
+                 format {FORMAT}. Open it in a newer version."
+            ),
+            _ => {
+                format!("This is not a design for the studio, which starts with format = {FORMAT}.")
+            }
+        };
+        Err(self
+            .outline
+            .error(value.map_or(0, |value| value.span().start), message))
+    }
+
+    fn tables(
+        &mut self,
+        name: &str,
+        list: &'a Spanned<DeValue<'a>>,
+        item: fn(usize) -> Item,
+    ) -> Result<Vec<Table<'a>>> {
+        let message = format!("Start each {name} with [[{name}]], in double brackets.");
+        let misshapen = self.outline.error(list.span().start, message);
+        let mut tables = Vec::new();
+        for table in list.get_ref().as_array().ok_or_else(|| misshapen.clone())? {
+            let (item, offset) = (Some(item(tables.len())), table.span().start);
+            self.outline.add(item, NO_KEY, offset..offset);
+            let mut fields = Vec::new();
+            for (key, value) in table
+                .get_ref()
+                .as_table()
+                .ok_or_else(|| misshapen.clone())?
+            {
+                fields.push(self.field(item, key.get_ref(), key.span().start, value)?);
+            }
+            fields.sort_unstable_by_key(|field| field.offset);
+            tables.push(Table { offset, fields });
+        }
+        Ok(tables)
+    }
+
+    fn field(
+        &mut self,
+        item: Option<Item>,
+        key: &'a str,
+        offset: usize,
+        value: &Spanned<DeValue>,
+    ) -> Result<Field<'a>> {
+        let Some(text) = text_of(value.get_ref()) else {
+            let message = format!(
+                "{} takes a single value: a number, true, false or text in quotes.",
+                quoted(key)
+            );
+            return Err(self.outline.error(offset, message));
+        };
+        self.outline.add(item, key, offset..value.span().end);
+        Ok(Field { key, text, offset })
+    }
+
+    /// Takes a field that the table must have.
+    fn require(&self, table: &mut Table<'a>, key: &str, owner: &str) -> Result<Field<'a>> {
+        if let Some(index) = table.fields.iter().position(|field| field.key == key) {
+            return Ok(table.fields.remove(index));
+        }
+        let slip = table
+            .fields
+            .iter()
+            .find(|field| nearest(&field.key.to_ascii_lowercase(), [key]).is_some());
+        Err(match slip {
+            Some(slip) => {
+                let message = format!(
+                    "{owner} has no setting {}. Did you mean '{key}'?",
+                    quoted(slip.key)
+                );
+                self.outline.error(slip.offset, message)
+            }
+            None => self.outline.error(
+                table.offset,
+                format!("{owner} needs a line with {key} = \"…\"."),
+            ),
+        })
+    }
+
+    fn part(&mut self, mut table: Table<'a>) -> Result {
+        let name = self.require(&mut table, "name", "This part")?.text;
+        let owner = format!("The part {}", quoted(&name));
+        let given = self.require(&mut table, "kind", &owner)?;
+        let spelling = given
+            .text
+            .trim()
+            .to_ascii_lowercase()
+            .replace([' ', '_'], "-");
+        let Some(kind) = Kind::named(&spelling) else {
+            let help = advice(&spelling, &Kind::ALL.map(Kind::name));
+            let message = format!(
+                "{owner} has the unknown kind {}. {help}",
+                quoted(&given.text)
+            );
+            return Err(self.outline.error(given.offset, message));
+        };
+        let index = self.design.parts.len();
+        self.design.parts.push(Part::new(&name, kind));
+        self.design
+            .check_name(index)
+            .map_err(|error| self.outline.locate(error))?;
+        self.settings(Item::Part(index), table)
+    }
+
+    fn connection(&mut self, mut table: Table<'a>) -> Result {
+        let (from, to) = (self.end(&mut table, "from")?, self.end(&mut table, "to")?);
+        let item = Item::Connection(self.design.connections.len());
+        self.design.connections.push(Connection::new(from, to));
+        self.settings(item, table)
+    }
+
+    fn end(&self, table: &mut Table<'a>, key: &str) -> Result<usize> {
+        let Field { text, offset, .. } = self.require(table, key, "This connection")?;
+        self.design.find(&text).ok_or_else(|| {
+            let names: Vec<_> = self
+                .design
+                .parts
+                .iter()
+                .map(|part| part.name.as_str())
+                .collect();
+            let message = format!(
+                "There is no part called {}. {}",
+                quoted(&text),
+                advice(&text, &names)
+            );
+            self.outline.error(offset, message)
+        })
+    }
+
+    fn settings(&mut self, item: Item, table: Table) -> Result {
+        table.fields.into_iter().try_for_each(|field| {
+            let set = self.design.assign(item, field.key, &field.text);
+            set.map_err(|error| self.outline.error(field.offset, error.message))
+        })
+    }
+}
+
+fn text_of(value: &DeValue) -> Option<String> {
+    match value {
+        DeValue::String(text) => Some(text.to_string()),
+        DeValue::Integer(number) => Some(number.to_string()),
+        // Programs often write a whole number as 3.0.
+        DeValue::Float(number) => Some(number.as_str().trim_end_matches(".0").to_owned()),
+        DeValue::Boolean(switch) => Some(switch.to_string()),
+        DeValue::Datetime(_) | DeValue::Array(_) | DeValue::Table(_) => None,
+    }
+}

@@ -1,0 +1,84 @@
+//! Writing a design in its one canonical form.
+
+use faultline_runtime::{Value, Values};
+
+use super::{Comments, FORMAT, NO_KEY};
+use crate::Design;
+
+impl Design {
+    /// The design's file. A setting at its default is left out, unless it has a comment.
+    pub fn to_toml(&self) -> String {
+        let mut out = Writer {
+            text: String::new(),
+            comments: &self.comments,
+        };
+        out.field("format", &FORMAT.to_string());
+        out.string("title", &self.title);
+        if !self.note.is_empty() || self.comments.contains_key("note") {
+            out.string("note", &self.note);
+        }
+        for part in &self.parts {
+            out.table("[[part]]", &part.comments);
+            out.string("name", &part.name);
+            out.string("kind", part.kind.name());
+            out.settings(&part.settings);
+        }
+        for connection in &self.connections {
+            out.table("[[connection]]", &connection.comments);
+            out.string("from", &self.parts[connection.from].name);
+            out.string("to", &self.parts[connection.to].name);
+            out.settings(&connection.settings);
+        }
+        if let Some(last) = self.comments.get(NO_KEY) {
+            out.text.extend(["\n", &last.above]);
+        }
+        out.text
+    }
+}
+
+struct Writer<'a> {
+    text: String,
+    /// Those of the table that is being written.
+    comments: &'a Comments,
+}
+
+impl<'a> Writer<'a> {
+    fn table(&mut self, header: &str, comments: &'a Comments) {
+        self.comments = comments;
+        self.text.push('\n');
+        self.line(NO_KEY, header);
+    }
+
+    fn settings(&mut self, values: &Values) {
+        for (spec, value) in values.iter() {
+            if value == spec.kind.default_value() && !self.comments.contains_key(spec.name) {
+                continue;
+            }
+            match value {
+                Value::Choice(_) | Value::Span(_) => self.string(spec.name, &value.to_string()),
+                Value::Int(_) | Value::Float(_) => self.field(spec.name, &value.to_string()),
+                Value::Bool(switch) => self.field(spec.name, &switch.to_string()),
+            }
+        }
+    }
+
+    /// A valid design has no control characters, so only two others need escaping.
+    fn string(&mut self, key: &str, text: &str) {
+        let escaped = text.replace('\\', "\\\\").replace('"', "\\\"");
+        self.field(key, &format!("\"{escaped}\""));
+    }
+
+    fn field(&mut self, key: &str, value: &str) {
+        self.line(key, &format!("{key} = {value}"));
+    }
+
+    fn line(&mut self, key: &str, line: &str) {
+        match self.comments.get(key) {
+            Some(comment) => {
+                self.text
+                    .extend([comment.above.as_str(), line, &comment.beside, "\n"])
+            }
+            None => self.text.extend([line, "\n"]),
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! How large a design may be. These are checked before it runs, so a refusal is immediate.
+
+use faultline_runtime::text::grouped;
+
+use crate::error::Result;
+use crate::settings::{Arrivals, Clients, Link, Traffic};
+use crate::{Connection, Design, DesignError, Item, Kind};
+
+/// The most parts in a design.
+pub const PARTS_MAX: usize = 64;
+/// The most machines in a design. A group of clients counts as one.
+pub const MACHINES_MAX: u32 = 200;
+/// The most requests a second from all clients together, at their peaks.
+pub const RATE_MAX: u32 = 50_000;
+/// The most attempts a second on a connection, if every caller before it used all its retries.
+pub const ATTEMPTS_MAX: u32 = 1_000_000;
+/// The longest file, as UTF-8.
+pub const FILE_BYTES_MAX: usize = 64 * 1024;
+/// The longest name of a part.
+pub const NAME_CHARS_MAX: usize = 40;
+/// The longest title.
+pub const TITLE_CHARS_MAX: usize = 80;
+/// The longest note.
+pub const NOTE_CHARS_MAX: usize = 300;
+
+pub(crate) fn too_long() -> DesignError {
+    let most = FILE_BYTES_MAX / 1024;
+    DesignError::new(format!(
+        "A design's file may have at most {most} KiB, and this one has more."
+    ))
+}
+
+impl Design {
+    /// The most requests a second that the clients can send, before retries.
+    pub fn peak_rate(&self) -> f64 {
+        self.parts_of(Kind::Clients)
+            .map(|part| self.peak_of(part).0)
+            .sum()
+    }
+
+    /// A group's peak rate, and the setting that is most to blame for it.
+    fn peak_of(&self, part: usize) -> (f64, &'static str) {
+        let clients = Clients::read(&self.parts[part].settings);
+        match (clients.arrivals, clients.traffic) {
+            (Arrivals::Open, Traffic::Steady) => (clients.rate.into(), "rate"),
+            (Arrivals::Open, _) => (f64::from(clients.rate) * clients.surge, "surge"),
+            (Arrivals::Closed, _) => {
+                // At their fastest, users are rejected by the first part that they reach.
+                let link = self
+                    .next(part)
+                    .map(|next| Link::read(&self.connections[next].settings));
+                let wait = link.map_or(0, |link| link.timeout.min(link.latency * 2).as_nanos());
+                let cycle = clients.think_time.as_nanos() + wait;
+                (f64::from(clients.users) * 1e9 / cycle as f64, "users")
+            }
+        }
+    }
+
+    pub(crate) fn check_size(&self) -> Result {
+        if let Some(extra) = self.parts.get(PARTS_MAX) {
+            let message = format!(
+                "There is no room for {}, because a design may have at most {PARTS_MAX} parts.",
+                extra.label()
+            );
+            return Err(DesignError::about(Item::Part(PARTS_MAX), "", message));
+        }
+        let machines = self.machines();
+        let largest = self
+            .parts
+            .iter()
+            .enumerate()
+            .max_by_key(|(_, part)| part.machines());
+        if let Some((index, part)) = largest.filter(|_| machines > MACHINES_MAX) {
+            let message = format!(
+                "A design may have at most {MACHINES_MAX} machines. This one needs {machines}, \
+                 including {} for {}.",
+                part.machines(),
+                part.label()
+            );
+            return Err(DesignError::about(Item::Part(index), "instances", message));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn check_traffic(&self) -> Result {
+        let mut rate = 0.0;
+        for part in self.parts_of(Kind::Clients) {
+            let (peak, key) = self.peak_of(part);
+            rate += peak;
+            if rate > RATE_MAX.into() {
+                let message = format!(
+                    "With {}, traffic could peak at {} requests a second, and the limit is {}.",
+                    self.parts[part].label(),
+                    grouped(rate.ceil() as u64),
+                    grouped(RATE_MAX.into())
+                );
+                return Err(DesignError::about(Item::Part(part), key, message));
+            }
+        }
+        let mut arriving = vec![rate; self.parts.len()];
+        for index in self.downstream() {
+            let Connection { from, to, .. } = self.connections[index];
+            let attempts = arriving[from] * self.amplification(index);
+            if attempts > ATTEMPTS_MAX.into() {
+                let item = Item::Connection(index);
+                let message = format!(
+                    "Retries multiply at each hop, so {} could carry {} attempts a second, and \
+                     the limit is {}. Use fewer retries, or a retry budget.",
+                    self.label(item),
+                    grouped(attempts.ceil() as u64),
+                    grouped(ATTEMPTS_MAX.into())
+                );
+                return Err(DesignError::about(item, "retries", message));
+            }
+            arriving[to] = attempts.max(arriving[to]);
+        }
+        Ok(())
+    }
+
+    /// The most attempts that a connection makes for each request, in the long run.
+    fn amplification(&self, connection: usize) -> f64 {
+        let link = Link::read(&self.connections[connection].settings);
+        if link.retries == 0 || !self.is_relevant(Item::Connection(connection), "retries") {
+            1.0
+        } else if link.retry_budget {
+            1.0 + f64::from(link.budget) / 100.0
+        } else {
+            1.0 + f64::from(link.retries)
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! Settings by name: from a file, from the inspector, or as the parameters of a run.
+
+use faultline_runtime::{ParamError, ParamKind, ParamSpec, Value};
+
+use crate::error::{Result, advice, quoted};
+use crate::settings::Link;
+use crate::{Design, DesignError, Item};
+
+/// A setting under its name in a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Parameter {
+    /// `A.replicas`, or `Shop.A.timeout` for a connection.
+    pub name: String,
+    /// Whose setting it is.
+    pub item: Item,
+    /// Its short name, label, help and range.
+    pub spec: &'static ParamSpec,
+    /// Its value in the design.
+    pub value: Value,
+    /// Whether it is one of the few that are never folded away.
+    pub is_main: bool,
+    /// Whether it has an effect, given the other settings.
+    pub is_relevant: bool,
+}
+
+impl Design {
+    /// Every setting of every part and connection.
+    pub fn parameters(&self) -> Vec<Parameter> {
+        let of = |item| {
+            let id = self.id(item);
+            self.values(item)
+                .iter()
+                .map(move |(spec, value)| Parameter {
+                    name: format!("{id}.{}", spec.name),
+                    item,
+                    spec,
+                    value,
+                    is_main: self.is_main(item, spec.name),
+                    is_relevant: self.is_relevant(item, spec.name),
+                })
+        };
+        self.items().flat_map(of).collect()
+    }
+
+    /// The design with some parameters set from text. Only the result has to be valid.
+    ///
+    /// # Errors
+    /// An unknown name, a value out of range, or a result that breaks a rule or a limit.
+    pub fn with_parameters(&self, given: &[(impl AsRef<str>, impl AsRef<str>)]) -> Result<Self> {
+        let ids: Vec<_> = self.items().map(|item| self.id(item)).collect();
+        let mut design = self.clone();
+        for (name, text) in given {
+            let name = name.as_ref().trim();
+            let (owner, setting) = name.rsplit_once('.').unwrap_or(("", name));
+            let found = self
+                .items()
+                .zip(&ids)
+                .find(|(_, id)| id.eq_ignore_ascii_case(owner));
+            let (item, _) = found.ok_or_else(|| self.unknown_parameter(name, setting))?;
+            design.assign(item, setting, text.as_ref())?;
+        }
+        design.validated()
+    }
+
+    fn unknown_parameter(&self, name: &str, setting: &str) -> DesignError {
+        let all = self.parameters();
+        let alike = all.iter().filter(|one| one.spec.name == setting);
+        let alike: Vec<_> = alike.map(|one| one.name.as_str()).collect();
+        let help = match alike.is_empty() {
+            true => "Use PART.SETTING, or FROM.TO.SETTING for a connection.".into(),
+            false => advice(name, &alike),
+        };
+        DesignError::new(format!(
+            "{} is not a parameter of this design. {help}",
+            quoted(name)
+        ))
+    }
+
+    /// Sets a value, without checking the design as a whole.
+    pub(crate) fn assign(&mut self, item: Item, name: &str, text: &str) -> Result {
+        let label = self.label(item);
+        let values = match item {
+            Item::Part(index) => &mut self.parts[index].settings,
+            Item::Connection(index) => &mut self.connections[index].settings,
+        };
+        let Some(spec) = values.specs().iter().find(|spec| spec.name == name) else {
+            let names: Vec<_> = values.specs().iter().map(|spec| spec.name).collect();
+            let belongs_to_link = Link::PARAMS.iter().any(|spec| spec.name == name);
+            let help = match belongs_to_link {
+                true => "Set it on a connection instead.".into(),
+                false => advice(name, &names),
+            };
+            return Err(DesignError::new(format!(
+                "{label} has no setting {}. {help}",
+                quoted(name)
+            )));
+        };
+        // People write "10%" as well as 10.
+        let bare = text.trim().strip_suffix(spec.unit).unwrap_or(text);
+        values.set(name, bare).map_err(|error| {
+            let help = match (spec.kind, error) {
+                (ParamKind::Choice { options, .. }, _) => advice(
+                    text,
+                    &options.iter().map(|(name, _)| *name).collect::<Vec<_>>(),
+                ),
+                (
+                    _,
+                    ParamError::NotAllowed { allowed, .. }
+                    | ParamError::UnknownName { allowed, .. },
+                ) => {
+                    format!("Use {}.", allowed.replace(" %", "%"))
+                }
+            };
+            DesignError::new(format!(
+                "{label}: {name} cannot be {}. {help}",
+                quoted(text)
+            ))
+        })
+    }
+}

@@ -1,0 +1,256 @@
+//! What makes a design valid.
+
+use std::collections::BTreeMap;
+
+use faultline_runtime::text::listed;
+
+use crate::error::{Result, is_unprintable, quoted};
+use crate::limits::{FILE_BYTES_MAX, NAME_CHARS_MAX, NOTE_CHARS_MAX, TITLE_CHARS_MAX, too_long};
+use crate::settings::Clients;
+use crate::{Connection, Design, DesignError, Item, Kind};
+
+impl Design {
+    /// Checks that the design can run.
+    ///
+    /// A valid design has no cycle, and requests reach every part. It has at most one store (a
+    /// database, or a router with its shards) and every route ends there, so a key has one true
+    /// value against which to judge a read.
+    ///
+    /// # Errors
+    /// The first rule or [limit](crate::limits) that it breaks.
+    pub fn validate(&self) -> Result {
+        self.check_parts()?;
+        self.check_cycles()?;
+        (0..self.connections.len()).try_for_each(|index| self.check_connection(index))?;
+        if let Some(part) = self.orphan() {
+            let why = "receives no requests. Connect another part to it, or remove it.";
+            return Err(self.blame(part, "", why));
+        }
+        (0..self.parts.len()).try_for_each(|part| self.check_onward(part))?;
+        self.check_store()?;
+        self.check_traffic()?;
+        // Whatever is valid can be saved, and read again.
+        if self.to_toml().len() > FILE_BYTES_MAX {
+            return Err(too_long());
+        }
+        Ok(())
+    }
+
+    /// The rules that do not depend on the connections.
+    pub(crate) fn check_parts(&self) -> Result {
+        check_text(None, "title", &self.title, TITLE_CHARS_MAX)?;
+        check_text(None, "note", &self.note, NOTE_CHARS_MAX)?;
+        (0..self.parts.len()).try_for_each(|part| self.check_name(part))?;
+        self.check_size()?;
+        self.check_collisions()?;
+        if self.parts_of(Kind::Clients).next().is_none() {
+            return Err(DesignError::new(
+                "A design needs at least one group of clients to send requests.",
+            ));
+        }
+        for part in self.parts_of(Kind::Clients) {
+            let Clients {
+                writes, payments, ..
+            } = Clients::read(&self.parts[part].settings);
+            if writes + payments > 100 {
+                let why = format!(
+                    "cannot send {writes}% writes and {payments}% payments. Together they may be \
+                     at most 100%."
+                );
+                return Err(self.blame(part, "payments", &why));
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn check_name(&self, part: usize) -> Result {
+        let (item, name) = (Item::Part(part), &self.parts[part].name);
+        if name.is_empty() {
+            return Err(DesignError::about(
+                item,
+                "name",
+                "A part needs a name.".into(),
+            ));
+        }
+        check_text(Some(item), "name", name, NAME_CHARS_MAX)
+    }
+
+    /// No identifier or machine may be mistaken for another part's. Commands ignore case.
+    fn check_collisions(&self) -> Result {
+        let mut owners = BTreeMap::new();
+        for (index, part) in self.parts.iter().enumerate() {
+            for name in [part.name.clone(), part.id()]
+                .into_iter()
+                .chain(part.machine_names())
+            {
+                let owner = *owners.entry(name.to_ascii_lowercase()).or_insert(index);
+                if owner == index {
+                    continue;
+                }
+                let (first, second) = (quoted(&self.parts[owner].name), quoted(&part.name));
+                let message = if first == second {
+                    format!("There is already a part called {first}. Choose another name.")
+                } else {
+                    format!(
+                        "In a command, {name} could mean {first} or {second}. Rename one of them."
+                    )
+                };
+                return Err(DesignError::about(Item::Part(index), "name", message));
+            }
+        }
+        Ok(())
+    }
+
+    fn check_cycles(&self) -> Result {
+        let mut is_stuck = vec![true; self.connections.len()];
+        for index in self.downstream() {
+            is_stuck[index] = false;
+        }
+        // Each stuck connection waits for another, so walking backwards must come round.
+        let mut walked: Vec<usize> = Vec::new();
+        let mut at = is_stuck.iter().position(|&stuck| stuck);
+        while let Some(index) = at {
+            if let Some(start) = walked.iter().position(|&earlier| earlier == index) {
+                return Err(self.cycle(&walked[start..]));
+            }
+            walked.push(index);
+            at = self
+                .incoming(self.connections[index].from)
+                .find(|&before| is_stuck[before]);
+        }
+        Ok(())
+    }
+
+    /// Blames the newest connection of a cycle, whose connections are given backwards.
+    fn cycle(&self, backwards: &[usize]) -> DesignError {
+        let mut cycle = backwards.to_vec();
+        let newest = (0..cycle.len()).max_by_key(|&at| cycle[at]);
+        cycle.rotate_left(newest.unwrap_or(0));
+        cycle.push(cycle[0]);
+        let label = |&index: &usize| self.parts[self.connections[index].to].label();
+        let labels: Vec<_> = cycle.iter().rev().map(label).collect();
+        let message = format!(
+            "Requests would go round in a cycle: {}. Remove one of these connections; responses \
+             return by themselves.",
+            labels.join(" → ")
+        );
+        DesignError::about(Item::Connection(cycle[0]), "", message)
+    }
+
+    fn check_connection(&self, index: usize) -> Result {
+        let Connection { from, to, .. } = self.connections[index];
+        let (sender, receiver) = self.ends(index);
+        let label = |part: usize| self.parts[part].label();
+        let rival = self.in_role(from, receiver).filter(|&first| first != index);
+        let router = self
+            .caller(to, Kind::Router)
+            .filter(|_| receiver == Kind::Database);
+        let why = if !sender.may_lead_to(receiver) {
+            match (sender, receiver) {
+                (_, Kind::Clients) => "clients only send requests".into(),
+                (Kind::Cache, _) => {
+                    "a cache sits beside a service, which fetches what is missing".into()
+                }
+                (Kind::Database, _) => "a database only answers requests".into(),
+                (Kind::Router, _) => "a shard router leads only to databases".into(),
+                (_, Kind::Cache | Kind::Queue) => {
+                    format!("only a service can use a {}", receiver.noun())
+                }
+                _ => format!("a {} leads only to a service", sender.noun()),
+            }
+        } else if self.connection(from, to) != Some(index) {
+            "they are already connected".into()
+        } else if let Some(rival) = rival.filter(|_| sender != Kind::Router) {
+            let instead = match (sender, receiver) {
+                (Kind::Balancer | Kind::Queue, _) => ". Give that service more instances instead",
+                (_, Kind::Database) => ". To use several databases, put a shard router before them",
+                (_, Kind::Cache) => ". Give that cache more nodes instead",
+                _ => "",
+            };
+            format!(
+                "those requests already go to {}{instead}",
+                label(self.connections[rival].to)
+            )
+        } else if let Some(router) = router.filter(|&router| router != from) {
+            format!(
+                "a shard has only some of the keys. Connect to {} instead",
+                label(router)
+            )
+        } else {
+            return Ok(());
+        };
+        let message = format!(
+            "{} cannot connect to {}, because {why}.",
+            label(from),
+            label(to)
+        );
+        Err(DesignError::about(Item::Connection(index), "", message))
+    }
+
+    fn check_onward(&self, part: usize) -> Result {
+        let kind = self.parts[part].kind;
+        let why = match (kind, self.next(part)) {
+            (Kind::Router, None) => "must be connected to at least one database.",
+            (Kind::Router, _) if self.first_shard(part).is_none() => {
+                "needs at least one shard that is there from the start."
+            }
+            (_, None) if !kind.answers() => {
+                "must be connected to a part that takes requests, such as a service."
+            }
+            (_, None) if self.cache(part).is_some() => {
+                "needs a database or another service from which to fill its cache."
+            }
+            _ => return Ok(()),
+        };
+        Err(self.blame(part, "", why))
+    }
+
+    fn check_store(&self) -> Result {
+        let whole = self
+            .parts_of(Kind::Database)
+            .filter(|&part| !self.is_shard(part));
+        let stores: Vec<_> = self.parts_of(Kind::Router).chain(whole).collect();
+        let names = listed(stores.iter().map(|&part| self.parts[part].label()), "and");
+        if let Some(&second) = stores.get(1) {
+            let message = format!(
+                "{names} would each have their own value for every key. Use one database, or put \
+                 all of them behind one shard router."
+            );
+            return Err(DesignError::about(Item::Part(second), "", message));
+        }
+        match self
+            .parts_of(Kind::Service)
+            .find(|&part| self.next(part).is_none())
+        {
+            Some(part) if !stores.is_empty() => {
+                let why = format!("has no way to reach the data. Connect it to {names}.");
+                Err(self.blame(part, "", &why))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// An error whose sentence starts with the part's name.
+    fn blame(&self, part: usize, key: &'static str, rest: &str) -> DesignError {
+        DesignError::about(
+            Item::Part(part),
+            key,
+            format!("{} {rest}", self.parts[part].label()),
+        )
+    }
+}
+
+fn check_text(item: Option<Item>, key: &'static str, text: &str, most: usize) -> Result {
+    let why = if text.chars().count() > most {
+        format!("is too long. Use at most {most} characters")
+    } else if text.contains(is_unprintable) {
+        "has a control character. Use one line of plain text".into()
+    } else {
+        return Ok(());
+    };
+    Err(DesignError {
+        item,
+        key,
+        ..DesignError::new(format!("The {key} {} {why}.", quoted(text)))
+    })
+}

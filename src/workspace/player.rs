@@ -375,7 +375,10 @@ impl Inner {
         let owner = self.owner.borrow();
         let playback = owner.playback();
         let slots = || self.side_pictures.iter().filter_map(Weak::upgrade);
-        let visible = self.visible || slots().any(|slot| slot.visible.get());
+        // On a phone, the stage may be off screen while its run is edited.
+        let visible = self.visible
+            || playback.session().is_catching_up()
+            || slots().any(|slot| slot.visible.get());
         let dirty = || self.dirty || slots().any(|slot| slot.is_asked_for());
         // A run that is being recorded has nothing new to show until it is played.
         let wanted =
@@ -409,7 +412,10 @@ impl Inner {
             return FrameOutcome::default();
         }
         let has_just_painted = now_ms - self.last_paint_ms < STEP_EVERY_MS;
-        let waits = playback.is_playing() && self.is_stepped && has_just_painted;
+        let waits = playback.is_playing()
+            && self.is_stepped
+            && has_just_painted
+            && !playback.session().is_catching_up();
         let was_busy = playback.is_busy();
         if !self.dirty && (waits || !was_busy) {
             return FrameOutcome::default();
@@ -422,7 +428,8 @@ impl Inner {
             is_stepped: self.is_stepped,
         };
         playback.advance(tick, dom::clock_ms);
-        if playback.is_searching() && has_just_painted {
+        let is_replaying = playback.session().is_catching_up() && !self.dirty;
+        if (playback.is_searching() || is_replaying) && has_just_painted {
             // What flies by is not looked at: the slider shows how far the search is.
             self.show_time(playback);
             return FrameOutcome {

@@ -14,6 +14,7 @@ pub struct ClockFace {
     /// Where the slider stands.
     place: u32,
     shown_second: u64,
+    is_catching_up: bool,
 }
 
 impl ClockFace {
@@ -23,6 +24,7 @@ impl ClockFace {
             scrub,
             place: u32::MAX,
             shown_second: u64::MAX,
+            is_catching_up: false,
         }
     }
 
@@ -34,6 +36,13 @@ impl ClockFace {
     /// time has come to rest.
     pub fn show(&mut self, playback: &Playback) {
         let session = playback.session();
+        if self.is_catching_up != session.is_catching_up() {
+            self.is_catching_up = session.is_catching_up();
+            let _ = match self.is_catching_up {
+                true => self.scrub.set_attribute("aria-busy", "true"),
+                false => self.scrub.remove_attribute("aria-busy"),
+            };
+        }
         let [now, beginning, end] =
             [session.now(), session.beginning(), session.end()].map(Time::as_nanos);
         // A reader who is typing another time is not disturbed.

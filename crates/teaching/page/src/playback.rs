@@ -22,6 +22,9 @@ pub const STEP_EVERY_MS: f64 = 500.0;
 /// A search takes so much of a frame, and so many events between two looks at the clock.
 const SEARCH_MS: f64 = 8.0;
 const SEARCH_EVENTS: u64 = 16;
+/// The same for a heavy run that is catching up: nearly two frames, and well short of a long task.
+const CATCH_UP_MS: f64 = 28.0;
+const CATCH_UP_EVENTS: u64 = 1_000;
 
 /// One animation frame.
 #[derive(Clone, Copy, Debug)]
@@ -50,7 +53,8 @@ pub struct Playback {
 
 impl Playback {
     /// A paused session, which plays at so many virtual seconds per real second.
-    pub fn new(session: Session, speed: f64) -> Self {
+    pub fn new(mut session: Session, speed: f64) -> Self {
+        session.defer_seeking();
         Self {
             motion: Motion::new(session.now(), speed),
             session: Viewed::new(session),
@@ -222,9 +226,14 @@ impl Playback {
         self.needs_paint |= !self.is_playing();
     }
 
-    /// Does one frame's share of playing, searching or catching up. `clock_ms` limits a search.
+    /// Does one frame's share of playing, searching or catching up. `clock_ms` limits the last two.
     pub fn advance(&mut self, tick: Tick, clock_ms: impl Fn() -> f64) {
-        if self.is_playing() {
+        if self.session.is_catching_up() {
+            let deadline_ms = clock_ms() + CATCH_UP_MS;
+            while !self.session.settle(CATCH_UP_EVENTS).reached && clock_ms() < deadline_ms {}
+            self.motion.target = self.session.now();
+            self.skip_gap();
+        } else if self.is_playing() {
             self.motion.advance(&mut self.session, tick);
         } else if let Some(search) = &mut self.search {
             let deadline_ms = clock_ms() + SEARCH_MS;

@@ -237,7 +237,7 @@ pub fn seek_all(panes: &mut [Lab], to: Time, left: &mut u64) -> bool {
 
 fn copies(session: &Session) -> Vec<Lab> {
     let panes = 0..session.pane_count();
-    panes.map(|pane| session.lab(pane).clone()).collect()
+    panes.map(|pane| session.lab(pane).untraced()).collect()
 }
 
 /// From when on two runs may differ; none when they are the same.

@@ -22,8 +22,6 @@ pub type Reader = fn(&str) -> Result<Arc<DesignParams>, ParamError>;
 /// A design as parameters.
 #[derive(Debug)]
 pub struct DesignParams {
-    /// Its title.
-    pub title: String,
     /// Its file, in normal form.
     pub text: String,
     /// [`spec`], then every setting.
@@ -34,6 +32,8 @@ pub struct DesignParams {
     pub reader: Reader,
     /// Checks overrides together, since each may be in range and their sum beyond a limit.
     pub check: fn(&Values) -> Result<(), ParamError>,
+    /// The settings that have an effect, given the others.
+    pub relevant: fn(&Values) -> Vec<&'static str>,
 }
 
 /// Declares the parameter, given the examples' names and titles. It must come first, and the

@@ -4,6 +4,7 @@ mod chat;
 mod logs;
 pub(crate) mod messages;
 mod ring;
+mod rows;
 
 use faultline_runtime::{ClusterView, Scene};
 use faultline_sim::{NodeId, World};
@@ -184,6 +185,11 @@ impl Diagram for Replication {
         let (unit, whole) = (pen.unit, pen.area);
         let chat = self.chat.as_ref().filter(|_| pen.shows("chat"));
         let logs = self.logs.as_ref().filter(|_| pen.shows("logs"));
+        let is_goal = !pen.shows(CONTROLS);
+        let has_more = chat.is_some() || self.ring.has_hosts && pen.shows("hosts");
+        if let Some(logs) = logs.filter(|logs| is_goal && !has_more && rows::fit(logs, pen)) {
+            return rows::paint(&revealed(cluster, pen), logs, pen);
+        }
         let ring_width = (RING_WIDTH + CLIENT_WIDTH * f32::from(self.ring.has_client)) * unit;
         let fits_beside = whole.width >= ring_width + CHAT_WIDTH * unit;
         match (chat, logs) {
@@ -208,7 +214,7 @@ impl Diagram for Replication {
             _ => {}
         }
         // A goal's checklist takes the place of the result picture, which has the logs otherwise.
-        let needs_logs = !pen.shows(CONTROLS) && chat.is_none() && !pen.is_narrow();
+        let needs_logs = is_goal && chat.is_none() && !pen.is_narrow();
         if let Some(logs) = logs.filter(|_| needs_logs || whole.width > ALONE * whole.height) {
             let free = (pen.area.width - ring_width).min(pen.area.width * 0.45);
             let has_room = needs_logs || free >= LOGS_WIDTH.0 * unit;

@@ -59,13 +59,16 @@ impl Annotations {
 
     /// An arrow gets its words once it has reached their place by `now`.
     pub(super) fn paint_words(&self, grid: Grid, now: f64, pen: &mut Pen) {
+        let mut crowded_out = Vec::new();
         for cut in &self.cuts {
             let beside = cut.half_width(pen) + pen.unit * 0.4;
             let mut places = Vec::new();
             for at in cut.moments.iter().map(|moment| grid.place(*moment)) {
                 places.extend([beside, -beside].map(|dx| at.moved(dx, -grid.pitch * 0.4)));
             }
-            cut.label(&places, grid.area, pen);
+            if !cut.label(&places, grid.area, pen) {
+                crowded_out.push((cut, &cut.moments[..]));
+            }
         }
         for arrow in self.arrow_labels.iter().rev() {
             let (from, to) = (grid.place(arrow.moments[0]), grid.place(arrow.moments[1]));
@@ -77,8 +80,20 @@ impl Annotations {
                 let at = Point::new(grid.plot.x_of(time), from.toward(to, share).y);
                 let beside = arrow.half_width(pen) + pen.unit * 0.45;
                 let places = [beside, -beside, beside + pen.unit].map(|dx| at.moved(dx, 0.0));
-                arrow.label(&places, grid.area, pen);
+                if !arrow.label(&places, grid.area, pen) {
+                    crowded_out.push((arrow, &arrow.moments[..1]));
+                }
             }
+        }
+        // Low lanes have no room between them, so these words go on a lane, before the line or
+        // before the chip that stands on it.
+        for (path, moments) in crowded_out {
+            let half = path.half_width(pen);
+            let before = |moment: &Moment| {
+                [0.4, 1.6].map(|gap| grid.place(*moment).moved(-half - gap * pen.unit, 0.0))
+            };
+            let places: Vec<_> = moments.iter().flat_map(before).collect();
+            path.label(&places, grid.area, pen);
         }
     }
 
@@ -112,16 +127,18 @@ impl Path {
         pen.small(self.tone).bold().width(&self.words) / 2.0
     }
 
-    /// Writes its words at the first of some places that is free.
-    fn label(&self, places: &[Point], within: Rect, pen: &mut Pen) {
+    /// Writes its words at the first of some places that is free; false if none is.
+    fn label(&self, places: &[Point], within: Rect, pen: &mut Pen) -> bool {
         let style = pen.small(self.tone).bold().centered();
         let half = self.half_width(pen) + 1.0;
         let mut rects = places
             .iter()
             .map(|at| Rect::around(*at, half, style.size * 0.56).kept_within(within));
         let is_wanted = !self.words.is_empty() && 2.0 * half < within.width;
-        if let Some(rect) = rects.find(|rect| is_wanted && pen.is_free(*rect)) {
+        let free = rects.find(|rect| is_wanted && pen.is_free(*rect));
+        if let Some(rect) = free {
             pen.opaque_text(&self.words, rect.center(), style);
         }
+        free.is_some()
     }
 }

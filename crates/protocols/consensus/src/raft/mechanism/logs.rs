@@ -1,5 +1,7 @@
 //! A compact table of the logs, for a mechanism that has the stage to itself.
 
+use std::ops::RangeInclusive;
+
 use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
@@ -10,8 +12,8 @@ use crate::raft::logs::{Logs, Row, SHOWN_MAX};
 const PITCH: (f32, f32) = (1.45, 2.5);
 /// The widths of the column of names and of the narrowest entry, and the height of a caption.
 const NAMES: f32 = 2.7;
-const ENTRY: f32 = 3.9;
-const CAPTION: f32 = 1.25;
+pub(super) const ENTRY: f32 = 3.9;
+pub(super) const CAPTION: f32 = 1.25;
 
 pub(super) fn least_height(logs: &Logs, unit: f32) -> f32 {
     (CAPTION + PITCH.0 * logs.rows.len() as f32) * unit
@@ -31,23 +33,12 @@ pub(super) fn paint(logs: &Logs, area: Rect, pen: &mut Pen) {
         area = rest;
     }
     let (header, body) = area.split_top(CAPTION * unit);
-    let left = area.x + NAMES * unit;
-    let columns = (((area.right() - left) / (ENTRY * unit)) as u32).clamp(1, SHOWN_MAX);
-    let (window, width) = (logs.window(columns), (area.right() - left) / columns as f32);
-    let x = |index: u32| left + (index - window.start()) as f32 * width;
-    let (muted, y) = (pen.small(Tone::Muted), header.center().y);
-    pen.text("index", Point::new(area.x, y), muted);
-    for index in window.clone() {
-        let middle = Point::new(x(index) + width / 2.0, y);
-        pen.text(&index.to_string(), middle, muted.centered());
-    }
+    let columns = Columns::new(logs, area.split_left(NAMES * unit).1, unit);
+    columns.indexes(header.at(0.0, 0.5), pen);
     for (place, row) in logs.rows.iter().enumerate() {
         let top = body.y + place as f32 * pitch;
         name(row, Point::new(area.x + 2.0, top + pitch / 2.0), pen);
-        for index in window.clone() {
-            let slot = Rect::new(x(index), top, width, pitch).inset(1.5, pitch * 0.1);
-            entry(row, index, index == *window.start(), slot, pen);
-        }
+        columns.entries(row, top, pitch, pen);
         if row.is_cut_off {
             let teeth = (area.width / 5.0) as u16;
             let corner = |tooth: u16| {
@@ -59,16 +50,61 @@ pub(super) fn paint(logs: &Logs, area: Rect, pen: &mut Pen) {
                 .polyline((0..=teeth).map(corner), false, None, stroke);
         }
     }
-    let y = body.y + rows * pitch + 2.0;
-    for (first, last, term, tone) in logs.terms(window.clone()).into_iter().filter(|_| has_notes) {
-        let (from, to) = (x(first) + 2.0, x(last) + width - 2.0);
-        let corners = [(from, y), (from, y + 4.0), (to, y + 4.0), (to, y)];
-        let corners = corners.map(|(x, y)| Point::new(x, y));
-        pen.list
-            .polyline(corners, false, None, Some(Stroke::new(tone, 1.3)));
-        let middle = Point::new((from + to) / 2.0, y + 4.0 + unit * 0.75);
-        let wordings = [&*format!("term {term}"), &term, ""];
-        pen.text_within(&wordings, middle, pen.small(tone).centered(), to - from);
+    if has_notes {
+        columns.terms(logs, body.y + rows * pitch + 2.0, pen);
+    }
+}
+
+/// The indexes that are in view, and where each stands.
+pub(super) struct Columns {
+    window: RangeInclusive<u32>,
+    left: f32,
+    width: f32,
+}
+
+impl Columns {
+    pub fn new(logs: &Logs, area: Rect, unit: f32) -> Self {
+        let count = ((area.width / (ENTRY * unit)) as u32).clamp(1, SHOWN_MAX);
+        Self {
+            window: logs.window(count),
+            left: area.x,
+            width: area.width / count as f32,
+        }
+    }
+
+    fn x(&self, index: u32) -> f32 {
+        self.left + (index - self.window.start()) as f32 * self.width
+    }
+
+    /// The line of indexes, with its name at a point.
+    pub fn indexes(&self, at: Point, pen: &mut Pen) {
+        let muted = pen.small(Tone::Muted);
+        pen.text("index", at, muted);
+        for index in self.window.clone() {
+            let middle = Point::new(self.x(index) + self.width / 2.0, at.y);
+            pen.text(&index.to_string(), middle, muted.centered());
+        }
+    }
+
+    pub fn entries(&self, row: &Row, top: f32, height: f32, pen: &mut Pen) {
+        for index in self.window.clone() {
+            let slot = Rect::new(self.x(index), top, self.width, height).inset(1.5, height * 0.1);
+            entry(row, index, index == *self.window.start(), slot, pen);
+        }
+    }
+
+    /// A bracket beneath each term's entries.
+    pub fn terms(&self, logs: &Logs, y: f32, pen: &mut Pen) {
+        for (first, last, term, tone) in logs.terms(self.window.clone()) {
+            let (from, to) = (self.x(first) + 2.0, self.x(last) + self.width - 2.0);
+            let corners = [(from, y), (from, y + 4.0), (to, y + 4.0), (to, y)];
+            let corners = corners.map(|(x, y)| Point::new(x, y));
+            pen.list
+                .polyline(corners, false, None, Some(Stroke::new(tone, 1.3)));
+            let middle = Point::new((from + to) / 2.0, y + 4.0 + pen.unit * 0.75);
+            let wordings = [&*format!("term {term}"), &term, ""];
+            pen.text_within(&wordings, middle, pen.small(tone).centered(), to - from);
+        }
     }
 }
 
@@ -100,7 +136,7 @@ fn entry(row: &Row, index: u32, is_first: bool, slot: Rect, pen: &mut Pen) {
     }
 }
 
-fn key(heading: Rect, pen: &mut Pen) {
+pub(super) fn key(heading: Rect, pen: &mut Pen) {
     let (unit, style) = (pen.unit, pen.small(Tone::Muted).right());
     pen.text("Logs", heading.at(0.0, 0.4), pen.body(Tone::Ink).bold());
     let mut end = heading.at(1.0, 0.4);

@@ -3,7 +3,7 @@
 use faultline_runtime::testing::{number, play, seek};
 use faultline_runtime::{Interest, Lab, Scenario, System, Values};
 use faultline_sim::{Span, Time};
-use faultline_view::display::{DisplayList, Size, TargetKind};
+use faultline_view::display::{DisplayList, Geometry, Point, Size, TargetKind};
 use faultline_view::mechanism::{self, CONTROLS, Focus};
 use faultline_view::picture::Stage;
 use faultline_view::{NodeStatus, TopologyNode, legibility};
@@ -85,6 +85,34 @@ fn a_goal_has_the_logs_beside_the_ring() {
     for size in [Size::new(785.0, 390.0), Size::new(530.0, 270.0)] {
         assert!(has_logs(size, CONTROLS));
         assert!(!has_logs(size, "hosts"));
+    }
+}
+
+#[test]
+fn in_a_goal_each_node_is_level_with_its_log() {
+    let view = play::<Raft>("write_every=60s", "3s say leader tea?", "4s", 1).view();
+    let focus = Focus {
+        hidden: [CONTROLS, "hosts", "chat"].map(str::to_owned).into(),
+        ..Focus::default()
+    };
+    for size in [Size::new(785.0, 390.0), Size::new(358.0, 340.0)] {
+        let mut list = DisplayList::new();
+        mechanism::paint(&view, size, &focus, &mut list);
+        let node_at = |y: f32| {
+            let mut hits = (0..400_u16).filter_map(|x| list.hit(Point::new(x.into(), y), 0.0));
+            hits.find(|hit| hit.kind == TargetKind::Node)
+                .map(|hit| list.str(hit.id))
+        };
+        let owners = list
+            .shapes()
+            .iter()
+            .filter_map(|shape| match &shape.geometry {
+                Geometry::Text(text) if list.str(text.content) == "tea?" => {
+                    node_at(list.text_bounds(text).y)
+                }
+                _ => None,
+            });
+        assert_eq!(owners.collect::<String>(), "12345", "{size:?}");
     }
 }
 

@@ -1,0 +1,97 @@
+//! One drawing for a goal about logs: each node of the cluster stands at the head of its own log.
+
+use faultline_view::display::{Point, Rect};
+use faultline_view::mechanism::{Callout, ClusterLayout, Pen, Side};
+use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
+
+use super::logs::{CAPTION, Columns, ENTRY, key};
+use crate::raft::logs::Logs;
+
+/// The least height of a row, and the room for the key and for the terms, in units.
+const PITCH: f32 = 3.1;
+const NOTE: f32 = 1.8;
+
+/// Whether there is room, and a polygon with a corner in each row.
+pub(super) fn fit(logs: &Logs, pen: &Pen) -> bool {
+    matches!(logs.rows.len(), 3 | 5) && pen.area.height >= least_height(logs, pen.unit)
+}
+
+fn least_height(logs: &Logs, unit: f32) -> f32 {
+    (CAPTION + NOTE + PITCH * logs.rows.len() as f32) * unit
+}
+
+/// How far across the cluster each server stands, so that no link passes behind a node.
+fn corners(servers: usize, has_client: bool) -> &'static [f32] {
+    match (servers, has_client) {
+        (3, false) => &[1.0, 0.0, 1.0],
+        (3, true) => &[0.5, 1.0, 0.5],
+        (_, false) => &[0.7, 0.0, 1.0, 0.0, 0.7],
+        (_, true) => &[0.8, 0.3, 1.0, 0.3, 0.8],
+    }
+}
+
+pub(super) fn paint(cluster: &Topology, logs: &Logs, pen: &mut Pen) {
+    let (unit, count) = (pen.unit, logs.rows.len());
+    let width = (pen.area.width * 0.5).max(4.0 * ENTRY * unit + 1.0) + 4.0;
+    if !pen.is_narrow() && pen.area.height >= least_height(logs, unit) + 3.0 * NOTE * unit {
+        pen.legend(cluster);
+        let (heading, rest) = pen.area.split_top(NOTE * unit);
+        key(heading.split_right(width).1, pen);
+        pen.area = rest;
+    }
+    let (header, rest) = pen.area.split_top(CAPTION * unit);
+    let body = rest.split_bottom(NOTE * unit).0;
+    let (network, table) = body.split_right(width);
+    let columns = Columns::new(logs, table.inset(2.0, 0.0), unit);
+    columns.indexes(Point::new(table.x - 2.4 * unit, header.center().y), pen);
+    columns.terms(logs, body.bottom() + 1.0, pen);
+    pen.reserve(table);
+
+    let pitch = body.height / count as f32;
+    let radius = (pitch * 0.33).min(unit * if pen.is_narrow() { 1.25 } else { 1.9 });
+    let inner = network.inset(radius * 1.25 + 0.5 * unit, 0.0);
+    let client = cluster
+        .nodes
+        .first()
+        .filter(|node| node.kind == NodeKind::Client);
+    let mut places = Vec::from_iter(client.map(|_| inner.at(0.0, 0.5)));
+    let servers = cluster.nodes[places.len()..]
+        .iter()
+        .zip(corners(count, client.is_some()));
+    let height = (pitch - 3.0).min(5.2 * unit);
+    for (index, ((node, across), row)) in servers.zip(&logs.rows).enumerate() {
+        let at = inner.at(*across, (index as f32 + 0.5) / count as f32);
+        let left = at.x - radius * 1.25 - 0.3 * unit;
+        let band = Rect::new(left, at.y - height / 2.0, body.right() - left, height);
+        pen.panel(band);
+        let (line, cells) = band.split_top(height * 0.42);
+        standing(node, Point::new(table.x + 4.0, line.center().y + 1.0), pen);
+        columns.entries(row, cells.y, cells.height - 1.0, pen);
+        places.push(at);
+    }
+    let layout = ClusterLayout::at(cluster, pen, network, &places, radius);
+    layout.paint_unlabelled(cluster, pen);
+    if let Some(client) = client {
+        let label = Callout::new(Rect::around(places[0], radius, radius), Side::Below)
+            .line(client.label.clone(), pen.body(Tone::Ink).bold())
+            .line(client.caption.clone(), pen.small(Tone::Muted));
+        pen.callout(label);
+    }
+}
+
+/// A server's role, term and vote, on one line.
+fn standing(node: &TopologyNode, mut at: Point, pen: &mut Pen) {
+    let (role, role_tone, term_tone) = match node.status {
+        NodeStatus::Up => (&*node.role, Tone::Ink, node.tone),
+        NodeStatus::Down => ("Crashed", Tone::Bad, Tone::Muted),
+        NodeStatus::Paused => ("Paused", Tone::Muted, Tone::Muted),
+    };
+    for (words, style) in [
+        (role, pen.small(role_tone).bold()),
+        (&*node.state, pen.small(term_tone)),
+    ] {
+        at.x = pen.text(words, at, style).right() + 0.5 * pen.unit;
+    }
+    let room = pen.area.right() - at.x;
+    pen.text_within(&[&node.caption, ""], at, pen.small(Tone::Muted), room);
+}

@@ -44,9 +44,8 @@ impl Design {
         self.check_size()?;
         self.check_collisions()?;
         if self.parts_of(Kind::Clients).next().is_none() {
-            return Err(DesignError::new(
-                "A design needs at least one group of clients to send requests.",
-            ));
+            let message = "A design needs at least one group of clients to send requests.";
+            return Err(DesignError::about(Item::Part(0), "kind", message.into()));
         }
         for part in self.parts_of(Kind::Clients) {
             let Clients {

@@ -2,6 +2,8 @@
 
 use faultline_input::nearest::nearest;
 use faultline_input::text::{decode, max_encoded_length, normalize};
+use faultline_runtime::text::excerpt;
+use faultline_runtime::{Value, number};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -283,7 +285,16 @@ impl<'a> Reader<'a> {
 
     fn settings(&mut self, item: Item, table: Table) -> Result {
         table.fields.into_iter().try_for_each(|field| {
-            let set = self.design.assign(item, field.key, &field.text);
+            let Field { key, text, .. } = &field;
+            // Some people mean milliseconds, and others seconds.
+            let is_time = matches!(self.design.values(item).get(key), Some(Value::Span(_)));
+            if is_time && number::read(text).is_some_and(|number| number > 0.0) {
+                let (label, text) = (self.design.label(item), excerpt(text));
+                let message =
+                    format!("{label}: {key} needs a unit, as in \"{text}ms\" or \"{text}s\".");
+                return Err(self.outline.error(field.offset, message));
+            }
+            let set = self.design.assign(item, key, text);
             set.map_err(|error| self.outline.error(field.offset, error.message))
         })
     }

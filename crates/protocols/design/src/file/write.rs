@@ -1,6 +1,7 @@
 //! Writing a design in its one canonical form.
 
 use faultline_runtime::{Value, Values};
+use faultline_sim::Span;
 
 use super::{Comments, FORMAT, NO_KEY};
 use crate::Design;
@@ -36,6 +37,14 @@ impl Design {
     }
 }
 
+/// As people write it: "100ms", although "0.1s" is shorter.
+fn time(span: Span) -> String {
+    match span.as_nanos() / 1_000_000 {
+        millis @ 1..1_000 if span == Span::from_millis(millis) => format!("{millis}ms"),
+        _ => span.to_string(),
+    }
+}
+
 struct Writer<'a> {
     text: String,
     /// Those of the table that is being written.
@@ -55,7 +64,8 @@ impl<'a> Writer<'a> {
                 continue;
             }
             match value {
-                Value::Choice(_) | Value::Span(_) => self.string(spec.name, &value.to_string()),
+                Value::Choice(name) => self.string(spec.name, name),
+                Value::Span(span) => self.string(spec.name, &time(span)),
                 Value::Int(_) | Value::Float(_) => self.field(spec.name, &value.to_string()),
                 Value::Bool(switch) => self.field(spec.name, &switch.to_string()),
             }

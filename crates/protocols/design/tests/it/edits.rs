@@ -1,0 +1,157 @@
+use faultline_design::{Design, Item, Kind};
+
+use crate::{example, item, small};
+
+fn wiring(design: &Design) -> String {
+    let ids = (0..design.connections.len()).map(|index| design.id(Item::Connection(index)));
+    ids.collect::<Vec<_>>().join(" ")
+}
+
+fn with(kinds: &[Kind]) -> Design {
+    kinds
+        .iter()
+        .fold(small(), |design, &kind| design.add(kind).unwrap().0)
+}
+
+#[test]
+fn each_kind_goes_to_its_usual_place_and_removing_it_undoes_that() {
+    for (kind, expected) in [
+        (Kind::Clients, "Users.Shop Shop.A Visitors.Shop"),
+        (Kind::Service, "Users.Shop Shop.Service Service.A"),
+        (
+            Kind::Balancer,
+            "Users.LoadBalancer Shop.A LoadBalancer.Shop",
+        ),
+        (Kind::Cache, "Users.Shop Shop.A Shop.Cache"),
+        (
+            Kind::Router,
+            "Users.Shop Shop.ShardRouter ShardRouter.A ShardRouter.B",
+        ),
+        (
+            Kind::Queue,
+            "Users.Shop Shop.A Shop.Queue Queue.Consumer Consumer.A",
+        ),
+        (Kind::Limiter, "Users.RateLimiter Shop.A RateLimiter.Shop"),
+        (
+            Kind::Breaker,
+            "Users.Shop Shop.CircuitBreaker CircuitBreaker.A",
+        ),
+    ] {
+        let (design, part) = small().add(kind).unwrap();
+        assert_eq!(wiring(&design), expected);
+        assert_eq!(design.remove(part).unwrap(), small(), "{kind:?}");
+    }
+}
+
+#[test]
+fn a_connection_offers_only_what_makes_sense_there() {
+    use Kind::*;
+    let shop = example("shop");
+    let offers = |id| shop.offers(item(&shop, id));
+    assert_eq!(
+        offers("Customers.LoadBalancer"),
+        [Service, Limiter, Breaker]
+    );
+    assert_eq!(
+        offers("Shop.ShardRouter"),
+        [Service, Database, Queue, Limiter, Breaker]
+    );
+    assert_eq!(offers("ShardRouter.A"), [Database]);
+    assert_eq!(offers("Shop.Cache"), []);
+    for connection in [0, 1].map(Item::Connection) {
+        assert_eq!(small().insert(Cache, connection).unwrap().0, with(&[Cache]));
+    }
+}
+
+#[test]
+fn a_part_with_no_place_says_what_to_do_instead() {
+    let why = |kinds, kind| with(kinds).add(kind).unwrap_err().message;
+    assert!(why(&[], Kind::Database).contains("add a shard router"));
+    assert!(why(&[Kind::Router], Kind::Router).contains("Add a database"));
+    assert!(why(&[Kind::Balancer], Kind::Balancer).contains("add instances"));
+    assert!(why(&[Kind::Cache], Kind::Cache).contains("add nodes"));
+}
+
+#[test]
+fn new_shards_are_set_up_like_the_first() {
+    let design = small()
+        .with_parameters(&[("A.replicas", "2"), ("Shop.A.timeout", "80ms")])
+        .unwrap();
+    let (design, _) = design.add(Kind::Router).unwrap();
+    let (design, shard) = design.add(Kind::Database).unwrap();
+    assert_eq!(
+        design.parts[shard].machine_names().collect::<Vec<_>>(),
+        ["C1", "C2", "C3"]
+    );
+    let link = design.values(item(&design, "ShardRouter.C"));
+    assert_eq!(link.span("timeout").to_string(), "80ms");
+}
+
+#[test]
+fn a_limiter_covers_every_group_unless_it_is_put_on_one_connection() {
+    let shared = "Users.RateLimiter Shop.A Visitors.RateLimiter RateLimiter.Shop";
+    assert_eq!(wiring(&with(&[Kind::Clients, Kind::Limiter])), shared);
+    let (design, limiter) = with(&[Kind::Clients])
+        .insert(Kind::Limiter, Item::Connection(2))
+        .unwrap();
+    assert_eq!(
+        wiring(&design),
+        "Users.Shop Shop.A Visitors.RateLimiter RateLimiter.Shop"
+    );
+    assert!(design.targets(0).contains(&limiter));
+    assert_eq!(wiring(&design.connect(0, limiter).unwrap()), shared);
+}
+
+#[test]
+fn removing_a_part_takes_what_only_served_it() {
+    let design = with(&[Kind::Balancer, Kind::Cache, Kind::Breaker]);
+    assert_eq!(
+        wiring(&design.remove(1).unwrap()),
+        "Users.CircuitBreaker CircuitBreaker.A"
+    );
+    assert_eq!(
+        wiring(&design.remove(2).unwrap()),
+        "Users.LoadBalancer LoadBalancer.Shop"
+    );
+    assert_eq!(with(&[Kind::Queue]).remove(4).unwrap(), small());
+    assert_eq!(with(&[Kind::Cache]).disconnect(2).unwrap(), small());
+    assert_eq!(
+        small().remove(2).unwrap().add(Kind::Database).unwrap().0,
+        small()
+    );
+    assert!(small().remove(0).unwrap_err().message.contains("clients"));
+    assert!(small().remove(9).unwrap_err().message.contains("no longer"));
+}
+
+#[test]
+fn any_name_gives_machines_that_a_command_can_name() {
+    for (name, machine) in [
+        ("order service", "orderService1"),
+        ("Ann’s shop", "AnnsShop1"),
+        ("Web 2", "Web2_1"),
+        ("42", "Service42_1"),
+        ("Магазин", "Магазин1"),
+        ("注文を受け付けるサービス", "注文を受け付ける1"),
+        ("🛒", "Service1"),
+        ("<b>\"x\" # \\ a.b|c", "bXABC1"),
+    ] {
+        let design = small().rename(1, name).unwrap();
+        assert_eq!(design.parts[1].machine_name(0), machine);
+        assert_eq!(
+            Design::parse(&design.to_toml()).unwrap().parts[1].name,
+            name
+        );
+    }
+    for name in [
+        "",
+        " ",
+        "users",
+        "A1",
+        "a!",
+        "two\nlines",
+        "a\u{202e}b",
+        &"x".repeat(41),
+    ] {
+        assert!(small().rename(1, name).is_err(), "{name:?}");
+    }
+}

@@ -1,0 +1,46 @@
+//! Designs as their authors meet them: as files, edits and parameters.
+
+use faultline_design::{Design, Item};
+
+mod edits;
+mod files;
+mod mistakes;
+mod properties;
+mod settings;
+
+/// The tests count on these line numbers: the parts start at 3, 7 and 11, and it has 21 lines.
+const SMALL: &str = r#"format = 6
+
+[[part]]
+name = "Users"
+kind = "clients"
+
+[[part]]
+name = "Shop"
+kind = "service"
+
+[[part]]
+name = "A"
+kind = "database"
+
+[[connection]]
+from = "Users"
+to = "Shop"
+
+[[connection]]
+from = "Shop"
+to = "A"
+"#;
+
+fn small() -> Design {
+    Design::parse(SMALL).unwrap()
+}
+
+fn example(name: &str) -> Design {
+    faultline_design::example(name).unwrap().design()
+}
+
+/// The part or connection with an identifier such as `Shop` or `Shop.A`.
+fn item(design: &Design, id: &str) -> Item {
+    design.items().find(|&item| design.id(item) == id).unwrap()
+}

@@ -1,0 +1,87 @@
+use std::path::Path;
+
+use faultline_design::settings::Link;
+use faultline_design::{Design, EXAMPLES, Kind};
+
+use crate::{example, item, small};
+
+fn shown(design: &Design, id: &str) -> Vec<&'static str> {
+    design
+        .settings(item(design, id))
+        .iter()
+        .map(|setting| setting.spec.name)
+        .collect()
+}
+
+#[test]
+fn every_setting_has_help_and_a_default_in_range() {
+    for spec in Kind::ALL
+        .into_iter()
+        .flat_map(Kind::specs)
+        .chain(Link::PARAMS)
+    {
+        let default = spec.kind.default_value();
+        assert_eq!(spec.parse(&default.to_string()), Ok(default));
+        assert!(spec.help.ends_with('.'), "{}", spec.name);
+    }
+}
+
+#[test]
+fn every_kind_links_to_a_lesson() {
+    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons");
+    for kind in Kind::ALL {
+        assert!(lessons.join(kind.lesson()).is_dir(), "{kind:?}");
+    }
+}
+
+#[test]
+fn at_most_four_settings_are_shown_at_first() {
+    for design in EXAMPLES.iter().map(|example| example.design()) {
+        for item in design.items() {
+            let main = design
+                .settings(item)
+                .iter()
+                .filter(|one| one.is_main)
+                .count();
+            assert!((1..=4).contains(&main), "{}", design.label(item));
+        }
+    }
+}
+
+#[test]
+fn a_setting_is_shown_only_when_it_has_an_effect() {
+    assert_eq!(
+        shown(&small(), "Shop.A"),
+        ["latency", "timeout", "retries", "loss"]
+    );
+    assert_eq!(
+        shown(&example("flash-sale"), "Orders.Fulfilment"),
+        ["latency", "loss"]
+    );
+    let changed = small()
+        .with_parameters(&[("Shop.A.retries", "1"), ("A.replicas", "0")])
+        .unwrap();
+    assert!(shown(&changed, "Shop.A").contains(&"backoff"));
+    assert_eq!(
+        shown(&changed, "A"),
+        ["replicas", "workers", "read_time", "write_time", "queue"]
+    );
+    assert!(shown(&example("shop"), "A").contains(&"joins_at"));
+}
+
+#[test]
+fn more_machines_and_larger_ones_cost_more() {
+    let (design, _) = small().add(Kind::Cache).unwrap();
+    assert_eq!(design.cost_usd(), 40 + 2 * 120 + 40);
+    for name in [
+        "Shop.instances",
+        "Shop.workers",
+        "A.replicas",
+        "A.workers",
+        "Cache.capacity",
+        "Cache.nodes",
+    ] {
+        let larger = design.with_parameters(&[(name, "max")]).unwrap();
+        assert!(larger.cost_usd() > design.cost_usd(), "{name}");
+    }
+}

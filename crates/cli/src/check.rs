@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use faultline_course::explore::{
     Counterexample, Exploration, ExploreRequest, Explored, Outcome, Promise, Trial,
 };
-use faultline_course::{Address, Course, Panes, Run, Session};
+use faultline_course::{Address, Course, Run, Session};
 use faultline_sim::{FaultKind, Span, Time};
 use faultline_systems::Lab;
 use faultline_systems::text::{grouped, listed};
@@ -16,6 +16,7 @@ use rayon::prelude::*;
 use serde::Serialize;
 
 use crate::course::LessonsFolder;
+use crate::design::{DesignFile, refuse_as_system};
 use crate::execute::execute;
 use crate::failure::{Failure, say};
 use crate::output::{Plain, json};
@@ -35,13 +36,16 @@ use crate::run::{schedule, setting, time};
 pub struct Args {
     /// The system to check; see `faultline list`.
     system: String,
+    #[command(flatten)]
+    design: DesignFile,
     /// Set a parameter; may be repeated. `faultline list <system>` shows the parameters.
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
     set: Vec<(String, String)>,
     /// Give every run one of the system's own commands; may be repeated.
     #[arg(long, num_args = 2, value_names = ["TIME", "COMMAND"])]
     at: Vec<String>,
-    /// How long each run lasts, in virtual time; defaults to the system's usual length.
+    /// How long each run lasts, in virtual time; defaults to the system's usual length, or for a
+    /// design to just long enough for its surges and a failover.
     #[arg(long, value_name = "TIME", value_parser = time)]
     until: Option<Time>,
     /// A program in Python syntax, for a system that accepts one.
@@ -80,6 +84,7 @@ Examples:
   faultline check bully --property one_leader --faults partition
   faultline check quorum --set r=1 --set w=1
   faultline check paxos --set auto=off --at 1s \"propose P\" --at 2s \"propose Q\"
+  faultline check studio --design shop.toml --exit-code
   faultline check raft --property election_safety --budget 5m --format json";
 
 /// What came of a search, as JSON shows it.
@@ -120,6 +125,7 @@ struct Step {
 }
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
+    refuse_as_system(&args.system)?;
     let system = args.lessons.system(&args.system)?;
     let (mut run, mut named) = (
         Run::of_system(system.name, args.seed),
@@ -133,7 +139,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
                 .map(|&(name, value)| (name.into(), value.into())),
         );
     }
-    run.set(Panes::All, &args.set);
+    args.design.apply(&mut run, &args.set)?;
     if system.protocol.is_some() {
         named = faultline_systems::protocol::FILE.into();
     }

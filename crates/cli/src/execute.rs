@@ -2,8 +2,9 @@
 
 use faultline_course::{Course, Run, RunError, Session};
 use faultline_sim::Time;
+use faultline_systems::design::DESIGN;
 use faultline_systems::text::readable;
-use faultline_systems::{ParamError, ParamKind, SystemInfo, find};
+use faultline_systems::{ParamError, ParamKind, ParamSpec, find};
 
 use crate::failure::{Failure, one_line, say};
 use crate::program;
@@ -19,9 +20,9 @@ const EVENTS_AT_ONCE: u64 = 1_000_000;
 ///
 /// A program is called by this name in what is said of it.
 pub fn execute(course: &Course, run: Run, program: &str) -> Result<Session, Failure> {
-    let system = find(&run.system);
+    let params = params_of(&run).unwrap_or_default();
     let mut session = Session::open(course, run)
-        .map_err(|error| Failure::Refused(format!("{error}{}", hint(&error, system))))?;
+        .map_err(|error| Failure::Refused(format!("{error}{}", hint(&error, params))))?;
     let until = session.opens_at();
     go_on(&mut session, until, program)?;
     Ok(session)
@@ -85,15 +86,22 @@ pub fn warn_if_different(session: &Session, saved: Option<u64>) -> Option<u64> {
     Some(saved)
 }
 
+/// The parameters of a run's system, or of its design.
+fn params_of(run: &Run) -> Option<&'static [ParamSpec]> {
+    let system = find(&run.system)?;
+    let design = run.params.iter().find(|(name, _)| name == DESIGN).cloned();
+    let values = system.values(design.as_slice());
+    Some(values.map_or(system.params, |values| values.specs()))
+}
+
 /// What was probably meant, for an error that lists what is allowed.
-fn hint(error: &RunError, system: Option<&SystemInfo>) -> String {
-    let params = || system.map_or([].as_slice(), |system| system.params);
+fn hint(error: &RunError, params: &[ParamSpec]) -> String {
     match error {
         RunError::Param(ParamError::UnknownName { given, .. }) => {
-            did_you_mean(given, params().iter().map(|spec| spec.name))
+            did_you_mean(given, params.iter().map(|spec| spec.name))
         }
         RunError::Param(ParamError::NotAllowed { name, given, .. }) => {
-            match params()
+            match params
                 .iter()
                 .find(|spec| spec.name == *name)
                 .map(|spec| spec.kind)

@@ -4,12 +4,14 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use faultline_course::Lesson;
+use faultline_systems::text::listed;
 use faultline_systems::{
-    COMMON_COMMANDS, CommandSpec, MetricSpec, ParamKind, ParamSpec, SystemInfo,
+    COMMON_COMMANDS, CommandSpec, MetricSpec, ParamKind, ParamSpec, SystemInfo, Value, Values,
 };
 use serde::Serialize;
 
 use crate::course::LessonsFolder;
+use crate::design::DesignFile;
 use crate::failure::Failure;
 use crate::output::{Plain, json, table};
 
@@ -23,6 +25,8 @@ use crate::output::{Plain, json, table};
 pub struct Args {
     /// Show only this system.
     system: Option<String>,
+    #[command(flatten)]
+    design: DesignFile,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Plain::Text)]
     format: Plain,
@@ -34,7 +38,8 @@ const EXAMPLES: &str = "\
 Examples:
   faultline list
   faultline list sharding
-  faultline list sharding --format json";
+  faultline list sharding --format json
+  faultline list studio --design shop.toml";
 
 /// Everything, as JSON shows it.
 #[derive(Serialize)]
@@ -77,7 +82,7 @@ struct ParamEntry {
     unit: &'static str,
     #[serde(flatten)]
     range: Range,
-    default: faultline_systems::Value,
+    default: Value,
 }
 
 /// What a parameter may be.
@@ -91,12 +96,22 @@ enum Range {
     Bool,
 }
 
+/// A system with its parameters' defaults, which for the studio come from a design.
+type Listed = (&'static SystemInfo, Values);
+
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (lessons, systems) = match &args.system {
-        Some(name) => (None, vec![args.lessons.system(name)?]),
+        Some(name) => {
+            let system = args.lessons.system(name)?;
+            let values = system.values(&args.design.params(system.name)?);
+            (None, vec![(system, values.map_err(Failure::refused)?)])
+        }
         None => {
+            args.design.params("")?;
             let course = args.lessons.course_if_any()?;
-            let systems = course.systems();
+            let with_defaults =
+                |system: &'static SystemInfo| (system, Values::defaults(system.params));
+            let systems = course.systems().into_iter().map(with_defaults).collect();
             (Some(course.lessons), systems)
         }
     };
@@ -107,7 +122,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[&'static SystemInfo]) -> Listing<'a> {
+fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[Listed]) -> Listing<'a> {
     let lessons = lessons.map(|lessons| {
         lessons
             .iter()
@@ -125,14 +140,14 @@ fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[&'static SystemInfo]) -
     });
     let systems = systems
         .iter()
-        .map(|system| SystemEntry {
+        .map(|(system, defaults)| SystemEntry {
             name: system.name,
             title: system.title,
             summary: system.summary,
             duration_ms: faultline_course::export::millis(
                 faultline_sim::Time::ZERO + system.duration,
             ),
-            params: system.params.iter().map(param).collect(),
+            params: defaults.iter().map(param).collect(),
             commands: system.commands,
             metrics: system.metrics,
         })
@@ -144,7 +159,7 @@ fn listing<'a>(lessons: Option<&'a [Lesson]>, systems: &[&'static SystemInfo]) -
     }
 }
 
-fn param(spec: &ParamSpec) -> ParamEntry {
+fn param((spec, default): (&ParamSpec, Value)) -> ParamEntry {
     let range = match spec.kind {
         ParamKind::Choice { options, .. } => Range::Choice {
             options: options.iter().map(|(name, _)| *name).collect(),
@@ -163,13 +178,13 @@ fn param(spec: &ParamSpec) -> ParamEntry {
         help: spec.help,
         unit: spec.unit,
         range,
-        default: spec.kind.default_value(),
+        default,
     }
 }
 
 fn text(
     lessons: Option<&[Lesson]>,
-    systems: &[&'static SystemInfo],
+    systems: &[Listed],
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     if let Some(lessons) = lessons {
@@ -193,7 +208,7 @@ fn text(
         }
         writeln!(out)?;
     }
-    for system in systems {
+    for (system, defaults) in systems {
         writeln!(out, "{}: {}", system.name, system.title)?;
         writeln!(out, "  {}", system.summary)?;
         writeln!(
@@ -203,7 +218,7 @@ fn text(
         )?;
         section(
             "Parameters (--set name=value)",
-            system.params.iter().map(param_row),
+            defaults.iter().map(param_row),
             out,
         )?;
         section(
@@ -252,13 +267,22 @@ fn section(
 }
 
 /// Name, what it may be with its default and unit, meaning.
-fn param_row(spec: &ParamSpec) -> Vec<String> {
+fn param_row((spec, default): (&ParamSpec, Value)) -> Vec<String> {
     let unit = if spec.unit.is_empty() {
         String::new()
     } else {
         format!(" {}", spec.unit)
     };
+    let mut help = spec.help.to_owned();
     let range = match spec.kind {
+        // So many names would widen the column for every setting.
+        ParamKind::Choice { .. } if spec.is_design() => {
+            help += &format!(
+                " Use --design with a file or an example: {}.",
+                listed(spec.kind.extremes(), "or")
+            );
+            "FILE|EXAMPLE".to_owned()
+        }
         ParamKind::Choice { options, .. } => options
             .iter()
             .map(|(name, _)| *name)
@@ -269,8 +293,8 @@ fn param_row(spec: &ParamSpec) -> Vec<String> {
         ParamKind::Span { min, max, .. } => format!("{min}..{max}"),
         ParamKind::Bool { .. } => "on|off".to_owned(),
     };
-    let default = format!("default {}", spec.kind.default_value());
-    vec![spec.name.to_owned(), range, default, spec.help.to_owned()]
+    let default = format!("default {default}");
+    vec![spec.name.to_owned(), range, default, help]
 }
 
 fn command_row(spec: &CommandSpec) -> Vec<String> {

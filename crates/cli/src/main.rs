@@ -4,6 +4,7 @@ mod article;
 mod bench;
 mod check;
 mod course;
+mod design;
 mod evidence;
 mod execute;
 mod failure;

@@ -18,6 +18,7 @@ use rustyline::validate::Validator;
 use rustyline::{Context, Editor, Helper};
 
 use crate::course::{LessonsFolder, run_named};
+use crate::design::DesignFile;
 use crate::execute::{execute, go_on};
 use crate::failure::Failure;
 use crate::program::UNNAMED;
@@ -34,6 +35,8 @@ pub struct Args {
     #[arg(value_name = "SYSTEM_OR_LESSON")]
     of: String,
     #[command(flatten)]
+    design: DesignFile,
+    #[command(flatten)]
     lessons: LessonsFolder,
 }
 
@@ -49,9 +52,11 @@ const SEED: u64 = 1;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let course = args.lessons.course_if_any()?;
+    let mut run = run_named(&course, &args.of, SEED)?;
+    args.design.apply(&mut run, &[])?;
     let mut terminal = Terminal {
         is_watched: stdin().is_terminal(),
-        session: open(&course, &args.of)?,
+        session: execute(&course, run, UNNAMED)?,
         console: Console::default(),
         course,
     };

@@ -5,11 +5,12 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_course::suite::{Suite, Verdict};
-use faultline_course::{Address, Course, Panes, Run, SavedRun, TimedCommand};
+use faultline_course::{Address, Course, Run, SavedRun, TimedCommand};
 use faultline_sim::{Span, Time};
 use faultline_systems::find;
 
 use crate::course::{LessonsFolder, run_named, suite_of};
+use crate::design::{DesignFile, refuse_as_system};
 use crate::execute::{execute, note_what_did_nothing, warn_if_different};
 use crate::failure::Failure;
 use crate::output::{self, Format, Plain, Sampling};
@@ -58,6 +59,8 @@ pub struct Setup {
     /// run`.
     #[arg(value_name = "SYSTEM_OR_LESSON")]
     pub of: String,
+    #[command(flatten)]
+    design: DesignFile,
     /// Set a parameter; may be repeated. `faultline list <system>` shows the parameters.
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
     pub set: Vec<(String, String)>,
@@ -88,6 +91,7 @@ pub struct Prepared {
 
 impl Setup {
     pub fn prepare(&self, lessons: &LessonsFolder) -> Result<Prepared, Failure> {
+        refuse_as_system(&self.of)?;
         let file = names_file(&self.of)
             .then(|| saved_run(&self.of, lessons))
             .transpose()?;
@@ -127,6 +131,7 @@ Examples:
   faultline run my-run.json --set strategy=ring
   faultline run sharding --code hash.py --format json
   faultline run sharding --seeds 1..200 --format json
+  faultline run studio --design shop.toml --set A.replicas=2 --at 20s \"crash A1\"
   faultline run sharding --set nodes=5 --link";
 
 /// The seed of a bare system when none is given.
@@ -221,7 +226,7 @@ fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failu
         (run.at, run.steps) = (until.as_nanos(), 0);
     }
     schedule(&mut run, &args.at)?;
-    run.set(Panes::All, &args.set);
+    args.design.apply(&mut run, &args.set)?;
     run.seed = args.seed.unwrap_or(run.seed);
     Ok(run)
 }

@@ -41,7 +41,7 @@ pub struct Args {
     #[arg(long, value_name = "FROM..TO", conflicts_with = "seed")]
     seeds: Option<Seeds>,
     /// Run the sweep that this step of the lesson shows.
-    #[arg(long, value_name = "ID", conflicts_with_all = ["vary", "metric", "set", "seed", "until", "at", "code"])]
+    #[arg(long, value_name = "ID", conflicts_with_all = ["vary", "metric", "set", "seed", "until", "at", "code", "design"])]
     step: Option<String>,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]

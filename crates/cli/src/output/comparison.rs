@@ -4,8 +4,9 @@ use std::io::Write;
 
 use faultline_course::early_end::warning;
 use faultline_course::{Panes, Session};
-use faultline_systems::MetricValue;
+use faultline_systems::design::owner;
 use faultline_systems::text::readable;
+use faultline_systems::{MetricValue, Values};
 
 use super::table;
 use crate::failure::Failure;
@@ -20,10 +21,8 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
                 writeln!(out, "   only here, at {}: {}", command.at, command.text)?;
             }
         }
-        for (spec, value) in session.lab(pane).values().iter() {
-            if session.lab(1 - pane).values().get(spec.name) != Some(value) {
-                writeln!(out, "   only here: {}={value}", spec.name)?;
-            }
+        for line in only_in(session.lab(pane).values(), session.lab(1 - pane).values()) {
+            writeln!(out, "   only here: {line}")?;
         }
         writeln!(out, "{}\n", session.lab(pane).text().trim_end())?;
     }
@@ -52,6 +51,19 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
         writeln!(out, "   none")?;
     }
     Ok(table::write(&rows, "   ", &[1, 2, 3], out)?)
+}
+
+/// The parameters that differ. A part or connection that the other design lacks is named once.
+fn only_in(own: &Values, other: &Values) -> Vec<String> {
+    let params = own.iter().filter(|(spec, _)| !spec.is_design());
+    let mut lines: Vec<_> = params
+        .filter_map(|(spec, value)| match other.get(spec.name) {
+            Some(theirs) => (theirs != value).then(|| format!("{}={value}", spec.name)),
+            None => owner(spec.name).map(|owner| owner.replace('.', " → ")),
+        })
+        .collect();
+    lines.dedup();
+    lines
 }
 
 fn text(value: Option<&MetricValue>) -> String {

@@ -10,6 +10,7 @@ mod command_line;
 mod common;
 mod compat;
 mod datacenter;
+mod design;
 mod distribution;
 mod early_ends;
 mod engine_faults;

@@ -38,7 +38,7 @@ impl Session {
         self.check_panes(panes)?;
         let (mut run, cursor) = (self.edits(), self.target());
         run.set(panes, &[(DESIGN.to_owned(), design.to_owned())]);
-        // The limits apply to the normal form, which has no comments or carriage returns.
+        // The limits apply to the normal form, which has no carriage returns.
         let mut run = run.with_fewest_params(self.system());
         let mut dropped = Vec::new();
         while let Err(error) = self.setup.build(&run, &run.commands, 0) {

@@ -332,12 +332,19 @@ impl Form {
         }
     }
 
-    /// The parameters that every pane has, those of the playground first.
+    /// The parameters that every pane has, those of the playground first. A design's settings that
+    /// would have no effect are left out.
     fn params(&self) -> Vec<&'static ParamSpec> {
         let of_pane = |pane| self.first.pane_values(self.system, pane);
         let others: Vec<_> = (1..self.first.run.panes.len() as u8).map(of_pane).collect();
-        let all = of_pane(0).specs().iter().filter(|spec| {
-            !spec.is_design() && others.iter().all(|other| other.get(spec.name).is_some())
+        let own = of_pane(0);
+        let relevant = own.design().map(|design| (design.relevant)(&own));
+        let chosen = [self.get(Field::Param), self.get(Field::By)];
+        let is_offered = |name: &'static str| {
+            chosen.contains(&name) || relevant.as_ref().is_none_or(|all| all.contains(&name))
+        };
+        let all = own.specs().iter().filter(|spec| {
+            is_offered(spec.name) && others.iter().all(|other| other.get(spec.name).is_some())
         });
         let main = self.system.playground.params;
         let first = main

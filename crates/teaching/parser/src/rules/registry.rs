@@ -4,7 +4,8 @@ use faultline_curriculum::Comparison;
 use faultline_run::MAX_TIME_NS;
 use faultline_run::error::listed;
 use faultline_sim::{Span, Time};
-use faultline_systems::{ParamKind, SystemInfo, Values};
+use faultline_systems::design::DESIGN;
+use faultline_systems::{ParamKind, SystemInfo};
 
 use super::Rules;
 use crate::manifest::{CheckEntry, RunEntry, Settings, Text, plain};
@@ -36,7 +37,7 @@ impl Rules<'_, '_> {
             }
         }
         for action in manifest.actions() {
-            self.settings(&action.set, info);
+            self.settings(&action.set, &manifest.opening, info);
             if let Some(from) = &action.from {
                 self.time("from", from, duration);
             }
@@ -44,7 +45,7 @@ impl Rules<'_, '_> {
                 self.time("play", play, duration);
             }
         }
-        let Ok(values) = Values::parse(info.params, &plain(&manifest.opening.params)) else {
+        let Ok(values) = info.values(&plain(&manifest.opening.params)) else {
             return;
         };
         let properties: Vec<&str> = (info.start)(&values, *manifest.opening.seed.get_ref())
@@ -75,9 +76,9 @@ impl Rules<'_, '_> {
             }
             before = at;
         }
-        self.settings(&run.params, info);
+        self.settings(&run.params, run, info);
         for pane in &run.panes {
-            self.settings(&pane.set, info);
+            self.settings(&pane.set, run, info);
         }
     }
 
@@ -104,11 +105,16 @@ impl Rules<'_, '_> {
         None
     }
 
-    fn settings(&mut self, settings: &Settings, info: &'static SystemInfo) {
+    fn settings(&mut self, settings: &Settings, run: &RunEntry, info: &'static SystemInfo) {
+        // Which settings there are depends on the design: the one beside them, or their run's.
+        let mut design = [plain(&run.params), plain(settings)].concat();
+        design.retain(|(name, _)| name == DESIGN);
+        let base = info
+            .values(&design)
+            .unwrap_or_else(|_| info.default_values());
         for (name, value) in settings {
-            let one = [(name.get_ref(), &value.get_ref().0)];
-            if let Err(error) = Values::parse(info.params, &one) {
-                let known = info.params.iter().any(|spec| spec.name == name.get_ref());
+            if let Err(error) = base.clone().set(name.get_ref(), &value.get_ref().0) {
+                let known = base.get(name.get_ref()).is_some();
                 let span = if known { value.span() } else { name.span() };
                 self.diagnostics.add(self.source, span, error.to_string());
             }

@@ -1,0 +1,90 @@
+//! `--design`: the design that the studio runs.
+
+use std::path::{Path, PathBuf};
+
+use faultline_course::nearest::did_you_mean;
+use faultline_course::{Panes, Run};
+use faultline_design::limits::FILE_BYTES_MAX;
+use faultline_design::{Design, EXAMPLES, example};
+use faultline_systems::design::DESIGN;
+use faultline_systems::text::listed;
+use faultline_systems::{SystemInfo, find};
+
+use crate::failure::Failure;
+use crate::input;
+
+type Params = Vec<(String, String)>;
+
+// A doc comment would end up in --help.
+#[derive(clap::Args)]
+pub struct DesignFile {
+    /// For the system `studio`: a design's file, or an example's name. Each of its settings is a
+    /// parameter, such as A.replicas.
+    #[arg(long, value_name = "FILE")]
+    design: Option<PathBuf>,
+}
+
+impl DesignFile {
+    /// Gives a run the design, and then the parameters of `--set`.
+    pub fn apply(&self, run: &mut Run, set: &[(String, String)]) -> Result<(), Failure> {
+        let design = self.params(&run.system)?;
+        if !design.is_empty() && set.iter().any(|(name, _)| name == DESIGN) {
+            return Err(Failure::refused(
+                "a design is given to both --design and --set; remove one of them",
+            ));
+        }
+        run.set(Panes::All, &design);
+        run.set(Panes::All, set);
+        Ok(())
+    }
+
+    /// The parameter that carries the design, if one is given.
+    pub fn params(&self, system: &str) -> Result<Params, Failure> {
+        let Some(path) = &self.design else {
+            return Ok(Params::new());
+        };
+        if !find(system).is_some_and(SystemInfo::takes_design) {
+            return Err(Failure::refused(
+                "--design needs the system studio, as in `faultline run studio --design shop.toml`",
+            ));
+        }
+        Ok(vec![(DESIGN.to_owned(), read(path)?)])
+    }
+}
+
+/// A file's design in normal form, or else an example's name.
+fn read(path: &Path) -> Result<String, Failure> {
+    let name = path.to_string_lossy();
+    if !path.is_file() && example(&name).is_some() {
+        return Ok(name.into_owned());
+    }
+    if path.try_exists().is_ok_and(|exists| !exists) && name != input::STDIN {
+        let examples = || EXAMPLES.iter().map(|example| example.name);
+        return Err(Failure::Refused(format!(
+            "--design: there is no file or example {name:?}; the examples are {}{}",
+            listed(examples(), "and"),
+            did_you_mean(name.trim_end_matches(".toml"), examples())
+        )));
+    }
+    let text = input::text(path, "a design", FILE_BYTES_MAX)
+        .map_err(|why| Failure::Refused(format!("--design: cannot read {name}: {why}")))?;
+    let design = Design::parse(&text).map_err(|error| {
+        let line = error.line.map(|line| format!(":{line}"));
+        Failure::Refused(format!(
+            "{name}{}: {}",
+            line.unwrap_or_default(),
+            error.message
+        ))
+    })?;
+    Ok(design.to_toml())
+}
+
+/// Refuses a design that stands where its system should, as in `faultline run shop.toml`.
+pub fn refuse_as_system(name: &str) -> Result<(), Failure> {
+    match name.ends_with(".toml") && !name.ends_with("lesson.toml") {
+        true => Err(Failure::Refused(format!(
+            "{name} is not a system; if it is a design, use `studio --design {name}`"
+        ))),
+        false => Ok(()),
+    }
+}

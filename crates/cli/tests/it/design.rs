@@ -1,0 +1,192 @@
+//! `--design`: a design from the studio is run, swept and checked like any system.
+
+use serde_json::json;
+
+use crate::scratch::{Scratch, call};
+
+const SHOP: &str = r#"format = 6
+title = "=1+1 <script>"
+
+[[part]]
+name = "Users"
+kind = "clients"
+writes = 60
+
+[[part]]
+name = "=Shop, <b>"
+kind = "service"
+
+[[part]]
+name = "A"
+kind = "database"
+replicate_every = "700ms"
+
+[[connection]]
+from = "Users"
+to = "=Shop, <b>"
+
+[[connection]]
+from = "=Shop, <b>"
+to = "A"
+"#;
+
+fn folder(name: &str) -> Scratch {
+    let folder = Scratch::new(name);
+    folder.write("shop.toml", SHOP);
+    folder
+}
+
+#[test]
+fn a_crash_loses_writes_unless_a_setting_makes_replication_synchronous() {
+    let folder = folder("design-run");
+    let run = |more: &str| {
+        let line = format!("run studio --design shop.toml --until 10s {more} --at 2s");
+        let args: Vec<_> = line.split(' ').chain(["crash A1"]).collect();
+        call(&folder.0, &args, b"")
+    };
+    let lossy = run("--format json").json();
+    assert!(
+        lossy["metrics"]["lost_writes"].as_u64() > Some(0),
+        "{lossy}"
+    );
+    assert_eq!(lossy["params"]["design"], "custom");
+    assert_eq!(lossy["params"]["Users.writes"], 60);
+    let safe = run("--format json --set A.replication=sync").json();
+    assert_eq!(safe["metrics"]["lost_writes"], 0);
+
+    let link = run("--link").out;
+    folder.write("run.json", run("--format run").out);
+    folder.write("shop.toml", "");
+    for saved in [link.trim(), "run.json"] {
+        assert_eq!(
+            folder.call(&format!("replay {saved} --format json")).json(),
+            lossy
+        );
+    }
+    assert_eq!(
+        folder
+            .call("run run.json --set A.replication=sync --format json")
+            .json(),
+        safe
+    );
+}
+
+#[test]
+fn a_design_comes_from_a_file_an_example_or_standard_input() {
+    let folder = folder("design-sources");
+    let run = |design: &str, input: &[u8]| {
+        let line = format!("run studio --design {design} --until 1s --format json");
+        call(&folder.0, &Vec::from_iter(line.split(' ')), input).json()
+    };
+    let from_windows = format!("\u{feff}{}", SHOP.replace('\n', "\r\n"));
+    let utf_16 = Vec::from_iter(from_windows.encode_utf16().flat_map(u16::to_le_bytes));
+    assert_eq!(run("-", &utf_16), run("shop.toml", b""));
+    assert_eq!(run("shop", b"")["params"]["design"], "shop");
+}
+
+#[test]
+fn the_list_has_the_designs_own_values() {
+    let list = folder("design-list")
+        .call("list studio --design shop.toml --format json")
+        .json();
+    let params = list["systems"][0]["params"].as_array().unwrap();
+    let writes = params.iter().find(|param| param["name"] == "Users.writes");
+    assert_eq!(writes.unwrap()["default"], 60);
+}
+
+#[test]
+fn a_point_of_a_sweep_is_the_run_with_that_setting() {
+    let folder = folder("design-sweep");
+    let shared = "studio --design shop.toml --set Users.rate=50 --until 2s --format json";
+    let sweep = folder
+        .call(&format!(
+            "sweep {shared} --vary A.workers=1,2 --metric latency_ms_mean"
+        ))
+        .json();
+    let run = folder
+        .call(&format!("run {shared} --set A.workers=1"))
+        .json();
+    let mean = |point: usize| sweep["lines"][0]["points"][point]["mean"].as_f64();
+    assert_eq!(mean(0), run["metrics"]["latency_ms_mean"].as_f64());
+    assert!(mean(1) < mean(0));
+}
+
+#[test]
+fn the_search_needs_one_crash_to_lose_a_write_and_its_link_replays() {
+    let folder = folder("design-check");
+    let check = "check studio --design shop.toml --property no_lost_writes --runs 16 --budget 30m --format json";
+    let report = folder.call(check).json();
+    assert_eq!(
+        report["schedule"],
+        json!([{ "at": "2s", "command": "crash A1" }])
+    );
+    let link = report["link"].as_str().unwrap();
+    let again = folder.call(&format!("replay {link} --format json")).json();
+    assert_eq!(again["properties"]["no_lost_writes"], "violated");
+    let safe = folder.call(&format!("{check} --set A.replication=sync"));
+    assert_eq!(safe.json()["found"], 0);
+}
+
+#[test]
+fn names_stay_text() {
+    let folder = folder("design-names");
+    let sweep = "sweep studio --vary ShopB.workers=1,2 --vary ShopB.queue=1,9 --metric shed";
+    for command in ["run studio", sweep] {
+        let [svg, csv] = ["svg", "csv"].map(|format| {
+            folder
+                .call(&format!(
+                    "{command} --design shop.toml --until 2s --format {format}"
+                ))
+                .out
+        });
+        assert!(
+            svg.contains("<svg") && !svg.contains("<b>") && !svg.contains("<script"),
+            "{svg}"
+        );
+        assert!(csv.contains("ShopB") && !csv.contains('='), "{csv}");
+    }
+}
+
+#[test]
+fn a_mistake_gets_one_line_of_help() {
+    let folder = folder("design-mistakes");
+    folder.write("typo.toml", SHOP.replace("writes", "wrytes"));
+    folder.write("long.toml", "#".repeat(70_000));
+    for (line, help) in [
+        ("run studio --design typo.toml", "typo.toml:7: Users"),
+        ("check studio --design long.toml", "the limit for a design"),
+        ("run studio --design startr", "did you mean \"starter\"?"),
+        ("run raft --design shop.toml", "needs the system studio"),
+        ("list --design shop.toml", "needs the system studio"),
+        ("run shop.toml", "studio --design shop.toml"),
+        ("run studio --design shop --set design=starter", "both"),
+        (
+            "run studio --design shop.toml --set User.rate=2",
+            "did you mean \"Users.rate\"?",
+        ),
+        (
+            "run studio --set A.replicas=99",
+            "A.replicas: '99' is not allowed",
+        ),
+        (
+            "run studio --set Customers.rate=max --set Customers.traffic=spike",
+            "the limit is",
+        ),
+        (
+            "sweep studio --vary A.replica=1,2 --metric shed",
+            "did you mean \"A.replicas\"?",
+        ),
+        (
+            "sweep studio --vary Customers.payments=0,100 --metric shed",
+            "100%",
+        ),
+    ] {
+        let reply = folder.call(line);
+        assert_eq!(
+            (reply.code, reply.err.lines().count()),
+            (2, 1),
+            "{line}: {reply:?}"
+        );
+        assert!(reply.err.contains(help), "{line}: {reply:?}");
+    }
+}

@@ -50,6 +50,7 @@ mod browser {
     mod start;
     mod stored;
     mod story;
+    mod studio;
     mod suites;
     mod support;
     mod sweeps;

@@ -41,6 +41,10 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
                 page.until(has_run).await?;
             }
             let mut files: Vec<String> = serde_json::from_value(page.run(LOADED).await?)?;
+            ensure!(
+                !files.iter().any(|file| file.contains("studio")),
+                "{address:?} loads part of the studio: {files:?}"
+            );
             files.push("index.html".to_owned());
             let sizes = files.iter().map(|file| gzip_bytes(&dist.join(file)));
             let (bytes, count) = (sizes.sum::<Result<usize>>()?, files.len());

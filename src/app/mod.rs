@@ -191,11 +191,6 @@ impl Component for App {
             let print = link.callback(Msg::Print);
             listeners.push(EventListener::new(&window, name, move |_| {
                 print.emit(begins);
-                // After a slow render Yew defers later messages, and printing does not wait. So the
-                // lesson has to hear of it before this listener returns.
-                if begins {
-                    dom::announce("printing");
-                }
             }));
         }
         listeners.extend(drop_file(link.callback(Msg::Notice)));

@@ -40,7 +40,6 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use faultline_page::opening::Opening;
-use faultline_page::state::Placement;
 use faultline_page::{Control, Environment, LessonState, Message};
 use faultline_reader::walkthrough::Screens;
 use faultline_run::{RunError, SavedRun};
@@ -104,6 +103,7 @@ pub struct LessonPage {
     way_back: Html,
     /// What is being printed.
     paper: Option<Html>,
+    print_listener: Option<EventListener>,
     /// What is to have the focus once it is on the page.
     pending_focus: Option<Control>,
     /// A phone has a goal's parts in another order.
@@ -118,7 +118,7 @@ pub struct LessonPage {
     timers: Timers,
     /// Shared with the listener for keys.
     key_mode: Rc<Cell<keys::Mode>>,
-    _listeners: [EventListener; 4],
+    _listeners: [EventListener; 3],
     _keys: [EventListener; 3],
 }
 
@@ -193,8 +193,8 @@ pub enum Msg {
     Print(Paper),
     /// Its pages are ready, or did not load.
     Pages(Option<Html>),
-    /// The browser begins to print, or has ended.
-    Printing(bool),
+    /// The browser has finished printing.
+    Printed,
 }
 
 impl From<Message> for Msg {
@@ -216,8 +216,7 @@ impl Component for LessonPage {
         };
         let listeners = [
             listen("fullscreenchange", || Message::FullScreenChanged.into()),
-            listen("printing", || Msg::Printing(true)),
-            listen("afterprint", || Msg::Printing(false)),
+            listen("afterprint", || Msg::Printed),
             speaker::listen(link.callback(|(window, press)| Msg::Speaker(window, press))),
         ];
         let mut page = Self {
@@ -227,6 +226,7 @@ impl Component for LessonPage {
             code_tools: None,
             way_back: crate::sweep::take_way_back(),
             paper: None,
+            print_listener: None,
             pending_focus: None,
             is_phone: phone::is_phone(),
             drawn_step: 0,
@@ -332,14 +332,7 @@ impl Component for LessonPage {
                 self.paper = pages;
                 paper::print_soon();
             }
-            Msg::Printing(true) if self.paper.is_some() => {}
-            Msg::Printing(true) => {
-                let state = self.lesson.as_ref().ok().map(|one| one.state.borrow());
-                self.paper = state
-                    .filter(|state| state.content().placement() != Placement::Guest)
-                    .map(|state| paper::worksheet(&state));
-            }
-            Msg::Printing(false) => self.paper = None,
+            Msg::Printed => self.paper = None,
         }
         true
     }
@@ -417,6 +410,7 @@ impl LessonPage {
             dom::set_title(&state.content().title());
         }
         let state = Rc::new(RefCell::new(state));
+        self.print_listener = Some(paper::listen(Rc::clone(&state)));
         let on_change = ctx.link().callback(|()| Message::Changed);
         let player = Player::new(state.clone(), site.theme, on_change);
         let lesson = OpenLesson { state, player };

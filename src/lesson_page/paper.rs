@@ -1,12 +1,16 @@
 //! What is printed in the place of the page: the hand-out, or its key.
 
+use std::cell::RefCell;
 use std::pin::Pin;
+use std::rc::Rc;
 
 use faultline_curriculum::{Course, Lesson};
 use faultline_page::LessonState;
+use faultline_page::state::Placement;
 use faultline_reader::handout;
 use faultline_run::SETTLE_EVENTS;
 use faultline_session::Session;
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -32,7 +36,7 @@ impl Paper {
     /// Makes its pages, or reports that they did not load.
     pub fn prepare(self, state: &LessonState, on_ready: Callback<Option<Html>>) {
         match self {
-            Self::Sheet => on_ready.emit(Some(worksheet(state))),
+            Self::Sheet => on_ready.emit(Some(pages(worksheet(state)))),
             Self::Key => {
                 let (lesson, extras) = (state.lesson(), state.content().extras());
                 let has_goals = !extras.goals.is_empty();
@@ -46,13 +50,30 @@ impl Paper {
     }
 }
 
-/// Its pages, at once: a browser that prints waits for nothing.
-pub fn worksheet(state: &LessonState) -> Html {
+/// Answers the browser's own Print with the worksheet. It goes straight into the document, because
+/// Yew defers its work after a slow render, and a browser that prints waits for nothing.
+pub fn listen(state: Rc<RefCell<LessonState>>) -> EventListener {
+    EventListener::new(&dom::window(), "beforeprint", move |_| {
+        let (state, document) = (state.borrow(), dom::document());
+        if state.content().placement() != Placement::Guest
+            && let Ok(None) = document.query_selector("#app > .paper")
+            && let Some(app) = document.get_element_by_id("app")
+            && let Ok(paper) = document.create_element("div")
+        {
+            paper.set_class_name("paper");
+            paper.set_inner_html(&worksheet(&state));
+            let _ = app.append_child(&paper);
+            EventListener::once(&dom::window(), "afterprint", move |_| paper.remove()).forget();
+        }
+    })
+}
+
+fn worksheet(state: &LessonState) -> String {
     let (lesson, extras) = (state.lesson(), state.content().extras());
     let opening = opening(lesson, state.session());
     let session = opening.as_ref().unwrap_or(state.session());
     let sheet = handout::worksheet_with_goals(lesson, session, &dom::base_address(), &extras.goals);
-    pages(sheet + &extras.questions)
+    sheet + &extras.questions
 }
 
 pub fn key(lesson: &'static Lesson, has_goals: bool, has_questions: bool) -> Key {

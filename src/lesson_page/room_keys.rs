@@ -11,7 +11,8 @@ use crate::workspace::keys::Press;
 const REMINDER_MS: u32 = 5_000;
 const KEYS: &str = "Page ↓ next · Page ↑ back · A vote · B blank · G messages · V charts · M metrics · \
     R speaker view · ? help · F exit";
-const VOTING: &str = "Press 1 to 4 to add a vote (Shift removes one), or type the totals.";
+const VOTING: &str =
+    "Press an option's number to add a vote (Shift removes one), or type the totals.";
 
 pub fn content(is_voting: bool, note: Option<&'static str>, on_press: Callback<Press>) -> Html {
     let words = note.or(is_voting.then_some(VOTING));

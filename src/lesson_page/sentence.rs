@@ -3,6 +3,7 @@
 use faultline_curriculum::Step;
 use faultline_curriculum::suite::Feedback;
 use faultline_page::Message;
+use faultline_page::intent::Intent;
 use faultline_page::narration::{AnswerFeedback, MainButton, Preface, Text};
 use yew::prelude::*;
 
@@ -88,7 +89,16 @@ impl PageView<'_> {
 
     /// Why what the reader wanted last was not done.
     pub(super) fn refusal(&self) -> Option<El> {
-        self.workspace.refused.clone().map(refused)
+        let why = self.workspace.refused.clone()?;
+        let details = self.state.offers_program_error().then(|| {
+            let show = self
+                .link
+                .callback(|_| Message::Intent(Intent::Show(Door::Code)));
+            button_of("btn", "Show the error")
+                .id("show-error")
+                .on_click(show)
+        });
+        Some(refused(why).child_some(details))
     }
 
     /// The outcome of the question before the step at an index.

@@ -5,6 +5,7 @@ use faultline_view::Topology;
 use yew::prelude::*;
 
 use super::screen::GoalView;
+use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::workspace::popover::{self, FIRST_ITEM};
 
@@ -107,11 +108,16 @@ impl GoalView<'_> {
             let buttons = el("span").children(self.active.offers_for(subject).into_iter().map(one));
             el("li").child(el("span").text(title)).child(buttons)
         };
+        let reveal = Callback::from(|_| dom::show_soon("#all-moves[open]"));
         // It is hidden rather than left out, so that it stays open from one stop to the next.
         el("details")
             .id("all-moves")
             .flag("hidden", subjects.is_empty())
-            .child(el("summary").text("List the possible moves"))
+            .child(
+                el("summary")
+                    .text("List the possible moves")
+                    .on_click(reveal),
+            )
             .child(el("ul").children(subjects.iter().map(row)))
     }
 }

@@ -197,7 +197,7 @@ fn column(name: &'static str) -> El {
 fn shown(cue: &Cue, on_press: &Callback<Press>) -> El {
     let hint = match &cue.vote {
         Some(tally) if tally.is_open => {
-            "Type each total, or press 1 to 4 to add a vote; with Shift, to remove one."
+            "Type each total, or press an option's number to add a vote; with Shift, to remove one."
         }
         _ if cue.is_ending => "Esc returns to the stage, and keeps the votes.",
         _ if cue.is_full_screen => "To draw, drag on the stage in the other window.",

@@ -46,6 +46,13 @@ impl CourseFile {
             .unwrap_or_default()
     }
 
+    /// Whether the file is among these, but cannot be read.
+    pub fn is_malformed(files: &Files) -> bool {
+        files
+            .get(COURSE_FILE)
+            .is_some_and(|text| toml::from_str::<Self>(text).is_err())
+    }
+
     pub fn tracks(&self) -> impl Iterator<Item = &Track> {
         self.tracks.iter().map(Spanned::get_ref)
     }

@@ -189,6 +189,10 @@ fn read<'a>(
     let former_tracks = selection.former_tracks();
     let slugs = selection.known();
     let mut glossary = Glossary::read(selection, diagnostics);
+    // Without its tracks and included lessons, sound lessons would be blamed for naming them.
+    if course_file::CourseFile::is_malformed(files) {
+        return (Course::default(), Vec::new(), glossary);
+    }
     let (mut drafts, mut protocols) = (Vec::new(), Vec::new());
     for folder in &folders {
         let manifest = manifest::read(&folder.toml, diagnostics);

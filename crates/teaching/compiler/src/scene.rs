@@ -4,7 +4,7 @@ use faultline_goals::Goal;
 use faultline_session::Session;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;
-use faultline_view::display::{DisplayList, Geometry, Rect, Size};
+use faultline_view::display::{DisplayList, Rect, Size};
 use faultline_view::mechanism::Focus;
 
 use crate::figures::Charted;
@@ -85,12 +85,5 @@ impl Scene<'_> {
 
 /// Every text of a picture, in painting order.
 pub(crate) fn texts(list: &DisplayList) -> Vec<String> {
-    let texts = list
-        .shapes()
-        .iter()
-        .filter_map(|shape| match &shape.geometry {
-            Geometry::Text(text) => Some(list.str(text.content).to_owned()),
-            _ => None,
-        });
-    texts.collect()
+    list.texts().into_iter().map(str::to_owned).collect()
 }

@@ -4,7 +4,7 @@ use faultline_sim::Time;
 use serde::{Deserialize, Serialize};
 
 use crate::board::{Line, Mark};
-use crate::expr::{Expr, Template};
+use crate::expr::{Expr, Function, Template};
 use crate::replay::{Replay, seek};
 use crate::scope::Scope;
 
@@ -111,6 +111,28 @@ impl Checklist {
         is_broken
             || is_complete && self.items.iter().any(Item::is_milestone)
             || self.ends.as_ref().is_some_and(|ends| scope.holds(ends))
+    }
+
+    /// How much a finished run has to spare on each limit that applies at its end, as a share of
+    /// the larger side, with the narrowest first.
+    pub(crate) fn margins(&self, scope: &Scope) -> Vec<f64> {
+        let items = self.items.iter().filter(|item| item.when == When::End);
+        let mut conditions: Vec<_> = items.map(|item| &item.condition).collect();
+        let mut margins = Vec::new();
+        while let Some(condition) = conditions.pop() {
+            match condition {
+                Expr::Call(Function::And, parts) => conditions.extend(parts),
+                Expr::Call(Function::Less | Function::AtMost, sides) => {
+                    let mut numbers = sides.iter().filter_map(|side| scope.value(side).number());
+                    if let (Some(low), Some(high)) = (numbers.next(), numbers.next()) {
+                        let margin = (high - low) / high.abs().max(low.abs()).max(f64::EPSILON);
+                        margins.insert(margins.partition_point(|other| *other < margin), margin);
+                    }
+                }
+                _ => {}
+            }
+        }
+        margins
     }
 
     /// The checklist at a moment before the run's end.

@@ -1,6 +1,6 @@
 //! *Tune it*: the learner chooses settings, which must meet the checklist in several runs.
 
-use std::cmp::Reverse;
+use std::cmp::{Ordering, Reverse};
 use std::rc::Rc;
 
 use faultline_curriculum::theory::prediction;
@@ -110,6 +110,8 @@ struct TrialResult {
     reason: String,
     plotted: Option<f64>,
     flaw: Option<String>,
+    /// See [`Checklist::margins`].
+    margins: Vec<f64>,
 }
 
 impl Tuning {
@@ -204,6 +206,7 @@ impl Tuning {
                 .as_ref()
                 .and_then(|plot| scope.value(&plot.value).number()),
             flaw: replay.memory.flaw(),
+            margins: self.terms.checklist.margins(&scope),
             outcome,
         })
     }
@@ -226,23 +229,32 @@ impl Tuning {
     }
 
     /// The trial to replay: one that failed if any did, or else the hardest. Where there is a
-    /// chart, its worst result decides.
+    /// chart, its worst result decides. Among equally severe trials, the narrowest margin does.
     fn replayed(&self, results: &[TrialResult]) -> usize {
         let failed = (0..results.len()).filter(|trial| !results[*trial].outcome.is_won());
         let mut hardest_first: Vec<_> = (0..results.len()).collect();
-        hardest_first.sort_by_key(|trial| Reverse(self.terms.trials[*trial].severity()));
+        let ease = |trial: usize| {
+            (
+                Reverse(self.terms.trials[trial].severity()),
+                &results[trial].margins,
+            )
+        };
+        hardest_first.sort_by(|a, b| ease(*a).partial_cmp(&ease(*b)).unwrap_or(Ordering::Equal));
         self.worst(results, failed)
             .or_else(|| self.worst(results, hardest_first.into_iter()))
             .unwrap_or(0)
     }
 
     /// Says which trial is being replayed.
-    fn caption(&self, trial: usize, is_won: bool) -> String {
-        let all = self.terms.trials.len();
+    fn caption(&self, results: &[TrialResult], trial: usize, is_won: bool) -> String {
+        let all = results.len();
+        let is_closest = results
+            .iter()
+            .any(|other| other.margins > results[trial].margins);
         match (is_won, self.terms.trials[trial].scenario.as_str()) {
             (false, "") => format!("Tested on {all} runs. This one failed."),
             (false, scenario) => format!("This run failed: {scenario}."),
-            (true, "") if self.terms.plot.is_some() => {
+            (true, "") if is_closest || self.terms.plot.is_some() => {
                 "This is the run that came closest to failing.".to_owned()
             }
             (true, "") => format!("Tested on {all} similar runs. This is the first."),
@@ -276,7 +288,7 @@ impl Tuning {
             heading,
             reason: shown.reason.clone(),
         });
-        board.caption = Some(self.caption(trial, failed == 0));
+        board.caption = Some(self.caption(results, trial, failed == 0));
         board.flaw = results.iter().find_map(|result| result.flaw.clone());
     }
 }

@@ -22,6 +22,17 @@ pub struct Journey<'a> {
     pub choice: String,
 }
 
+/// Lessons with a step that an earlier release had after the step that now closes them. Whoever
+/// stopped between the two has yet to see it.
+const MOVED_EARLIER: [(&str, &str); 1] = [("01-nodes", "after-all")];
+
+/// The first of these steps that is not done, and without which the lesson is not finished.
+fn outstanding(progress: &LessonProgress, slug: &str, steps: &[Step]) -> Option<usize> {
+    steps.iter().position(|step| {
+        (step.by_code || MOVED_EARLIER.contains(&(slug, &step.id))) && !progress.is_done(&step.id)
+    })
+}
+
 /// How many of a lesson's first `main` steps count as done, which is all once it is finished.
 ///
 /// Saved progress may be from before steps were added or moved, so gaps are allowed. The closing
@@ -30,7 +41,7 @@ pub(crate) fn main_steps_done(progress: &LessonProgress, lesson: &Lesson, main: 
     let steps = &lesson.steps[..main];
     let is_done = |step: &Step| progress.is_done(&step.id);
     let has_closed = steps.iter().rev().take(2).all(is_done)
-        && steps.iter().filter(|step| step.by_code).all(is_done);
+        && outstanding(progress, &lesson.slug, steps).is_none();
     match has_closed || lesson.steps.last().is_some_and(is_done) {
         true => main,
         false => steps.iter().filter(|step| is_done(step)).count(),
@@ -131,10 +142,13 @@ impl Journey<'_> {
         let furthest = before_end
             .iter()
             .rposition(|step| progress.is_done(&step.id));
+        let closing = lesson.steps.get(before_end.len());
+        let left_behind = outstanding(&progress, &lesson.slug, before_end)
+            .filter(|_| closing.is_some_and(|step| progress.is_done(&step.id)));
         let step = self.open_bookmark(lesson).or_else(|| {
             furthest
                 .filter(|_| !self.is_finished(lesson))
-                .map(|index| index + 1)
+                .map(|index| left_behind.unwrap_or(index + 1))
         });
         match step {
             None | Some(0) => Address::lesson(&lesson.slug).to_string(),

@@ -252,7 +252,7 @@ impl LessonState {
             Onward::Skip(_) => MainButton::SkipAhead,
             Onward::CloseVote | Onward::Continue => MainButton::Onward("Continue"),
             _ if is_last && self.content.is_story() => MainButton::StartAgain,
-            _ if is_last => MainButton::Onward(self.content.ending()),
+            _ if is_last => MainButton::Onward(self.ending_name()),
             _ if step.options.is_empty() => MainButton::Onward(&step.action.label),
             _ if walkthrough.is_voting(session) => MainButton::Onward("Show the answer"),
             _ if walkthrough.awaits_answer(session) => MainButton::Answers(&step.options),

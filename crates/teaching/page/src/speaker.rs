@@ -193,7 +193,7 @@ impl LessonState {
             (Onward::Skip(_), _) => Some(("Skip ahead", Press::Onward)),
             (Onward::CloseVote | Onward::Continue, _) => Some(("Continue", Press::Onward)),
             (_, None) if self.content.is_story() => Some(("Start again", Press::Again)),
-            (_, None) => Some((self.content.ending(), Press::Onward)),
+            (_, None) => Some((self.ending_name(), Press::Onward)),
             _ if step.options.is_empty() => Some((&*step.action.label, Press::Onward)),
             _ => Some(("Show the answer", Press::Onward)),
         };
@@ -221,7 +221,7 @@ impl LessonState {
         let ending = self
             .content
             .is_course_lesson()
-            .then(|| StepNotes::titled(self.content.ending()));
+            .then(|| StepNotes::titled(self.ending_name()));
         Cue {
             title: lesson.title.clone(),
             minutes: lesson.minutes,

@@ -206,6 +206,26 @@ impl Curves {
                 chart = chart.note((x, self.scaled(point.mean)), &words, self.tone(line));
             }
         }
+        // A fall means little without the value that it began from.
+        if let Some((line, mean)) = self.opening_peak().filter(|_| stop > 0) {
+            let at = (self.stops()[0].x, self.scaled(mean));
+            chart = chart.note(at, &self.figure(mean), self.tone(line));
+        }
         chart.cursor(x)
+    }
+
+    /// The line whose first result is higher than every other of the finished chart, with that result.
+    fn opening_peak(&self) -> Option<(usize, f64)> {
+        if self.pending().next().is_some() || self.has_categories() {
+            return None;
+        }
+        (0..self.plan.lines.len()).find_map(|line| {
+            let mean = self.point(line, 0)?.mean;
+            let others = self.places().filter(|place| *place != (line, 0));
+            let mut others = others.filter_map(|(line, stop)| self.point(line, stop));
+            others
+                .all(|other| other.mean < mean)
+                .then_some((line, mean))
+        })
     }
 }

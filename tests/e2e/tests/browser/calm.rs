@@ -138,3 +138,33 @@ async fn a_step_that_does_not_fit_is_noticed() -> Result<()> {
     })
     .await
 }
+
+/// A condition that holds once nothing covers or clips the middle of an element.
+fn is_in_sight(selector: &str) -> String {
+    format!(
+        "[document.querySelector({selector:?})].every((one) => {{
+            const box = one?.getBoundingClientRect();
+            return one?.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+        }})"
+    )
+}
+
+#[tokio::test]
+async fn a_goal_shows_its_checklist_and_its_moves_but_no_idle_button() -> Result<()> {
+    visit("calm-goal", newcomer(PHONES[0]), async |page| {
+        lesson::open(page, "#/17-agreement?step=three").await?;
+        page.until(&is_in_sight("#checklist li:last-child")).await?;
+        let wrapping = "return getComputedStyle(document.querySelector('#say mark')).whiteSpace;";
+        assert_eq!(page.run(wrapping).await?, "nowrap");
+        page.run("document.querySelector('#all-moves summary').click();")
+            .await?;
+        page.until(&is_in_sight("#all-moves button")).await?;
+
+        page.resize(1366, 680).await?;
+        open_step(page, "#/03-balancing?step=overloaded").await?;
+        page.until(&is_in_sight(".offer")).await?;
+        page.until(&format!("!{}", is_in_sight("#go"))).await?;
+        Ok(())
+    })
+    .await
+}

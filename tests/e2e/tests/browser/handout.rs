@@ -113,3 +113,17 @@ async fn the_key_is_printed_apart_and_on_request() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn the_worksheet_does_not_wait_for_the_page_to_be_drawn() -> Result<()> {
+    visit("print-at-once", Visit::default(), async |page| {
+        lesson::open(page, SHARDING).await?;
+        let script = "return ['beforeprint', 'afterprint'].map((name) => {
+            dispatchEvent(new Event(name));
+            return document.querySelectorAll('#app > .paper').length;
+        }).join();";
+        assert_eq!(page.run(script).await?, "1,0");
+        Ok(())
+    })
+    .await
+}

@@ -166,8 +166,10 @@ async fn a_room_votes_on_a_goals_decision() -> Result<()> {
         present(page, "#/03-balancing?step=overloaded", 1).await?;
         page.wait_for("#first-offer").await?;
         press(page, ['a']).await?;
-        page.until("document.querySelector('.reminder')?.textContent.includes('1 to 4')")
-            .await?;
+        page.until(
+            "document.querySelector('.reminder')?.textContent.includes('number to add a vote')",
+        )
+        .await?;
         assert_in_view(page, "#vote", 40).await?;
         press(page, ['1', '2', '2', Key::PageDown.into()]).await?;
         page.wait_for(".turn:not(:has(#vote)) #verdict.won").await?;

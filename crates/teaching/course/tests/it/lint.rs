@@ -808,3 +808,13 @@ fn the_description_of_lesson_folders_names_every_field() {
         }
     }
 }
+
+#[test]
+fn no_lesson_is_blamed_for_a_syntax_error_in_the_course_file() {
+    let mut files = tiny();
+    files.get_mut("course.toml").unwrap().push_str("[[tracks");
+    let faults = lint(&files, None);
+    let blamed: Vec<_> = faults.iter().map(|fault| &*fault.file).collect();
+    assert_eq!(blamed, ["course.toml"]);
+    assert!(compile(&files).is_err());
+}

@@ -400,3 +400,18 @@ fn the_caption_says_that_a_short_run_caps_a_duration() {
     };
     assert!(warns("spread_ms") && !warns("messages_sent"));
 }
+
+#[test]
+fn a_falling_curve_is_labelled_where_it_begins() {
+    let sweep = sweeps_of(&lessons(), course().lesson("05-sharding").unwrap()).remove(0);
+    let curves = Curves::compute(sweep.plan, None).unwrap();
+    for size in [Size::new(785.0, 390.0), Size::new(358.0, 340.0)] {
+        let mut list = DisplayList::new();
+        curves.chart(Some(curves.selected())).paint(size, &mut list);
+        let texts = list.texts();
+        assert!(
+            texts.contains(&"4.37") && texts.contains(&"1.28"),
+            "{texts:?}"
+        );
+    }
+}

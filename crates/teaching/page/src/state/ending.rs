@@ -120,6 +120,12 @@ impl Ending {
         }
     }
 
+    /// Whether the room has been through all the questions up to a limit.
+    pub fn is_past(&self, limit: Option<usize>) -> bool {
+        let loaded = (self.download == Download::Ready).then_some(self.questions.len());
+        limit.or(loaded).is_some_and(|count| self.index >= count)
+    }
+
     fn count(&self) -> usize {
         self.questions.len().min(self.limit.unwrap_or(usize::MAX))
     }

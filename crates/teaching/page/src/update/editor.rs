@@ -3,6 +3,8 @@
 use crate::door::Door;
 use crate::{Control, Effect, LessonState, Region};
 
+const PROGRAM_FAILED: &str = "The program could not finish its run.";
+
 impl LessonState {
     /// Whether the reader is here to write, so that the editor needs its full width.
     pub fn is_coding(&self) -> bool {
@@ -63,19 +65,30 @@ impl LessonState {
         is_in_use && !self.walkthrough.is_playing() || step + 1 == steps.len()
     }
 
-    /// An editor in which Run was pressed shows the error where it stands.
+    /// Whether the refusal is about a program, whose editor has the details.
+    pub fn offers_program_error(&self) -> bool {
+        self.status.refusal() == Some(PROGRAM_FAILED)
+    }
+
+    /// An editor in use shows the error where it stands. Any other is left for the reader to open.
     pub(super) fn show_program_error(&mut self) {
-        let is_open = self.lesson().shows_program() || self.is_coding();
-        match is_open && self.editor.has_run_at(self.session().step_index()) {
+        let has_run = self.editor.has_run_at(self.session().step_index());
+        let is_in_use = self.is_coding()
+            || self.panels.open() == Some(Door::Code)
+            || self.lesson().shows_program() && has_run;
+        match is_in_use {
             true => self.emit(Effect::Reveal(Region::Editor)),
-            false => self.show_code(),
+            false => self.status.refuse(PROGRAM_FAILED),
         }
     }
 
-    /// Brings the editor into view, for an error or for the line that sent a message.
+    /// Brings the editor into view at the reader's request.
     pub(super) fn show_code(&mut self) {
         let (lesson, step) = (self.lesson(), self.session().step_index());
         self.close_popover();
+        if self.offers_program_error() {
+            self.status.clear_refusal();
+        }
         if lesson.has_protocol {
             if !lesson.is_coding_step(step) {
                 self.editor.open_protocol();

@@ -14,14 +14,22 @@ impl LessonState {
         self.is_presenting() && self.panels.modal() == Some(Modal::Recap)
     }
 
+    /// The name of what follows a closing step. A room is not asked the same questions twice.
+    pub(crate) fn ending_name(&self) -> &'static str {
+        match self.is_presenting() && self.ending.is_past(self.question_limit()) {
+            true => "Recap",
+            false => self.content.ending(),
+        }
+    }
+
+    fn question_limit(&self) -> Option<usize> {
+        let main = self.content.extras().main_part?;
+        self.offers_deeper().then_some(main.questions)
+    }
+
     pub(super) fn load_ending_if_wanted(&mut self) {
         if self.shows_ending() {
-            let main = self
-                .content
-                .extras()
-                .main_part
-                .filter(|_| self.offers_deeper());
-            self.ending.set_limit(main.map(|part| part.questions));
+            self.ending.set_limit(self.question_limit());
         }
         let has_questions = !self.content.extras().questions.is_empty();
         if self.shows_ending() && has_questions && self.ending.request() {

@@ -1,9 +1,10 @@
 //! A lesson's main part, and the optional steps after its recap.
 
+use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
 use faultline_page::state::{Modal, Slide};
 
-use crate::support::{Tab, assert_says};
+use crate::support::{COURSE, FILES, ROADMAP, Tab, assert_says};
 
 const CLOSING: &str = "#/09-bully?step=same-silence";
 
@@ -56,4 +57,34 @@ fn a_remote_leads_through_both_parts_and_asks_each_question_after_its_own() {
         seen.join(", "),
         "Question 1 of 2, Question 2 of 2, Go deeper, steps, Question 3 of 3, Recap"
     );
+}
+
+#[test]
+fn the_last_button_promises_questions_only_if_the_room_has_some_left() {
+    for (slug, expected) in [("05-sharding", "Recap"), ("09-bully", "Check yourself")] {
+        let lesson = COURSE.lesson(slug).unwrap();
+        let closing = &lesson.steps[ROADMAP.main_steps(lesson) - 1].id;
+        let mut tab = Tab::present(&format!("#/{slug}?step={closing}"));
+        assert_eq!(tab.button(), "Check yourself");
+        tab.press("PageDown").rest().send(Press::End);
+        tab.send(Intent::Step(lesson.steps.len() - 1)).rest();
+        assert_eq!(tab.button(), expected);
+        assert_eq!(tab.state.cue(true).onward.unwrap().0, expected);
+    }
+}
+
+#[test]
+fn a_recap_says_which_points_come_from_the_optional_steps() {
+    // These two recaps have nothing that only their optional steps teach.
+    let unmarked = ["01-nodes", "19-canary"];
+    for lesson in &COURSE.lessons {
+        let slug = &*lesson.slug;
+        let is_marked = FILES[&format!("{slug}/lesson.md")].contains("**Going deeper:**");
+        let goes_deeper = ROADMAP.main_steps(lesson) < lesson.steps.len();
+        assert_eq!(
+            is_marked,
+            goes_deeper && !unmarked.contains(&slug),
+            "{slug}"
+        );
+    }
 }

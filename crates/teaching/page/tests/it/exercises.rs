@@ -2,11 +2,12 @@
 
 use faultline_course::Run;
 use faultline_course::suite::{Options, Testing};
+use faultline_page::door::Door;
 use faultline_page::intent::{Intent, Tested};
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::{Control, Effect};
 use faultline_storage::progress::Standing;
-use faultline_view::display::{DisplayList, Geometry, Size};
+use faultline_view::display::{DisplayList, Size};
 use faultline_view::mechanism;
 
 use crate::support::{EXERCISE, Tab, assert_says, pinned};
@@ -143,14 +144,20 @@ fn a_program_that_meets_a_steps_checks_does_not_take_the_step() {
 }
 
 #[test]
-fn an_error_opens_the_workspace_only_if_the_program_was_not_run_from_the_editor() {
+fn an_error_leaves_the_layout_alone_until_the_reader_asks_to_see_it() {
     let mut tab = Tab::open("#/13-hash?step=letter");
     tab.send(run("def hash(key: retrun"))
         .send(Intent::ProgramFailed);
     assert!(!tab.state.shows_workspace() && tab.state.is_about_program_text());
+    assert_eq!(tab.refusal(), "");
 
-    let mut linked = Tab::open("#/13-hash?step=letter");
-    assert!(linked.send(Intent::ProgramFailed).state.shows_workspace());
+    for address in ["#/13-hash?step=letter", "#/47-paxos"] {
+        let mut tab = Tab::open(address);
+        tab.send(Intent::ProgramFailed).rest();
+        assert!(!tab.state.shows_workspace() && tab.state.offers_program_error());
+        tab.send(Intent::Show(Door::Code));
+        assert!(tab.state.shows_workspace() && tab.refusal().is_empty());
+    }
 }
 
 #[test]
@@ -183,12 +190,5 @@ fn a_failed_broadcast_test_highlights_the_value_that_was_lost() {
         playback.focus(),
         &mut list,
     );
-    let texts = list
-        .shapes()
-        .iter()
-        .filter_map(|shape| match &shape.geometry {
-            Geometry::Text(text) => Some(list.str(text.content)),
-            _ => None,
-        });
-    assert_says(texts.collect::<String>(), &lost);
+    assert_says(list.texts().concat(), &lost);
 }

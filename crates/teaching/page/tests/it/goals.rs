@@ -227,3 +227,12 @@ fn a_solution_is_marked_as_shared_on_other_devices_only() {
     assert_says(other.verdict(), "shared in a link");
     assert_eq!(result(&other), None);
 }
+
+#[test]
+fn among_seeds_a_win_replays_the_run_with_the_least_to_spare() {
+    let mut tab = Tab::open("#/08-gossip?step=budget");
+    let first = tab.session().seed();
+    assert_says(tab.choose("anti_entropy=15s").finish_goal(), "Solved");
+    assert_says(tab.goal().caption(&tab.state), "closest to failing");
+    assert_ne!(tab.session().seed(), first);
+}

@@ -133,7 +133,16 @@ fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
             }
         }
     }
-    // It used to follow the step that now closes the lesson, so stopping just there looks like
-    // having jumped over it.
-    assert_eq!(forgiven, ["01-nodes after-all"]);
+    assert!(forgiven.is_empty(), "{forgiven:?}");
+}
+
+#[test]
+fn released_progress_continues_at_a_step_that_has_moved_earlier() {
+    let stored =
+        "01-nodes nodes call unknown silence late stored separate dead restarted forgot bob";
+    let progress = Progress::parse(stored).unwrap();
+    assert_eq!(
+        journey(&progress, "").resume(lesson("01-nodes")),
+        "#/01-nodes?step=after-all"
+    );
 }

@@ -9,6 +9,7 @@ mod goals;
 mod incidents;
 mod journey;
 mod panels;
+mod pictures;
 mod presenting;
 mod safeguards;
 mod steps;

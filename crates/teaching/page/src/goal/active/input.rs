@@ -193,7 +193,7 @@ impl ActiveGoal {
             MainAction::Elect(_) => "Play the top answer",
             MainAction::Choose if page.is_presenting() => return self.remote_button(page),
             MainAction::Choose if self.goal.kind() == Kind::Diagnose => "Choose a cause",
-            MainAction::Choose => "Next decision",
+            MainAction::Choose => "Choose an answer",
         };
         label.to_owned()
     }

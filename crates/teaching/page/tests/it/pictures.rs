@@ -1,0 +1,22 @@
+//! Labels that a picture could drop for lack of room, but that its step relies on.
+
+use faultline_page::playback::HasPlayback as _;
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::mechanism;
+
+use crate::support::Tab;
+
+#[test]
+fn a_phones_low_timeline_names_the_cut_and_both_payments() {
+    let tab = Tab::open("#/53-snapshots?step=channels");
+    let (playback, mut list) = (tab.state.playback(), DisplayList::new());
+    mechanism::paint(
+        &playback.view(0),
+        Size::new(358.0, 340.0),
+        playback.focus(),
+        &mut list,
+    );
+    for words in ["cut", "10", "20"] {
+        assert!(list.texts().contains(&words), "no {words}");
+    }
+}

@@ -31,6 +31,9 @@ pub struct Clients {
     /// The share of requests that are payments: writes that must happen only once.
     #[param("Payments", unit = "%", default = 0, range = 0..=100)]
     pub payments: u32,
+    /// The share of confirmed writes that the user reads again at once, in an extra request.
+    #[param("Writes read back", unit = "%", default = 0, range = 0..=100)]
+    pub read_back: u32,
     /// How many different keys the requests use. All groups share the same keys.
     #[param("Keys", default = 10_000, range = 1..=100_000, log)]
     pub keys: u32,
@@ -170,12 +173,15 @@ pub struct Database {
     #[param("Replicas", default = 1, range = 0..=5)]
     pub replicas: u32,
     /// Whether the primary confirms a write at once (asynchronous replication), or waits for a
-    /// replica (synchronous).
+    /// replica (synchronous). With four or five replicas, it waits for two.
     #[param("Confirm a write when", default = Replication::Async)]
     pub replication: Replication,
     /// Whether replicas serve reads. That relieves the primary, but a replica may be behind.
     #[param("Read from replicas", default = false)]
     pub replica_reads: bool,
+    /// Whether a read skips any replica or cached copy that lacks the user's own last write.
+    #[param("Read your own writes", default = false)]
+    pub read_your_writes: bool,
     /// How long a message takes between the primary and a replica, on average.
     #[param("Latency to replicas", default = "5ms", range = "100us"..="1s")]
     pub replica_latency: Span,

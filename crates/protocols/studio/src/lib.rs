@@ -1,2 +1,21 @@
 //! The system that runs a design from the studio.
 //! This crate is internal, and may change in any release.
+//!
+//! Each [`Machine`] is a process that behaves as its part does, and reports each [`event`]. From
+//! those, the meters measure the load and the audit checks the data; neither affects the run.
+
+mod audit;
+mod catalogue;
+pub mod event;
+mod machine;
+pub mod message;
+mod meters;
+mod parts;
+mod plan;
+pub mod status;
+mod system;
+mod table;
+
+pub use catalogue::{INFO, design_of};
+pub use machine::Machine;
+pub use system::Studio;

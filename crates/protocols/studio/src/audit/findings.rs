@@ -1,0 +1,95 @@
+//! What the audit has found: exact counts, and the evidence for a bounded number of cases.
+
+use std::collections::VecDeque;
+
+use faultline_sim::{NodeId, Span, Time};
+
+use crate::message::Request;
+use crate::status::{Anomaly, AnomalyKind};
+
+/// Of each kind, so many of the first cases are kept, and as many of the latest.
+const KEPT: usize = 50;
+
+#[derive(Clone, Default)]
+pub(crate) struct Findings {
+    pub lost: Cases,
+    pub duplicates: Cases,
+    pub stale: Cases,
+    pub ghosts: Cases,
+    /// Unlike the cases, these two go down again if a failover undoes the damage.
+    pub lost_by_part: Vec<u64>,
+    pub duplicate_writes: u64,
+    pub own_writes_missed: u64,
+    pub stale_age_max: Span,
+    pub stale_age_sum: Span,
+    pub confirmed_writes: u64,
+    pub failovers: u64,
+}
+
+/// The anomalies of one kind.
+#[derive(Clone, Default)]
+pub(crate) struct Cases {
+    pub count: u64,
+    first: Vec<Anomaly>,
+    latest: VecDeque<Anomaly>,
+}
+
+impl Cases {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Anomaly> {
+        self.first.iter().chain(&self.latest)
+    }
+}
+
+impl Findings {
+    pub(super) fn new(parts: usize) -> Self {
+        Self {
+            lost_by_part: vec![0; parts],
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn add(&mut self, at: Time, request: Request, machine: NodeId, kind: AnomalyKind) {
+        let cases = match kind {
+            AnomalyKind::Lost { .. } => &mut self.lost,
+            AnomalyKind::Duplicate { .. } => &mut self.duplicates,
+            AnomalyKind::Ghost { .. } => &mut self.ghosts,
+            AnomalyKind::Stale { age, own, .. } => {
+                self.own_writes_missed += u64::from(own);
+                self.stale_age_max = self.stale_age_max.max(age);
+                self.stale_age_sum += age;
+                &mut self.stale
+            }
+        };
+        let anomaly = Anomaly {
+            index: cases.count,
+            at,
+            request,
+            machine,
+            kind,
+        };
+        cases.count += 1;
+        if cases.first.len() < KEPT {
+            return cases.first.push(anomaly);
+        }
+        if cases.latest.len() == KEPT {
+            cases.latest.pop_front();
+        }
+        cases.latest.push_back(anomaly);
+    }
+
+    pub fn lost_writes(&self) -> u64 {
+        self.lost_by_part.iter().sum()
+    }
+
+    pub fn kinds(&self) -> [&Cases; 4] {
+        [&self.lost, &self.duplicates, &self.stale, &self.ghosts]
+    }
+
+    pub fn anomalies(&self) -> impl Iterator<Item = &Anomaly> {
+        self.kinds().into_iter().flat_map(Cases::iter)
+    }
+
+    pub(super) fn size_bytes(&self) -> usize {
+        self.anomalies().count() * size_of::<Anomaly>()
+    }
+}

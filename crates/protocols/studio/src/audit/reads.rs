@@ -1,0 +1,142 @@
+//! Whether a read returned what it should have.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use faultline_design::Kind;
+use faultline_sim::{NodeId, Time, World};
+
+use super::{Audit, Write};
+use crate::Machine;
+use crate::message::{Answer, Outcome, Request, RequestId};
+use crate::status::{AnomalyKind, StaleCause};
+use crate::table::Table;
+
+/// The confirmed writes to each key, in the order of their confirmation. Lost ones are left out, or
+/// a single loss would make every later read of its key stale.
+#[derive(Clone, Default)]
+pub(super) struct Confirmations {
+    by_key: Table<Rc<VecDeque<Confirmation>>>,
+    count: usize,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Confirmation {
+    at: Time,
+    id: RequestId,
+    user: (u16, u32),
+}
+
+impl Confirmation {
+    fn new(at: Time, request: Request) -> Self {
+        Self {
+            at,
+            id: request.id,
+            user: (request.group, request.user),
+        }
+    }
+}
+
+impl Confirmations {
+    fn of(&mut self, key: u32) -> &mut VecDeque<Confirmation> {
+        Rc::make_mut(self.by_key.get_or_insert_with(key, Rc::default))
+    }
+
+    pub fn add(&mut self, at: Time, request: Request) {
+        let (list, new) = (self.of(request.key), Confirmation::new(at, request));
+        list.insert(list.partition_point(|other| *other < new), new);
+        self.count += 1;
+    }
+
+    pub fn remove(&mut self, at: Time, request: Request) {
+        let list = self.of(request.key);
+        if let Ok(index) = list.binary_search(&Confirmation::new(at, request)) {
+            list.remove(index);
+            self.count -= 1;
+        }
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        self.by_key.size_bytes() + self.count * size_of::<Confirmation>()
+    }
+}
+
+impl Audit {
+    pub(super) fn check_read(&mut self, world: &World<Machine>, read: Request, answer: Answer) {
+        let (Outcome::Value(value), Some(_)) = (answer.outcome, &world.config().shards) else {
+            return;
+        };
+        let source = self.writes.get(value.write.0);
+        if let Some(write) = source.filter(|write| write.lost_by.is_some()) {
+            let kind = AnomalyKind::Ghost {
+                write: write.request,
+            };
+            return self.findings.add(world.now(), read, answer.by, kind);
+        }
+        let Some(list) = self.confirmations.by_key.get(read.key) else {
+            return;
+        };
+        let (began, confirmed) = source.map_or((Time::ZERO, None), |write| {
+            (write.request.began, write.confirmed)
+        });
+        // A write is newer if it was applied later, or began after the value's write had ended.
+        let newer = |confirmation: &Confirmation| {
+            let write = self
+                .writes
+                .get(confirmation.id.0)
+                .filter(|_| confirmation.id != value.write)?;
+            let is_newer =
+                write.stored > value.stored || confirmed.is_some_and(|at| at < write.request.began);
+            is_newer.then_some((confirmation.at, write))
+        };
+        let end = list.partition_point(|confirmation| confirmation.at <= read.began);
+        let start = list
+            .partition_point(|confirmation| confirmation.at < began)
+            .min(end);
+        let Some(first) = list.range(start..end).find_map(newer) else {
+            return;
+        };
+        let own = list
+            .range(start..end)
+            .filter(|confirmation| confirmation.user == (read.group, read.user))
+            .find_map(newer);
+        let (confirmed, missed) = own.unwrap_or(first);
+        let cause = match missed.stored <= value.stored {
+            true => StaleCause::Overwritten,
+            false => self.stale_cause(world, read, missed, answer.by),
+        };
+        let kind = AnomalyKind::Stale {
+            missed: missed.request,
+            confirmed,
+            age: read.began.since(first.0),
+            own: own.is_some(),
+            cause,
+        };
+        self.findings.add(world.now(), read, answer.by, kind);
+    }
+
+    fn stale_cause(
+        &self,
+        world: &World<Machine>,
+        read: Request,
+        missed: &Write,
+        by: NodeId,
+    ) -> StaleCause {
+        let plan = world.config();
+        if missed.stored > read.began {
+            StaleCause::Queued
+        } else if plan.kind_of(by) != Kind::Database {
+            StaleCause::Cache
+        } else if world.node(by).part.is_primary() && self.primary(plan.part_of(by)) != by {
+            StaleCause::OldPrimary
+        } else if plan.parts[plan.part_of(by)]
+            .database
+            .is_some_and(|database| database.replica_reads)
+        {
+            StaleCause::Replica
+        } else {
+            // The primary was right when it answered a fetch, which this read joined afterwards.
+            StaleCause::Cache
+        }
+    }
+}

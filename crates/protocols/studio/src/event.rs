@@ -1,0 +1,168 @@
+//! What machines report as they work: the lines of the world's log.
+//!
+//! The meters, the audit and whoever follows a request read these. No machine does.
+
+use std::fmt::{self, Display};
+
+use faultline_sim::{MessageId, NodeId, Span};
+
+use crate::message::{Answer, Request, RequestId, Value};
+
+/// Something that the reporting machine has just done.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[allow(missing_docs, reason = "each variant describes its fields")]
+pub enum Event {
+    /// A client makes a request.
+    Began { request: Request },
+    /// The client has its final answer.
+    Finished { request: Request, answer: Answer },
+    /// It sends an attempt along one of the design's connections. `retry` is 0 for the first
+    /// attempt, and for one that follows a redirect. `origin` is the attempt that it is serving.
+    Called {
+        id: RequestId,
+        call: u64,
+        connection: u16,
+        to: NodeId,
+        retry: u32,
+        origin: Option<(NodeId, u64)>,
+        message: MessageId,
+    },
+    /// That attempt is answered, or times out. A reply that comes later is ignored.
+    Returned {
+        id: RequestId,
+        call: u64,
+        connection: u16,
+        answer: Answer,
+    },
+    /// It receives the attempt that `from` numbered `call`.
+    Received {
+        id: RequestId,
+        from: NodeId,
+        call: u64,
+    },
+    /// A worker finishes that attempt, which `waited` in the queue before it was `worked` on.
+    Served {
+        id: RequestId,
+        from: NodeId,
+        call: u64,
+        waited: Span,
+        worked: Span,
+    },
+    /// It replies to that attempt.
+    Replied {
+        id: RequestId,
+        to: NodeId,
+        call: u64,
+        answer: Answer,
+        message: MessageId,
+    },
+    /// A primary applies a write, at this position of its log, counted from 1.
+    Stored { id: RequestId, position: u32 },
+    /// A primary recognises an idempotency key, and does not apply the write again.
+    Deduplicated { id: RequestId },
+    /// A primary sends a replica the `count` entries of its log that follow the first `after`.
+    Shipped {
+        message: MessageId,
+        to: NodeId,
+        after: u32,
+        count: u32,
+    },
+    /// A replica copies a write.
+    Copied { id: RequestId },
+    /// A cache stores the value that a request has read.
+    Filled {
+        id: RequestId,
+        key: u32,
+        value: Value,
+    },
+    /// A cache forgets a key because of a write.
+    Invalidated { id: RequestId, key: u32 },
+    /// A queue puts a write on its disk.
+    Enqueued { request: Request },
+    /// A queue removes a write that a consumer has acknowledged.
+    Dequeued { id: RequestId },
+    /// A shard takes over so many keys from another.
+    Adopted { keys: u32 },
+    /// Something rare, which is worth telling.
+    Notice(Notice),
+}
+
+/// A change in a machine's role, or in what it believes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Notice {
+    /// It becomes the primary of this epoch.
+    Promoted(u32),
+    /// It learns of a later epoch, and becomes a replica.
+    Demoted,
+    /// It discards so many writes that the new primary does not have.
+    Discarded(u32),
+    /// A balancer stops using a machine.
+    Unhealthy(NodeId),
+    /// A balancer uses it again.
+    Recovered(NodeId),
+    /// A breaker opens.
+    Opened,
+    /// A breaker closes.
+    Closed,
+    /// A shard or a cache node joins.
+    Joined,
+    /// A shard has received all of its keys.
+    Rebalanced,
+}
+
+impl Event {
+    /// The request that it is about, if any.
+    pub fn request(&self) -> Option<RequestId> {
+        match *self {
+            Self::Began { request }
+            | Self::Finished { request, .. }
+            | Self::Enqueued { request } => Some(request.id),
+            Self::Called { id, .. }
+            | Self::Returned { id, .. }
+            | Self::Received { id, .. }
+            | Self::Served { id, .. }
+            | Self::Replied { id, .. }
+            | Self::Stored { id, .. }
+            | Self::Deduplicated { id }
+            | Self::Copied { id }
+            | Self::Filled { id, .. }
+            | Self::Invalidated { id, .. }
+            | Self::Dequeued { id } => Some(id),
+            Self::Shipped { .. } | Self::Adopted { .. } | Self::Notice(_) => None,
+        }
+    }
+}
+
+impl Notice {
+    /// What follows the machine's name in a sentence, given the names of other machines.
+    pub fn predicate(self, name: impl Fn(NodeId) -> String) -> String {
+        match self {
+            Self::Promoted(_) => "becomes the primary".into(),
+            Self::Demoted => "learns that it has been replaced, and becomes a replica".into(),
+            Self::Discarded(1) => "discards a write that the new primary does not have".into(),
+            Self::Discarded(count) => {
+                format!("discards {count} writes that the new primary does not have")
+            }
+            Self::Unhealthy(node) => format!(
+                "stops using {}, which has failed its health checks",
+                name(node)
+            ),
+            Self::Recovered(node) => format!("starts using {} again", name(node)),
+            Self::Opened => "opens, and refuses calls".into(),
+            Self::Closed => "closes, and lets calls through again".into(),
+            Self::Joined => "joins, and starts to take its share of the keys".into(),
+            Self::Rebalanced => "has received all of its keys".into(),
+        }
+    }
+}
+
+/// Only notices reach the trace, so the other events need no words of their own.
+impl Display for Event {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (self, self.request()) {
+            (Self::Notice(notice), _) => f.write_str(&notice.predicate(|_| "a machine".into())),
+            (_, Some(id)) => write!(f, "handles request {id}"),
+            (_, None) => f.write_str("copies data"),
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! A machine of any kind, as a process on the simulated network.
+//!
+//! What all kinds share is here: calls with their timeouts and retries, and workers. What tells
+//! them apart is a [`Behaviour`].
+
+mod calls;
+mod context;
+mod primaries;
+mod workers;
+
+use std::convert::Infallible;
+use std::rc::Rc;
+
+use faultline_derive::Payload;
+use faultline_sim::{Fingerprint, NodeId, Outbox, Process};
+
+use crate::event::Event;
+use crate::message::{Answer, Failure, Message, Outcome};
+use crate::parts::{Backlog, Behaviour, Part, Store};
+use crate::plan::Plan;
+use calls::Lane;
+pub(crate) use calls::{Call, Memo, Task};
+pub(crate) use context::Context;
+pub(crate) use workers::Workers;
+
+/// One machine of a design.
+#[derive(Clone)]
+pub struct Machine {
+    plan: Rc<Plan>,
+    /// One for each connection that leaves its part.
+    lanes: Vec<Lane>,
+    pub(crate) part: Part,
+}
+
+/// What survives a crash.
+#[derive(Clone, Default)]
+pub struct Disk {
+    pub(crate) store: Store,
+    pub(crate) backlog: Backlog,
+}
+
+/// What a machine waits for.
+#[derive(Clone, Payload)]
+#[payload(fold = fold, skip(lane, call))]
+pub enum Timer {
+    /// The oldest call on a connection may have timed out.
+    Timeout {
+        lane: usize,
+    },
+    /// A call has waited out its backoff, or its turn.
+    Send {
+        call: Box<Call>,
+    },
+    WorkDone,
+    NextRequest,
+    Think {
+        user: u32,
+    },
+    HealthCheck,
+    Heartbeat,
+    Replicate,
+    Join,
+    MoveKeys,
+}
+
+/// The trace already folds whose timer it is and when it is due, and then all that it causes.
+fn fold(_: &Timer, _: &mut Fingerprint) {}
+
+impl Machine {
+    fn split<'a, 'b>(
+        &'a mut self,
+        out: &'a mut Outbox<'b, Self>,
+    ) -> (&'a mut dyn Behaviour, Context<'a, 'b>) {
+        let context = Context {
+            out,
+            plan: &self.plan,
+            lanes: &mut self.lanes,
+        };
+        (self.part.behaviour_mut(), context)
+    }
+
+    /// How many of its calls have no answer yet.
+    pub(crate) fn open_calls(&self) -> usize {
+        self.lanes.iter().map(Lane::open_calls).sum()
+    }
+}
+
+fn end_attempt(part: &mut dyn Behaviour, call: Call, mut answer: Answer, cx: &mut Context) {
+    let (id, connection) = (call.task.request.id, call.connection as u16);
+    cx.report(Event::Returned {
+        id,
+        call: call.number,
+        connection,
+        answer,
+    });
+    part.on_attempt_ended(&call, cx);
+    if let Some(failure) = answer.outcome.failure() {
+        if cx.redirect(call, failure) || cx.retry(call) {
+            return;
+        }
+        if failure.is_redirect() {
+            answer.outcome = Outcome::Failed(Failure::Unavailable);
+        }
+    }
+    part.on_answer(call, answer, cx);
+}
+
+impl Process for Machine {
+    type Config = Rc<Plan>;
+    type Message = Message;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Command = Infallible;
+    type Line = Event;
+
+    fn boot(plan: &Rc<Plan>, id: NodeId) -> Self {
+        let outgoing = plan.design.outgoing(plan.part_of(id));
+        Self {
+            plan: Rc::clone(plan),
+            lanes: outgoing
+                .map(|connection| Lane::new(plan, connection))
+                .collect(),
+            part: Part::new(plan, id),
+        }
+    }
+
+    fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
+        let (part, mut cx) = self.split(out);
+        if cx.out.life() > 0 {
+            cx.find_primaries();
+        }
+        part.on_start(&mut cx);
+        self.on_pace(out);
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
+        let (part, mut cx) = self.split(out);
+        match message {
+            Message::Call { call, request } => {
+                cx.report(Event::Received {
+                    id: request.id,
+                    from,
+                    call,
+                });
+                part.on_request(
+                    Task {
+                        request,
+                        from,
+                        call,
+                    },
+                    &mut cx,
+                );
+            }
+            Message::Reply { call, answer, .. } => {
+                if let Some(call) = cx.take_call(call) {
+                    end_attempt(part, call, answer, &mut cx);
+                }
+            }
+            Message::Probe => cx.send(from, Message::Healthy),
+            Message::Primary { epoch, alive } => cx.learn_primary(from, epoch, alive),
+            Message::Elect { epoch, .. } if cx.own().database.is_none() => cx.witness(from, epoch),
+            other => part.on_message(from, other, &mut cx),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<'_, Self>) {
+        let (part, mut cx) = self.split(out);
+        match timer {
+            Timer::Timeout { lane } => {
+                while let Some(call) = cx.take_expired(lane) {
+                    let outcome = Outcome::Failed(Failure::TimedOut);
+                    end_attempt(
+                        part,
+                        call,
+                        Answer {
+                            outcome,
+                            by: call.to,
+                        },
+                        &mut cx,
+                    );
+                }
+            }
+            Timer::Send { call } => part.dispatch(*call, &mut cx),
+            other => part.on_timer(other, &mut cx),
+        }
+    }
+
+    fn on_pace(&mut self, out: &mut Outbox<'_, Self>) {
+        if let Some(workers) = self.part.workers_mut() {
+            workers.change_pace(out);
+        }
+    }
+
+    fn size_bytes(&self) -> usize {
+        let lanes: usize = self.lanes.iter().map(Lane::size_bytes).sum();
+        let part = self.part.behaviour();
+        size_of::<Self>() + lanes + size_of_val(part) + part.size_bytes()
+    }
+
+    fn disk_size_bytes(disk: &Disk) -> usize {
+        size_of::<Disk>() + disk.store.size_bytes() + disk.backlog.size_bytes()
+    }
+}

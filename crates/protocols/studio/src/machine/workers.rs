@@ -1,0 +1,89 @@
+//! A machine's workers and the bounded queue in front of them.
+//!
+//! They never learn that a caller has given up, so abandoned work costs as much as any other.
+
+use faultline_runtime::traffic::{Demand, Discipline, Plan, Station};
+use faultline_sim::{Outbox, Stream, Time, TimerId};
+
+use super::{Context, Machine, Task, Timer};
+use crate::event::Event;
+use crate::message::Failure;
+
+#[derive(Clone)]
+pub(crate) struct Workers {
+    pub station: Station<Task>,
+    /// The timer for the next request to finish, and when that is in the machine's own time.
+    timer: Option<(TimerId, Time)>,
+    random: Option<Stream>,
+}
+
+impl Workers {
+    pub fn new(workers: u32, queue: u32) -> Self {
+        let plan = Plan {
+            discipline: Discipline::Fifo,
+            workers,
+            cores: workers,
+            limit: Some(workers + queue),
+        };
+        Self {
+            station: Station::new(plan),
+            timer: None,
+            random: None,
+        }
+    }
+
+    /// Takes a task, or sheds it if the queue is full.
+    pub fn admit(&mut self, task: Task, demand: Demand, cx: &mut Context) {
+        let work = demand.draw(self.random.get_or_insert_with(|| cx.stream(0)));
+        match self.station.arrive(cx.out.own_time(), work, task) {
+            Ok(()) => self.schedule(cx.out),
+            Err(task) => cx.refuse(task, Failure::Shed),
+        }
+    }
+
+    /// Handles [`Timer::WorkDone`], and returns the task that is finished.
+    pub fn finish(&mut self, cx: &mut Context) -> Option<Task> {
+        let now = cx.out.own_time();
+        let done = self.station.finish(now);
+        self.timer = None;
+        self.schedule(cx.out);
+        let job = done?.job;
+        let (
+            Task {
+                request,
+                from,
+                call,
+            },
+            spent,
+        ) = (job.about, now.since(job.arrived));
+        let worked = job.work.scaled(cx.out.slowness()).min(spent);
+        cx.report(Event::Served {
+            id: request.id,
+            from,
+            call,
+            waited: spent - worked,
+            worked,
+        });
+        Some(job.about)
+    }
+
+    pub(super) fn change_pace(&mut self, out: &mut Outbox<'_, Machine>) {
+        self.station.set_slowness(out.own_time(), out.slowness());
+        if let Some((timer, _)) = self.timer.take() {
+            out.cancel_timer(timer);
+        }
+        self.schedule(out);
+    }
+
+    fn schedule(&mut self, out: &mut Outbox<'_, Machine>) {
+        let Some(due) = self.station.next() else {
+            return;
+        };
+        let timer = match self.timer {
+            Some((_, set_for)) if set_for == due => return,
+            Some((timer, _)) if out.reset_timer(timer, out.until_own_time(due)) => timer,
+            _ => out.set_timer(Timer::WorkDone, out.until_own_time(due)),
+        };
+        self.timer = Some((timer, due));
+    }
+}

@@ -1,0 +1,285 @@
+//! The load on every machine and connection, measured from outside so that a crash loses none of it.
+
+mod counts;
+
+use std::borrow::Cow;
+use std::collections::VecDeque;
+
+use faultline_design::Kind;
+use faultline_runtime::SharedVec;
+use faultline_runtime::traffic::Latencies;
+use faultline_sim::{NodeId, Span, Time, World};
+
+use crate::Machine;
+use crate::audit::Findings;
+use crate::event::Event;
+use crate::message::{Failure, Outcome, RequestId};
+use crate::plan::Plan;
+use crate::status::{ConnectionStatus, Finished, KeyTraffic, Second};
+pub(crate) use counts::{Counts, MachineMeter};
+
+/// How many recent, slowest and failed requests are kept.
+const SAMPLES: usize = 16;
+const SECOND: Span = Span::from_secs(1);
+
+#[derive(Clone)]
+pub(crate) struct Meters {
+    pub machines: Vec<MachineMeter>,
+    current: Window,
+    /// The last whole second.
+    pub last: Window,
+    pub seconds: SharedVec<Second>,
+    /// The lost writes, duplicates and stale reads of those seconds.
+    anomalies: [u64; 3],
+    /// The latencies of the whole run, and of the current second.
+    pub latencies: Latencies,
+    current_latencies: Option<Latencies>,
+    /// By ordinal.
+    pub groups: Vec<Group>,
+    pub retries: u64,
+    pub timeouts: u64,
+    pub keys_moved: u64,
+    pub recent: VecDeque<Finished>,
+    pub failed: VecDeque<Finished>,
+    pub slowest: Vec<Finished>,
+}
+
+/// What is counted afresh each second.
+#[derive(Clone)]
+pub(crate) struct Window {
+    pub second: Second,
+    pub connections: Vec<ConnectionStatus>,
+    /// By part.
+    pub keys: Vec<KeyTraffic>,
+}
+
+/// A group of clients.
+#[derive(Clone)]
+pub(crate) struct Group {
+    pub latencies: Latencies,
+    pub last_request: RequestId,
+}
+
+fn keep_latest(samples: &mut VecDeque<Finished>, finished: Finished) {
+    samples.truncate(SAMPLES - 1);
+    samples.push_front(finished);
+}
+
+impl Meters {
+    pub fn new(plan: &Plan) -> Self {
+        let window = Window {
+            second: Second::default(),
+            connections: vec![ConnectionStatus::default(); plan.links.len()],
+            keys: vec![KeyTraffic::default(); plan.parts.len()],
+        };
+        let group = Group {
+            latencies: Latencies::new(SECOND),
+            last_request: RequestId(0),
+        };
+        Self {
+            machines: vec![MachineMeter::default(); plan.node_count() as usize],
+            current: window.clone(),
+            last: window,
+            seconds: SharedVec::default(),
+            anomalies: [0; 3],
+            latencies: Latencies::new(SECOND),
+            current_latencies: None,
+            groups: vec![group; plan.count(Kind::Clients)],
+            retries: 0,
+            timeouts: 0,
+            keys_moved: 0,
+            recent: VecDeque::new(),
+            failed: VecDeque::new(),
+            slowest: Vec::new(),
+        }
+    }
+
+    fn end_of_second(&self) -> Time {
+        Time((self.seconds.len() as u64 + 1) * SECOND.0)
+    }
+
+    /// The meters at a time that may be well after the last event.
+    pub fn at(&self, now: Time, findings: &Findings) -> Cow<'_, Self> {
+        let mut meters = Cow::Borrowed(self);
+        if now >= self.end_of_second() {
+            meters.to_mut().advance(now, findings);
+        }
+        meters
+    }
+
+    /// Closes the seconds that have ended.
+    #[inline]
+    pub fn advance(&mut self, now: Time, findings: &Findings) {
+        while now >= self.end_of_second() {
+            self.close_second(findings);
+        }
+    }
+
+    fn close_second(&mut self, findings: &Findings) {
+        let end = self.end_of_second();
+        self.machines
+            .iter_mut()
+            .for_each(|meter| meter.close_second(end));
+        let second = &mut self.current.second;
+        let percentiles = self
+            .current_latencies
+            .take()
+            .and_then(|latencies| latencies.percentiles())
+            .unwrap_or_default();
+        (second.p50, second.p99) = (percentiles.p50, percentiles.p99);
+        let found = [
+            findings.lost.count,
+            findings.duplicates.count,
+            findings.stale.count,
+        ];
+        [second.lost, second.duplicates, second.stale] =
+            std::array::from_fn(|kind| (found[kind] - self.anomalies[kind]) as u32);
+        self.anomalies = found;
+        self.seconds.push(*second);
+        std::mem::swap(&mut self.last, &mut self.current);
+        self.current.second = Second::default();
+        self.current.connections.fill(ConnectionStatus::default());
+        self.current.keys.fill(KeyTraffic::default());
+    }
+
+    pub fn observe(&mut self, world: &World<Machine>, node: NodeId, event: &Event) {
+        let (plan, meter) = (world.config(), &mut self.machines[node.index()]);
+        match *event {
+            Event::Began { request } => {
+                meter.current.requests += 1;
+                self.current.second.requests += 1;
+                self.groups[plan.parts[usize::from(request.group)].ordinal as usize].last_request =
+                    request.id;
+            }
+            Event::Finished { request, answer } => {
+                meter.current.count_answer(answer.outcome);
+                self.finish(
+                    plan,
+                    Finished {
+                        request,
+                        ended: world.now(),
+                        answer,
+                    },
+                );
+            }
+            Event::Called {
+                connection,
+                retry,
+                origin,
+                ..
+            } => {
+                let status = &mut self.current.connections[usize::from(connection)];
+                status.rate += 1.0;
+                if retry > 0 {
+                    status.retries += 1.0;
+                    self.current.second.retries += 1;
+                    self.retries += 1;
+                }
+                // A queue's delivery takes one of its slots.
+                if origin.is_none() {
+                    meter.sample(world, node);
+                }
+            }
+            Event::Returned {
+                connection, answer, ..
+            } => {
+                let status = &mut self.current.connections[usize::from(connection)];
+                match answer.outcome {
+                    Outcome::Failed(failure) if !failure.is_redirect() => {
+                        status.errors += 1.0;
+                        // A timeout further on comes back as an ordinary reply.
+                        if failure == Failure::TimedOut
+                            && plan.part_of(answer.by) == plan.links[usize::from(connection)].to
+                        {
+                            status.timeouts += 1.0;
+                            self.timeouts += 1;
+                        }
+                    }
+                    outcome if plan.target(connection.into()).kind == Kind::Cache => {
+                        meter.current.count_lookup(outcome)
+                    }
+                    _ => {}
+                }
+            }
+            Event::Received { .. } => {
+                meter.current.requests += 1;
+                meter.sample(world, node);
+            }
+            Event::Served { waited, .. } => {
+                meter.current.served += 1;
+                meter.current.waited_ns += waited.0;
+                meter.sample(world, node);
+            }
+            Event::Replied { answer, .. } => {
+                meter.current.count_answer(answer.outcome);
+                match answer.outcome {
+                    _ if answer.by != node => {}
+                    Outcome::Failed(Failure::Shed | Failure::Limited | Failure::BreakerOpen) => {
+                        meter.current.shed += 1
+                    }
+                    outcome if plan.kind_of(node) == Kind::Cache => {
+                        meter.current.count_lookup(outcome)
+                    }
+                    _ => {}
+                }
+            }
+            Event::Dequeued { .. } => meter.sample(world, node),
+            Event::Adopted { keys } => self.keys_moved += u64::from(keys),
+            _ => {}
+        }
+    }
+
+    fn finish(&mut self, plan: &Plan, finished: Finished) {
+        let Finished {
+            request,
+            ended,
+            answer,
+        } = finished;
+        let has_failed = answer.outcome.failure().is_some();
+        if let Some(shards) = &plan.shards {
+            let keys = &mut self.current.keys[shards.owner_at(ended, request.key)];
+            *match (request.is_read(), has_failed) {
+                (true, false) if plan.kind_of(answer.by) == Kind::Cache => &mut keys.cached_reads,
+                (true, false) => &mut keys.other_reads,
+                (true, true) => &mut keys.failed_reads,
+                (false, false) => &mut keys.writes,
+                (false, true) => &mut keys.failed_writes,
+            } += 1.0;
+        }
+        keep_latest(&mut self.recent, finished);
+        if has_failed {
+            self.current.second.failed += 1;
+            return keep_latest(&mut self.failed, finished);
+        }
+        self.current.second.succeeded += 1;
+        let group = &mut self.groups[plan.parts[usize::from(request.group)].ordinal as usize];
+        let current = self
+            .current_latencies
+            .get_or_insert_with(|| Latencies::new(SECOND));
+        for latencies in [&mut self.latencies, &mut group.latencies, current] {
+            // Their moving windows are not used, and take least room if time stands still.
+            latencies.record(Time::ZERO, finished.latency());
+        }
+        let rank = self
+            .slowest
+            .partition_point(|other| other.latency() >= finished.latency());
+        if rank < SAMPLES {
+            self.slowest.insert(rank, finished);
+            self.slowest.truncate(SAMPLES);
+        }
+    }
+
+    /// The counts of some machines together, over the whole run.
+    pub fn total(&self, nodes: impl Iterator<Item = NodeId>, now: Time) -> Counts {
+        nodes
+            .map(|node| self.machines[node.index()].total(now))
+            .sum()
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        size_of_val(&self.machines[..])
+            + 2 * (size_of_val(&self.last.connections[..]) + size_of_val(&self.last.keys[..]))
+            + (2 + self.groups.len()) * self.latencies.size_bytes()
+            + 3 * SAMPLES * size_of::<Finished>()
+    }
+}

@@ -1,0 +1,131 @@
+//! What is counted for one machine.
+
+use std::iter::Sum;
+use std::ops::Add;
+
+use faultline_sim::{NodeId, Span, Status, Time, World};
+
+use crate::Machine;
+use crate::message::Outcome;
+
+/// Counts over some time, for one machine or several.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Counts {
+    pub requests: u64,
+    pub succeeded: u64,
+    pub failed: u64,
+    pub shed: u64,
+    pub hits: u64,
+    pub misses: u64,
+    pub served: u64,
+    pub waited_ns: u64,
+    /// The time for which workers were busy, and for which they were there.
+    busy_ns: u64,
+    available_ns: u64,
+}
+
+fn share(part: u64, whole: u64) -> Option<f64> {
+    (whole > 0).then(|| part as f64 / whole as f64)
+}
+
+impl Counts {
+    pub(super) fn count_answer(&mut self, outcome: Outcome) {
+        match outcome.failure() {
+            Some(failure) => self.failed += u64::from(!failure.is_redirect()),
+            None => self.succeeded += 1,
+        }
+    }
+
+    pub(super) fn count_lookup(&mut self, outcome: Outcome) {
+        match outcome {
+            Outcome::Value(_) => self.hits += 1,
+            Outcome::Miss => self.misses += 1,
+            _ => {}
+        }
+    }
+
+    pub fn availability(&self) -> f64 {
+        share(self.succeeded, self.succeeded + self.failed).unwrap_or(1.0)
+    }
+
+    pub fn hit_rate(&self) -> Option<f64> {
+        share(self.hits, self.hits + self.misses)
+    }
+
+    pub fn utilisation(&self) -> f64 {
+        share(self.busy_ns, self.available_ns).unwrap_or(0.0)
+    }
+
+    pub fn mean_wait(&self) -> Span {
+        Span(self.waited_ns / self.served.max(1))
+    }
+}
+
+impl Add for Counts {
+    type Output = Self;
+
+    fn add(self, other: Self) -> Self {
+        Self {
+            requests: self.requests + other.requests,
+            succeeded: self.succeeded + other.succeeded,
+            failed: self.failed + other.failed,
+            shed: self.shed + other.shed,
+            hits: self.hits + other.hits,
+            misses: self.misses + other.misses,
+            served: self.served + other.served,
+            waited_ns: self.waited_ns + other.waited_ns,
+            busy_ns: self.busy_ns + other.busy_ns,
+            available_ns: self.available_ns + other.available_ns,
+        }
+    }
+}
+
+impl Sum for Counts {
+    fn sum<I: Iterator<Item = Self>>(counts: I) -> Self {
+        counts.fold(Self::default(), Add::add)
+    }
+}
+
+#[derive(Clone, Copy, Default)]
+pub(crate) struct MachineMeter {
+    /// The second that is under way, the last whole one, and all whole ones.
+    pub(super) current: Counts,
+    pub last: Counts,
+    past: Counts,
+    /// How many workers have been busy, of how many, since `sampled`.
+    occupancy: (u32, u32),
+    sampled: Time,
+    /// When it last crashed, paused, resumed or started.
+    pub since: Time,
+}
+
+impl MachineMeter {
+    /// Looks at how many workers are busy, whenever that may have changed.
+    pub fn sample(&mut self, world: &World<Machine>, node: NodeId) {
+        if let Some(occupancy) = world.node(node).part.occupancy() {
+            self.accumulate(world.now());
+            self.occupancy = if world.status(node) == Some(Status::Up) {
+                occupancy
+            } else {
+                (0, 0)
+            };
+        }
+    }
+
+    fn accumulate(&mut self, now: Time) {
+        let elapsed = now.since(std::mem::replace(&mut self.sampled, now)).0;
+        self.current.busy_ns += elapsed * u64::from(self.occupancy.0);
+        self.current.available_ns += elapsed * u64::from(self.occupancy.1);
+    }
+
+    pub(super) fn close_second(&mut self, end: Time) {
+        self.accumulate(end);
+        self.last = std::mem::take(&mut self.current);
+        self.past = self.past + self.last;
+    }
+
+    pub fn total(mut self, now: Time) -> Counts {
+        self.accumulate(now);
+        self.past + self.current
+    }
+}

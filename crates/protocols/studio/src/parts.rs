@@ -1,0 +1,130 @@
+//! How each kind of part behaves. A machine knows its configuration, its own state and disk, and
+//! what it is sent: nothing else.
+
+mod balancer;
+mod breaker;
+mod cache;
+mod clients;
+mod database;
+mod limiter;
+mod queue;
+mod router;
+mod service;
+
+use faultline_design::Kind;
+use faultline_runtime::NodeState;
+use faultline_sim::NodeId;
+
+use crate::machine::{Call, Context, Memo, Task, Timer, Workers};
+use crate::message::{Answer, Message};
+use crate::plan::Plan;
+pub(crate) use database::Store;
+pub(crate) use queue::Backlog;
+
+/// A kind of part. By default, it passes requests on and answers back.
+pub(crate) trait Behaviour {
+    fn on_start(&mut self, _cx: &mut Context) {}
+
+    fn on_request(&mut self, task: Task, cx: &mut Context) {
+        self.dispatch(cx.onward(task, Memo::None), cx);
+    }
+
+    /// Chooses a machine for an attempt, and sends it.
+    fn dispatch(&mut self, call: Call, cx: &mut Context) {
+        cx.call(call);
+    }
+
+    /// An attempt has been answered or has timed out, and may yet be retried.
+    fn on_attempt_ended(&mut self, _call: &Call, _cx: &mut Context) {}
+
+    /// A call has its final answer.
+    fn on_answer(&mut self, call: Call, answer: Answer, cx: &mut Context) {
+        cx.relay(call.task, answer);
+    }
+
+    /// Any message but a call or a reply.
+    fn on_message(&mut self, _from: NodeId, _message: Message, _cx: &mut Context) {}
+
+    fn on_timer(&mut self, _timer: Timer, _cx: &mut Context) {}
+
+    fn inspect(&self, _plan: &Plan, _into: &mut NodeState) {}
+
+    /// About how many bytes a clone holds on the heap.
+    fn size_bytes(&self) -> usize {
+        0
+    }
+}
+
+macro_rules! parts {
+    ($($module:ident::$kind:ident),*) => {
+        /// A machine's memory.
+        #[derive(Clone)]
+        pub(crate) enum Part {
+            $($kind(Box<$module::$kind>),)*
+        }
+
+        impl Part {
+            pub fn new(plan: &Plan, node: NodeId) -> Self {
+                let part = plan.part_of(node);
+                match plan.parts[part].kind {
+                    $(Kind::$kind => Self::$kind(Box::new($module::$kind::new(plan, part))),)*
+                }
+            }
+
+            pub fn behaviour(&self) -> &dyn Behaviour {
+                match self {
+                    $(Self::$kind(part) => &**part,)*
+                }
+            }
+
+            pub fn behaviour_mut(&mut self) -> &mut dyn Behaviour {
+                match self {
+                    $(Self::$kind(part) => &mut **part,)*
+                }
+            }
+        }
+    };
+}
+
+parts!(
+    balancer::Balancer,
+    breaker::Breaker,
+    cache::Cache,
+    clients::Clients,
+    database::Database,
+    limiter::Limiter,
+    queue::Queue,
+    router::Router,
+    service::Service
+);
+
+impl Part {
+    pub fn workers(&self) -> Option<&Workers> {
+        match self {
+            Self::Service(service) => Some(&service.workers),
+            Self::Database(database) => Some(&database.workers),
+            _ => None,
+        }
+    }
+
+    pub fn workers_mut(&mut self) -> Option<&mut Workers> {
+        match self {
+            Self::Service(service) => Some(&mut service.workers),
+            Self::Database(database) => Some(&mut database.workers),
+            _ => None,
+        }
+    }
+
+    /// How many of its workers or delivery slots are taken, and how many it has.
+    pub fn occupancy(&self) -> Option<(u32, u32)> {
+        if let Self::Queue(queue) = self {
+            return Some(queue.occupancy());
+        }
+        let station = &self.workers()?.station;
+        Some((station.busy(), station.plan().workers))
+    }
+
+    pub fn is_primary(&self) -> bool {
+        matches!(self, Self::Database(database) if database.is_primary())
+    }
+}

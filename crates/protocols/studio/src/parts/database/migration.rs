@@ -1,0 +1,142 @@
+//! Moving keys between shards while they serve.
+//!
+//! The new owner pulls one range of keys at a time. The old owner logs that it has released them,
+//! and only then sends their records, which include the idempotency keys. It keeps its copy, so any
+//! step can be repeated after a lost message or a failover.
+
+use faultline_sim::{NodeId, Span};
+
+use super::replication::{Deferred, Primary};
+use crate::event::{Event, Notice};
+use crate::machine::{Context, Timer};
+use crate::message::{Change, Handover, Message, Record};
+use crate::plan::Placement;
+
+/// A shard asks for its share of so many keys, so often.
+const RANGE: u32 = 500;
+const PULL_EVERY: Span = Span::from_millis(100);
+
+/// The shards, if any joins during the run.
+fn changing<'a>(cx: &Context<'a, '_>) -> Option<&'a Placement> {
+    cx.plan
+        .shards
+        .as_ref()
+        .filter(|shards| shards.last_stage() > 0)
+}
+
+pub(super) fn schedule(cx: &mut Context) {
+    if changing(cx).is_some() {
+        cx.out.set_timer(Timer::MoveKeys, PULL_EVERY);
+    }
+}
+
+/// The shard to ask instead, unless this one has the key.
+pub(super) fn other_owner(key: u32, cx: &Context) -> Option<u16> {
+    let (shards, store, me) = (changing(cx)?, cx.store(), cx.part());
+    let first = shards.owner(0, key);
+    let mut source = first;
+    for stage in (1..=shards.last_stage()).rev() {
+        let (from, to) = (shards.owner(stage - 1, key), shards.owner(stage, key));
+        if from == me && key < store.released(stage, to) {
+            return Some(to as u16);
+        }
+        if to == me && from != me {
+            if key < store.adopted(stage, from) {
+                return None;
+            }
+            source = from;
+        }
+    }
+    (first != me).then_some(source as u16)
+}
+
+/// The stages, up to the given one, and shards from which this shard has yet to receive keys.
+fn outstanding(shards: &Placement, last: u16, cx: &Context) -> Vec<(u16, usize)> {
+    let all = (1..=last).flat_map(|stage| {
+        shards
+            .sources(stage, cx.part())
+            .map(move |source| (stage, source))
+    });
+    all.filter(|&(stage, source)| cx.store().adopted(stage, source) < cx.plan.keys)
+        .collect()
+}
+
+fn moves(shards: &Placement, stage: u16, key: u32, from: usize, to: usize) -> bool {
+    shards.owner(stage, key) == to && shards.owner(stage - 1, key) == from
+}
+
+pub(super) fn pull(cx: &mut Context) {
+    let Some(shards) = changing(cx) else { return };
+    for (stage, source) in outstanding(shards, shards.stage_at(cx.out.clock()), cx) {
+        let first = cx.store().adopted(stage, source);
+        let handover = Handover {
+            stage,
+            shard: cx.part() as u16,
+            below: cx.plan.keys.min(first + RANGE),
+        };
+        // Only the primary answers, whichever that is.
+        for node in cx.plan.parts[source].nodes() {
+            cx.send(node, Message::Pull { handover, first });
+        }
+    }
+}
+
+pub(super) fn release(
+    primary: &mut Primary,
+    to: NodeId,
+    handover: Handover,
+    first: u32,
+    cx: &mut Context,
+) {
+    let Some(shards) = changing(cx) else { return };
+    let (stage, taker, me) = (handover.stage, usize::from(handover.shard), cx.part());
+    if !outstanding(shards, stage - 1, cx).is_empty() || primary.owes(to) {
+        return;
+    }
+    if cx.store().released(stage, taker) < handover.below {
+        cx.write_store(|store| store.append(Change::Release(handover)));
+    }
+    let keys = (first..handover.below).filter(|key| moves(shards, stage, *key, me, taker));
+    let entries = keys.flat_map(|key| cx.store().history(key));
+    let records = entries
+        .filter_map(|(_, entry)| entry.record().copied())
+        .collect();
+    let handover = Handover {
+        shard: me as u16,
+        ..handover
+    };
+    primary.commit(
+        Deferred::Send(
+            to,
+            Message::Keys {
+                handover,
+                first,
+                records,
+            },
+        ),
+        cx,
+    );
+}
+
+/// Takes over a range of keys, whose records come newest first.
+pub(super) fn adopt(handover: Handover, first: u32, records: &[Record], cx: &mut Context) {
+    let Some(shards) = changing(cx) else { return };
+    let (stage, source, me) = (handover.stage, usize::from(handover.shard), cx.part());
+    if cx.store().adopted(stage, source) != first {
+        return;
+    }
+    cx.write_store(|store| {
+        // A key may have been here before. Importing all of it again still ends at its latest value.
+        for record in records.iter().rev() {
+            store.append(Change::Import(*record));
+        }
+        store.append(Change::Adopt(handover));
+    });
+    let keys = (first..handover.below).filter(|key| moves(shards, stage, *key, source, me));
+    cx.report(Event::Adopted {
+        keys: keys.count() as u32,
+    });
+    if outstanding(shards, stage, cx).is_empty() {
+        cx.notice(Notice::Rebalanced);
+    }
+}

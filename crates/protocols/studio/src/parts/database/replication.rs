@@ -1,0 +1,297 @@
+//! Copying the primary's log to its replicas, with Raft's rule for matching logs.
+
+use std::collections::VecDeque;
+
+use faultline_design::settings::{Database, Replication};
+use faultline_sim::{NodeId, Span};
+
+use super::heartbeat_period;
+use crate::event::{Event, Notice};
+use crate::machine::{Context, Task};
+use crate::message::{Failure, LogEnd, LogEntry, Message, Outcome, Value};
+
+/// The most entries in one message.
+const BATCH: u32 = 512;
+/// The longest time between two announcements to the callers.
+const ANNOUNCE_EVERY_MAX: Span = Span::from_millis(500);
+
+/// What a primary does once its log is safe.
+#[derive(Clone)]
+pub(super) enum Deferred {
+    Confirm(Task, Value),
+    Send(NodeId, Message),
+}
+
+#[derive(Clone)]
+pub(super) struct Primary {
+    settings: Database,
+    followers: Vec<Follower>,
+    /// It has taken over from its only peer, and confirms writes alone until that one is back.
+    is_alone: bool,
+    /// The entries that may have been confirmed without these followers.
+    inherited: u32,
+    /// The entries that are due to be sent.
+    due: u32,
+    /// Each with the length of the log that it waits for.
+    deferred: VecDeque<(u32, Deferred)>,
+    /// The entries that enough followers have acknowledged.
+    committed: u32,
+    since_announcement: Span,
+}
+
+#[derive(Clone)]
+struct Follower {
+    node: NodeId,
+    sent: u32,
+    acknowledged: u32,
+    silence: Span,
+}
+
+impl Primary {
+    /// Starts to lead, and tells the replicas and the callers.
+    pub fn start(settings: Database, is_alone: bool, cx: &mut Context) -> Self {
+        let length = cx.store().length();
+        let follower = |node| Follower {
+            node,
+            sent: length.saturating_sub(1),
+            acknowledged: 0,
+            silence: Span::ZERO,
+        };
+        let mut primary = Self {
+            settings,
+            followers: cx.peers().map(follower).collect(),
+            is_alone,
+            inherited: length,
+            due: length,
+            deferred: VecDeque::new(),
+            committed: 0,
+            since_announcement: ANNOUNCE_EVERY_MAX,
+        };
+        primary.heartbeat(cx);
+        primary
+    }
+
+    pub fn deferred_count(&self) -> u32 {
+        self.deferred.len() as u32
+    }
+
+    /// Whether a message to a machine is already waiting for the replicas.
+    pub fn owes(&self, node: NodeId) -> bool {
+        self.deferred
+            .iter()
+            .any(|(_, action)| matches!(action, Deferred::Send(to, _) if *to == node))
+    }
+
+    fn waits_for_replicas(&self) -> bool {
+        self.settings.replication == Replication::Sync
+            && !self.is_alone
+            && !self.followers.is_empty()
+    }
+
+    /// The last position that reads may see.
+    pub fn visible(&self) -> u32 {
+        match self.waits_for_replicas() {
+            true => self.committed.max(self.inherited),
+            false => u32::MAX,
+        }
+    }
+
+    /// Does something once the whole log, as it is now, is as safe as the settings ask.
+    pub fn commit(&mut self, action: Deferred, cx: &mut Context) {
+        self.deferred.push_back((cx.store().length(), action));
+        if self.settings.replication == Replication::Sync {
+            self.replicate(cx);
+        }
+        self.perform_committed(cx);
+    }
+
+    fn perform_committed(&mut self, cx: &mut Context) {
+        let safe = if self.waits_for_replicas() {
+            self.committed
+        } else {
+            u32::MAX
+        };
+        let count = self.deferred.partition_point(|(length, _)| *length <= safe);
+        for (_, action) in self.deferred.drain(..count) {
+            match action {
+                Deferred::Confirm(task, value) => cx.reply(task, Outcome::Value(value)),
+                Deferred::Send(to, message) => cx.send(to, message),
+            }
+        }
+    }
+
+    /// Fails the writes that it can no longer confirm. The new primary may have them even so.
+    pub fn resign(self, cx: &mut Context) {
+        cx.notice(Notice::Demoted);
+        for (_, action) in self.deferred {
+            if let Deferred::Confirm(task, _) = action {
+                cx.refuse(task, Failure::NotPrimary);
+            }
+        }
+    }
+
+    /// Sends the entries that are new since the last time.
+    pub fn replicate(&mut self, cx: &mut Context) {
+        let before = std::mem::replace(&mut self.due, cx.store().length());
+        for index in 0..self.followers.len() {
+            // One that is further behind catches up at the pace of its acknowledgements.
+            while (before..self.due).contains(&self.followers[index].sent) {
+                self.send_batch(index, cx);
+            }
+        }
+    }
+
+    fn send_batch(&mut self, index: usize, cx: &mut Context) {
+        let (follower, store) = (&mut self.followers[index], cx.store());
+        let count = BATCH.min(self.due - follower.sent);
+        let message = Message::Replicate {
+            epoch: store.epoch,
+            after: store.end_at(follower.sent),
+            entries: store
+                .entries_after(follower.sent)
+                .take(count as usize)
+                .copied()
+                .collect(),
+            in_sync_at: if self.is_alone {
+                u32::MAX
+            } else {
+                self.due.max(self.inherited)
+            },
+        };
+        let (to, after) = (follower.node, follower.sent);
+        follower.sent += count;
+        let message = cx.out.send(to, message);
+        if count > 0 {
+            cx.report(Event::Shipped {
+                message,
+                to,
+                after,
+                count,
+            });
+        }
+    }
+
+    pub fn heartbeat(&mut self, cx: &mut Context) {
+        let period = heartbeat_period(&self.settings);
+        if self.settings.replication == Replication::Sync {
+            self.due = cx.store().length();
+        }
+        for index in 0..self.followers.len() {
+            self.followers[index].silence += period;
+            self.send_batch(index, cx);
+        }
+        self.since_announcement += period;
+        if self.since_announcement + period
+            > ANNOUNCE_EVERY_MAX.min(self.settings.failover_after.scaled(0.25))
+        {
+            self.since_announcement = Span::ZERO;
+            for caller in cx.plan.callers(cx.part()) {
+                cx.send(caller, self.announcement(cx));
+            }
+        }
+    }
+
+    pub fn announcement(&self, cx: &Context) -> Message {
+        let readable = self.followers.iter().filter(|follower| {
+            self.settings.replica_reads
+                && follower.silence < self.settings.failover_after
+                && follower.acknowledged >= self.inherited
+        });
+        let alive = readable
+            .map(|follower| 1_u64 << cx.own().index_of(follower.node))
+            .sum();
+        Message::Primary {
+            epoch: cx.store().epoch,
+            alive,
+        }
+    }
+
+    fn hear(&mut self, from: NodeId) -> Option<usize> {
+        let index = self
+            .followers
+            .iter()
+            .position(|follower| follower.node == from)?;
+        self.followers[index].silence = Span::ZERO;
+        Some(index)
+    }
+
+    pub fn on_replicated(&mut self, from: NodeId, length: u32, cx: &mut Context) {
+        let Some(index) = self.hear(from) else { return };
+        let follower = &mut self.followers[index];
+        follower.acknowledged = follower.acknowledged.max(length);
+        follower.sent = follower.sent.max(length).min(self.due);
+        let sent = follower.sent;
+        if self.is_alone && sent == self.due {
+            (self.is_alone, self.inherited) = (false, cx.store().length());
+            cx.write_store(|store| store.in_sync = false);
+        }
+        if sent == length && sent < self.due {
+            self.send_batch(index, cx);
+        }
+        // With the primary, so many overlap every majority that could elect another.
+        let needed = (self.followers.len() / 2).max(1);
+        if self
+            .followers
+            .iter()
+            .filter(|follower| follower.acknowledged >= length)
+            .count()
+            >= needed
+        {
+            self.committed = self.committed.max(length);
+            self.perform_committed(cx);
+        }
+    }
+
+    pub fn on_resend(&mut self, from: NodeId, length: u32, cx: &mut Context) {
+        let Some(index) = self.hear(from) else { return };
+        let follower = &mut self.followers[index];
+        follower.sent = length.min(self.due);
+        follower.acknowledged = follower.acknowledged.min(length);
+        self.send_batch(index, cx);
+    }
+}
+
+/// Copies entries from the current primary into a replica's log, and returns the reply.
+pub(super) fn copy(
+    after: LogEnd,
+    entries: &[LogEntry],
+    in_sync_at: u32,
+    cx: &mut Context,
+) -> Message {
+    let (store, epoch) = (cx.store(), cx.store().epoch);
+    if after.length > store.length() {
+        return Message::Resend {
+            epoch,
+            length: store.length(),
+        };
+    }
+    if store.end_at(after.length) != after {
+        return Message::Resend {
+            epoch,
+            length: after.length.saturating_sub(BATCH / 2),
+        };
+    }
+    let pairs = store.entries_after(after.length).zip(entries);
+    let known = pairs.take_while(|(own, sent)| own == sent).count();
+    let (new, length) = (&entries[known..], after.length + entries.len() as u32);
+    if !new.is_empty() {
+        let discarded = cx.write_store(|store| {
+            let discarded = store.truncate(after.length + known as u32);
+            new.iter()
+                .for_each(|entry| store.push(entry.epoch, entry.change));
+            discarded
+        });
+        if discarded > 0 {
+            cx.notice(Notice::Discarded(discarded));
+        }
+        for record in new.iter().filter_map(LogEntry::record) {
+            cx.report(Event::Copied {
+                id: record.request.id,
+            });
+        }
+    }
+    if length >= in_sync_at && !cx.store().in_sync {
+        cx.write_store(|store| store.in_sync = true);
+    }
+    Message::Replicated { epoch, length }
+}

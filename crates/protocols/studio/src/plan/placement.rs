@@ -1,0 +1,77 @@
+//! Which shard or cache node has a key, as members join over time.
+
+use faultline_design::settings;
+use faultline_replication::sharding::hashing::{Hash, Placer, Strategy};
+use faultline_sim::Time;
+
+/// Each time that members join starts a new *stage*, with a placement of its own.
+pub(crate) struct Placement {
+    strategy: Strategy,
+    /// When each member joins, in that order.
+    members: Vec<(Time, usize)>,
+    stages: Vec<(Time, Placer)>,
+}
+
+impl Placement {
+    pub fn new(
+        rule: settings::Placement,
+        virtual_nodes: u32,
+        mut members: Vec<(Time, usize)>,
+    ) -> Self {
+        let strategy = match rule {
+            settings::Placement::Modulo => Strategy::Modulo,
+            settings::Placement::Ring => Strategy::Ring,
+        };
+        members.sort_by_key(|(at, _)| *at);
+        let (mut stages, mut count) = (Vec::new(), 0);
+        for joining in members.chunk_by(|one, other| one.0 == other.0) {
+            count += joining.len();
+            // Not their own names, or renaming a part would move its keys.
+            let names = (1..=count).map(|number| format!("Node {number}"));
+            stages.push((
+                joining[0].0,
+                Placer::new(strategy, names.collect(), virtual_nodes),
+            ));
+        }
+        Self {
+            strategy,
+            members,
+            stages,
+        }
+    }
+
+    pub fn last_stage(&self) -> u16 {
+        self.stages.len() as u16 - 1
+    }
+
+    pub fn stage_at(&self, now: Time) -> u16 {
+        self.stages[1..].partition_point(|(from, _)| *from <= now) as u16
+    }
+
+    pub fn owner(&self, stage: u16, key: u32) -> usize {
+        if let [(_, only)] = self.members[..] {
+            return only;
+        }
+        let (_, placer) = &self.stages[usize::from(stage)];
+        self.members[placer.owner(Hash::of_key(key.into())) as usize].1
+    }
+
+    pub fn owner_at(&self, now: Time, key: u32) -> usize {
+        self.owner(self.stage_at(now), key)
+    }
+
+    pub fn joins_at(&self, member: usize) -> Time {
+        let found = self.members.iter().find(|(_, other)| *other == member);
+        found.map_or(Time::ZERO, |(at, _)| *at)
+    }
+
+    /// The members from which one may receive keys in a stage. On a ring, only newcomers do.
+    pub fn sources(&self, stage: u16, member: usize) -> impl Iterator<Item = usize> {
+        let (start, joined) = (self.stages[usize::from(stage)].0, self.joins_at(member));
+        let receives = joined == start || joined < start && self.strategy == Strategy::Modulo;
+        let members = self.members.iter();
+        members.filter_map(move |&(at, other)| {
+            (receives && at < start && other != member).then_some(other)
+        })
+    }
+}

@@ -1,0 +1,311 @@
+//! A run at the cursor, as plain data for whoever draws or explains it.
+//!
+//! Rates are per second, and shares run from 0 to 1. Both cover the last whole second, unless they
+//! are in [`Totals`]. Parts and connections are in the design's order.
+
+mod build;
+
+use faultline_runtime::SharedVec;
+use faultline_sim::{NodeId, Span, Time};
+use faultline_view::Label;
+
+use crate::message::{Answer, Request};
+pub(crate) use build::{backlog, lag};
+
+/// A run at one moment; see [`Status::of`].
+#[derive(Clone, Debug, Default)]
+pub struct Status {
+    /// The moment.
+    pub now: Time,
+    /// Each part.
+    pub parts: Vec<PartStatus>,
+    /// Each connection.
+    pub connections: Vec<ConnectionStatus>,
+    /// The whole run so far.
+    pub totals: Totals,
+    /// Each whole second so far, from the first.
+    pub seconds: SharedVec<Second>,
+    /// The first few and the latest few anomalies of each kind, oldest first.
+    pub anomalies: Vec<Anomaly>,
+    /// The requests that finished last, newest first.
+    pub recent: Vec<Finished>,
+    /// The slowest requests that succeeded, slowest first.
+    pub slowest: Vec<Finished>,
+    /// The requests that failed last, newest first.
+    pub failed: Vec<Finished>,
+}
+
+/// The recent traffic on a connection.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct ConnectionStatus {
+    /// Attempts sent, including retries.
+    pub rate: f64,
+    /// Attempts that failed, including timeouts.
+    pub errors: f64,
+    /// Attempts that timed out.
+    pub timeouts: f64,
+    /// Retries sent.
+    pub retries: f64,
+}
+
+/// The recent load on a part or a machine.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Load {
+    /// Requests received or, for clients, made.
+    pub rate: f64,
+    /// Requests that ended in failure, here or further on.
+    pub errors: f64,
+    /// Requests that it refused itself, because of a full queue, a rate limit or an open breaker.
+    pub shed: f64,
+    /// The share of its workers or consumers that were busy, if it has any. For a database, this
+    /// is that of its busiest machine, and for other parts the mean of those that are up.
+    pub utilisation: Option<f64>,
+    /// Requests that are waiting now; for a queue, its backlog.
+    pub queue: u32,
+    /// How many may wait.
+    pub queue_limit: u32,
+    /// The mean wait for a worker.
+    pub wait: Span,
+    /// The share of look-ups that hit, for a cache that had any.
+    pub hit_rate: Option<f64>,
+    /// The entries of a cache, or the keys that have been written in a database.
+    pub entries: u32,
+    /// The age of the oldest write that a replica lacks, or that a queue holds.
+    pub lag: Option<Span>,
+}
+
+/// A part.
+#[derive(Clone, Debug, Default)]
+pub struct PartStatus {
+    /// Its machines together.
+    pub load: Load,
+    /// Each of them.
+    pub machines: Vec<MachineStatus>,
+    /// The confirmed writes that it has lost.
+    pub lost_writes: u64,
+    /// While keys are moving to this shard, the share that have arrived.
+    pub moving: Option<f64>,
+    /// For a database, what became of the requests for its keys.
+    pub keys: KeyTraffic,
+    /// Writes that a synchronous primary cannot confirm until a replica has them.
+    pub awaiting_replica: u32,
+}
+
+/// The rates at which clients' requests for one database's keys finished.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct KeyTraffic {
+    /// Reads that a cache answered.
+    pub cached_reads: f64,
+    /// Other reads that succeeded.
+    pub other_reads: f64,
+    /// Writes and payments that succeeded.
+    pub writes: f64,
+    /// Reads that failed.
+    pub failed_reads: f64,
+    /// Writes and payments that failed.
+    pub failed_writes: f64,
+}
+
+/// A machine.
+#[derive(Clone, Debug)]
+pub struct MachineStatus {
+    /// Its node.
+    pub node: NodeId,
+    /// Its name in commands, such as "A1".
+    pub name: Label,
+    /// Whether it is up, down or paused.
+    pub state: faultline_sim::Status,
+    /// When it last crashed, paused, resumed or started.
+    pub since: Time,
+    /// What it believes itself to be, or did when it crashed.
+    pub role: Role,
+    /// Whether a balancer has stopped using it.
+    pub unhealthy: bool,
+    /// Its load.
+    pub load: Load,
+}
+
+/// What a machine is doing within its part.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// The same as any other.
+    Plain,
+    /// A cache node or a shard's machine that has not joined yet.
+    Spare,
+    /// A database's first primary.
+    Primary,
+    /// A primary that has taken over.
+    NewPrimary,
+    /// A primary that does not know yet that it has been replaced.
+    OldPrimary,
+    /// A replica.
+    Replica,
+    /// A breaker that lets calls through.
+    Closed,
+    /// A breaker that refuses calls.
+    Open,
+    /// A breaker that lets a trial through.
+    HalfOpen,
+}
+
+/// The whole run so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Totals {
+    /// Requests that clients have made.
+    pub requests: u64,
+    /// Those that succeeded.
+    pub succeeded: u64,
+    /// Those that failed.
+    pub failed: u64,
+    /// The share of finished requests that succeeded; 1 before any has finished.
+    pub availability: f64,
+    /// The median latency of requests that succeeded.
+    pub p50: Span,
+    /// Their 99th percentile.
+    pub p99: Span,
+    /// Retries on all connections.
+    pub retries: u64,
+    /// Attempts refused because of a full queue, a rate limit or an open breaker.
+    pub shed: u64,
+    /// Confirmed writes and payments that are gone.
+    pub lost_writes: u64,
+    /// How many times a payment was applied again.
+    pub duplicate_writes: u64,
+    /// Reads that missed a write which had been confirmed before they began.
+    pub stale_reads: u64,
+    /// Those that missed the user's own write.
+    pub own_writes_missed: u64,
+    /// Reads that returned a value which the database had lost.
+    pub ghost_reads: u64,
+    /// Writes that are waiting in a queue.
+    pub pending_writes: u64,
+    /// The design's cost in dollars a month.
+    pub cost_usd: f64,
+}
+
+/// One second of a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Second {
+    /// Requests that clients made.
+    pub requests: u32,
+    /// Requests that succeeded.
+    pub succeeded: u32,
+    /// Requests that failed.
+    pub failed: u32,
+    /// Retries on all connections.
+    pub retries: u32,
+    /// Confirmed writes that were lost.
+    pub lost: u32,
+    /// Payments that were applied again.
+    pub duplicates: u32,
+    /// Stale reads.
+    pub stale: u32,
+    /// The median latency of those that succeeded; zero if none did.
+    pub p50: Span,
+    /// Their 99th percentile.
+    pub p99: Span,
+}
+
+/// A request that has its final answer.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Finished {
+    /// The request.
+    pub request: Request,
+    /// When the client had the answer.
+    pub ended: Time,
+    /// The answer.
+    pub answer: Answer,
+}
+
+impl Finished {
+    /// How long the client waited.
+    pub fn latency(&self) -> Span {
+        self.ended.since(self.request.began)
+    }
+}
+
+/// Something that went wrong with the data.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Anomaly {
+    /// How many of its kind came before it.
+    pub index: u64,
+    /// When it became a fact.
+    pub at: Time,
+    /// The write that was lost, the payment that was repeated, or the read.
+    pub request: Request,
+    /// The machine that had the lost write, applied the payment again, or answered the read.
+    pub machine: NodeId,
+    /// What happened.
+    pub kind: AnomalyKind,
+}
+
+/// What went wrong, with the evidence.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum AnomalyKind {
+    /// A confirmed write is gone.
+    Lost {
+        /// When the client was told that it had succeeded.
+        confirmed: Time,
+        /// Why it is gone.
+        cause: LossCause,
+    },
+    /// A payment was applied again.
+    Duplicate {
+        /// When it was first applied.
+        first: Time,
+        /// The machine that did so.
+        first_machine: NodeId,
+    },
+    /// A read missed a write that had been confirmed before it began.
+    Stale {
+        /// That write.
+        missed: Request,
+        /// When it was confirmed.
+        confirmed: Time,
+        /// For how long the value had been out of date when the read began.
+        age: Span,
+        /// Whether the same user made both.
+        own: bool,
+        /// Why the read missed it.
+        cause: StaleCause,
+    },
+    /// A read returned a value that the database had lost.
+    Ghost {
+        /// The write that stored the value.
+        write: Request,
+    },
+}
+
+/// Why a confirmed write is gone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LossCause {
+    /// The primary had not copied it to the replica that took over.
+    NotCopied {
+        /// That replica.
+        successor: NodeId,
+        /// Whether the primary had crashed, rather than being paused, slow or cut off.
+        crashed: bool,
+    },
+    /// A primary accepted it without knowing that it had been replaced.
+    SplitBrain {
+        /// The machine that had replaced it.
+        successor: NodeId,
+    },
+    /// The only disk that had it was lost.
+    DiskLost,
+}
+
+/// Why a read missed a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StaleCause {
+    /// A cache still held an older value.
+    Cache,
+    /// A replica had not copied it yet.
+    Replica,
+    /// A primary that had been replaced answered.
+    OldPrimary,
+    /// The write was still in a queue.
+    Queued,
+    /// An older write was applied late or again, and replaced it.
+    Overwritten,
+}

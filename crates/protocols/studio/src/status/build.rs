@@ -1,0 +1,215 @@
+//! Reading a [`Status`] from the meters, the audit and the machines.
+
+use faultline_design::Kind;
+use faultline_load::breaker::circuit_breaker::State;
+use faultline_runtime::Scene;
+use faultline_sim::{NodeId, Span};
+
+use super::{Load, MachineStatus, PartStatus, Role, Status, Totals};
+use crate::Studio;
+use crate::message::Change;
+use crate::meters::{Counts, Meters};
+use crate::parts::Part;
+
+impl Status {
+    /// A run at its cursor.
+    pub fn of(run: &Scene<Studio>) -> Self {
+        let findings = &run.system.audit.findings;
+        let meters = run.system.meters.at(run.now(), findings);
+        let mut anomalies: Vec<_> = findings.anomalies().copied().collect();
+        anomalies.sort_by_key(|anomaly| anomaly.at);
+        Self {
+            now: run.now(),
+            parts: (0..run.config().parts.len())
+                .map(|index| part(run, &meters, index))
+                .collect(),
+            connections: meters.last.connections.clone(),
+            totals: totals(run),
+            seconds: meters.seconds.clone(),
+            anomalies,
+            recent: meters.recent.iter().copied().collect(),
+            slowest: meters.slowest.clone(),
+            failed: meters.failed.iter().copied().collect(),
+        }
+    }
+}
+
+fn totals(run: &Scene<Studio>) -> Totals {
+    let (plan, meters, findings) = (run.config(), &run.system.meters, &run.system.audit.findings);
+    let clients = meters.total(
+        run.ids()
+            .filter(|node| plan.kind_of(*node) == Kind::Clients),
+        run.now(),
+    );
+    let percentiles = meters.latencies.percentiles().unwrap_or_default();
+    Totals {
+        requests: clients.requests,
+        succeeded: clients.succeeded,
+        failed: clients.failed,
+        availability: clients.availability(),
+        p50: percentiles.p50,
+        p99: percentiles.p99,
+        retries: meters.retries,
+        shed: meters.total(run.ids(), run.now()).shed,
+        lost_writes: findings.lost_writes(),
+        duplicate_writes: findings.duplicate_writes,
+        stale_reads: findings.stale.count,
+        own_writes_missed: findings.own_writes_missed,
+        ghost_reads: findings.ghosts.count,
+        pending_writes: run
+            .ids()
+            .map(|node| u64::from(run.disk(node).backlog.len()))
+            .sum(),
+        cost_usd: plan.design.cost_usd().into(),
+    }
+}
+
+/// The figures that follow from a second's counts, for one or all of the machines like `node`.
+fn rates(run: &Scene<Studio>, node: NodeId, counts: Counts) -> Load {
+    let part = &run.node(node).part;
+    Load {
+        rate: counts.requests as f64,
+        errors: counts.failed as f64,
+        shed: counts.shed as f64,
+        utilisation: part.occupancy().map(|_| counts.utilisation()),
+        wait: counts.mean_wait(),
+        hit_rate: counts.hit_rate().filter(|_| matches!(part, Part::Cache(_))),
+        ..Load::default()
+    }
+}
+
+fn part(run: &Scene<Studio>, meters: &Meters, index: usize) -> PartStatus {
+    let (plan, audit) = (&run.config().parts[index], &run.system.audit);
+    let machines: Vec<_> = plan
+        .nodes()
+        .map(|node| machine(run, meters, node))
+        .collect();
+    let loads = || machines.iter().map(|machine| machine.load);
+    let counts = plan
+        .nodes()
+        .map(|node| meters.machines[node.index()].last)
+        .sum();
+    let mut load = Load {
+        queue: loads().map(|load| load.queue).sum(),
+        queue_limit: loads().map(|load| load.queue_limit).sum(),
+        entries: loads().map(|load| load.entries).sum(),
+        lag: loads().filter_map(|load| load.lag).max(),
+        ..rates(run, plan.node(0), counts)
+    };
+    let (primary, mut awaiting_replica) = (audit.primary(index), 0);
+    if let Part::Database(database) = &run.node(primary).part {
+        load.utilisation = loads().filter_map(|load| load.utilisation).reduce(f64::max);
+        load.entries = run.disk(primary).store.keys();
+        if !run.is_down(primary) {
+            awaiting_replica = database.awaiting_replica();
+        }
+    }
+    PartStatus {
+        load,
+        machines,
+        lost_writes: audit.findings.lost_by_part[index],
+        moving: plan.database.and_then(|_| moving(run, index)),
+        keys: meters.last.keys[index],
+        awaiting_replica,
+    }
+}
+
+fn moving(run: &Scene<Studio>, part: usize) -> Option<f64> {
+    let (plan, store) = (
+        run.config(),
+        &run.disk(run.system.audit.primary(part)).store,
+    );
+    let shards = plan.shards.as_ref()?;
+    let (mut done, mut all) = (0.0, 0.0);
+    for stage in 1..=shards.stage_at(run.now()) {
+        for source in shards.sources(stage, part) {
+            done += f64::from(store.adopted(stage, source));
+            all += f64::from(plan.keys);
+        }
+    }
+    (done < all).then(|| done / all)
+}
+
+fn machine(run: &Scene<Studio>, meters: &Meters, node: NodeId) -> MachineStatus {
+    let (meter, part, disk) = (
+        &meters.machines[node.index()],
+        &run.node(node).part,
+        run.disk(node),
+    );
+    let mut load = Load {
+        queue: backlog(run, node),
+        lag: lag(run, node),
+        ..rates(run, node, meter.last)
+    };
+    if let Some(workers) = part.workers() {
+        let plan = workers.station.plan();
+        load.queue_limit = plan.limit.map_or(0, |limit| limit - plan.workers);
+    }
+    match part {
+        Part::Cache(cache) if !run.is_down(node) => load.entries = cache.entries(),
+        Part::Database(_) => load.entries = disk.store.keys(),
+        Part::Queue(queue) => load.queue_limit = queue.settings.capacity,
+        _ => {}
+    }
+    let avoids = |caller| {
+        !run.is_down(caller)
+            && matches!(&run.node(caller).part, Part::Balancer(balancer) if balancer.avoids(node))
+    };
+    MachineStatus {
+        node,
+        name: run.name(node),
+        state: run.status(node).unwrap_or(faultline_sim::Status::Down),
+        since: meter.since,
+        role: role(run, node),
+        unhealthy: run.config().callers(run.system.part_of(node)).any(avoids),
+        load,
+    }
+}
+
+/// The requests or messages that wait at a machine.
+pub(crate) fn backlog(run: &Scene<Studio>, node: NodeId) -> u32 {
+    match run.node(node).part.workers() {
+        Some(workers) if !run.is_down(node) => workers.station.waiting() as u32,
+        _ => run.disk(node).backlog.len(),
+    }
+}
+
+/// See [`Load::lag`].
+pub(crate) fn lag(run: &Scene<Studio>, node: NodeId) -> Option<Span> {
+    match &run.node(node).part {
+        Part::Database(database) if !run.is_down(node) && !database.is_primary() => {
+            Some(replica_lag(run, node))
+        }
+        _ => Some(run.now().since(run.disk(node).backlog.oldest()?.began)),
+    }
+}
+
+fn replica_lag(run: &Scene<Studio>, node: NodeId) -> Span {
+    let primary = run.system.audit.primary(run.system.part_of(node));
+    let mut missing = run
+        .disk(primary)
+        .store
+        .entries_after(run.disk(node).store.length());
+    let oldest = missing.find_map(|entry| match entry.change {
+        Change::Write(record) => Some(run.now().since(record.value.stored)),
+        _ => None,
+    });
+    oldest.unwrap_or_default()
+}
+
+fn role(run: &Scene<Studio>, node: NodeId) -> Role {
+    let part = run.system.part_of(node);
+    match &run.node(node).part {
+        _ if run.now() < run.config().joins_at(node) => Role::Spare,
+        Part::Database(database) if !database.is_primary() => Role::Replica,
+        Part::Database(_) if run.system.audit.primary(part) != node => Role::OldPrimary,
+        Part::Database(_) if run.config().parts[part].node(0) != node => Role::NewPrimary,
+        Part::Database(_) => Role::Primary,
+        Part::Breaker(breaker) => match breaker.circuit.state() {
+            State::Closed => Role::Closed,
+            State::Open => Role::Open,
+            State::HalfOpen => Role::HalfOpen,
+        },
+        _ => Role::Plain,
+    }
+}

@@ -1,0 +1,215 @@
+//! The studio as a [`System`].
+
+mod metrics;
+mod narration;
+
+use std::convert::Infallible;
+use std::rc::Rc;
+
+use faultline_design::{Design, Kind};
+use faultline_runtime::{MetricSpec, Metrics, NodeState, Scene, System, SystemInfo, Values};
+use faultline_sim::{Fault, FaultKind, Limits, Monitor, NodeId, Time, World};
+use faultline_view::Label;
+
+use crate::Machine;
+use crate::audit::Audit;
+use crate::event::Event;
+use crate::message::RequestId;
+use crate::meters::Meters;
+use crate::plan::Plan;
+use narration::Narrator;
+
+pub(crate) const CHARTS: &[&str] = &[
+    "recent_throughput",
+    "recent_latency_ms_p99",
+    "recent_availability_percent",
+    "lost_writes",
+    "duplicate_writes",
+    "stale_reads",
+];
+
+/// What a sound design keeps its data through. No design survives the loss of all its disks, and
+/// duplicated messages would condemn one that rightly never retries.
+const TOLERATED: &[FaultKind] = &[
+    FaultKind::Crash,
+    FaultKind::Partition,
+    FaultKind::Loss,
+    FaultKind::Pause,
+];
+
+/// Runs a design, and watches what happens.
+#[derive(Clone)]
+pub struct Studio {
+    plan: Rc<Plan>,
+    pub(crate) meters: Meters,
+    pub(crate) audit: Audit,
+    narrator: Narrator,
+}
+
+impl Studio {
+    /// The design that is running, with the parameters applied.
+    pub fn design(&self) -> &Design {
+        &self.plan.design
+    }
+
+    /// A machine's part, as an index into the design's parts.
+    pub fn part_of(&self, node: NodeId) -> usize {
+        self.plan.part_of(node)
+    }
+
+    /// Whether its group of clients has reached a request's number.
+    pub fn has_begun(&self, id: RequestId) -> bool {
+        let groups = &self.meters.groups;
+        id.0 > 0 && id <= groups[((id.0 - 1) % groups.len() as u64) as usize].last_request
+    }
+}
+
+impl System for Studio {
+    type Process = Machine;
+    type Command = Infallible;
+
+    const METRICS: &'static [MetricSpec] = metrics::SPECS;
+    const HEAVY: Option<Limits> = Some(Limits {
+        checkpoint_bytes: 40 << 20,
+        checkpoints: 48,
+        interval_steps: 8_192,
+        entries: 32_000,
+        seek_events: 200_000_000,
+    });
+
+    fn info() -> &'static SystemInfo {
+        &crate::INFO
+    }
+
+    fn build(values: &Values, seed: u64) -> (Self, World<Machine>) {
+        let plan = Rc::new(Plan::new(crate::design_of(values)));
+        let world = World::new(Rc::clone(&plan), plan.node_count(), plan.network(), seed);
+        let mut meters = Meters::new(&plan);
+        for node in world.ids() {
+            meters.machines[node.index()].sample(&world, node);
+        }
+        (
+            Self {
+                meters,
+                audit: Audit::new(&plan),
+                narrator: Narrator::default(),
+                plan,
+            },
+            world,
+        )
+    }
+
+    fn titles(&self, _: &World<Machine>) -> [String; 2] {
+        let title = Some(self.design().title.as_str()).filter(|title| !title.is_empty());
+        [title.unwrap_or(Self::info().title).into(), String::new()]
+    }
+
+    fn node_name(&self, node: NodeId) -> Label {
+        self.plan.name(node).into()
+    }
+
+    fn node_title(run: &Scene<Self>, node: NodeId) -> String {
+        run.name(node).to_string()
+    }
+
+    fn is_test_client(run: &Scene<Self>, node: NodeId) -> bool {
+        run.config().kind_of(node) == Kind::Clients
+    }
+
+    fn on_line(&mut self, world: &World<Machine>, node: NodeId, event: &Event) {
+        self.meters.advance(world.now(), &self.audit.findings);
+        self.meters.observe(world, node, event);
+        self.audit.observe(world, node, event);
+        if let Event::Finished { .. } | Event::Notice(_) = event {
+            self.narrator
+                .observe(world, node, event, &self.audit.findings);
+        }
+    }
+
+    fn on_fault(run: &mut Scene<Self>, fault: &Fault) {
+        let (Fault::Crash { node }
+        | Fault::Restart { node, .. }
+        | Fault::Pause { node }
+        | Fault::Resume { node }) = *fault
+        else {
+            return;
+        };
+        let Self { meters, audit, .. } = &mut run.system;
+        meters.advance(run.world.now(), &audit.findings);
+        meters.machines[node.index()].since = run.world.now();
+        meters.machines[node.index()].sample(&run.world, node);
+        if let Fault::Restart {
+            empty_disk: true, ..
+        } = fault
+        {
+            audit.on_disk_lost(&run.world, node);
+        }
+    }
+
+    fn watch(&self, monitor: &mut Monitor<Scene<Self>>) {
+        monitor.always(
+            "no_lost_writes",
+            "No confirmed write is lost",
+            TOLERATED,
+            |run| run.system.audit.findings.lost.count == 0,
+        );
+        monitor.always(
+            "no_duplicate_payments",
+            "No payment is taken twice",
+            TOLERATED,
+            |run| run.system.audit.findings.duplicates.count == 0,
+        );
+        // Stale reads are the price of any cache, so only a design that rules them out is held to it.
+        if self.plan.has_sessions {
+            monitor.always(
+                "read_your_writes",
+                "Users read their own writes",
+                TOLERATED,
+                |run| run.system.audit.findings.own_writes_missed == 0,
+            );
+        }
+    }
+
+    fn inspect(run: &Scene<Self>, node: NodeId, into: &mut NodeState) {
+        let (machine, disk) = (run.node(node), run.disk(node));
+        machine.part.behaviour().inspect(run.config(), into);
+        if let Some(workers) = machine.part.workers() {
+            into.state("busy workers", &workers.station.busy());
+            into.state("queued requests", &workers.station.waiting());
+        }
+        if run
+            .system
+            .design()
+            .outgoing(run.system.part_of(node))
+            .next()
+            .is_some()
+        {
+            into.state("calls awaiting a reply", &machine.open_calls());
+        }
+        match run.config().kind_of(node) {
+            Kind::Database => {
+                into.disk("epoch", &disk.store.epoch);
+                into.disk("log entries", &disk.store.length());
+                into.disk("keys written", &disk.store.keys());
+            }
+            Kind::Queue => into.disk("messages", &disk.backlog.len()),
+            _ => {}
+        }
+    }
+
+    fn latest_events(run: &Scene<Self>, count: usize) -> Vec<(Time, String)> {
+        run.system.narrator.journal.latest(count)
+    }
+
+    fn metrics(run: &Scene<Self>) -> Metrics {
+        metrics::read(run)
+    }
+
+    fn text(run: &Scene<Self>) -> String {
+        narration::summary(run)
+    }
+
+    fn size_bytes(&self) -> usize {
+        size_of::<Self>() + self.meters.size_bytes() + self.audit.size_bytes()
+    }
+}

@@ -1,0 +1,179 @@
+//! The studio's metrics.
+
+use faultline_design::Kind;
+use faultline_runtime::{MetricSpec, Metrics, Scene, metrics};
+use faultline_sim::{NodeId, Span};
+
+use super::Studio;
+use crate::meters::Counts;
+use crate::status::{Second, backlog, lag};
+
+pub(super) const SPECS: &[MetricSpec] = Studio::METRICS;
+
+impl Studio {
+    metrics! { |run|
+        /// The share of finished requests that succeeded.
+        "availability_percent" ["%"] = 100.0 * clients(run).availability();
+        /// The median latency of the requests that succeeded.
+        "latency_ms_p50" ["ms"] = run.system.meters.latencies.percentiles().unwrap_or_default().p50;
+        /// The 99th percentile latency of the requests that succeeded.
+        "latency_ms_p99" ["ms"] = run.system.meters.latencies.percentiles().unwrap_or_default().p99;
+        /// The mean latency of the requests that succeeded.
+        "latency_ms_mean" ["ms"] = run.system.meters.latencies.mean().unwrap_or_default();
+        /// Confirmed writes and payments that no database or queue has any more.
+        "lost_writes" = run.system.audit.findings.lost_writes();
+        /// Extra times that payments were applied.
+        "duplicate_writes" = run.system.audit.findings.duplicate_writes;
+        /// Reads that missed a write which was confirmed before they began.
+        "stale_reads" = run.system.audit.findings.stale.count;
+        /// How long a stale value had been out of date, on average.
+        "stale_age_ms_mean" ["ms"] = mean_stale_age(run);
+        /// The longest that a stale value had been out of date.
+        "stale_age_ms_max" ["ms"] = run.system.audit.findings.stale_age_max;
+        /// Stale reads that missed the user's own write.
+        "read_your_writes_violations" = run.system.audit.findings.own_writes_missed;
+        /// Reads that returned a value which the database had lost.
+        "ghost_reads" = run.system.audit.findings.ghosts.count;
+        /// What the machines cost each month.
+        "cost_usd" ["USD"] = run.system.design().cost_usd();
+        /// Successful requests per second, over the whole run.
+        "throughput" ["req/s"] = clients(run).succeeded as f64 / run.now().as_secs_f64().max(1e-9);
+        /// Requests that clients have made.
+        "requests" = clients(run).requests;
+        /// Requests that succeeded.
+        "succeeded" = clients(run).succeeded;
+        /// Requests that failed, after any retries.
+        "failed" = clients(run).failed;
+        /// Retries and redeliveries, on all connections.
+        "retries" = run.system.meters.retries;
+        /// Attempts that timed out, on all connections.
+        "timeouts" = run.system.meters.timeouts;
+        /// Attempts rejected by a full queue, a rate limiter or an open breaker.
+        "shed" = run.system.meters.total(run.ids(), run.now()).shed;
+        /// Writes and payments that clients were told had succeeded.
+        "confirmed_writes" = run.system.audit.findings.confirmed_writes;
+        /// Writes and payments that are waiting in a queue.
+        "pending_writes" = run.ids().map(|node| run.disk(node).backlog.len()).sum::<u32>();
+        /// Times that another machine has taken over as a primary.
+        "failovers" = run.system.audit.findings.failovers;
+        /// Keys that have moved to another shard.
+        "keys_moved" = run.system.meters.keys_moved;
+        /// Requests that succeeded in the last whole second.
+        "recent_throughput" ["req/s"] = last_second(run).succeeded;
+        /// The share of requests that succeeded in the last whole second.
+        "recent_availability_percent" ["%"] = recent_availability(last_second(run));
+        /// The 99th percentile latency in the last whole second.
+        "recent_latency_ms_p99" ["ms"] = last_second(run).p99;
+
+        for (name, part) in (parts(run, |_| true)) {
+            /// Attempts that the part has received or, for clients, requests made.
+            "part.<name>.requests" = counts(run, part).requests;
+        }
+        for (name, part) in (parts(run, |kind| kind == Kind::Clients)) {
+            /// The share of the group's finished requests that succeeded.
+            "part.<name>.availability_percent" ["%"] = 100.0 * counts(run, part).availability();
+            /// The 99th percentile latency of the group's requests that succeeded.
+            "part.<name>.latency_ms_p99" ["ms"] = group_p99(run, part);
+        }
+        for (name, part) in (parts(run, can_shed)) {
+            /// Attempts that the part has rejected.
+            "part.<name>.shed" = counts(run, part).shed;
+        }
+        for (name, part) in (parts(run, has_queue)) {
+            /// How busy the part has been while up; for a database, its busiest machine.
+            "part.<name>.utilisation_percent" ["%"] = 100.0 * utilisation(run, part);
+            /// Requests or messages that are waiting at the part.
+            "part.<name>.queue" = nodes(run, part).map(|node| backlog(run, node)).sum::<u32>();
+        }
+        for (name, part) in (parts(run, |kind| matches!(kind, Kind::Service | Kind::Database))) {
+            /// The mean wait for one of the part's workers.
+            "part.<name>.wait_ms_mean" ["ms"] = counts(run, part).mean_wait();
+        }
+        for (name, part) in (parts(run, |kind| matches!(kind, Kind::Service | Kind::Cache))) {
+            /// Look-ups that hit, in a cache or by a service.
+            "part.<name>.hits" = counts(run, part).hits;
+            /// Look-ups that missed, in a cache or by a service.
+            "part.<name>.misses" = counts(run, part).misses;
+            /// The share of the part's look-ups that hit.
+            "part.<name>.hit_percent" ["%"] = 100.0 * counts(run, part).hit_rate().unwrap_or(0.0);
+        }
+        for (name, part) in (parts(run, |kind| matches!(kind, Kind::Database | Kind::Queue))) {
+            /// The age of the oldest write that a replica lacks, or that a queue holds.
+            "part.<name>.lag_ms" ["ms"] = longest_lag(run, part);
+        }
+    }
+}
+
+pub(super) fn read(run: &Scene<Studio>) -> Metrics {
+    Studio::metrics(run)
+}
+
+fn has_queue(kind: Kind) -> bool {
+    matches!(kind, Kind::Service | Kind::Database | Kind::Queue)
+}
+
+fn can_shed(kind: Kind) -> bool {
+    has_queue(kind) || matches!(kind, Kind::Limiter | Kind::Breaker)
+}
+
+fn parts(run: &Scene<Studio>, is_wanted: fn(Kind) -> bool) -> Vec<(String, usize)> {
+    let parts = run.system.design().parts.iter().enumerate();
+    parts
+        .filter(|(_, part)| is_wanted(part.kind))
+        .map(|(index, part)| (part.id(), index))
+        .collect()
+}
+
+fn nodes(run: &Scene<Studio>, part: usize) -> impl Iterator<Item = NodeId> {
+    run.config().parts[part].nodes()
+}
+
+fn counts(run: &Scene<Studio>, part: usize) -> Counts {
+    run.system.meters.total(nodes(run, part), run.now())
+}
+
+fn clients(run: &Scene<Studio>) -> Counts {
+    run.system
+        .design()
+        .parts_of(Kind::Clients)
+        .map(|part| counts(run, part))
+        .sum()
+}
+
+pub(super) fn utilisation(run: &Scene<Studio>, part: usize) -> f64 {
+    if run.config().parts[part].kind != Kind::Database {
+        return counts(run, part).utilisation();
+    }
+    let each =
+        nodes(run, part).map(|node| run.system.meters.machines[node.index()].total(run.now()));
+    each.map(|counts| counts.utilisation()).fold(0.0, f64::max)
+}
+
+fn longest_lag(run: &Scene<Studio>, part: usize) -> Span {
+    nodes(run, part)
+        .filter_map(|node| lag(run, node))
+        .max()
+        .unwrap_or_default()
+}
+
+fn group_p99(run: &Scene<Studio>, part: usize) -> Span {
+    let group = &run.system.meters.groups[run.config().parts[part].ordinal as usize];
+    group.latencies.percentiles().unwrap_or_default().p99
+}
+
+fn mean_stale_age(run: &Scene<Studio>) -> Span {
+    let findings = &run.system.audit.findings;
+    Span(findings.stale_age_sum.0 / findings.stale.count.max(1))
+}
+
+fn last_second(run: &Scene<Studio>) -> Second {
+    run.system
+        .meters
+        .at(run.now(), &run.system.audit.findings)
+        .last
+        .second
+}
+
+fn recent_availability(second: Second) -> f64 {
+    100.0 - 100.0 * f64::from(second.failed) / f64::from((second.succeeded + second.failed).max(1))
+}

@@ -1,0 +1,196 @@
+//! A run in words: its latest events, and the summary that the command line prints.
+
+use faultline_runtime::Scene;
+use faultline_runtime::journal::Journal;
+use faultline_sim::{NodeId, Span, World};
+
+use super::{Studio, metrics};
+use crate::Machine;
+use crate::audit::Findings;
+use crate::event::Event;
+use crate::message::{Failure, Request};
+use crate::plan::Plan;
+use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause, Status};
+
+#[derive(Clone, Default)]
+pub(super) struct Narrator {
+    pub journal: Journal,
+    /// How many anomalies of each kind it has seen.
+    seen: [u64; 4],
+}
+
+impl Narrator {
+    pub fn observe(
+        &mut self,
+        world: &World<Machine>,
+        node: NodeId,
+        event: &Event,
+        findings: &Findings,
+    ) {
+        let (plan, now) = (world.config(), world.now());
+        match *event {
+            Event::Notice(notice) => {
+                let predicate = notice.predicate(|other| plan.name(other));
+                self.journal
+                    .tell(now, format!("{} {predicate}.", plan.name(node)));
+            }
+            Event::Finished { request, answer } => match answer.outcome.failure() {
+                Some(failure) => self.journal.sometimes(now, "failure", || {
+                    format!(
+                        "{} fails, because {} {}.",
+                        named(request),
+                        plan.name(answer.by),
+                        excuse(failure)
+                    )
+                }),
+                None => self.journal.routine(now, || {
+                    format!(
+                        "{} succeeds after {}.",
+                        named(request),
+                        milliseconds(now.since(request.began))
+                    )
+                }),
+            },
+            _ => {}
+        }
+        let topics = ["lost", "duplicate", "stale", "ghost"]
+            .into_iter()
+            .zip(findings.kinds());
+        for ((topic, cases), seen) in topics.zip(&mut self.seen) {
+            if std::mem::replace(seen, cases.count) < cases.count
+                && let Some(latest) = cases.iter().next_back()
+            {
+                self.journal
+                    .sometimes(now, topic, || describe(plan, latest));
+            }
+        }
+    }
+}
+
+fn named(request: Request) -> String {
+    format!("{} {}", request.operation.label(), request.id)
+}
+
+fn milliseconds(span: Span) -> String {
+    format!("{:.0} ms", span.as_millis_f64())
+}
+
+fn excuse(failure: Failure) -> &'static str {
+    match failure {
+        Failure::TimedOut => "does not reply in time",
+        Failure::Shed => "is full",
+        Failure::Limited => "has reached its limit",
+        Failure::BreakerOpen => "is open",
+        Failure::NotPrimary => "is not the primary",
+        Failure::Unavailable | Failure::Behind | Failure::Moved(_) => {
+            "has no machine that can serve it"
+        }
+    }
+}
+
+fn describe(plan: &Plan, anomaly: &Anomaly) -> String {
+    let (request, machine) = (named(anomaly.request), plan.name(anomaly.machine));
+    match anomaly.kind {
+        AnomalyKind::Lost { cause, .. } => {
+            let why = match cause {
+                LossCause::NotCopied { successor, .. } => {
+                    format!("had not copied it to {}", plan.name(successor))
+                }
+                LossCause::SplitBrain { successor } => {
+                    format!("accepted it after {} had taken over", plan.name(successor))
+                }
+                LossCause::DiskLost => "has lost its disk".into(),
+            };
+            format!("{request} was confirmed but is lost, because {machine} {why}.")
+        }
+        AnomalyKind::Duplicate { first, .. } => {
+            format!(
+                "{request} is taken again by {machine}, {} after the first time.",
+                milliseconds(anomaly.at.since(first))
+            )
+        }
+        AnomalyKind::Stale { missed, cause, .. } => {
+            let why = match cause {
+                StaleCause::Cache => format!("it gets an older value from {machine}"),
+                StaleCause::Replica => format!("{machine} has not copied it yet"),
+                StaleCause::OldPrimary => format!("{machine} is no longer the primary"),
+                StaleCause::Queued => "that is still in a queue".into(),
+                StaleCause::Overwritten => "an older write has replaced it".into(),
+            };
+            format!("{request} misses write {}, because {why}.", missed.id)
+        }
+        AnomalyKind::Ghost { write } => format!(
+            "{request} gets write {} from {machine}, although the database has lost it.",
+            write.id
+        ),
+    }
+}
+
+/// The totals, a table of the parts, and the first anomaly of each kind.
+pub(super) fn summary(run: &Scene<Studio>) -> String {
+    let (
+        plan,
+        Status {
+            totals,
+            parts,
+            anomalies,
+            ..
+        },
+    ) = (run.config(), Status::of(run));
+    let mut lines = vec![
+        format!(
+            "Requests: {} succeeded and {} failed ({:.2}% available)",
+            totals.succeeded,
+            totals.failed,
+            100.0 * totals.availability
+        ),
+        format!(
+            "Latency:  {} at the median, {} at p99",
+            milliseconds(totals.p50),
+            milliseconds(totals.p99)
+        ),
+        format!(
+            "Data:     {} lost, {} duplicated, {} stale",
+            totals.lost_writes, totals.duplicate_writes, totals.stale_reads
+        ),
+        format!("Cost:     ${} a month", totals.cost_usd),
+        String::new(),
+    ];
+    let row = |[up, requests, shed, busy, hits, name]: [String; 6]| {
+        format!("{up:>7} {requests:>9} {shed:>8} {busy:>5} {hits:>5}  {name}")
+    };
+    let percent =
+        |share: Option<f64>| share.map_or("-".into(), |share| format!("{:.0}%", 100.0 * share));
+    lines.push(row(
+        ["up", "requests", "shed", "busy", "hits", "part"].map(String::from)
+    ));
+    for (index, part) in parts.iter().enumerate() {
+        let nodes = plan.parts[index].nodes();
+        let counts = run.system.meters.total(nodes.clone(), run.now());
+        lines.push(row([
+            format!(
+                "{}/{}",
+                nodes.filter(|node| run.is_up(*node)).count(),
+                part.machines.len()
+            ),
+            counts.requests.to_string(),
+            counts.shed.to_string(),
+            percent(
+                part.load
+                    .utilisation
+                    .map(|_| metrics::utilisation(run, index)),
+            ),
+            percent(counts.hit_rate()),
+            plan.design.parts[index].label(),
+        ]));
+    }
+    lines.push(String::new());
+    for anomaly in anomalies.iter().filter(|anomaly| anomaly.index == 0) {
+        lines.push(format!(
+            "{:8.3} s  {}",
+            anomaly.at.as_secs_f64(),
+            describe(plan, anomaly)
+        ));
+    }
+    format!("{}\n", lines.join("\n").trim_end())
+}

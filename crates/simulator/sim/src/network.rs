@@ -117,6 +117,7 @@ impl Network {
 
     /// Gives one direction of a link its own settings.
     pub fn set_link(&mut self, from: NodeId, to: NodeId, link: Link) {
+        self.has_cuts |= link.cut;
         self.links.insert((from, to), link);
         self.handicaps.insert((from, to), link.without(&self.link));
         self.refresh();
@@ -274,7 +275,8 @@ impl Network {
         self.has_cuts = self.is_partitioned()
             || !self.cuts.is_empty()
             || self.link.cut
-            || self.links.iter().any(|(_, link)| link.cut);
+            // Searching every time would make setting up thousands of links quadratic.
+|| self.has_cuts && self.links.iter().any(|(_, link)| link.cut);
         let mut wiring = std::mem::take(&mut self.wiring);
         wiring.reroute(|from, to| self.is_cut_directly(from, to));
         self.wiring = wiring;

@@ -40,6 +40,9 @@ pub struct Options {
     /// Measure the finished page in `dist/` instead, and fail if it misses a budget.
     #[arg(long, conflicts_with = "wasm")]
     page: bool,
+    /// Measure the studio on the finished page instead, and fail if it misses a budget.
+    #[arg(long, conflicts_with_all = ["wasm", "page", "nodes", "long_runs"])]
+    studio: bool,
     /// Measure `faultline test` instead, with a Go node in real time and under WASI.
     #[arg(long, conflicts_with_all = ["wasm", "page"])]
     nodes: bool,
@@ -66,6 +69,14 @@ impl PageFigure {
     fn is_over_budget(&self) -> bool {
         self.budget_ms.is_some_and(|budget| self.p95_ms > budget)
     }
+}
+
+/// The page's peak memory, from the same test.
+#[derive(Debug, Deserialize)]
+struct PageMemory {
+    figure: String,
+    megabytes: f64,
+    budget_mb: f64,
 }
 
 /// The download size of the Python engine and the editor, from the same test.
@@ -126,7 +137,10 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         return nodes::run(context);
     }
     if options.page {
-        return report_page(&of_page(context)?);
+        return report_page(&of_page(context, "figures", "six minutes")?);
+    }
+    if options.studio {
+        return report_studio(&of_page(context, "studio_minutes", "two minutes")?);
     }
     let native = native(context)?;
     println!("\nNatively, beside a bare loop over the standard library's binary heap");
@@ -142,8 +156,8 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
 }
 
 /// Measures the finished page, and returns the test's output.
-fn of_page(context: &Context) -> Result<String> {
-    println!("  measuring the site in dist/, which `cargo xtask build` makes (six minutes)");
+fn of_page(context: &Context, test: &str, takes: &str) -> Result<String> {
+    println!("  measuring the site in dist/, which `cargo xtask build` makes ({takes})");
     let (_driver, mut tests) = end_to_end::tests(
         context,
         &context.dist(),
@@ -151,24 +165,48 @@ fn of_page(context: &Context) -> Result<String> {
         Browser::Chromium,
         Scheduling::Normal,
     )?;
-    tests.args(["--", "--nocapture"]);
+    tests.args(["--", "--nocapture", "--exact", test]);
     process::captured(&mut tests)
 }
 
 /// Prints the page's figures, and fails if any is over its budget.
 fn report_page(output: &str) -> Result<()> {
-    let figures: Vec<PageFigure> = json_lines(output);
     let EngineSize {
         engine_bytes,
         budget_bytes,
     } = json_lines(output).pop().context("no size was measured")?;
+    let mut missed = print_times(output);
+    println!("\nThe engine and the editor after gzip: {engine_bytes} of {budget_bytes} bytes");
+    missed.extend((engine_bytes > budget_bytes).then(|| "the engine's size".into()));
+    conclude(&missed)
+}
+
+/// The same for the studio.
+fn report_studio(output: &str) -> Result<()> {
+    let memories: Vec<PageMemory> = json_lines(output);
+    ensure!(!memories.is_empty(), "no memory was measured");
+    let mut missed = print_times(output);
+    for one in memories {
+        println!(
+            "{}: {:.0} of {:.0} MB",
+            one.figure, one.megabytes, one.budget_mb
+        );
+        missed.extend((one.megabytes > one.budget_mb).then_some(one.figure));
+    }
+    conclude(&missed)
+}
+
+/// Prints the times, and returns the names of those that are over budget.
+fn print_times(output: &str) -> Vec<String> {
+    let figures: Vec<PageFigure> = json_lines(output);
     println!("\nThe page in a headless browser, in milliseconds");
     print!("{}", page_table(&figures));
-    println!("\nThe engine and the editor after gzip: {engine_bytes} of {budget_bytes} bytes");
+    let missed = figures.into_iter().filter(PageFigure::is_over_budget);
+    missed.map(|one| one.figure).collect()
+}
+
+fn conclude(missed: &[String]) -> Result<()> {
     println!("\nMeasure on a machine that is otherwise idle.");
-    let missed = figures.iter().filter(|one| one.is_over_budget());
-    let mut missed: Vec<_> = missed.map(|one| one.figure.as_str()).collect();
-    missed.extend((engine_bytes > budget_bytes).then_some("the engine's size"));
     ensure!(missed.is_empty(), "over budget: {}", missed.join("; "));
     Ok(())
 }
@@ -393,6 +431,18 @@ mod tests {
         assert_eq!(report(3000, 50), Ok(()));
         assert_eq!(report(3001, 50), Err("over budget: Raft".into()));
         assert_eq!(report(1, 51), Err("over budget: the engine's size".into()));
+    }
+
+    #[test]
+    fn too_much_memory_fails_the_studio() {
+        let report = |megabytes: u32| {
+            report_studio(&format!(
+                r#"{{"figure":"memory","megabytes":{megabytes},"budget_mb":200}}"#
+            ))
+        };
+        assert!(report(200).is_ok());
+        assert_eq!(report(201).unwrap_err().to_string(), "over budget: memory");
+        assert!(report_studio("running 0 tests").is_err());
     }
 
     #[test]

@@ -1,6 +1,9 @@
 //! How long things take on the finished page: a frame, a seek, a click, a program. Prints a line of
 //! JSON for each, which `cargo xtask bench --page` compares with its budget.
 
+#[path = "figures/studio.rs"]
+mod studio;
+
 use std::env;
 use std::path::Path;
 use std::time::Duration;
@@ -159,6 +162,15 @@ async fn figures() -> Result<()> {
         engine_size()
     })
     .await
+}
+
+#[tokio::test]
+async fn studio_minutes() -> Result<()> {
+    let wide = Visit {
+        size: (1440, 900),
+        ..Visit::default()
+    };
+    visit("studio", wide, studio::minutes).await
 }
 
 async fn frames(page: &Page) -> Result<()> {

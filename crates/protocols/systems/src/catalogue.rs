@@ -3,9 +3,27 @@
 use crate::SystemInfo;
 
 /// Calls a macro with the modules of all systems, in the order of the course.
+#[cfg(feature = "view")]
 #[macro_export]
 macro_rules! each_system {
     ($callback:ident) => {
+        $crate::each_system_and! { $callback studio }
+    };
+}
+
+/// Calls a macro with the modules of all systems but the studio, which needs the feature `view`.
+#[cfg(not(feature = "view"))]
+#[macro_export]
+macro_rules! each_system {
+    ($callback:ident) => {
+        $crate::each_system_and! { $callback }
+    };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! each_system_and {
+    ($callback:ident $($optional:ident)*) => {
         $callback! {
             service
             rate_limit
@@ -25,6 +43,7 @@ macro_rules! each_system {
             rpc
             transactions
             kv
+            $($optional)*
         }
     };
 }

@@ -34,4 +34,7 @@ pub use faultline_programmable::scenario_program;
 pub use faultline_programmable::{capstone, datacenter, hosted, maelstrom, own_nodes, stdio};
 pub use faultline_replication::{bully, gossip, quorum, sharding};
 pub use faultline_runtime::*;
+#[cfg(feature = "view")]
+#[doc(hidden)]
+pub use faultline_studio as studio;
 pub use first_sweeps::{FirstSweep, LoadSweep, first_sweep, load_sweep};

@@ -34,6 +34,9 @@ pub fn perform(
             "this run needs a program that defines {function}"
         )));
     }
+    if lab.is_heavy() {
+        lab = lab.untraced();
+    }
     let has_ended = lab
         .seek(Time::from_nanos(request.until), MAX_EVENTS)
         .reached;

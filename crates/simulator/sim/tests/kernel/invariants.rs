@@ -79,12 +79,14 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 23] = [
+const CRATES: [&str; 25] = [
     "checkers/input",
     "protocols/consensus",
+    "protocols/design",
     "protocols/load",
     "protocols/programmable",
     "protocols/replication",
+    "protocols/studio",
     "protocols/systems",
     "simulator/run",
     "simulator/runtime",

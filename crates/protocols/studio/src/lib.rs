@@ -7,10 +7,13 @@
 mod audit;
 mod catalogue;
 pub mod event;
+pub mod explain;
+pub mod follow;
 mod machine;
 pub mod message;
 mod meters;
 mod parts;
+pub mod picture;
 mod plan;
 pub mod status;
 mod system;

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use faultline_design::{Design, Kind};
 use faultline_runtime::{MetricSpec, Metrics, NodeState, Scene, System, SystemInfo, Values};
 use faultline_sim::{Fault, FaultKind, Limits, Monitor, NodeId, Time, World};
-use faultline_view::Label;
+use faultline_view::{Label, View};
 
 use crate::Machine;
 use crate::audit::Audit;

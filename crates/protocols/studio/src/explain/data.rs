@@ -1,0 +1,154 @@
+//! What happened to the data: lost writes, duplicate payments and stale reads.
+
+use faultline_runtime::text::{counted, grouped};
+use faultline_sim::Span;
+
+use super::words::{duration, time};
+use super::{Explanation, Moment, Topic};
+use crate::follow::Subject;
+use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause};
+
+/// For this long, a loss is bigger news than requests that are failing.
+const FRESH: Span = Span::from_secs(5);
+/// With fewer stale reads than one request in so many, they are only a footnote.
+const RARELY_STALE: u64 = 100;
+
+fn about(moment: &Moment, topic: Topic, anomaly: &Anomaly, pieces: [&str; 3]) -> Explanation {
+    Explanation::new(topic, moment.part_of(anomaly.machine), pieces).following(Subject::of(anomaly))
+}
+
+pub(super) fn fresh_loss(moment: &Moment) -> Option<Explanation> {
+    let is_fresh = |one: &Anomaly| {
+        matches!(one.kind, AnomalyKind::Lost { .. }) && moment.status.now.since(one.at) < FRESH
+    };
+    loss(moment).filter(|_| moment.status.anomalies.iter().any(is_fresh))
+}
+
+pub(super) fn loss(moment: &Moment) -> Option<Explanation> {
+    let losses = || {
+        moment
+            .status
+            .anomalies
+            .iter()
+            .filter_map(|anomaly| match anomaly.kind {
+                AnomalyKind::Lost { confirmed, cause } => Some((anomaly, confirmed, cause)),
+                _ => None,
+            })
+    };
+    // The first case on the machine that lost one last, which stays the same as more are lost.
+    let machine = losses().next_back()?.0.machine;
+    let (anomaly, confirmed, cause) = losses().find(|(anomaly, ..)| anomaly.machine == machine)?;
+    let name = |node| &moment.machine(node).name;
+    let why = match cause {
+        LossCause::NotCopied {
+            successor,
+            crashed: true,
+        } => format!(
+            "{} crashed before copying it to {}",
+            name(machine),
+            name(successor)
+        ),
+        LossCause::NotCopied { successor, .. } => format!(
+            "{} took over before {} had copied it",
+            name(successor),
+            name(machine)
+        ),
+        LossCause::SplitBrain { successor } => format!(
+            "{} did not know that {} had replaced it",
+            name(machine),
+            name(successor)
+        ),
+        LossCause::DiskLost => format!("{} lost the only disk that had it", name(machine)),
+    };
+    let (request, totals) = (anomaly.request, &moment.status.totals);
+    let noun = request.operation.label();
+    let story = format!(
+        "{noun} {} was confirmed at {}, but {why}, so ",
+        request.id,
+        time(confirmed)
+    );
+    let mut rest = match totals.lost_writes {
+        0 | 1 => ".".to_owned(),
+        count => format!(", along with {}.", counted(count - 1, "other", "others")),
+    };
+    let failed = Some(moment.so_far(|second| second.failed)).filter(|count| *count > 0);
+    match (
+        failed.map(|count| counted(count, "request has", "requests have")),
+        totals.ghost_reads > 0,
+    ) {
+        (Some(failed), true) => {
+            rest += &format!(" So far {failed} failed, and some reads still returned a lost value.")
+        }
+        (Some(failed), false) => rest += &format!(" So far {failed} failed."),
+        (None, true) => rest += " Some reads still returned a lost value.",
+        (None, false) => {}
+    }
+    Some(about(
+        moment,
+        Topic::LostWrites,
+        anomaly,
+        [
+            &story,
+            &format!("the {} is gone", noun.to_ascii_lowercase()),
+            &rest,
+        ],
+    ))
+}
+
+pub(super) fn duplicates(moment: &Moment) -> Option<Explanation> {
+    moment.status.anomalies.iter().find_map(|anomaly| {
+        let AnomalyKind::Duplicate { first, .. } = anomaly.kind else { return None };
+        let (id, first, again) = (anomaly.request.id, time(first), time(anomaly.at));
+        let story = format!("Payment {id} was applied at {first} and arrived again at {again}. Nothing recognised the repeat, so ");
+        let rest = match moment.so_far(|second| second.duplicates) {
+            0 | 1 => ".".to_owned(),
+            count => format!(". There have been {} duplicates so far.", grouped(count)),
+        };
+        Some(about(moment, Topic::Duplicates, anomaly, [&story, "the customer was charged twice", &rest]))
+    })
+}
+
+pub(super) fn stale_reads(moment: &Moment) -> Option<Explanation> {
+    let count = moment.so_far(|second| second.stale);
+    if count < 2 || count * RARELY_STALE < moment.so_far(|second| second.requests) {
+        return None;
+    }
+    moment.status.anomalies.iter().find_map(|anomaly| {
+        let AnomalyKind::Stale {
+            age, own, cause, ..
+        } = anomaly.kind
+        else {
+            return None;
+        };
+        let name = &moment.machine(anomaly.machine).name;
+        let why = match cause {
+            StaleCause::Cache => format!("{name} still held the old value"),
+            StaleCause::Replica => format!("{name} had not copied it yet"),
+            StaleCause::OldPrimary => format!("{name} did not know that it had been replaced"),
+            StaleCause::Queued => "it was still in the queue".to_owned(),
+            StaleCause::Overwritten => {
+                "an older write had arrived late and overwritten it".to_owned()
+            }
+        };
+        let write = if own {
+            "the user's own write"
+        } else {
+            "a confirmed write"
+        };
+        let example = format!(
+            ". For example, read {} missed {write} and was {} out of date, because {why}.",
+            anomaly.request.id,
+            duration(age)
+        );
+        Some(about(
+            moment,
+            Topic::StaleReads,
+            anomaly,
+            [
+                "So far ",
+                &format!("{} reads have been stale", grouped(count)),
+                &example,
+            ],
+        ))
+    })
+}

@@ -1,0 +1,280 @@
+//! Bottlenecks and their causes, or else the part that is nearest to becoming one.
+
+use faultline_design::{Kind, settings};
+use faultline_runtime::text::{counted, listed};
+use faultline_sim::Span;
+
+use super::faults::fault;
+use super::words::{availability, duration, percent, rounded};
+use super::{Explanation, Moment, Topic};
+use crate::status::Role;
+
+/// Retries are a storm once they are this share of the attempts on a connection.
+const STORM: f64 = 0.3;
+/// A shard is hot if it has so many times as much traffic as any other.
+const HOT: f64 = 2.0;
+/// A queue whose oldest message is older than this has a backlog.
+const BEHIND: Span = Span::from_secs(1);
+
+fn has_workers(moment: &Moment, part: usize) -> bool {
+    matches!(moment.kind(part), Kind::Service | Kind::Database)
+}
+
+fn rejected(moment: &Moment, part: usize) -> f64 {
+    moment.load(part).shed / moment.load(part).rate.max(1.0)
+}
+
+/// The last overloaded part is the root, because retries of its failures can overload those before it.
+pub(super) fn overload(moment: &Moment) -> Option<Explanation> {
+    let is_saturated = |part: usize| {
+        moment
+            .machines(part)
+            .iter()
+            .any(|machine| moment.is_saturated(machine))
+    };
+    let mut parts = moment
+        .order
+        .iter()
+        .rev()
+        .copied()
+        .filter(|part| has_workers(moment, *part));
+    let part = parts.find(|part| is_saturated(*part) || rejected(moment, *part) >= 0.01)?;
+    let effect = match (rejected(moment, part), moment.failing()) {
+        (share, _) if share >= 0.01 => format!(
+            "its queue overflows, so it rejects {} of its {} requests a second",
+            percent(share),
+            rounded(moment.load(part).rate)
+        ),
+        (_, failing) => {
+            let wait = moment
+                .machines(part)
+                .iter()
+                .map(|machine| machine.load.wait)
+                .max()?;
+            let wait = format!("requests wait {} for a free worker", duration(wait));
+            if failing >= 0.01 {
+                format!("{wait}, and {} of all requests fail", percent(failing))
+            } else {
+                wait
+            }
+        }
+    };
+    let storm = moment.upstream(part).into_iter().find_map(|connection| {
+        let flow = &moment.status.connections[connection];
+        let share = flow.retries / flow.rate.max(1.0);
+        (share >= STORM).then_some((moment.design.connections[connection].from, share))
+    });
+    let name = moment.subject(part);
+    Some(match storm {
+        Some((caller, share)) => {
+            let rest = format!(
+                ": {} of the calls from {} are retries, and {effect}.",
+                percent(share),
+                moment.called(caller)
+            );
+            Explanation::new(
+                Topic::RetryStorm,
+                part,
+                [&format!("{name} is overloaded in "), "a retry storm", &rest],
+            )
+        }
+        None => {
+            let cause = cause(moment, part)
+                .map(|cause| format!(" {cause}."))
+                .unwrap_or_default();
+            Explanation::new(
+                Topic::Overload,
+                part,
+                [
+                    "",
+                    &format!("{name} is the bottleneck"),
+                    &format!(": {effect}.{cause}"),
+                ],
+            )
+        }
+    })
+}
+
+/// Why a part is overloaded, unless it simply has too much to do.
+fn cause(moment: &Moment, part: usize) -> Option<String> {
+    let (design, machines) = (&moment.design, moment.machines(part));
+    if let Some(slow) = machines
+        .iter()
+        .find(|machine| moment.slow.contains(&machine.node))
+    {
+        return Some(format!("{} is running slowly", slow.name));
+    }
+    if moment.kind(part) == Kind::Service {
+        if machines.len() > 1 && !moment.is_balanced(part) {
+            return Some(format!(
+                "Without a load balancer, every request goes to {}",
+                machines[0].name
+            ));
+        }
+        return fault(moment, part)
+            .map(|fault| format!("{fault}, which leaves more for the rest to do"));
+    }
+    let mut callers = moment
+        .upstream(part)
+        .into_iter()
+        .map(|index| design.connections[index].from);
+    if let Some(cache) = callers
+        .find_map(|caller| design.cache(caller))
+        .map(|index| design.connections[index].to)
+    {
+        if let Some(fault) = fault(moment, cache) {
+            return Some(format!(
+                "{fault}, so reads that were hits now reach the database"
+            ));
+        }
+        if let Some(hits) = moment.load(cache).hit_rate.filter(|hits| *hits < 0.7) {
+            return Some(format!(
+                "{} answers only {} of reads",
+                moment.subject(cache),
+                percent(hits)
+            ));
+        }
+    }
+    let others = || {
+        design
+            .parts_of(Kind::Database)
+            .filter(|other| *other != part)
+            .map(|other| moment.load(other).rate)
+    };
+    let (own, rest) = (moment.load(part).rate, others().sum::<f64>());
+    (rest > 0.0 && others().all(|rate| own > HOT * rate)).then(|| {
+        format!(
+            "It is a hot shard, with {} of the traffic",
+            percent(own / (own + rest))
+        )
+    })
+}
+
+pub(super) fn backlog(moment: &Moment) -> Option<Explanation> {
+    moment.design.parts_of(Kind::Queue).find_map(|queue| {
+        let consumer = moment.design.connections[moment.design.outgoing(queue).next()?].to;
+        let (name, behind) = (moment.subject(queue), moment.called(consumer));
+        if rejected(moment, queue) >= 0.01 {
+            let rest = format!(
+                ", because {behind} cannot keep up, so it rejects {} of new writes.",
+                percent(rejected(moment, queue))
+            );
+            return Some(Explanation::new(
+                Topic::Overload,
+                consumer,
+                ["", &format!("{name} is full"), &rest],
+            ));
+        }
+        let lag = moment.load(queue).lag.filter(|lag| *lag > BEHIND)?;
+        let rest = format!(
+            ": writes are accepted at once, but wait over {} s for {behind} to apply them.",
+            lag.as_secs_f64() as u64
+        );
+        Some(Explanation::new(
+            Topic::Backlog,
+            queue,
+            ["", &format!("{name} has a backlog"), &rest],
+        ))
+    })
+}
+
+pub(super) fn moving_keys(moment: &Moment) -> Option<Explanation> {
+    let joining = || {
+        moment
+            .parts()
+            .filter(|part| moment.status.parts[*part].moving.is_some())
+    };
+    let part = joining()
+        .find(|part| settings::Database::read(moment.settings(*part)).joins_at > Span::ZERO)
+        .or(joining().next())?;
+    let effect = format!(
+        "keys are moving to {}",
+        listed(joining().take(3).map(|part| moment.called(part)), "and")
+    );
+    Some(Explanation::new(
+        Topic::Resharding,
+        part,
+        [
+            "A shard has joined, so ",
+            &effect,
+            " while requests are still being served.",
+        ],
+    ))
+}
+
+/// Names the busiest part, if any has workers.
+pub(super) fn nearest_limit(moment: &Moment) -> Option<String> {
+    let busy = |part: usize| match moment.kind(part) {
+        // The idle instances' capacity is of no use without a balancer.
+        Kind::Service if !moment.is_balanced(part) => moment.machines(part)[0].load.utilisation,
+        _ => moment.load(part).utilisation,
+    };
+    let parts = moment
+        .parts()
+        .filter(|part| has_workers(moment, *part) && moment.machines(*part)[0].role != Role::Spare);
+    let (part, share) = parts
+        .filter_map(|part| Some((part, busy(part)?)))
+        .max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let name = match moment.machines(part) {
+        [first, _, ..] if moment.kind(part) == Kind::Service && !moment.is_balanced(part) => {
+            format!(
+                "Without a load balancer, {} gets every request and",
+                first.name
+            )
+        }
+        _ => moment.subject(part),
+    };
+    Some(format!(
+        "{name} is nearest its limit, at {} busy",
+        percent(share)
+    ))
+}
+
+pub(super) fn healthy(moment: &Moment) -> Explanation {
+    let (second, totals) = (moment.second(), &moment.status.totals);
+    if moment.so_far(|second| second.succeeded + second.failed) == 0 {
+        return Explanation::new(
+            Topic::Quiet,
+            None,
+            ["The first requests are on their way.", "", ""],
+        );
+    }
+    let failed = moment.so_far(|second| second.failed);
+    let verdict = match (second.succeeded, second.failed, failed) {
+        (0, ..) => {
+            return Explanation::new(
+                Topic::Quiet,
+                None,
+                ["No request has finished in the last second.", "", ""],
+            );
+        }
+        (_, 0, 0) => "Every request is being answered".to_owned(),
+        (_, 0, _) => "Requests are succeeding again".to_owned(),
+        _ => format!(
+            "{} of requests are being answered",
+            availability(1.0 - moment.failing())
+        ),
+    };
+    let mut rest = format!(", with a p99 latency of {}.", duration(second.p99));
+    rest.extend(nearest_limit(moment).map(|nearest| format!(" {nearest}.")));
+    let stale = moment.so_far(|second| second.stale);
+    let own = if totals.own_writes_missed > 0 {
+        " (a user has missed their own write)"
+    } else {
+        ""
+    };
+    let mut past = Vec::new();
+    past.extend(
+        (failed > 0).then(|| format!("{} failed", counted(failed, "request has", "requests have"))),
+    );
+    past.extend((stale > 0).then(|| {
+        format!(
+            "{} been stale{own}",
+            counted(stale, "read has", "reads have")
+        )
+    }));
+    if !past.is_empty() {
+        rest += &format!(" So far {}.", listed(past, "and"));
+    }
+    Explanation::new(Topic::Healthy, None, ["", &verdict, &rest])
+}

@@ -1,0 +1,273 @@
+//! A design with its status and its network faults, and the questions that the sentence and the
+//! picture both ask of them, so that the two always agree.
+
+use std::ops::Range;
+
+use faultline_design::{Design, Kind, settings};
+use faultline_runtime::{Scene, Values};
+use faultline_sim::{NodeId, Status as State};
+
+use crate::Studio;
+use crate::status::{Load, MachineStatus, Role, Second, Status};
+
+/// A machine is saturated if it is this busy, and requests wait so many service times. Either
+/// alone happens by chance well below the limit.
+const SATURATED: (f64, f64) = (0.97, 5.0);
+
+pub(crate) struct Moment {
+    pub design: Design,
+    pub status: Status,
+    /// The pairs of machines that need to talk and cannot, in both orders and sorted.
+    pub cuts: Vec<(NodeId, NodeId)>,
+    /// The machines that a fault has slowed down.
+    pub slow: Vec<NodeId>,
+    /// For each connection, the share of messages that the network drops.
+    pub loss: Vec<f64>,
+    /// The parts, callers first.
+    pub order: Vec<usize>,
+    cut_off: Vec<NodeId>,
+    /// For each node, its part and its place there.
+    places: Vec<(usize, usize)>,
+}
+
+/// Whether a machine is running as its database's rightful primary.
+pub(crate) fn is_primary(machine: &MachineStatus) -> bool {
+    machine.state == State::Up && matches!(machine.role, Role::Primary | Role::NewPrimary)
+}
+
+impl Moment {
+    pub fn of(run: &Scene<Studio>) -> Self {
+        let (design, status, network) = (run.system.design(), Status::of(run), run.network());
+        let nodes = |part: usize| {
+            status.parts[part]
+                .machines
+                .iter()
+                .map(|machine| machine.node)
+        };
+        let links = || {
+            design
+                .connections
+                .iter()
+                .map(|connection| (connection.from, connection.to))
+        };
+        let mut cuts = Vec::new();
+        if network.is_partitioned() || network.has_cuts() {
+            for (from, to) in
+                links().chain(design.parts_of(Kind::Database).map(|part| (part, part)))
+            {
+                for (a, b) in nodes(from).flat_map(|a| nodes(to).map(move |b| (a, b))) {
+                    if a != b && (network.is_cut(a, b) || network.is_cut(b, a)) {
+                        cuts.extend([(a, b), (b, a)]);
+                    }
+                }
+            }
+            cuts.sort();
+        }
+        let first = |part: usize| status.parts[part].machines[0].node;
+        let loss =
+            links().map(|(from, to)| network.link(first(from), first(to)).loss_percent / 100.0);
+        let (parts, tiers) = (0..design.parts.len(), design.tiers());
+        let mut order: Vec<usize> = parts.clone().collect();
+        order.sort_by_key(|part| tiers[*part]);
+        let mut moment = Self {
+            design: design.clone(),
+            cuts,
+            slow: parts
+                .clone()
+                .flat_map(nodes)
+                .filter(|node| network.slowness(*node) > 1.0)
+                .collect(),
+            loss: loss.collect(),
+            order,
+            cut_off: Vec::new(),
+            places: parts
+                .flat_map(|part| (0..nodes(part).len()).map(move |index| (part, index)))
+                .collect(),
+            status,
+        };
+        moment.cut_off = moment.find_cut_off();
+        moment
+    }
+
+    /// A machine is not to blame if its callers are the ones that are cut off.
+    fn find_cut_off(&self) -> Vec<NodeId> {
+        let mut found = Vec::new();
+        for &part in &self.order {
+            let callers = || self.callers(part).flat_map(|caller| self.machines(caller));
+            for machine in self.machines(part) {
+                if callers().all(|caller| self.is_cut(caller.node, machine.node))
+                    && callers().any(|caller| !found.contains(&caller.node))
+                {
+                    found.push(machine.node);
+                }
+            }
+        }
+        found
+    }
+
+    pub fn parts(&self) -> Range<usize> {
+        0..self.design.parts.len()
+    }
+
+    pub fn kind(&self, part: usize) -> Kind {
+        self.design.parts[part].kind
+    }
+
+    pub fn label(&self, part: usize) -> String {
+        self.design.parts[part].label()
+    }
+
+    /// A part within a sentence: "Shop", or "the load balancer" if it has no name of its own.
+    pub fn called(&self, part: usize) -> String {
+        match (self.label(part), self.kind(part)) {
+            (label, kind) if label == kind.label() => format!("the {}", kind.noun()),
+            (label, _) => label,
+        }
+    }
+
+    /// The same at the start of a sentence. A name keeps its own case.
+    pub fn subject(&self, part: usize) -> String {
+        match self.called(part) {
+            name if name == self.label(part) => name,
+            noun => faultline_runtime::text::capitalised(&noun),
+        }
+    }
+
+    pub fn settings(&self, part: usize) -> &Values {
+        &self.design.parts[part].settings
+    }
+
+    pub fn load(&self, part: usize) -> &Load {
+        &self.status.parts[part].load
+    }
+
+    pub fn machines(&self, part: usize) -> &[MachineStatus] {
+        &self.status.parts[part].machines
+    }
+
+    pub fn part_of(&self, node: NodeId) -> usize {
+        self.places[node.index()].0
+    }
+
+    pub fn machine(&self, node: NodeId) -> &MachineStatus {
+        let (part, index) = self.places[node.index()];
+        &self.machines(part)[index]
+    }
+
+    pub fn callers(&self, part: usize) -> impl Iterator<Item = usize> {
+        self.design
+            .incoming(part)
+            .map(|connection| self.design.connections[connection].from)
+    }
+
+    /// Whether anything spreads requests over a service's instances.
+    pub fn is_balanced(&self, part: usize) -> bool {
+        self.callers(part)
+            .any(|caller| matches!(self.kind(caller), Kind::Balancer | Kind::Queue))
+    }
+
+    /// The connections over which requests come to a part, nearest first.
+    pub fn upstream(&self, part: usize) -> Vec<usize> {
+        let mut found: Vec<usize> = Vec::new();
+        for &next in self.order.iter().rev() {
+            if next == part
+                || found
+                    .iter()
+                    .any(|index| self.design.connections[*index].from == next)
+            {
+                found.extend(self.design.incoming(next));
+            }
+        }
+        found
+    }
+
+    pub fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
+        self.cuts.binary_search(&(one, other)).is_ok()
+    }
+
+    /// Whether none of a machine's callers can reach it.
+    pub fn is_cut_off(&self, node: NodeId) -> bool {
+        self.cut_off.contains(&node)
+    }
+
+    /// A caller on a connection, and a machine at its other end that it cannot reach.
+    pub fn cut_on(&self, connection: usize) -> Option<(NodeId, NodeId)> {
+        let ends = &self.design.connections[connection];
+        self.cuts
+            .iter()
+            .copied()
+            .find(|(a, b)| (self.part_of(*a), self.part_of(*b)) == (ends.from, ends.to))
+    }
+
+    pub fn can_answer(&self, machine: &MachineStatus) -> bool {
+        machine.state == State::Up && !self.is_cut_off(machine.node)
+    }
+
+    /// Whether a part that is in use has no machine that can do its job.
+    pub fn is_out(&self, part: usize) -> bool {
+        let in_use = || {
+            self.machines(part)
+                .iter()
+                .filter(|machine| machine.role != Role::Spare)
+        };
+        let serves = |machine| {
+            self.can_answer(machine) && (self.kind(part) != Kind::Database || is_primary(machine))
+        };
+        in_use().next().is_some() && !in_use().any(serves)
+    }
+
+    /// Whether a database has a replica that is answering reads.
+    pub fn reads_from_replica(&self, part: usize) -> bool {
+        let is_reader =
+            |machine: &MachineStatus| machine.role == Role::Replica && self.can_answer(machine);
+        self.machines(part).iter().any(is_reader)
+            && settings::Database::read(self.settings(part)).replica_reads
+    }
+
+    /// Whether no request on a connection can be answered.
+    pub fn is_dead(&self, connection: usize) -> bool {
+        let ends = &self.design.connections[connection];
+        self.is_out(ends.from) || self.is_out(ends.to) && !self.reads_from_replica(ends.to)
+    }
+
+    /// Whether a machine has more work than its workers can do.
+    pub fn is_saturated(&self, machine: &MachineStatus) -> bool {
+        let (part, load) = (self.part_of(machine.node), &machine.load);
+        let work = match self.kind(part) {
+            _ if machine.state != State::Up || load.utilisation < Some(SATURATED.0) => {
+                return false;
+            }
+            Kind::Service => settings::Service::read(self.settings(part)).service_time,
+            Kind::Database => settings::Database::read(self.settings(part)).write_time,
+            _ => return false,
+        };
+        load.shed > 0.0 || load.wait > work.scaled(SATURATED.1)
+    }
+
+    /// The last whole second.
+    pub fn second(&self) -> Second {
+        self.status
+            .seconds
+            .iter()
+            .next_back()
+            .copied()
+            .unwrap_or_default()
+    }
+
+    /// The share of the requests that ended in that second which failed.
+    pub fn failing(&self) -> f64 {
+        let Second {
+            succeeded, failed, ..
+        } = self.second();
+        f64::from(failed) / f64::from((succeeded + failed).max(1))
+    }
+
+    /// A total up to the end of that second.
+    pub fn so_far(&self, count: fn(&Second) -> u32) -> u64 {
+        self.status
+            .seconds
+            .iter()
+            .map(|second| u64::from(count(second)))
+            .sum()
+    }
+}

@@ -1,0 +1,63 @@
+//! Figures, rounded so that they are quick to read and seldom change.
+
+use faultline_runtime::text::grouped;
+use faultline_sim::{Span, Time};
+
+/// A whole number with two significant digits: "7", "84" or "1,200".
+pub fn rounded(value: f64) -> String {
+    let whole = value.round() as u64;
+    let step = 10_u64.pow(whole.max(10).ilog10() - 1);
+    grouped((whole + step / 2) / step * step)
+}
+
+/// A share in whole per cent.
+pub fn percent(share: f64) -> String {
+    format!("{}%", (share.clamp(0.0, 1.0) * 100.0).round() as u32)
+}
+
+/// A share to a tenth of a per cent, rounded down so that "100%" means all.
+pub fn availability(share: f64) -> String {
+    format!("{}%", tenths((share * 1_000.0) as u64))
+}
+
+/// "0.4 ms", "84 ms" or "1.2 s".
+pub fn duration(span: Span) -> String {
+    match span.as_millis_f64() {
+        ms if ms < 1.0 => format!("{} ms", tenths((ms * 10.0).ceil() as u64)),
+        ms if ms < 994.5 => format!("{} ms", rounded(ms)),
+        ms => format!("{} s", tenths((ms / 100.0).round() as u64)),
+    }
+}
+
+/// "20.02 s", rounded down so that what happened before a fault never seems to follow it.
+pub fn time(at: Time) -> String {
+    let hundredths = at.as_nanos() / 10_000_000;
+    format!("{}.{:02} s", hundredths / 100, hundredths % 100)
+}
+
+fn tenths(count: u64) -> String {
+    match count % 10 {
+        0 => grouped(count / 10),
+        tenth => format!("{}.{tenth}", grouped(count / 10)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rounding_never_hides_a_failure_or_reorders_events() {
+        assert_eq!(
+            [0.0, 7.4, 84.0, 996.0, 1_249.0].map(rounded),
+            ["0", "7", "84", "1,000", "1,200"]
+        );
+        assert_eq!(
+            [1.0, 0.99999, 0.5].map(availability),
+            ["100%", "99.9%", "50%"]
+        );
+        let spans = [20, 84_400, 999_000, 1_240_000].map(Span::from_micros);
+        assert_eq!(spans.map(duration), ["0.1 ms", "84 ms", "1 s", "1.2 s"]);
+        assert_eq!(time(Time::from_millis(19_999)), "19.99 s");
+    }
+}

@@ -1,0 +1,232 @@
+//! A part's card: its name, one live figure, a bar for each machine, and its queue.
+
+use faultline_design::{Kind, settings};
+use faultline_sim::Status as State;
+use faultline_view::Tone;
+use faultline_view::display::{Bounds, Dash, Paint, Rect, Stroke, TargetKind};
+use faultline_view::mechanism::Badge;
+
+use super::layout::{Card, Detail, Form};
+use super::{FLOW, Painter, STRAIN, figures, title};
+use crate::explain::NEAR_LIMIT;
+use crate::status::{Load, MachineStatus, Role};
+
+/// The badge of a machine that is not running.
+pub(super) fn fault_badge(machine: &MachineStatus) -> Option<(Badge, Tone)> {
+    match machine.state {
+        State::Up => None,
+        State::Paused => Some((Badge::Pause, Tone::Muted)),
+        State::Down => Some((Badge::Cross, Tone::Bad)),
+    }
+}
+
+impl Painter<'_, '_> {
+    pub(super) fn machine_targets(&mut self) {
+        for (card, part) in self.layout.cards.iter().zip(&self.moment.status.parts) {
+            for (index, machine) in part.machines.iter().enumerate() {
+                let say = |out: &mut String| {
+                    out.push_str(&figures::describe_machine(self.moment, machine))
+                };
+                let bounds = Bounds::Rect(card.machine(index));
+                self.pen
+                    .list
+                    .add_target(TargetKind::Node, bounds, &machine.name, say);
+            }
+        }
+    }
+
+    pub(super) fn card(&mut self, part: usize, is_highlighted: bool) {
+        let (card, machines) = (&self.layout.cards[part], self.moment.machines(part));
+        let unit = self.pen.unit;
+        self.stack(card, machines);
+        if is_highlighted {
+            let halo = card.body().inset(-unit * 0.3, -unit * 0.3);
+            self.pen.list.rect(
+                halo,
+                card.radius() + unit * 0.3,
+                Some(Tone::Mark.into()),
+                None,
+            );
+        }
+        let is_down = machines.iter().all(|machine| machine.state == State::Down);
+        let mut edge = self
+            .pen
+            .outline(if is_down { Tone::Bad } else { Tone::Ink });
+        if machines.iter().all(|machine| machine.role == Role::Spare) {
+            edge = edge.dashed(Dash::Dashed).faded(0.6);
+        }
+        if let Some(laptop) = card.laptop() {
+            self.shape(&machines[0], laptop, None, edge);
+        } else {
+            self.pen
+                .list
+                .rect(card.rect, card.radius(), Some(Tone::Paper.into()), None);
+            let tint = is_down.then_some(Paint::new(Tone::Bad, 0.08));
+            self.pen
+                .list
+                .rect(card.rect, card.radius(), tint, Some(edge));
+            self.bars(part, card);
+            self.queue(card.queue(), self.moment.load(part));
+        }
+        if card.detail > Detail::Bars {
+            self.cylinders(card, machines);
+        } else if let Some(badge) = machines.iter().find_map(fault_badge) {
+            self.badge(
+                card.body().at(1.0, 0.0).moved(-unit * 0.15, -unit * 0.05),
+                unit * 0.48,
+                badge,
+            );
+        }
+        self.words(part, card);
+        self.pen
+            .reserve(card.rect.inset(-card.overhang(), -card.overhang()));
+    }
+
+    /// A machine's laptop or cylinder.
+    pub(super) fn shape(
+        &mut self,
+        machine: &MachineStatus,
+        rect: Rect,
+        fill: Option<Paint>,
+        edge: Stroke,
+    ) {
+        let node = &self.cluster.nodes[machine.node.index()];
+        self.pen.node_shape(
+            node,
+            rect.center(),
+            (rect.width / 2.0, rect.height / 2.0),
+            fill,
+            edge,
+        );
+    }
+
+    /// The other instances, with those that have crashed at the back.
+    fn stack(&mut self, card: &Card, machines: &[MachineStatus]) {
+        let (layers, step) = card.stack();
+        let crashed = machines
+            .iter()
+            .filter(|machine| machine.state == State::Down)
+            .count();
+        for layer in (1..=layers).rev() {
+            let edge = match layers - layer < crashed {
+                true => self.pen.outline(Tone::Bad),
+                false => Stroke::new(Tone::Muted, self.pen.unit * 0.09).faded(0.65),
+            };
+            let shift = layer as f32 * step;
+            let rect = Rect {
+                x: card.rect.x + shift,
+                y: card.rect.y - shift,
+                ..card.rect
+            };
+            self.pen
+                .list
+                .rect(rect, card.radius(), Some(Tone::Paper.into()), Some(edge));
+        }
+    }
+
+    fn words(&mut self, part: usize, card: &Card) {
+        let figure = figures::of(self.moment, part, card.detail);
+        let (mut heading, mut small) = (self.pen.body(Tone::Ink).bold(), self.small(figure.tone));
+        if card.is_centred() {
+            (heading, small) = (heading.centered(), small.centered());
+        } else if card.form == Form::Flat {
+            small = small.right();
+        }
+        let name = title::of(&self.moment.design.parts[part]);
+        let lines = if card.title_lines > 1 {
+            title::halves(&name)
+        } else {
+            [name.as_str(), ""]
+        };
+        for (index, line) in lines.into_iter().enumerate().take(card.title_lines) {
+            let row = card.title(index);
+            self.write(
+                &[title::shortened(line, row.width / heading.size)],
+                row,
+                heading,
+            );
+        }
+        self.write(&figure.wordings, card.figure(), small);
+    }
+
+    fn bars(&mut self, part: usize, card: &Card) {
+        let (moment, kind) = (self.moment, self.moment.kind(part));
+        for (index, machine) in moment.machines(part).iter().enumerate() {
+            let (segment, load) = (card.segment(index), &machine.load);
+            let share = match kind {
+                _ if machine.state != State::Up => 0.0,
+                Kind::Balancer | Kind::Router => return self.split(part, segment),
+                Kind::Cache => load.hit_rate.unwrap_or(0.0),
+                Kind::Queue => f64::from(load.queue) / f64::from(load.queue_limit.max(1)),
+                Kind::Limiter => {
+                    load.rate / f64::from(settings::Limiter::read(moment.settings(part)).rate)
+                }
+                Kind::Clients | Kind::Breaker => load.errors / load.rate.max(1.0),
+                Kind::Service | Kind::Database => load.utilisation.unwrap_or(0.0),
+            };
+            let tone = match kind {
+                Kind::Cache => FLOW,
+                Kind::Clients | Kind::Breaker => Tone::Bad,
+                _ if load.shed > 0.0 || moment.is_saturated(machine) => Tone::Bad,
+                _ if share >= NEAR_LIMIT => STRAIN,
+                _ => FLOW,
+            };
+            self.pen.bar(segment, share as f32, tone);
+        }
+        for (index, machine) in moment.machines(part).iter().enumerate() {
+            let is_cut_off = moment
+                .is_cut_off(machine.node)
+                .then_some((Badge::Minus, Tone::Bad));
+            if let Some(badge) = fault_badge(machine)
+                .or(is_cut_off)
+                .filter(|_| card.stack().0 > 0)
+            {
+                let segment = card.segment(index);
+                self.badge(segment.at(0.5, 0.7), segment.height * 0.95, badge);
+            }
+        }
+    }
+
+    /// A balancer or a router has no limit, so its bar shows how it divides the traffic.
+    fn split(&mut self, part: usize, mut bar: Rect) {
+        let (moment, design) = (self.moment, &self.moment.design);
+        let mut rates = Vec::new();
+        for connection in design.outgoing(part) {
+            let instances = moment.machines(design.connections[connection].to).iter();
+            match moment.kind(part) {
+                Kind::Balancer => rates.extend(instances.map(|machine| machine.load.rate as f32)),
+                _ => rates.push(moment.status.connections[connection].rate as f32),
+            }
+        }
+        rates.retain(|rate| *rate > 0.0);
+        if rates.is_empty() {
+            return self.pen.bar(bar, 0.0, FLOW);
+        }
+        let gap = (bar.width / rates.len() as f32 * 0.2).min(self.pen.unit * 0.25);
+        let scale = (bar.width - gap * (rates.len() - 1) as f32) / rates.iter().sum::<f32>();
+        for rate in rates {
+            let (piece, rest) = bar.split_left(rate * scale);
+            let radius = piece.height.min(piece.width) / 2.0;
+            self.pen
+                .list
+                .rect(piece, radius, Some(Paint::new(FLOW, 0.3)), None);
+            bar = rest.split_left(gap).1;
+        }
+    }
+
+    /// A dot for each waiting request, as far as the row goes.
+    fn queue(&mut self, row: Rect, load: &Load) {
+        let pitch = row.height * 1.3;
+        let places = (row.width / pitch) as u32;
+        let tone = match load.queue >= places {
+            true if load.shed > 0.0 => Tone::Bad,
+            true => STRAIN,
+            false => Tone::Muted,
+        };
+        let dot = |index: u32| row.at(0.0, 0.5).moved((index as f32 + 0.4) * pitch, 0.0);
+        let dots = (0..load.queue.min(places)).map(dot);
+        self.pen
+            .list
+            .circles(dots, row.height / 2.0, Some(tone.into()), None);
+    }
+}

@@ -1,0 +1,174 @@
+//! Connections: as wide as their traffic, with the shares that fail and that are retries.
+
+use faultline_view::Tone;
+use faultline_view::display::{Bounds, Dash, Point, Rect, Stroke, TargetKind};
+
+use super::layout::Route;
+use super::{FLOW, Painter, STRAIN, connection_mark};
+use crate::explain::Moment;
+use crate::explain::words::{percent, rounded};
+use crate::status::ConnectionStatus;
+
+/// A smaller share of errors or retries is not shown.
+const NOTABLE: f64 = 0.02;
+
+/// The width of a flow, in units. The scale is the same for all designs, so that panes compare; the
+/// root keeps both 10 and 10,000 requests a second visible.
+fn width(rate: f64) -> f32 {
+    let root = (rate as f32).sqrt();
+    0.08 + 1.7 * root / (root + 60.0)
+}
+
+/// The shares of the attempts that failed and that were retries, where they are notable.
+fn troubles(flow: &ConnectionStatus) -> [(Option<f64>, Tone, &'static str); 2] {
+    let share =
+        |count: f64| Some((count / flow.rate.max(1.0)).min(1.0)).filter(|share| *share >= NOTABLE);
+    [
+        (share(flow.errors), Tone::Bad, "fail"),
+        (share(flow.retries), STRAIN, "retries"),
+    ]
+}
+
+impl Painter<'_, '_> {
+    pub(super) fn connections(&mut self) {
+        let (moment, unit) = (self.moment, self.pen.unit);
+        for (index, route) in self.layout.routes.iter().enumerate() {
+            let flow = &moment.status.connections[index];
+            let width = width(flow.rate) * unit;
+            if self.pen.is_marked(&connection_mark(&moment.design, index)) {
+                self.stroke(route, Stroke::new(Tone::Mark, width + unit * 0.6));
+                self.stroke(route, Stroke::new(Tone::Paper, width));
+            }
+            if moment.is_dead(index) {
+                self.stroke(
+                    route,
+                    Stroke::new(Tone::Muted, unit * 0.13)
+                        .dashed(Dash::Dashed)
+                        .faded(0.75),
+                );
+            } else if flow.rate == 0.0 {
+                self.stroke(route, Stroke::new(Tone::Muted, unit * 0.1).faded(0.5));
+            } else {
+                self.stroke(route, Stroke::new(FLOW, width).faded(0.3));
+                let mut cores = troubles(flow);
+                if cores[0].0 < cores[1].0 {
+                    cores.reverse();
+                }
+                for (share, tone, _) in cores {
+                    if let Some(share) = share {
+                        self.stroke(
+                            route,
+                            Stroke::new(tone.area(), (width * share as f32).max(1.0)).faded(0.85),
+                        );
+                    }
+                }
+            }
+            if moment.cut_on(index).is_some() {
+                // Beside the button where there is room, and else showing on both sides of it.
+                let length = route.length();
+                let aside = if length * (1.0 - route.plus_share) > 2.6 * unit {
+                    1.4 * unit / length
+                } else {
+                    0.0
+                };
+                let (at, heading) = route.at(route.plus_share + aside);
+                let is_steep = self.layout.is_vertical() && heading.y < 0.9;
+                self.cut((at, heading), unit * if is_steep { 0.8 } else { 1.5 });
+            }
+        }
+    }
+
+    fn stroke(&mut self, route: &Route, stroke: Stroke) {
+        self.pen
+            .list
+            .polyline(route.points.iter().copied(), false, None, Some(stroke));
+    }
+
+    /// A zigzag across a line, which heals the network when it is clicked.
+    pub(super) fn cut(&mut self, (at, heading): (Point, Point), reach: f32) {
+        let [from, to] = [-reach, reach].map(|side| at.along(heading.perpendicular(), side));
+        self.pen.zigzag(from, to);
+        self.pen.reserve(Rect::around(at, reach, reach));
+        let say = |out: &mut String| out.push_str("Click to heal the network");
+        self.pen
+            .list
+            .add_target(TargetKind::Cut, Bounds::Line { from, to }, "heal", say);
+    }
+
+    /// Says what the colours mean, beside each troubled connection that has room for it.
+    pub(super) fn connection_labels(&mut self) {
+        let (routes, radius) = (&self.layout.routes, self.layout.plus_radius());
+        for route in routes {
+            self.pen.reserve(Rect::around(route.plus, radius, radius));
+        }
+        for (route, flow) in routes.iter().zip(&self.moment.status.connections) {
+            for (share, tone, noun) in troubles(flow) {
+                let Some(share) = share.map(percent) else {
+                    continue;
+                };
+                if !self.label(route.plus, &[&format!("{share} {noun}")], tone) {
+                    self.label(route.plus, &[&share, noun], tone);
+                }
+            }
+        }
+    }
+
+    /// Sets lines of text next to a button, unless they would touch something.
+    fn label(&mut self, plus: Point, lines: &[&str], tone: Tone) -> bool {
+        let style = self.small(tone).bold().centered();
+        let wide = lines
+            .iter()
+            .map(|line| style.width(line))
+            .fold(0.0, f32::max)
+            / 2.0
+            + 2.0;
+        let high = lines.len() as f32 * style.size * 0.55;
+        let gap = self.layout.plus_radius() + 3.0;
+        let sides = [
+            (0.0, -gap - high),
+            (0.0, gap + high),
+            (gap + wide, 0.0),
+            (-gap - wide, 0.0),
+        ];
+        let is_clear = |rect: &Rect| {
+            self.pen.area.contains(rect)
+                && self.pen.is_free(*rect)
+                && !self
+                    .layout
+                    .routes
+                    .iter()
+                    .any(|route| route.crosses(rect.inset(-3.0, -3.0)))
+        };
+        let places = sides.map(|(x, y)| Rect::around(plus.moved(x, y), wide, high));
+        let Some(rect) = places.into_iter().find(is_clear) else {
+            return false;
+        };
+        for (index, line) in lines.iter().enumerate() {
+            self.pen.text(
+                line,
+                rect.at(0.5, (index as f32 + 0.5) / lines.len() as f32),
+                style,
+            );
+        }
+        true
+    }
+}
+
+/// A connection's text alternative.
+pub(super) fn describe(moment: &Moment, connection: usize) -> String {
+    let (ends, flow) = (
+        &moment.design.connections[connection],
+        &moment.status.connections[connection],
+    );
+    let (from, to) = (moment.label(ends.from), moment.label(ends.to));
+    let mut words = format!("From {from} to {to}: {} req/s", rounded(flow.rate));
+    for (share, _, noun) in troubles(flow) {
+        words.extend(share.map(|share| format!(", {} {noun}", percent(share))));
+    }
+    words
+        + if moment.cut_on(connection).is_some() {
+            ", with a cut link."
+        } else {
+            "."
+        }
+}

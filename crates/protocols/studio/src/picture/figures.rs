@@ -1,0 +1,248 @@
+//! The one live figure on each card, and the caption of each machine.
+
+use faultline_design::Kind;
+use faultline_design::settings::{self, Placement, Policy};
+use faultline_runtime::text::{counted, grouped};
+use faultline_sim::Status as State;
+use faultline_view::Tone;
+
+use super::STRAIN;
+use super::layout::Detail;
+use crate::explain::words::{duration, percent, rounded};
+use crate::explain::{Moment, NEAR_LIMIT};
+use crate::status::{AnomalyKind, LossCause, MachineStatus, Role};
+
+/// A few words, in ever shorter versions for ever smaller cards.
+pub(super) struct Figure {
+    pub wordings: Vec<String>,
+    pub tone: Tone,
+}
+
+fn figure(tone: Tone, wordings: &[&str]) -> Figure {
+    Figure {
+        wordings: wordings.iter().map(|words| (*words).to_owned()).collect(),
+        tone,
+    }
+}
+
+/// A value and what it counts, or the value alone.
+fn measured(tone: Tone, value: &str, noun: &str) -> Figure {
+    figure(tone, &[&format!("{value} {noun}"), value])
+}
+
+/// The most important thing to know about a part, apart from what its cylinders show.
+pub(super) fn of(moment: &Moment, part: usize, detail: Detail) -> Figure {
+    let fault = || fault(moment, part).filter(|_| detail < Detail::Captions);
+    let is_out = moment.is_out(part);
+    let outage = || fault().or(Some(figure(Tone::Bad, &["no primary", "down"])));
+    is_out
+        .then(outage)
+        .flatten()
+        .or_else(|| overload(moment, part))
+        .or_else(|| loss(moment, part))
+        .or_else(fault)
+        .unwrap_or_else(|| usual(moment, part))
+}
+
+/// What is wrong with a machine, in a word or two.
+fn trouble(moment: &Moment, machine: &MachineStatus) -> Option<&'static str> {
+    match machine.state {
+        State::Down => Some("crashed"),
+        State::Paused => Some("paused"),
+        State::Up if moment.is_cut_off(machine.node) => Some("cut off"),
+        State::Up if moment.slow.contains(&machine.node) => Some("slow"),
+        State::Up => machine.unhealthy.then_some("unhealthy"),
+    }
+}
+
+fn fault(moment: &Moment, part: usize) -> Option<Figure> {
+    let machines = moment.machines(part);
+    let troubles = || {
+        machines
+            .iter()
+            .filter_map(|machine| trouble(moment, machine))
+    };
+    let word = troubles().next()?;
+    let (count, all) = (
+        troubles().filter(|other| *other == word).count(),
+        machines.len(),
+    );
+    Some(match count == all {
+        true => figure(Tone::Bad, &[word]),
+        false => figure(
+            Tone::Bad,
+            &[
+                &format!("{count} of {all} {word}"),
+                &format!("{count} {word}"),
+                &format!("{count} faulty"),
+            ],
+        ),
+    })
+}
+
+fn overload(moment: &Moment, part: usize) -> Option<Figure> {
+    let load = moment.load(part);
+    let rejected = load.shed / load.rate.max(1.0);
+    if rejected >= 0.01 && moment.kind(part) != Kind::Breaker {
+        return Some(figure(
+            Tone::Bad,
+            &[
+                &format!("{} rejected", percent(rejected)),
+                &format!("{} shed", percent(rejected)),
+                "rejecting",
+            ],
+        ));
+    }
+    let is_saturated = moment
+        .machines(part)
+        .iter()
+        .any(|machine| moment.is_saturated(machine));
+    is_saturated.then(|| {
+        figure(
+            Tone::Bad,
+            &[
+                &format!("{} waiting", rounded(load.queue.into())),
+                "saturated",
+            ],
+        )
+    })
+}
+
+fn loss(moment: &Moment, part: usize) -> Option<Figure> {
+    let lost = Some(moment.status.parts[part].lost_writes).filter(|lost| *lost > 0)?;
+    let lost_a_disk = moment.status.anomalies.iter().any(|anomaly| {
+        matches!(
+            anomaly.kind,
+            AnomalyKind::Lost {
+                cause: LossCause::DiskLost,
+                ..
+            }
+        )
+    });
+    let fate = if lost_a_disk { "lost" } else { "not copied" };
+    Some(figure(
+        Tone::Bad,
+        &[
+            &format!("{} {fate}", counted(lost, "write was", "writes were")),
+            &counted(lost, "write lost", "writes lost"),
+            &format!("{} lost", grouped(lost)),
+            "data lost",
+        ],
+    ))
+}
+
+fn usual(moment: &Moment, part: usize) -> Figure {
+    let (load, values, quiet) = (moment.load(part), moment.settings(part), Tone::Muted);
+    if let Some(arrived) = moment.status.parts[part].moving {
+        let share = percent(arrived);
+        return figure(
+            STRAIN,
+            &[
+                &format!("{share} of its keys moved"),
+                &format!("{share} moved"),
+                "joining",
+            ],
+        );
+    }
+    match (moment.kind(part), moment.machines(part)[0].role) {
+        (Kind::Database, Role::Spare) => {
+            let at = duration(settings::Database::read(values).joins_at);
+            figure(quiet, &[&format!("joins at {at}"), "joins later"])
+        }
+        (Kind::Clients | Kind::Limiter, _) => {
+            let rate = rounded(load.rate);
+            figure(quiet, &[&format!("{rate} req/s"), &format!("{rate}/s")])
+        }
+        (Kind::Balancer, _) => figure(
+            quiet,
+            match settings::Balancer::read(values).policy {
+                Policy::Random => &["random"],
+                Policy::RoundRobin => &["round robin", "in turn"],
+                Policy::LeastConnections => &["least connections", "least busy"],
+                Policy::PowerOfTwo => &["two choices", "best of 2"],
+                Policy::Adaptive => &["adaptive"],
+            },
+        ),
+        (Kind::Router, _) => match settings::Router::read(values).placement {
+            Placement::Modulo => figure(quiet, &["modulo"]),
+            Placement::Ring => figure(quiet, &["hash ring"]),
+        },
+        (Kind::Cache, _) => match load.hit_rate {
+            Some(share) => measured(quiet, &percent(share), "hits"),
+            None => figure(quiet, &["idle"]),
+        },
+        (Kind::Queue, _) => measured(quiet, &rounded(load.queue.into()), "waiting"),
+        (Kind::Breaker, Role::Closed) => figure(quiet, &["closed"]),
+        (Kind::Breaker, state) => figure(Tone::Bad, &[role(state)]),
+        (Kind::Service | Kind::Database, _) => {
+            let busy = load.utilisation.unwrap_or(0.0);
+            measured(
+                if busy >= NEAR_LIMIT { STRAIN } else { quiet },
+                &percent(busy),
+                "busy",
+            )
+        }
+    }
+}
+
+pub(super) fn role(role: Role) -> &'static str {
+    match role {
+        Role::Plain => "",
+        Role::Spare => "not joined",
+        Role::Primary => "primary",
+        Role::NewPrimary => "new primary",
+        Role::OldPrimary => "old primary",
+        Role::Replica => "replica",
+        Role::Closed => "closed",
+        Role::Open => "open",
+        Role::HalfOpen => "half-open",
+    }
+}
+
+/// What stands beneath a cylinder.
+pub(super) fn caption(moment: &Moment, machine: &MachineStatus) -> Figure {
+    match (trouble(moment, machine), machine.role, machine.load.lag) {
+        (Some(word), ..) => figure(Tone::Bad, &[word]),
+        (_, Role::OldPrimary, _) => figure(Tone::Bad, &[role(machine.role)]),
+        (_, Role::Replica, Some(lag)) if lag.as_nanos() > 0 => {
+            let lag = duration(lag);
+            figure(
+                Tone::Ink,
+                &[&format!("{lag} behind"), &format!("{lag} lag"), &lag],
+            )
+        }
+        _ => figure(Tone::Ink, &[role(machine.role)]),
+    }
+}
+
+/// For example, "A2, 40 ms behind, 12% busy".
+pub(super) fn describe_machine(moment: &Moment, machine: &MachineStatus) -> String {
+    let mut words = vec![
+        machine.name.to_string(),
+        caption(moment, machine).wordings.swap_remove(0),
+    ];
+    let busy = machine
+        .load
+        .utilisation
+        .filter(|_| machine.state == State::Up);
+    words.extend(busy.map(|share| format!("{} busy", percent(share))));
+    words.retain(|word| !word.is_empty());
+    words.join(", ")
+}
+
+/// A part's text alternative.
+pub(super) fn describe(moment: &Moment, part: usize) -> String {
+    let (machines, figure) = (moment.machines(part), of(moment, part, Detail::Bars));
+    let details = match moment.kind(part) {
+        Kind::Database => {
+            let each: Vec<_> = machines
+                .iter()
+                .map(|machine| describe_machine(moment, machine))
+                .collect();
+            format!(" ({})", each.join("; "))
+        }
+        _ if machines.len() > 1 => format!(" ({} machines)", machines.len()),
+        _ => String::new(),
+    };
+    format!("{}: {}{details}.", moment.label(part), figure.wordings[0])
+}

@@ -1,0 +1,336 @@
+//! The size of a part's card, and where things stand on it.
+
+use faultline_design::{Kind, Part};
+use faultline_view::display::{Point, Rect};
+use faultline_view::legibility::SMALLEST_TEXT;
+
+use crate::picture::title;
+
+/// The two sizes of text, from which all other lengths follow.
+#[derive(Clone, Copy, Debug)]
+pub struct Type {
+    /// That of names.
+    pub unit: f32,
+    /// That of figures and captions.
+    pub small: f32,
+}
+
+impl Type {
+    pub(super) fn new(unit: f32, scale: f32) -> Self {
+        Self {
+            unit: unit * scale,
+            small: (unit * 0.87).max(SMALLEST_TEXT) * scale,
+        }
+    }
+
+    pub fn plus_radius(self) -> f32 {
+        self.unit * 0.72
+    }
+}
+
+/// How a card arranges its name and its figure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// One above the other, with room to spare.
+    Full,
+    /// The same with less room.
+    Compact,
+    /// Side by side.
+    Flat,
+    /// With a long name on two lines.
+    Narrow,
+}
+
+/// How a database shows its machines. Other parts have only bars.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Detail {
+    Bars,
+    Cylinders,
+    /// Cylinders, with their roles beneath them.
+    Captions,
+}
+
+/// What a card must hold. Widths are for text of size 1.
+pub(super) struct Contents {
+    pub kind: Kind,
+    machines: usize,
+    title: f32,
+    wrapped_title: f32,
+}
+
+impl Contents {
+    pub fn of(part: &Part) -> Self {
+        let words = title::of(part);
+        let [first, second] = title::halves(&words).map(title::width);
+        Self {
+            kind: part.kind,
+            machines: part.machines() as usize,
+            title: title::width(&words),
+            wrapped_title: first.max(second),
+        }
+    }
+}
+
+/// The least room for a figure, in sizes of its text: enough for "100% busy".
+const FIGURE: f32 = 5.1;
+
+/// A part's place on the canvas.
+#[derive(Clone, Copy, Debug)]
+pub struct Card {
+    pub rect: Rect,
+    pub form: Form,
+    pub detail: Detail,
+    pub machines: usize,
+    pub title_lines: usize,
+    /// Clients are a laptop with a label where there is room. This is the laptop's size.
+    laptop: Option<(f32, f32)>,
+    vertical: bool,
+    sizes: Type,
+    title_width: f32,
+}
+
+impl Card {
+    /// A card at the origin.
+    pub(super) fn new(
+        contents: &Contents,
+        (form, detail): (Form, Detail),
+        sizes: Type,
+        vertical: bool,
+    ) -> Self {
+        let Type { unit, small } = sizes;
+        let detail = if contents.kind == Kind::Database {
+            detail
+        } else {
+            Detail::Bars
+        };
+        let is_laptop = contents.kind == Kind::Clients
+            && form != if vertical { Form::Narrow } else { Form::Flat };
+        let form = match form {
+            Form::Flat if is_laptop || detail > Detail::Bars => Form::Compact,
+            form => form,
+        };
+        let (figure, longest) = match form {
+            Form::Full if is_laptop => (6.0, 8.0),
+            Form::Full => (7.9, 11.0),
+            Form::Compact => (6.2, 9.0),
+            Form::Flat => (FIGURE, 10.0),
+            Form::Narrow => (FIGURE, 5.6),
+        };
+        let wraps = form != Form::Flat
+            && contents.title > longest
+            && contents.wrapped_title < contents.title;
+        let title = if wraps {
+            contents.wrapped_title
+        } else {
+            contents.title
+        };
+        let icon = unit * if form == Form::Full { 3.4 } else { 2.7 };
+        let mut card = Self {
+            rect: Rect::default(),
+            form,
+            detail,
+            machines: contents.machines,
+            title_lines: 1 + usize::from(wraps),
+            laptop: is_laptop.then_some((icon, icon * 0.7)),
+            vertical,
+            sizes,
+            title_width: (title.min(longest) + 0.02) * unit,
+        };
+        (card.rect.width, card.rect.height) = card.size(figure * small);
+        card
+    }
+
+    fn size(&self, figure: f32) -> (f32, f32) {
+        let unit = self.sizes.unit;
+        let (width, height) = match self.form {
+            Form::Flat => (
+                (self.title_width + unit * 0.4 + figure).max(unit * 11.8),
+                self.line(),
+            ),
+            _ => (
+                self.title_width.max(figure),
+                (self.title_lines + 1) as f32 * self.line(),
+            ),
+        };
+        let ((side, top, foot), (cell_width, cell_height)) = (self.padding(), self.cell_size());
+        match self.laptop {
+            Some((wide, high)) if self.vertical => (wide + side + width, height.max(high)),
+            Some((_, high)) => (width, high + top + height),
+            None => (
+                width.max(self.columns() as f32 * cell_width) + 2.0 * side,
+                top + height + self.machines.div_ceil(self.columns()) as f32 * cell_height + foot,
+            ),
+        }
+    }
+
+    /// So many units on a full card, and so many on any other.
+    fn units(&self, full: f32, other: f32) -> f32 {
+        self.sizes.unit * if self.form == Form::Full { full } else { other }
+    }
+
+    fn line(&self) -> f32 {
+        self.units(1.36, 1.2)
+    }
+
+    /// The room at each side, above the name, and at the foot for the bar and the queue.
+    fn padding(&self) -> (f32, f32, f32) {
+        (
+            self.units(0.8, 0.5),
+            self.units(0.55, 0.27),
+            self.units(1.55, 1.0),
+        )
+    }
+
+    /// How many cylinders stand in a row.
+    pub fn columns(&self) -> usize {
+        let most = if self.form == Form::Narrow || self.machines == 4 {
+            2
+        } else {
+            3
+        };
+        self.machines.clamp(1, most)
+    }
+
+    fn cell_size(&self) -> (f32, f32) {
+        let height = self.units(3.9, 2.75);
+        match self.detail {
+            Detail::Bars => (0.0, 0.0),
+            Detail::Cylinders => (self.units(4.0, 2.7), height),
+            Detail::Captions => (self.units(6.2, 6.0), height + self.line()),
+        }
+    }
+
+    pub fn radius(&self) -> f32 {
+        self.units(0.62, 0.52)
+    }
+
+    /// How many cards lie behind it, and how far each shows at the top and on the right.
+    pub fn stack(&self) -> (usize, f32) {
+        let behind = if self.detail == Detail::Bars {
+            self.machines.clamp(1, 3) - 1
+        } else {
+            0
+        };
+        (behind, self.units(0.33, 0.22))
+    }
+
+    /// How far the whole stack shows.
+    pub fn overhang(&self) -> f32 {
+        self.stack().0 as f32 * self.stack().1
+    }
+
+    pub fn laptop(&self) -> Option<Rect> {
+        let ((wide, high), middle) = (self.laptop?, self.rect.center());
+        Some(match self.vertical {
+            true => Rect::new(self.rect.x, middle.y - high / 2.0, wide, high),
+            false => Rect::new(middle.x - wide / 2.0, self.rect.y, wide, high),
+        })
+    }
+
+    /// What connections attach to.
+    pub fn body(&self) -> Rect {
+        self.laptop().unwrap_or(self.rect)
+    }
+
+    pub fn is_centred(&self) -> bool {
+        self.laptop.is_some() && !self.vertical
+    }
+
+    /// The room for the name, the cylinders and the figure.
+    fn inner(&self) -> Rect {
+        let (side, top, foot) = self.padding();
+        match self.laptop {
+            Some((wide, _)) if self.vertical => self.rect.split_left(wide + side).1,
+            Some((_, high)) => self.rect.split_top(high + top).1,
+            None => {
+                self.rect
+                    .inset(side, 0.0)
+                    .split_top(top)
+                    .1
+                    .split_bottom(foot)
+                    .0
+            }
+        }
+    }
+
+    pub fn title(&self, line: usize) -> Rect {
+        let rest = self.inner().split_top(line as f32 * self.line()).1;
+        let row = rest.split_top(self.line()).0;
+        if self.form == Form::Flat {
+            row.split_left(self.title_width).0
+        } else {
+            row
+        }
+    }
+
+    pub fn figure(&self) -> Rect {
+        let row = self.inner().split_bottom(self.line()).1;
+        match self.form {
+            Form::Flat => row.split_left(self.title_width + self.sizes.unit * 0.4).1,
+            _ => row,
+        }
+    }
+
+    pub fn bar(&self) -> Rect {
+        let inner = self.inner();
+        Rect::new(
+            inner.x,
+            inner.bottom() + self.units(0.27, 0.08),
+            inner.width,
+            self.units(0.45, 0.32),
+        )
+    }
+
+    /// One machine's share of the bar.
+    pub fn segment(&self, machine: usize) -> Rect {
+        let (bar, count) = (self.bar(), self.machines as f32);
+        let gap = (bar.width / count * 0.2).min(self.sizes.unit * 0.25);
+        let pitch = (bar.width + gap) / count;
+        Rect::new(
+            bar.x + machine as f32 * pitch,
+            bar.y,
+            pitch - gap,
+            bar.height,
+        )
+    }
+
+    /// The row in which waiting requests stand.
+    pub fn queue(&self) -> Rect {
+        let bar = self.bar();
+        Rect::new(
+            bar.x,
+            bar.bottom() + self.units(0.19, 0.11),
+            bar.width,
+            self.units(0.36, 0.3),
+        )
+    }
+
+    fn cell(&self, machine: usize) -> Rect {
+        let (inner, columns) = (self.inner(), self.columns());
+        let (width, height) = (inner.width / columns as f32, self.cell_size().1);
+        let corner = Point::new(inner.x, inner.y + self.title_lines as f32 * self.line()).moved(
+            (machine % columns) as f32 * width,
+            (machine / columns) as f32 * height,
+        );
+        Rect::new(corner.x, corner.y, width, height)
+    }
+
+    pub fn caption(&self, machine: usize) -> Rect {
+        self.cell(machine).split_bottom(self.line()).1
+    }
+
+    /// A machine's cylinder, or else its share of the card's foot.
+    pub fn machine(&self, machine: usize) -> Rect {
+        match self.detail {
+            Detail::Bars if self.machines == 1 => self.body(),
+            Detail::Bars => self.segment(machine).inset(0.0, -self.units(0.3, 0.2)),
+            _ => {
+                let middle = self
+                    .cell(machine)
+                    .at(0.5, 0.0)
+                    .moved(0.0, self.units(2.08, 1.47));
+                Rect::around(middle, self.units(1.55, 1.1), self.units(1.62, 1.17))
+            }
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! Gives the cards of a plan their places, keeping the main line straight where there is room.
+
+use faultline_view::display::Size;
+
+use super::card::Card;
+use super::plan::Plan;
+use super::tiers::Tiers;
+
+pub(super) struct Places {
+    /// For each part.
+    pub cards: Vec<Card>,
+    /// For each node, the line across the flow on which connections meet it.
+    pub across: Vec<f32>,
+    /// For each tier, where it begins and ends along the flow.
+    pub along: Vec<(f32, f32)>,
+}
+
+pub(super) fn place(tiers: &Tiers, plan: &Plan, canvas: Size) -> Places {
+    let room = plan.turned(canvas.width, canvas.height);
+    let (along, across) = (along(plan, room.x), across(tiers, plan, room.y));
+    let mut cards = plan.cards.clone();
+    for (part, card) in cards.iter_mut().enumerate() {
+        let ((start, end), middle) = (along[tiers.tier[part]], card.body().center());
+        if plan.vertical {
+            (card.rect.x, card.rect.y) = (across[part] - middle.x, start + card.overhang());
+        } else {
+            (card.rect.x, card.rect.y) = (start, across[part] - middle.y);
+            // Cards of almost the same width look better with exactly the same.
+            let width = end - start - card.overhang();
+            if width < card.rect.width * 1.4 || card.is_centred() {
+                card.rect.width = width;
+            }
+        }
+    }
+    Places {
+        cards,
+        across,
+        along,
+    }
+}
+
+/// Shares the spare length between the gaps, up to a point, and centres the whole.
+fn along(plan: &Plan, room: f32) -> Vec<(f32, f32)> {
+    let gaps = plan.gaps.len().saturating_sub(1) as f32;
+    let spare = room - 2.0 * plan.margin().x - plan.length();
+    let extra = (spare / (gaps + 1.0)).clamp(0.0, plan.sizes.unit * 6.0);
+    let mut end = (room - plan.length() - extra * gaps) / 2.0 - extra;
+    let next = |(depth, gap): (&f32, &f32)| {
+        end += gap + extra + depth;
+        (end - depth, end)
+    };
+    plan.depths.iter().zip(&plan.gaps).map(next).collect()
+}
+
+fn across(tiers: &Tiers, plan: &Plan, room: f32) -> Vec<f32> {
+    let margin = plan.margin().y;
+    let mut across = vec![0.0; tiers.tier.len()];
+    let (mut low, mut high) = (0.0_f32, 0.0_f32);
+    for members in &tiers.members {
+        let offsets = offsets(plan, members, room - 2.0 * margin);
+        let wish = |(node, offset): (&usize, &f32)| {
+            let parents = &tiers.parents[*node];
+            let sum: f32 = parents.iter().map(|parent| across[*parent]).sum();
+            let weight = if tiers.side(*node) == 0 { 1.0 } else { 1e-4 };
+            (sum / parents.len().max(1) as f32 - offset, weight)
+        };
+        let shifts = ascending(members.iter().zip(&offsets).map(wish));
+        for ((node, offset), shift) in members.iter().zip(offsets).zip(shifts) {
+            let (before, after) = plan.reach(*node);
+            across[*node] = offset + shift;
+            (low, high) = (
+                low.min(offset + shift - before),
+                high.max(offset + shift + after),
+            );
+        }
+    }
+    let is_symmetrical = plan.vertical && 2.0 * high.max(-low) <= room - 2.0 * margin;
+    let keeps_middle = is_symmetrical || high - low > room - 2.0 * margin;
+    let shift = if keeps_middle {
+        room / 2.0
+    } else {
+        (room - low - high) / 2.0
+    };
+    // Whatever sticks out is pushed back in, from one edge and then from the other.
+    for members in &tiers.members {
+        let mut edge = margin;
+        for &node in members {
+            let (before, after) = plan.reach(node);
+            across[node] = (across[node] + shift).max(edge + before);
+            edge = across[node] + after + plan.spacing();
+        }
+        edge = room - margin;
+        for &node in members.iter().rev() {
+            let (before, after) = plan.reach(node);
+            across[node] = across[node].min(edge - after);
+            edge = across[node] - before - plan.spacing();
+        }
+    }
+    across
+}
+
+/// Where the nodes of a tier stand when they are as close as looks good.
+fn offsets(plan: &Plan, members: &[usize], room: f32) -> Vec<f32> {
+    let spare = (room - plan.breadth(members)) / (members.len() + 2) as f32;
+    let most = plan.sizes.unit * if plan.vertical { 1.0 } else { 2.8 };
+    let (spacing, mut edge) = (plan.spacing() + spare.clamp(0.0, most), 0.0);
+    let next = |node: &usize| {
+        let (before, after) = plan.reach(*node);
+        edge += spacing + before + after;
+        edge - after
+    };
+    members.iter().map(next).collect()
+}
+
+/// The ascending sequence nearest to some weighted values, by pooling adjacent violators.
+fn ascending(wishes: impl Iterator<Item = (f32, f32)>) -> Vec<f32> {
+    let mut pools: Vec<(f32, f32, usize)> = Vec::new();
+    for (mut mean, mut weight) in wishes {
+        let mut count = 1;
+        while let Some(pool) = pools.pop_if(|pool| pool.0 > mean) {
+            mean = (mean * weight + pool.0 * pool.1) / (weight + pool.1);
+            (weight, count) = (weight + pool.1, count + pool.2);
+        }
+        pools.push((mean, weight, count));
+    }
+    pools
+        .into_iter()
+        .flat_map(|(mean, _, count)| std::iter::repeat_n(mean, count))
+        .collect()
+}

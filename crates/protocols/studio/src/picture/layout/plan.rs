@@ -1,0 +1,221 @@
+//! Chooses the direction, and the most generous cards with which a design fits its canvas.
+
+use faultline_view::display::{Point, Size};
+
+use super::card::{Card, Detail, Form, Type};
+use super::tiers::Tiers;
+
+/// The size of names, the cards that a tier has if they fit, and the least gap after it in units.
+type Level = (f32, Form, Detail, f32);
+
+/// From the most generous to the most compact.
+const LEFT_TO_RIGHT: &[Level] = &[
+    (22.0, Form::Full, Detail::Captions, 3.6),
+    (19.0, Form::Full, Detail::Captions, 3.6),
+    (17.0, Form::Full, Detail::Captions, 3.6),
+    (15.0, Form::Full, Detail::Captions, 3.0),
+    (14.0, Form::Full, Detail::Captions, 2.4),
+    (14.0, Form::Compact, Detail::Captions, 2.6),
+    (13.0, Form::Compact, Detail::Captions, 2.2),
+    (13.0, Form::Narrow, Detail::Captions, 2.0),
+    (13.0, Form::Narrow, Detail::Cylinders, 1.8),
+];
+const TOP_TO_BOTTOM: &[Level] = &[
+    (15.0, Form::Full, Detail::Captions, 2.6),
+    (14.0, Form::Full, Detail::Captions, 2.4),
+    (14.0, Form::Compact, Detail::Captions, 2.2),
+    (13.0, Form::Compact, Detail::Captions, 2.2),
+    (13.0, Form::Flat, Detail::Captions, 1.65),
+    (13.0, Form::Flat, Detail::Cylinders, 1.65),
+    (13.0, Form::Flat, Detail::Bars, 1.65),
+];
+/// The levels for a canvas that has to scroll anyway, in those two directions.
+const SCROLLING: [Level; 2] = [LEFT_TO_RIGHT[7], TOP_TO_BOTTOM[4]];
+
+/// The cards of a design before they have their places.
+pub(super) struct Plan {
+    pub vertical: bool,
+    pub sizes: Type,
+    /// For each part.
+    pub cards: Vec<Card>,
+    /// For each tier, its length along the flow.
+    pub depths: Vec<f32>,
+    /// For each tier, the least gap before it.
+    pub gaps: Vec<f32>,
+    /// Whether every tier has the cards that the level asks for.
+    is_uniform: bool,
+}
+
+fn is_upright(canvas: Size) -> bool {
+    canvas.width < canvas.height * 1.5
+}
+
+impl Plan {
+    /// The plan for a canvas, at a smaller scale if none is legible.
+    pub fn best(tiers: &Tiers, mut canvas: Size) -> Self {
+        loop {
+            match Self::fitting(tiers, canvas) {
+                Ok(plan) => return plan,
+                Err(fit) if canvas.scale > 0.05 && fit > 0.0 => {
+                    canvas.scale *= fit.clamp(0.5, 0.98)
+                }
+                Err(_) => return Self::new(tiers, SCROLLING[0], false, canvas),
+            }
+        }
+    }
+
+    pub fn needed(tiers: &Tiers, room: Size) -> Size {
+        if Self::fitting(tiers, room).is_ok() {
+            return room;
+        }
+        let vertical = is_upright(room);
+        // More room across can give a tier other cards, which may need more room along.
+        (0..2).fold(room, |canvas, _| {
+            let plan = Self::new(tiers, SCROLLING[usize::from(vertical)], vertical, canvas);
+            let least = plan.least(tiers);
+            Size {
+                width: canvas.width.max(least.x.ceil()),
+                height: canvas.height.max(least.y.ceil()),
+                ..canvas
+            }
+        })
+    }
+
+    /// The first plan that fits, or else the factor by which the nearest would have to shrink.
+    fn fitting(tiers: &Tiers, canvas: Size) -> Result<Self, f32> {
+        let largest = (canvas.width / 64.0).min(canvas.height / 26.0) / canvas.scale;
+        let mut nearest = 0.0_f32;
+        for vertical in [is_upright(canvas), !is_upright(canvas)] {
+            let levels = if vertical {
+                TOP_TO_BOTTOM
+            } else {
+                LEFT_TO_RIGHT
+            };
+            for &level in levels.iter().filter(|level| level.0 <= largest.max(15.0)) {
+                let plan = Self::new(tiers, level, vertical, canvas);
+                let least = plan.least(tiers);
+                let fit = (canvas.width / least.x).min(canvas.height / least.y);
+                // Large text is not worth the loss of detail in a crowded tier.
+                if fit >= 1.0 && (plan.is_uniform || level.0 <= if vertical { 13.0 } else { 14.0 })
+                {
+                    return Ok(plan);
+                }
+                nearest = nearest.max(fit);
+            }
+        }
+        Err(nearest)
+    }
+
+    fn new(tiers: &Tiers, (unit, form, detail, gap): Level, vertical: bool, canvas: Size) -> Self {
+        let sizes = Type::new(unit, canvas.scale);
+        let card = |part: usize, look| Card::new(&tiers.contents[part], look, sizes, vertical);
+        let count = tiers.contents.len();
+        let mut plan = Self {
+            vertical,
+            sizes,
+            cards: (0..count).map(|part| card(part, (form, detail))).collect(),
+            depths: Vec::new(),
+            gaps: Vec::new(),
+            is_uniform: true,
+        };
+        let room = plan.turned(canvas.width, canvas.height).y - 2.0 * plan.margin().y;
+        let tight = if form == Form::Narrow {
+            form
+        } else {
+            Form::Compact
+        };
+        let plain = detail.min(Detail::Cylinders);
+        let smaller: &[(Form, Detail)] = match vertical {
+            true => &[(tight, detail), (tight, plain), (Form::Narrow, plain)],
+            false => &[
+                (tight, detail),
+                (tight, plain),
+                (tight, Detail::Bars),
+                (Form::Flat, Detail::Bars),
+            ],
+        };
+        for (tier, members) in tiers.members.iter().enumerate() {
+            let parts = || members.iter().copied().filter(|node| *node < count);
+            for look in smaller {
+                if plan.breadth(members) > room {
+                    plan.is_uniform = false;
+                    parts().for_each(|part| plan.cards[part] = card(part, *look));
+                }
+            }
+            let depth = |part: usize| {
+                let card = &plan.cards[part];
+                plan.turned(card.rect.width, card.rect.height).x + card.overhang()
+            };
+            let depth = parts().map(depth).fold(0.0, f32::max);
+            plan.depths.push(depth);
+            // The more connections fan out or cross, the more room their buttons need.
+            let crowd = tiers.arrivals(tier).saturating_sub(2).min(6) as f32;
+            plan.gaps.push(if tier == 0 {
+                0.0
+            } else {
+                (gap + 0.4 * crowd) * sizes.unit
+            });
+        }
+        plan
+    }
+
+    /// Converts lengths along and across into x and y, or back.
+    pub fn turned(&self, first: f32, second: f32) -> Point {
+        if self.vertical {
+            Point::new(second, first)
+        } else {
+            Point::new(first, second)
+        }
+    }
+
+    /// The least room at the canvas's edges, along and across.
+    pub fn margin(&self) -> Point {
+        let (along, across) = if self.vertical {
+            (0.35, 0.35)
+        } else {
+            (0.8, 0.5)
+        };
+        Point::new(along * self.sizes.unit, across * self.sizes.unit)
+    }
+
+    /// The least room between neighbours in a tier.
+    pub fn spacing(&self) -> f32 {
+        self.sizes.unit * 0.6
+    }
+
+    /// How far a node reaches to either side of the line on which connections meet it.
+    pub fn reach(&self, node: usize) -> (f32, f32) {
+        let Some(card) = self.cards.get(node) else {
+            return (self.sizes.unit * 0.6, self.sizes.unit * 0.6);
+        };
+        let middle = card.body().center();
+        match self.vertical {
+            true => (middle.x, card.rect.width - middle.x + card.overhang()),
+            false => (middle.y + card.overhang(), card.rect.height - middle.y),
+        }
+    }
+
+    /// The least length of a tier across the flow.
+    pub fn breadth(&self, members: &[usize]) -> f32 {
+        let reaches = members.iter().map(|node| self.reach(*node));
+        reaches
+            .map(|(before, after)| before + after + self.spacing())
+            .sum::<f32>()
+            - self.spacing()
+    }
+
+    /// The least length of all tiers along the flow.
+    pub fn length(&self) -> f32 {
+        self.depths.iter().chain(&self.gaps).sum()
+    }
+
+    /// The least width and height of the canvas.
+    fn least(&self, tiers: &Tiers) -> Point {
+        let breadths = tiers.members.iter().map(|members| self.breadth(members));
+        let margin = self.margin();
+        self.turned(
+            self.length() + 2.0 * margin.x,
+            breadths.fold(0.0, f32::max) + 2.0 * margin.y,
+        )
+    }
+}

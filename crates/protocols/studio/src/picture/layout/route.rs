@@ -1,0 +1,195 @@
+//! The curves of the connections, and the places of their buttons.
+
+use faultline_design::Design;
+use faultline_view::display::{Bounds, Point, Rect};
+
+use super::place::Places;
+use super::plan::Plan;
+use super::tiers::Tiers;
+
+/// How many straight pieces make a curve.
+const PIECES: u8 = 20;
+
+/// The way from one part to another.
+#[derive(Clone, Debug)]
+pub struct Route {
+    pub points: Vec<Point>,
+    pub plus: Point,
+    /// The share of the way at which `plus` stands.
+    pub plus_share: f32,
+}
+
+impl Route {
+    fn pieces(&self) -> impl Iterator<Item = (Point, Point)> {
+        self.points.windows(2).map(|pair| (pair[0], pair[1]))
+    }
+
+    pub fn length(&self) -> f32 {
+        self.pieces().map(|(from, to)| from.distance(to)).sum()
+    }
+
+    /// The place and the heading after a share of the way.
+    pub fn at(&self, share: f32) -> (Point, Point) {
+        let mut left = self.length() * share.clamp(0.0, 0.9999);
+        for (from, to) in self.pieces() {
+            if left < from.distance(to) {
+                let heading = from.direction_to(to);
+                return (from.along(heading, left), heading);
+            }
+            left -= from.distance(to);
+        }
+        (self.points[0], Point::new(1.0, 0.0))
+    }
+
+    pub fn distance(&self, at: Point) -> f32 {
+        let distances = self
+            .pieces()
+            .map(|(from, to)| Bounds::Line { from, to }.distance(at));
+        distances.fold(f32::MAX, f32::min)
+    }
+
+    pub fn crosses(&self, rect: Rect) -> bool {
+        self.pieces().any(|piece| rect.is_crossed_by(piece))
+    }
+}
+
+pub(super) fn all(design: &Design, tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<Route> {
+    let route = |path: &Vec<usize>| {
+        let points = corners(design, path, tiers, plan, places).into_iter();
+        let points = points.map(|at| plan.turned(at.x, at.y)).collect();
+        Route {
+            points,
+            plus: Point::default(),
+            plus_share: 0.5,
+        }
+    };
+    let mut routes: Vec<Route> = tiers.paths.iter().map(route).collect();
+    // Short connections have the least choice, so they choose first.
+    let mut order: Vec<usize> = (0..routes.len()).collect();
+    order.sort_by_key(|index| routes[*index].length() as u32);
+    let mut taken = Vec::new();
+    for index in order {
+        place_plus(&mut routes[index], &taken, places, plan.sizes.plus_radius());
+        taken.push(routes[index].plus);
+    }
+    routes
+}
+
+/// A connection's corners, with x along the flow and y across it.
+fn corners(
+    design: &Design,
+    path: &[usize],
+    tiers: &Tiers,
+    plan: &Plan,
+    places: &Places,
+) -> Vec<Point> {
+    let body = |part: usize| {
+        let rect = places.cards[part].body();
+        let (corner, size) = (
+            plan.turned(rect.x, rect.y),
+            plan.turned(rect.width, rect.height),
+        );
+        Rect::new(corner.x, corner.y, size.x, size.y)
+    };
+    // Connections that share a side of a card spread out along it, in the order of their far ends.
+    let port = |part: usize, towards: usize, sharing: usize| {
+        let (half, off) = (
+            body(part).height / 2.0,
+            places.across[towards] - places.across[part],
+        );
+        let lean = if sharing > 1 {
+            0.8 * half * off / (off.abs() + 2.0 * half)
+        } else {
+            0.0
+        };
+        places.across[part] + lean
+    };
+    let (from, to) = (path[0], path[path.len() - 1]);
+    let mut lines: Vec<f32> = path.iter().map(|node| places.across[*node]).collect();
+    lines[0] = port(from, path[1], design.outgoing(from).count());
+    lines[path.len() - 1] = port(to, path[path.len() - 2], tiers.parents[to].len());
+
+    let (source, first) = (body(from), tiers.tier[from]);
+    let off = lines[1] - places.across[from];
+    // The way to a cache or a queue leaves by the side, if no other part can be in the way.
+    let turns_off = tiers.members[first].len() == 1
+        && f32::from(tiers.side(path[1])) * off > source.height / 2.0 + 2.5 * plan.sizes.unit;
+    // A laptop's screen is narrower than its base.
+    let exit = if places.cards[from].is_centred() {
+        0.89
+    } else {
+        1.0
+    };
+    let mut points = vec![match turns_off {
+        true => source.at(0.5, if off < 0.0 { 0.0 } else { 1.0 }),
+        false => Point::new(source.at(exit, 0.0).x, lines[0]),
+    }];
+    for (step, pair) in lines.windows(2).enumerate() {
+        let start = Point::new(places.along[first + step].1, pair[0]);
+        let end = Point::new(places.along[first + step + 1].0, pair[1]);
+        if step == 0 && turns_off {
+            let (start, corner) = (points[0], Point::new(points[0].x, end.y));
+            points.extend(bezier([
+                start,
+                start.toward(corner, 0.8),
+                end.toward(corner, 0.8),
+                end,
+            ]));
+        } else if (end.y - start.y).abs() > 0.1 {
+            let half = (end.x - start.x) / 2.0;
+            points.extend(bezier([
+                start,
+                start.moved(half, 0.0),
+                end.moved(-half, 0.0),
+                end,
+            ]));
+        }
+    }
+    points.push(Point::new(body(to).x, lines[path.len() - 1]));
+    points.dedup_by(|a, b| a.distance(*b) < 0.01);
+    points
+}
+
+/// A cubic Bézier curve, by de Casteljau's construction.
+fn bezier([a, b, c, d]: [Point; 4]) -> impl Iterator<Item = Point> {
+    (0..=PIECES).map(move |step| {
+        let t = f32::from(step) / f32::from(PIECES);
+        let middle = b.toward(c, t);
+        a.toward(b, t)
+            .toward(middle, t)
+            .toward(middle.toward(c.toward(d, t), t), t)
+    })
+}
+
+/// Puts the button as near to the middle as keeps it clear of the cards and the other buttons.
+fn place_plus(route: &mut Route, taken: &[Point], places: &Places, radius: f32) {
+    let mut best = f32::MIN;
+    for step in 1..46_u8 {
+        let share = 0.5 + f32::from(step / 2) * if step % 2 == 0 { 0.02 } else { -0.02 };
+        let at = route.at(share).0;
+        let cards = places.cards.iter().map(|card| {
+            let (
+                Rect {
+                    x,
+                    y,
+                    width,
+                    height,
+                },
+                stack,
+            ) = (card.rect, card.overhang());
+            Bounds::Rect(Rect::new(x, y - stack, width + stack, height + stack)).distance(at)
+                - radius
+        });
+        // Touching a card is worse than being rather close to another button.
+        let buttons = taken
+            .iter()
+            .map(|other| (other.distance(at) - 2.8 * radius) / 4.0);
+        let clearance = cards.chain(buttons).fold(0.0, f32::min);
+        if clearance > best {
+            (best, route.plus, route.plus_share) = (clearance, at, share);
+        }
+        if clearance >= 0.0 {
+            break;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! The name on a part's card, which can be any text.
+
+use faultline_design::{Kind, Part};
+use faultline_view::display::{Family, Weight};
+use faultline_view::measure;
+
+/// "Database A", or "Shop × 3".
+pub fn of(part: &Part) -> String {
+    match part.machines() {
+        count if count > 1 && part.kind != Kind::Database => {
+            format!("{} ×\u{a0}{count}", part.label())
+        }
+        _ => part.label(),
+    }
+}
+
+/// The width at size 1.
+pub fn width(words: &str) -> f32 {
+    measure::width(words, 1.0, Weight::Strong, Family::Sans)
+}
+
+/// The most even two lines. The second is empty if there is nowhere to break.
+pub fn halves(words: &str) -> [&str; 2] {
+    // Chinese and Japanese may break after any character.
+    let breaks = words.match_indices(|c| matches!(c, ' ' | '-' | '_' | '\u{3040}'..='\u{9fff}'));
+    let splits =
+        breaks.map(|(at, sign)| <[&str; 2]>::from(words.split_at(at + sign.len())).map(str::trim));
+    let wider = |[first, second]: &[&str; 2]| width(first).max(width(second));
+    splits
+        .min_by(|a, b| wider(a).total_cmp(&wider(b)))
+        .unwrap_or([words, ""])
+}
+
+/// Shortens a line to a width at size 1. A short last word stays, because that is often a number
+/// or a letter which tells two parts apart.
+pub fn shortened(words: &str, limit: f32) -> String {
+    if width(words) <= limit {
+        return words.to_owned();
+    }
+    let last = words.rfind(' ').filter(|at| width(&words[*at..]) < 3.0);
+    let (head, tail) = words.split_at(last.unwrap_or(words.len()));
+    let (head, _) = measure::fit(head, limit - width(tail), 1.0, Weight::Strong, Family::Sans);
+    format!("{head}…{tail}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_name_breaks_evenly_and_keeps_its_number() {
+        assert_eq!(
+            halves("The order history service"),
+            ["The order", "history service"]
+        );
+        assert_eq!(halves("注文履歴"), ["注文", "履歴"]);
+        assert_eq!(halves("Checkout"), ["Checkout", ""]);
+        let short = shortened("Recommendations 12", 6.0);
+        assert!(short.starts_with("Rec") && short.ends_with("… 12") && width(&short) <= 6.0);
+    }
+}

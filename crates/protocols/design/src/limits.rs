@@ -12,6 +12,8 @@ pub const PARTS_MAX: usize = 64;
 pub const MACHINES_MAX: u32 = 200;
 /// The most requests a second from all clients together, at their peaks.
 pub const RATE_MAX: u32 = 50_000;
+/// How many of those may be writes or payments, each of which stays in memory for the whole run.
+pub const WRITES_MAX: u32 = 5_000;
 /// The most attempts a second on a connection, if every caller before it used all its retries.
 pub const ATTEMPTS_MAX: u32 = 1_000_000;
 /// The longest file, as UTF-8.
@@ -30,18 +32,25 @@ pub(crate) fn too_long() -> DesignError {
     ))
 }
 
+/// The most that a group of clients sends in a second.
+struct Peak {
+    requests: f64,
+    writes: f64,
+    /// The setting that is most to blame.
+    key: &'static str,
+}
+
 impl Design {
     /// The most requests a second that the clients can send, before retries.
     pub fn peak_rate(&self) -> f64 {
         self.parts_of(Kind::Clients)
-            .map(|part| self.peak_of(part).0)
+            .map(|part| self.peak_of(part).requests)
             .sum()
     }
 
-    /// A group's peak rate, and the setting that is most to blame for it.
-    fn peak_of(&self, part: usize) -> (f64, &'static str) {
+    fn peak_of(&self, part: usize) -> Peak {
         let clients = Clients::read(&self.parts[part].settings);
-        match (clients.arrivals, clients.traffic) {
+        let (rate, key): (f64, _) = match (clients.arrivals, clients.traffic) {
             (Arrivals::Open, Traffic::Steady) => (clients.rate.into(), "rate"),
             (Arrivals::Open, _) => (f64::from(clients.rate) * clients.surge, "surge"),
             (Arrivals::Closed, _) => {
@@ -53,6 +62,12 @@ impl Design {
                 let cycle = clients.think_time.as_nanos() + wait;
                 (f64::from(clients.users) * 1e9 / cycle as f64, "users")
             }
+        };
+        let writes = rate * f64::from(clients.writes + clients.payments) / 100.0;
+        Peak {
+            requests: rate + writes * f64::from(clients.read_back) / 100.0,
+            writes,
+            key,
         }
     }
 
@@ -83,18 +98,24 @@ impl Design {
     }
 
     pub(crate) fn check_traffic(&self) -> Result {
-        let mut rate = 0.0;
+        let (mut rate, mut writes) = (0.0, 0.0);
         for part in self.parts_of(Kind::Clients) {
-            let (peak, key) = self.peak_of(part);
-            rate += peak;
-            if rate > RATE_MAX.into() {
-                let message = format!(
-                    "With {}, traffic could peak at {} requests a second, and the limit is {}.",
-                    self.parts[part].label(),
-                    grouped(rate.ceil() as u64),
-                    grouped(RATE_MAX.into())
-                );
-                return Err(DesignError::about(Item::Part(part), key, message));
+            let peak = self.peak_of(part);
+            rate += peak.requests;
+            writes += peak.writes;
+            for (total, what, most) in [
+                (rate, "requests", RATE_MAX),
+                (writes, "writes and payments", WRITES_MAX),
+            ] {
+                if total > most.into() {
+                    let message = format!(
+                        "With {}, traffic could peak at {} {what} a second, and the limit is {}.",
+                        self.parts[part].label(),
+                        grouped(total.ceil() as u64),
+                        grouped(most.into())
+                    );
+                    return Err(DesignError::about(Item::Part(part), peak.key, message));
+                }
             }
         }
         let mut arriving = vec![rate; self.parts.len()];

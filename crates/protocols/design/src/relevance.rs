@@ -64,6 +64,12 @@ impl Design {
         match (self.parts[part].kind, name) {
             (Kind::Clients, _) => matters_to_clients(Clients::read(values), name),
             (Kind::Database, "joins_at") => self.is_shard(part),
+            (Kind::Database, "read_your_writes") => {
+                // Without replicas or a cache there is no copy to skip, but it must be possible to turn it off.
+                values.bool(name)
+                    || self.parts[part].machines() > 1
+                    || self.parts_of(Kind::Cache).next().is_some()
+            }
             (Kind::Database, _) => matters_to_database(Database::read(values), name),
             (Kind::Service, "idempotency") => self.parts_of(Kind::Database).next().is_some(),
             (Kind::Balancer, "check_interval" | "unhealthy_after") => values.bool("health_checks"),
@@ -96,6 +102,7 @@ fn matters_to_clients(clients: Clients, name: &str) -> bool {
         "rate" | "traffic" => is_open,
         "think_time" => !is_open,
         "surge" | "surge_at" | "surge_for" => is_open && clients.traffic != Traffic::Steady,
+        "read_back" => clients.writes + clients.payments > 0,
         "skew" => clients.popularity == Popularity::Zipf,
         "hot_share" => clients.popularity == Popularity::Hot,
         _ => true,

@@ -141,7 +141,7 @@ pub struct Cache {
     /// Whether a service deletes a key from the cache when it writes that key.
     #[param("Invalidate on write", default = true)]
     pub invalidate: bool,
-    /// Whether requests that miss the same key at the same time share one fetch.
+    /// Whether requests that miss the same key at one instance of a service share one fetch.
     #[param("Single flight", default = false)]
     pub single_flight: bool,
     /// How many machines share the keys at the start.

@@ -143,6 +143,11 @@ fn parameters_are_held_to_the_same_rules_and_limits() {
             "peak at 100,000",
         ),
         (storm, "Shop → Service could carry 1,210,000"),
+        (
+            "Users.rate=10000 Users.payments=50",
+            "6,000 writes and payments",
+        ),
+        ("Users.rate=50000 Users.read_back=100", "55,000 requests"),
         ("Users.payments=95", "at most 100%"),
         ("A.joins_at=5s B.joins_at=5s", "from the start"),
         ("Shp.workers=1", "Did you mean 'Shop.workers'?"),

@@ -6,12 +6,13 @@ use std::path::Path;
 use notify::{Event, EventKind};
 
 /// What is watched, and what has to be built again when it changes.
-pub const WATCHED: [(&str, &[Part]); 8] = [
+pub const WATCHED: [(&str, &[Part]); 9] = [
     ("static", &[Part::Files]),
     ("index.html", &[Part::Files]),
     ("lessons", &[Part::Lessons]),
     ("src", &[Part::Program]),
     ("crates", &[Part::Program, Part::Lessons, Part::LearnerCode]),
+    ("examples/studio", &[Part::Program, Part::LearnerCode]),
     ("Cargo.toml", &Part::ALL),
     ("Cargo.lock", &Part::ALL),
     ("package-lock.json", &[Part::Editor, Part::Notices]),

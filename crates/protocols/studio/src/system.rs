@@ -170,6 +170,10 @@ impl System for Studio {
         }
     }
 
+    fn view(run: &Scene<Self>) -> View {
+        crate::picture::view(run)
+    }
+
     fn inspect(run: &Scene<Self>, node: NodeId, into: &mut NodeState) {
         let (machine, disk) = (run.node(node), run.disk(node));
         machine.part.behaviour().inspect(run.config(), into);

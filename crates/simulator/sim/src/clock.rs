@@ -35,6 +35,10 @@ impl Clock {
 
     /// What it shows at a time.
     pub(crate) fn shows(&self, now: Time) -> Time {
+        // Nearly every clock is right, and 128-bit division is slow in WebAssembly.
+        if self.speed == RIGHT {
+            return self.shown + now.since(self.since);
+        }
         let gone = u128::from(now.since(self.since).as_nanos());
         self.shown + span(gone * u128::from(self.speed) / u128::from(RIGHT))
     }

@@ -17,7 +17,7 @@ use crate::message::{Change, LogEntry, Operation, Request, RequestId};
 use crate::plan::Plan;
 use crate::status::{AnomalyKind, LossCause};
 use crate::table::Table;
-pub(crate) use findings::Findings;
+pub(crate) use findings::{Cases, Findings};
 use reads::Confirmations;
 
 #[derive(Clone)]
@@ -83,6 +83,12 @@ impl Audit {
     /// A database's latest primary.
     pub fn primary(&self, part: usize) -> NodeId {
         self.holdings[part].primary
+    }
+
+    pub fn is_lost(&self, id: RequestId) -> bool {
+        self.writes
+            .get(id.0)
+            .is_some_and(|write| write.lost_by.is_some())
     }
 
     pub fn observe(&mut self, world: &World<Machine>, node: NodeId, event: &Event) {

@@ -1,5 +1,173 @@
-//! Following a request through a run.
+//! Following one request, or one anomaly to its causes.
+//!
+//! A run keeps nothing for each request. It is deterministic, so a copy is rewound to the request
+//! and watched instead. That may take several passes, each depending on the last, and must never
+//! block the page, so it is written as a future that yields after every slice of events.
 
+mod causes;
+mod faults;
+mod replay;
+mod report;
 mod subject;
+mod trail;
+mod waterfall;
+mod words;
 
+use std::pin::Pin;
+use std::task::{Context, Poll, Waker};
+
+use faultline_runtime::Lab;
+
+use crate::Studio;
+use crate::audit::Cases;
+use crate::status::Finished;
+use replay::Replay;
+pub use report::{Phase, Report, Segment, Step, Waterfall};
 pub use subject::{Category, Subject};
+pub use words::{duration, moment};
+
+/// Follows the requests and anomalies that a run had up to its cursor.
+pub struct Follower {
+    lab: Lab,
+    subject: Subject,
+    state: State,
+}
+
+enum State {
+    Replaying(Pin<Box<dyn Future<Output = Result<Report, String>>>>),
+    Done(Result<Report, String>),
+}
+
+impl State {
+    fn start(lab: &Lab, subject: Subject) -> Self {
+        Self::Replaying(Box::pin(report(Replay::new(lab), subject)))
+    }
+}
+
+impl Follower {
+    /// Starts to follow something in a run of the studio, which it leaves as it is.
+    pub fn new(lab: &Lab, subject: Subject) -> Self {
+        Self {
+            lab: lab.untraced(),
+            subject,
+            state: State::start(lab, subject),
+        }
+    }
+
+    /// Starts on something else in the same run.
+    pub fn follow(&mut self, subject: Subject) {
+        (self.subject, self.state) = (subject, State::start(&self.lab, subject));
+    }
+
+    /// What it is following.
+    pub fn subject(&self) -> Subject {
+        self.subject
+    }
+
+    /// How many cases of a category there are to follow.
+    pub fn count(&self, category: Category) -> u64 {
+        let studio = &self.lab.scene::<Studio>().system;
+        cases(studio, category).map_or_else(
+            || samples(studio, category).len() as u64,
+            |cases| cases.count,
+        )
+    }
+
+    /// Replays a few thousand events, unless it has its result.
+    pub fn work(&mut self) {
+        if let State::Replaying(future) = &mut self.state
+            && let Poll::Ready(result) = future
+                .as_mut()
+                .poll(&mut Context::from_waker(Waker::noop()))
+        {
+            self.state = State::Done(result);
+        }
+    }
+
+    /// Once the work is done, the report or a sentence that says why there is none.
+    pub fn result(&self) -> Option<Result<&Report, &str>> {
+        match &self.state {
+            State::Replaying(_) => None,
+            State::Done(result) => Some(result.as_ref().map_err(String::as_str)),
+        }
+    }
+}
+
+fn cases(studio: &Studio, category: Category) -> Option<&Cases> {
+    let findings = &studio.audit.findings;
+    match category {
+        Category::Typical | Category::Slow | Category::Failed => None,
+        Category::Lost => Some(&findings.lost),
+        Category::Duplicate => Some(&findings.duplicates),
+        Category::Stale => Some(&findings.stale),
+        Category::Ghost => Some(&findings.ghosts),
+    }
+}
+
+fn samples(studio: &Studio, category: Category) -> Vec<Finished> {
+    match category {
+        Category::Typical => {
+            let mut recent: Vec<_> = studio.meters.recent.iter().copied().collect();
+            recent.sort_by_key(Finished::latency);
+            let median = recent
+                .get(recent.len() / 2)
+                .map_or(0, |one| one.latency().as_nanos());
+            recent.sort_by_key(|one| one.latency().as_nanos().abs_diff(median));
+            recent
+        }
+        Category::Slow => studio.meters.slowest.clone(),
+        Category::Failed => studio.meters.failed.iter().copied().collect(),
+        _ => Vec::new(),
+    }
+}
+
+async fn report(mut replay: Replay, subject: Subject) -> Result<Report, String> {
+    let cursor = replay.cursor;
+    let (request, anomaly) = match subject {
+        Subject::Request(id) => {
+            let request = replay.find_request(id, cursor).await;
+            (
+                request.ok_or_else(|| {
+                    format!("No client had made request {id} by {}.", moment(cursor))
+                })?,
+                None,
+            )
+        }
+        Subject::Case(category, index) => {
+            let sample = samples(&replay.run().system, category)
+                .into_iter()
+                .zip(0..)
+                .find(|(_, place)| *place == index);
+            let found = match sample {
+                Some((sample, _)) => Some((sample.request, None)),
+                None => replay
+                    .find_anomaly(category, index)
+                    .await
+                    .map(|anomaly| (anomaly.request, Some(anomaly))),
+            };
+            found.ok_or_else(|| {
+                format!(
+                    "There was no such request by {}. Let the run go on, then try again.",
+                    moment(cursor)
+                )
+            })?
+        }
+    };
+    let trail = replay.trail(request, |_| true).await;
+    let anomaly = match anomaly.or(trail.anomaly) {
+        None => replay.find_loss(request, cursor).await,
+        known => known,
+    };
+    let waterfall = waterfall::of(&trail, &replay);
+    let causes = match &anomaly {
+        Some(anomaly) => causes::of(anomaly, &trail, &mut replay).await,
+        None => Vec::new(),
+    };
+    Ok(Report {
+        request,
+        title: words::title(request, anomaly.as_ref()),
+        summary: words::summary(&trail, replay.run().config()),
+        causes,
+        waterfall,
+    })
+}

@@ -36,6 +36,12 @@ pub(crate) struct Cases {
 
 impl Cases {
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Anomaly> {
+        let surplus = self.latest.len().saturating_sub(KEPT);
+        self.first.iter().chain(self.latest.range(surplus..))
+    }
+
+    /// The same, with all of the cases that were found at the latest moment.
+    pub fn kept(&self) -> impl DoubleEndedIterator<Item = &Anomaly> {
         self.first.iter().chain(&self.latest)
     }
 }
@@ -71,7 +77,8 @@ impl Findings {
         if cases.first.len() < KEPT {
             return cases.first.push(anomaly);
         }
-        if cases.latest.len() == KEPT {
+        // A failover loses many at once, and a replay must be able to stop where it sees each.
+        while cases.latest.len() >= KEPT && cases.latest[0].at < at {
             cases.latest.pop_front();
         }
         cases.latest.push_back(anomaly);
@@ -90,6 +97,6 @@ impl Findings {
     }
 
     pub(super) fn size_bytes(&self) -> usize {
-        self.anomalies().count() * size_of::<Anomaly>()
+        self.kinds().into_iter().flat_map(Cases::kept).count() * size_of::<Anomaly>()
     }
 }

@@ -15,7 +15,7 @@ pub enum Subject {
 /// A list of cases to choose from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Category {
-    /// Recent requests that succeeded, starting with the nearest to the median latency.
+    /// Recent requests, starting with the nearest to their median latency.
     Typical,
     /// The slowest requests that succeeded, slowest first.
     Slow,

@@ -1,0 +1,219 @@
+//! The chain of messages and faults behind an anomaly. Every step is something that a replay saw.
+
+mod duplicate;
+mod lost;
+mod stale;
+
+use faultline_runtime::commands::Names;
+use faultline_sim::{Fault, MessageId, NodeId, Time};
+use faultline_view::Label;
+
+use super::faults::Faults;
+use super::replay::Replay;
+use super::trail::{Content, Packet, Trail};
+use super::{Step, words};
+use crate::event::Event;
+use crate::message::Outcome;
+use crate::status::{Anomaly, AnomalyKind};
+
+/// The causes of an anomaly, given the trail of its request.
+pub(super) async fn of(anomaly: &Anomaly, trail: &Trail, replay: &mut Replay) -> Vec<Step> {
+    let mut story = Story {
+        faults: replay.faults(),
+        replay,
+        steps: Vec::new(),
+    };
+    story.sending(trail);
+    match anomaly.kind {
+        AnomalyKind::Lost { .. } => story.lost(anomaly).await,
+        AnomalyKind::Duplicate { first, .. } => story.duplicate(trail, first, anomaly.at),
+        AnomalyKind::Stale {
+            missed, age, own, ..
+        } => story.stale(anomaly, trail, missed, age, own).await,
+        AnomalyKind::Ghost { write } => story.ghost(anomaly, trail, write).await,
+    }
+    story.steps
+}
+
+struct Story<'a> {
+    replay: &'a mut Replay,
+    faults: Faults,
+    /// By time, then in the order in which they were told.
+    steps: Vec<Step>,
+}
+
+impl Story<'_> {
+    fn name(&self, node: NodeId) -> Label {
+        self.replay.name(node)
+    }
+
+    fn add(&mut self, at: Time, message: Option<MessageId>, text: String, is_fault: bool) {
+        let step = Step {
+            at,
+            text,
+            message: message.map(|id| self.replay.message_name(id)),
+            is_fault,
+        };
+        if !self.steps.contains(&step) {
+            self.steps
+                .insert(self.steps.partition_point(|other| other.at <= at), step);
+        }
+    }
+
+    fn tell(&mut self, at: Time, message: Option<MessageId>, text: String) {
+        self.add(at, message, text, false);
+    }
+
+    fn blame(&mut self, at: Time, message: Option<MessageId>, text: String) {
+        self.add(at, message, text, true);
+    }
+
+    fn fault(&mut self, fault: Option<(Time, Fault)>) {
+        if let Some((at, fault)) = fault {
+            self.blame(
+                at,
+                None,
+                words::fault(&fault, Names(&self.replay.run().names)),
+            );
+        }
+    }
+
+    /// Tells of a message's loss and the fault behind it, and returns whether it was lost.
+    fn message_loss(&mut self, packet: &Packet, noun: &str) -> bool {
+        let Some((at, loss)) = packet.lost else {
+            return false;
+        };
+        let (from, to) = (self.name(packet.id.from), self.name(packet.to));
+        self.fault(self.faults.behind_loss(packet));
+        self.blame(
+            at,
+            Some(packet.id),
+            format!(
+                "The {noun} from {from} to {to} is {}.",
+                words::loss(loss, &to)
+            ),
+        );
+        true
+    }
+
+    fn sending(&mut self, trail: &Trail) {
+        let message = trail.attempts.first().map(|attempt| attempt.message);
+        self.tell(
+            trail.request.began,
+            message,
+            format!("A client sends {}.", words::request(trail.request)),
+        );
+    }
+
+    /// How a write was queued, stored and confirmed, with a remark on its storing.
+    fn write(&mut self, trail: &Trail, remark: &str) {
+        let write = words::request(trail.request);
+        if let Some(visit) = trail.visits.iter().rfind(|visit| {
+            visit.reply.is_some_and(|(answer, _)| {
+                (answer.outcome, answer.by) == (Outcome::Queued, visit.node)
+            })
+        }) {
+            let text = format!(
+                "{} accepts {write}, to deliver it later.",
+                self.name(visit.node)
+            );
+            self.tell(visit.received, visit.arrival.map(|(_, id)| id), text);
+        }
+        let mut stored: Vec<_> = trail
+            .visits
+            .iter()
+            .filter_map(|visit| Some((visit.stored?, visit.node, visit.arrival?.1)))
+            .collect();
+        stored.sort_unstable();
+        stored.dedup_by_key(|(_, node, _)| *node);
+        for (at, node, message) in stored {
+            self.tell(
+                at,
+                Some(message),
+                format!("{} stores {write}{remark}.", self.name(node)),
+            );
+        }
+        if let Some((at, _)) = trail.finished {
+            self.tell(
+                at,
+                final_reply(trail),
+                format!("The client is told that {write} has succeeded."),
+            );
+        }
+    }
+
+    /// What became of the copy that a replica needed by a certain time.
+    fn missing_copy(&mut self, trail: &Trail, replica: NodeId, needed: Time) {
+        let (name, write) = (self.name(replica), words::request(trail.request));
+        let copies = || trail.packets.sent_to(replica, Content::Copy);
+        let copied = trail.time_of(
+            replica,
+            Event::Copied {
+                id: trail.request.id,
+            },
+        );
+        if let Some(packet) = copies().next().filter(|packet| packet.sent <= needed)
+            && !self.message_loss(packet, "copy")
+        {
+            let is_refused = packet.arrives <= needed && copied.is_none_or(|at| at > needed);
+            let fate = if is_refused {
+                ", which cannot apply it yet"
+            } else {
+                ""
+            };
+            self.tell(
+                packet.sent,
+                Some(packet.id),
+                format!(
+                    "{} sends a copy to {name}{fate}.",
+                    self.name(packet.id.from)
+                ),
+            );
+        }
+        if let Some(at) = copied.filter(|at| *at > needed) {
+            let message = copies().rfind(|packet| packet.lost.is_none() && packet.arrives <= at);
+            self.tell(
+                at,
+                message.map(|packet| packet.id),
+                format!("Only now does {name} have its copy of {write}."),
+            );
+        }
+    }
+
+    /// Tells how `old` was replaced by the machine that is the primary at a given time, and returns when.
+    async fn failover(&mut self, old: NodeId, at: Time) -> Option<Time> {
+        self.replay.seek(at).await;
+        let run = self.replay.run();
+        let part = run.system.part_of(old);
+        let new = Some(run.system.audit.primary(part)).filter(|new| *new != old)?;
+        let (epoch, delay) = (
+            run.disk(new).store.end().epoch,
+            run.config().parts[part].database?.failover_after,
+        );
+        let promoted = self
+            .replay
+            .find(at, &|run| {
+                run.system.audit.primary(part) == new && run.disk(new).store.end().epoch >= epoch
+            })
+            .await?;
+        self.fault(
+            self.faults
+                .behind_silence(old, new, (promoted - delay, promoted)),
+        );
+        self.tell(
+            promoted,
+            None,
+            format!(
+                "{} takes over from {} as the primary.",
+                self.name(new),
+                self.name(old)
+            ),
+        );
+        Some(promoted)
+    }
+}
+
+/// The message that brought the client its answer.
+fn final_reply(trail: &Trail) -> Option<MessageId> {
+    Some(trail.attempts_of(0).next_back()?.1.reply?.1)
+}

@@ -1,0 +1,138 @@
+//! Why a write was applied twice.
+
+use faultline_design::Kind;
+use faultline_sim::{MessageId, Time};
+
+use super::{Story, Trail, words};
+
+/// An attempt, the message that delivered it, and the visit that followed.
+type Hop = (usize, MessageId, usize);
+
+/// The hops from the client to the visit that last stored the write by a given time.
+fn path(trail: &Trail, until: Time) -> Vec<Hop> {
+    let stored = trail
+        .visits
+        .iter()
+        .enumerate()
+        .filter_map(|(index, visit)| Some((visit.stored?, index)));
+    let hop = |visit: usize| {
+        trail.visits[visit]
+            .arrival
+            .map(|(attempt, message)| (attempt, message, visit))
+    };
+    let last = stored
+        .filter(|(at, _)| *at <= until)
+        .max()
+        .and_then(|(_, visit)| hop(visit));
+    let mut path: Vec<_> =
+        std::iter::successors(last, |(attempt, ..)| hop(trail.attempts[*attempt].parent)).collect();
+    path.reverse();
+    path
+}
+
+impl Story<'_> {
+    pub(super) fn duplicate(&mut self, trail: &Trail, first: Time, again: Time) {
+        let mut paths = [path(trail, first), path(trail, again)];
+        let [Some(&(_, message, visit)), Some(&(_, repeat, revisit))] =
+            [paths[0].last(), paths[1].last()]
+        else {
+            return;
+        };
+        let (payment, revisit) = (words::request(trail.request), &trail.visits[revisit]);
+        self.tell(
+            first,
+            Some(message),
+            format!("{} applies {payment}.", self.name(trail.visits[visit].node)),
+        );
+
+        // The retry may have overtaken the attempt before it.
+        paths.sort();
+        let [earlier, later] = paths;
+        if let Some(fork) = earlier
+            .iter()
+            .zip(&later)
+            .position(|(one, other)| one != other)
+        {
+            let (index, message, _) = later[fork];
+            let attempt = &trail.attempts[index];
+            let (from, to) = (self.name(message.from), self.name(attempt.to));
+            if earlier[fork].0 == index {
+                self.blame(
+                    attempt.sent,
+                    Some(message),
+                    format!("The network duplicates the message from {from} to {to}."),
+                );
+            } else {
+                self.failure(trail, &earlier[fork..]);
+                let text = match self.replay.run().config().kind_of(message.from) {
+                    Kind::Queue => format!(
+                        "{from} has had no acknowledgement, so it delivers the payment again, to {to}."
+                    ),
+                    _ => format!(
+                        "{from} cannot tell whether the payment went through, so it retries."
+                    ),
+                };
+                self.tell(attempt.sent, Some(attempt.message), text);
+            }
+        }
+        let text = format!(
+            "{} has no idempotency key to recognise {payment} by, and applies it again.",
+            self.name(revisit.node)
+        );
+        self.blame(revisit.stored.unwrap_or(again), Some(repeat), text);
+    }
+
+    /// Why the news of a success did not come back along these hops.
+    fn failure(&mut self, trail: &Trail, hops: &[Hop]) {
+        let known = trail.attempts[hops[0].0]
+            .ended
+            .map_or(Time::MAX, |(at, _)| at);
+        for &(attempt, _, visit) in hops.iter().rev() {
+            let (attempt, visit) = (&trail.attempts[attempt], &trail.visits[visit]);
+            let (caller, name) = (self.name(attempt.message.from), self.name(visit.node));
+            match (visit.ended.filter(|at| *at <= known), visit.reply) {
+                (Some(at), None) => self.blame(
+                    at,
+                    None,
+                    format!("{name} crashes before it has finished with the payment."),
+                ),
+                (Some(at), Some((answer, id))) => {
+                    if answer.by == visit.node && answer.outcome.failure().is_some() {
+                        self.blame(
+                            at,
+                            Some(id),
+                            format!("{name} replies with an error: {answer}."),
+                        );
+                    }
+                    if let Some(packet) = trail.packets.get(id) {
+                        self.message_loss(packet, "reply");
+                    }
+                }
+                (None, _) => {}
+            }
+            match attempt.ended.filter(|(at, _)| *at <= known) {
+                Some((at, None)) => self.blame(
+                    at,
+                    None,
+                    format!("{caller} crashes before it has finished with the payment."),
+                ),
+                Some((at, _)) if attempt.timed_out() => {
+                    let is_busy =
+                        visit.received <= at && visit.ended.is_none_or(|ended| ended > at);
+                    let state = if is_busy {
+                        ", which is still handling the payment"
+                    } else {
+                        ""
+                    };
+                    let waited = words::duration(at.since(attempt.sent));
+                    self.blame(
+                        at,
+                        None,
+                        format!("After {waited}, {caller} stops waiting for {name}{state}."),
+                    );
+                }
+                _ => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Why a confirmed write is gone.
+
+use faultline_design::settings::Replication;
+use faultline_sim::Fault;
+
+use super::{Content, Story, words};
+use crate::status::{Anomaly, AnomalyKind, LossCause};
+
+impl Story<'_> {
+    pub(super) async fn lost(&mut self, anomaly: &Anomaly) {
+        let Anomaly {
+            at,
+            request,
+            machine,
+            kind: AnomalyKind::Lost { cause, .. },
+            ..
+        } = *anomaly
+        else {
+            return;
+        };
+        let (name, write) = (self.name(machine), words::request(request));
+        // A disk may be lost long after the write, and nothing in between matters.
+        let trail = self
+            .replay
+            .trail(request, |trail| {
+                trail.now >= at || cause == LossCause::DiskLost
+            })
+            .await;
+        let verdict = match cause {
+            LossCause::NotCopied { successor, .. } => {
+                let plan = self.replay.run().config();
+                let settings = plan.parts[plan.part_of(machine)].database;
+                let remark = settings.filter(|settings| settings.replication == Replication::Async).map(|settings| {
+                    format!(" and replies at once. It copies new writes to its replicas only every {}", words::duration(settings.replicate_every))
+                });
+                self.write(&trail, &remark.unwrap_or_default());
+                let promoted = self.failover(machine, at).await.unwrap_or(at);
+                self.missing_copy(&trail, successor, promoted);
+                match trail
+                    .packets
+                    .sent_to(successor, Content::Copy)
+                    .any(|packet| packet.sent <= promoted)
+                {
+                    true => format!(
+                        "{} did not have {write} when it took over",
+                        self.name(successor)
+                    ),
+                    false => format!("{name} had not sent {write} to {}", self.name(successor)),
+                }
+            }
+            LossCause::SplitBrain { successor } => {
+                self.write(&trail, ", believing that it is the primary");
+                let stored = trail
+                    .visits
+                    .iter()
+                    .filter(|visit| visit.node == machine)
+                    .filter_map(|visit| visit.stored);
+                self.failover(
+                    machine,
+                    stored.filter(|stored| *stored <= at).max().unwrap_or(at),
+                )
+                .await;
+                format!(
+                    "{} does not have {write} and accepts nothing more from {name}",
+                    self.name(successor)
+                )
+            }
+            LossCause::DiskLost => {
+                self.write(&trail, "");
+                self.fault(self.faults.latest(at, |fault| {
+                    *fault
+                        == Fault::Restart {
+                            node: machine,
+                            empty_disk: true,
+                        }
+                }));
+                self.failover(machine, at).await;
+                format!("Nothing restores {write} from another disk")
+            }
+        };
+        self.blame(at, None, format!("{verdict}, so it is lost."));
+    }
+}

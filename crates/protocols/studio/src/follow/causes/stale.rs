@@ -1,0 +1,229 @@
+//! Why a read returned an old value, or one that had been lost.
+
+use faultline_design::Kind;
+use faultline_sim::{NodeId, Span, Time};
+
+use super::{Content, Story, Trail, final_reply, words};
+use crate::event::Event;
+use crate::message::{Answer, Outcome, Request, Value};
+use crate::status::Anomaly;
+
+/// A machine that gave out a value.
+struct Source {
+    node: NodeId,
+    at: Time,
+    /// If it is a cache, when it stored the value.
+    filled: Option<Time>,
+}
+
+fn value_read(trail: &Trail) -> Value {
+    match trail.finished {
+        Some((
+            _,
+            Answer {
+                outcome: Outcome::Value(value),
+                ..
+            },
+        )) => value,
+        _ => Value::default(),
+    }
+}
+
+impl Story<'_> {
+    pub(super) async fn stale(
+        &mut self,
+        anomaly: &Anomaly,
+        read: &Trail,
+        missed: Request,
+        age: Span,
+        own: bool,
+    ) {
+        let (value, write) = (value_read(read), words::request(missed));
+        let sources = self.provenance(read, anomaly.at).await;
+        let trail = self.replay.trail(missed, |_| true).await;
+        self.write(&trail, &format!(", a new value for key {}", missed.key));
+        let stored = trail
+            .visits
+            .iter()
+            .filter_map(|visit| Some((visit.stored?, visit.node)))
+            .min();
+        for Source { node, at, filled } in sources {
+            let Some((stored, primary)) = stored.filter(|(stored, _)| *stored <= at) else {
+                break;
+            };
+            if let Some(filled) = filled {
+                self.invalidation(&trail, node, filled, at);
+            } else if value.stored >= stored {
+                self.overwriting(value, &write).await;
+            } else if node != primary {
+                self.lag(missed, node, at).await;
+            }
+        }
+        let whose = if own { "the same user's " } else { "" };
+        let state = match stored.is_none_or(|(stored, _)| stored > read.request.began) {
+            true => "The write had yet to get from the queue to the database".into(),
+            false => format!("Its value is {} out of date", words::duration(age)),
+        };
+        self.blame(
+            anomaly.at,
+            final_reply(read),
+            format!(
+                "Read {} returns without {whose}{write}. {state}.",
+                read.request.id
+            ),
+        );
+    }
+
+    pub(super) async fn ghost(&mut self, anomaly: &Anomaly, read: &Trail, write: Request) {
+        if let Some(loss) = self.replay.find_loss(write, anomaly.at).await {
+            self.lost(&loss).await;
+        }
+        self.provenance(read, anomaly.at).await;
+        self.blame(
+            anomaly.at,
+            final_reply(read),
+            format!(
+                "Read {} returns a value that the database no longer has.",
+                read.request.id
+            ),
+        );
+    }
+
+    /// Traces a read's value back to a database, through caches and shared fetches.
+    async fn provenance(&mut self, read: &Trail, mut until: Time) -> Vec<Source> {
+        let (value, mut sources, mut earlier) = (value_read(read), Vec::new(), None);
+        loop {
+            let trail: &Trail = earlier.as_ref().unwrap_or(read);
+            let givers =
+                trail.visits.iter().filter_map(|visit| {
+                    let ((answer, message), at) = (visit.reply?, visit.ended?);
+                    let is_origin = answer.by == visit.node || visit.shared.is_some();
+                    (is_origin && answer.outcome == Outcome::Value(value) && at < until)
+                        .then_some((at, message, visit.shared))
+                });
+            let Some((at, message, shared)) = givers.max() else {
+                break;
+            };
+            let (node, name, id) = (message.from, self.name(message.from), trail.request.id);
+            let (since, reader) = if let Some(reader) = shared {
+                self.blame(at, Some(message), format!("{name} answers read {id} from the fetch that it had already begun for read {reader} (single flight)."));
+                (at, reader)
+            } else {
+                self.tell(
+                    at,
+                    Some(message),
+                    format!("{name} answers read {id} with {}.", words::value(value)),
+                );
+                let fill = match self.replay.run().config().kind_of(node) {
+                    Kind::Cache => self.replay.find_fill(node, read.request.key, at).await,
+                    _ => None,
+                };
+                sources.push(Source {
+                    node,
+                    at,
+                    filled: fill.map(|(at, _)| at),
+                });
+                let Some(fill) = fill else { break };
+                fill
+            };
+            let Some(request) = self.replay.find_request(reader, since).await else {
+                break;
+            };
+            let trail = self.replay.trail(request, |_| true).await;
+            if shared.is_none() {
+                let fill = trail
+                    .packets
+                    .sent_to(node, Content::Fill)
+                    .rfind(|packet| packet.arrives <= since);
+                self.tell(
+                    since,
+                    fill.map(|packet| packet.id),
+                    format!("{name} stores the value that read {reader} has fetched."),
+                );
+            }
+            (until, earlier) = (since, Some(trail));
+        }
+        sources
+    }
+
+    /// Why a write did not remove the value that a cache stored at `filled` and served at `served`.
+    fn invalidation(&mut self, write: &Trail, cache: NodeId, filled: Time, served: Time) {
+        let (name, noun) = (self.name(cache), words::request(write.request));
+        let arrived = write.visits.iter().find(|visit| visit.node == cache);
+        let sent = write.attempts.iter().find(|attempt| attempt.to == cache);
+        if let Some(visit) = arrived {
+            let timing = if visit.received <= filled {
+                "before the old value gets there"
+            } else {
+                "too late for this read"
+            };
+            self.blame(
+                visit.received,
+                visit.arrival.map(|(_, id)| id),
+                format!("The invalidation for {noun} reaches {name} {timing}."),
+            );
+        } else if let Some(packet) = sent.and_then(|attempt| write.packets.get(attempt.message)) {
+            if !self.message_loss(packet, "invalidation") {
+                self.blame(
+                    packet.sent,
+                    Some(packet.id),
+                    format!("The invalidation for {noun} is held up on its way to {name}."),
+                );
+            }
+        } else {
+            let at = write.finished.map_or(served, |(at, _)| at);
+            self.blame(at, None, format!("Nothing tells {name} about {noun}, so it can serve the old value until that expires."));
+        }
+    }
+
+    async fn overwriting(&mut self, value: Value, newer: &str) {
+        let Some(request) = self.replay.find_request(value.write, value.stored).await else {
+            return;
+        };
+        let trail = self.replay.trail(request, |_| true).await;
+        self.sending(&trail);
+        if let Some(visit) = trail
+            .visits
+            .iter()
+            .find(|visit| visit.stored == Some(value.stored))
+        {
+            let text = format!(
+                "{} applies a late attempt at the older {}, which overwrites {newer}.",
+                self.name(visit.node),
+                words::request(request)
+            );
+            self.blame(value.stored, visit.arrival.map(|(_, id)| id), text);
+        }
+    }
+
+    /// Why a database's machine lacked a write that another had stored.
+    async fn lag(&mut self, write: Request, node: NodeId, at: Time) {
+        self.replay.seek(at).await;
+        if self.replay.run().node(node).part.is_primary() && self.failover(node, at).await.is_some()
+        {
+            return self.blame(
+                at,
+                None,
+                format!(
+                    "{} does not know that it has been replaced.",
+                    self.name(node)
+                ),
+            );
+        }
+        let copied = Event::Copied { id: write.id };
+        let trail = self
+            .replay
+            .trail(write, |trail| trail.time_of(node, copied).is_some())
+            .await;
+        self.missing_copy(&trail, node, at);
+        self.blame(
+            at,
+            None,
+            format!(
+                "{} has not copied {} yet.",
+                self.name(node),
+                words::request(write)
+            ),
+        );
+    }
+}

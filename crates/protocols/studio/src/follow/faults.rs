@@ -1,0 +1,101 @@
+//! The faults that were injected into a run.
+
+use faultline_runtime::Lab;
+use faultline_runtime::commands::{Names, Words, read_fault};
+use faultline_sim::{Fault, NodeId, Time};
+
+use super::trail::{Loss, Packet};
+
+/// Those that took effect, in order.
+pub(super) struct Faults(Vec<(Time, Fault)>);
+
+impl Faults {
+    pub fn of(lab: &Lab) -> Self {
+        let names = lab.node_names();
+        let read = |text: &str| read_fault(&Words::new(text).ok()?, Names(&names))?.ok();
+        let applied = lab
+            .commands()
+            .into_iter()
+            .filter(|command| command.refused.is_none());
+        Self(
+            applied
+                .filter_map(|command| Some((command.at, read(&command.text)?)))
+                .collect(),
+        )
+    }
+
+    pub fn latest(&self, until: Time, is_wanted: impl Fn(&Fault) -> bool) -> Option<(Time, Fault)> {
+        self.0
+            .iter()
+            .rfind(|(at, fault)| *at <= until && is_wanted(fault))
+            .cloned()
+    }
+
+    /// The fault that lost a message, unless it was the connection's own loss.
+    pub fn behind_loss(&self, packet: &Packet) -> Option<(Time, Fault)> {
+        let (at, loss) = packet.lost?;
+        let found = self.latest(at, |fault| match loss {
+            Loss::Down => *fault == Fault::Crash { node: packet.to },
+            Loss::Cut => cuts(fault, packet.id.from, packet.to),
+            Loss::Dropped => matches!(fault, Fault::Loss { .. }),
+        });
+        found.filter(|(_, fault)| *fault != Fault::Loss { percent: 0.0 })
+    }
+
+    /// The latest fault that kept one machine from hearing another at some point in a stretch of time.
+    pub fn behind_silence(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        (since, until): (Time, Time),
+    ) -> Option<(Time, Fault)> {
+        let silences = |fault: &Fault| match *fault {
+            Fault::Crash { node } | Fault::Pause { node } => node == from,
+            _ => cuts(fault, from, to),
+        };
+        let found = self.0.iter().enumerate().rfind(|(index, (at, fault))| {
+            *at <= until && silences(fault) && self.repaired(*index) > since
+        });
+        found.map(|(_, fault)| fault.clone())
+    }
+
+    /// When each of a machine's pauses began and ended.
+    pub fn pauses(&self, node: NodeId) -> impl DoubleEndedIterator<Item = (Time, Time)> {
+        let pauses = self
+            .0
+            .iter()
+            .enumerate()
+            .filter(move |(_, (_, fault))| *fault == Fault::Pause { node });
+        pauses.map(|(index, (at, _))| (*at, self.repaired(index)))
+    }
+
+    /// When a crash, pause, partition or cut ended.
+    fn repaired(&self, index: usize) -> Time {
+        let end = self.0[index + 1..]
+            .iter()
+            .find(|(_, later)| match (&self.0[index].1, later) {
+                (
+                    Fault::Crash { node } | Fault::Pause { node },
+                    Fault::Crash { node: other }
+                    | Fault::Restart { node: other, .. }
+                    | Fault::Resume { node: other },
+                ) => node == other,
+                (Fault::Partition { .. }, Fault::Heal | Fault::Partition { .. })
+                | (Fault::Link { .. }, Fault::Heal) => true,
+                _ => false,
+            });
+        end.map_or(Time::MAX, |(at, _)| *at)
+    }
+}
+
+fn cuts(fault: &Fault, sender: NodeId, receiver: NodeId) -> bool {
+    match fault {
+        Fault::Partition { groups } => groups
+            .iter()
+            .any(|group| group.contains(&sender) != group.contains(&receiver)),
+        Fault::Link { from, to, change } => {
+            (*from, *to, change.cut) == (sender, receiver, Some(true))
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,212 @@
+//! Moving a copy of the run through time, a slice at a time.
+
+use std::future::poll_fn;
+use std::task::Poll;
+
+use faultline_runtime::commands::Names;
+use faultline_runtime::{Lab, Scene};
+use faultline_sim::{MessageId, NodeId, Span, Time};
+use faultline_view::Label;
+
+use super::faults::Faults;
+use super::trail::Trail;
+use super::{Category, cases};
+use crate::Studio;
+use crate::event::Event;
+use crate::message::{Request, RequestId};
+use crate::status::Anomaly;
+
+/// How many events run between two yields.
+const SLICE_EVENTS: u64 = 8_000;
+/// A seek may copy a checkpoint, which takes about as long as so many events.
+const SEEK_EVENTS: u64 = 1_000;
+/// A stretch so short is quicker to step through than to halve.
+const STRETCH: Span = Span::from_millis(500);
+/// A client that has heard nothing for longer than the longest timeout may never hear anything.
+const CLIENT_PATIENCE: Span = Span::from_secs(61);
+/// How long to watch for work that goes on after the client has its answer.
+const AFTERMATH: Span = Span::from_secs(15);
+const INSTANT: Span = Span::from_nanos(1);
+
+pub(super) struct Replay {
+    lab: Lab,
+    /// Where the original run stands.
+    pub cursor: Time,
+    /// The events since the last yield.
+    spent: u64,
+    /// The lines that were logged before the last step.
+    lines: u64,
+}
+
+impl Replay {
+    pub fn new(lab: &Lab) -> Self {
+        Self {
+            lab: lab.untraced(),
+            cursor: lab.now(),
+            spent: 0,
+            lines: 0,
+        }
+    }
+
+    pub fn run(&self) -> &Scene<Studio> {
+        self.lab.scene()
+    }
+
+    pub fn faults(&self) -> Faults {
+        Faults::of(&self.lab)
+    }
+
+    pub fn name(&self, node: NodeId) -> Label {
+        self.run().name(node)
+    }
+
+    pub fn message_name(&self, id: MessageId) -> String {
+        Names(&self.run().names).message(id)
+    }
+
+    async fn spend(&mut self, events: u64) {
+        self.spent += events;
+        poll_fn(|_| {
+            if self.spent < SLICE_EVENTS {
+                return Poll::Ready(());
+            }
+            self.spent = 0;
+            Poll::Pending
+        })
+        .await;
+    }
+
+    pub async fn seek(&mut self, to: Time) {
+        loop {
+            let progress = self.lab.seek(to, SLICE_EVENTS - self.spent);
+            self.spend(progress.events + SEEK_EVENTS).await;
+            if progress.reached {
+                return;
+            }
+        }
+    }
+
+    /// Runs the next event or command, unless it comes after `until`.
+    async fn step(&mut self, until: Time) -> bool {
+        self.spend(1).await;
+        self.lines = self.run().line_count();
+        self.lab.next_time().is_some_and(|next| next <= until) && self.lab.step()
+    }
+
+    /// What the machines reported in the last step.
+    pub fn reported(&self) -> impl Iterator<Item = (NodeId, Event)> {
+        self.run()
+            .log_after(self.lines)
+            .map(|&(_, node, event)| (node, event))
+    }
+
+    /// Goes to the step in which something became true, if it is true at `until`.
+    pub async fn find(
+        &mut self,
+        mut until: Time,
+        holds: &dyn Fn(&Scene<Studio>) -> bool,
+    ) -> Option<Time> {
+        self.seek(until).await;
+        if !holds(self.run()) {
+            return None;
+        }
+        let mut from = Time::ZERO;
+        while until.since(from) > STRETCH {
+            let middle = from + until.since(from).scaled(0.5);
+            self.seek(middle).await;
+            *(if holds(self.run()) {
+                &mut until
+            } else {
+                &mut from
+            }) = middle;
+        }
+        self.seek(from).await;
+        while self.step(until).await && !holds(self.run()) {}
+        Some(self.lab.now())
+    }
+
+    pub async fn find_request(&mut self, id: RequestId, until: Time) -> Option<Request> {
+        self.find(until, &|run| run.system.has_begun(id)).await?;
+        self.reported().find_map(|(_, event)| match event {
+            Event::Began { request } if request.id == id => Some(request),
+            _ => None,
+        })
+    }
+
+    /// The audit keeps only a few cases, but each was the latest once.
+    pub async fn find_anomaly(&mut self, category: Category, index: u64) -> Option<Anomaly> {
+        let kept = |run: &Scene<Studio>| {
+            cases(&run.system, category)?
+                .kept()
+                .find(|one| one.index == index)
+                .copied()
+        };
+        if kept(self.run()).is_none() {
+            self.find(self.cursor, &|run| {
+                cases(&run.system, category).is_some_and(|cases| cases.count > index)
+            })
+            .await?;
+        }
+        kept(self.run())
+    }
+
+    /// How a write was lost, if it is lost at `until`.
+    pub async fn find_loss(&mut self, write: Request, until: Time) -> Option<Anomaly> {
+        if write.is_read() {
+            return None;
+        }
+        self.find(until, &|run| run.system.audit.is_lost(write.id))
+            .await?;
+        self.run()
+            .system
+            .audit
+            .findings
+            .lost
+            .kept()
+            .rfind(|one| one.request.id == write.id)
+            .copied()
+    }
+
+    /// When a cache last stored a key before `until`, and for which read.
+    pub async fn find_fill(
+        &mut self,
+        cache: NodeId,
+        wanted: u32,
+        mut until: Time,
+    ) -> Option<(Time, RequestId)> {
+        let (mut length, mut found) = (STRETCH, None);
+        while found.is_none() && until > Time::ZERO {
+            let from = until - length;
+            self.seek(from).await;
+            while self.step(until).await {
+                let fill = self.reported().find_map(|(node, event)| match event {
+                    Event::Filled { id, key, .. } if (node, key) == (cache, wanted) => {
+                        Some((self.lab.now(), id))
+                    }
+                    _ => None,
+                });
+                found = fill.or(found);
+            }
+            (until, length) = (from, length * 2);
+        }
+        found
+    }
+
+    /// Watches a request until nothing more happens for it, and its trail `is_enough`.
+    pub async fn trail(&mut self, request: Request, is_enough: impl Fn(&Trail) -> bool) -> Trail {
+        self.seek(request.began - INSTANT).await;
+        let mut trail = Trail::new(request, self.run());
+        while !(trail.is_over() && is_enough(&trail)) {
+            let deadline = match trail.finished {
+                Some((at, _)) => at + AFTERMATH,
+                None => trail.last_event() + CLIENT_PATIENCE,
+            };
+            let events = self.lab.events();
+            if !self.step(deadline.max(self.cursor)).await {
+                break;
+            }
+            trail.observe(self, self.lab.events() == events);
+        }
+        trail
+    }
+}

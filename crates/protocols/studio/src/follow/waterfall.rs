@@ -1,0 +1,302 @@
+//! Turning a trail into stretches of time.
+
+use faultline_design::Kind;
+use faultline_sim::{MessageId, NodeId, Time};
+
+use super::faults::Faults;
+use super::replay::Replay;
+use super::trail::{Attempt, Trail, Visit};
+use super::{Phase, Segment, Waterfall, words};
+use crate::message::{Failure, Outcome};
+
+pub(super) fn of(trail: &Trail, replay: &Replay) -> Waterfall {
+    let mut builder = Builder {
+        trail,
+        replay,
+        faults: replay.faults(),
+        segments: Vec::new(),
+        depth: 0,
+        gave_up: None,
+    };
+    if !trail.visits.is_empty() {
+        builder.visit(0);
+    }
+    // A queue answers first, and delivers afterwards.
+    builder.depth = 1;
+    for (index, visit) in trail.visits.iter().enumerate() {
+        if builder.kind(visit.node) == Kind::Queue {
+            builder.calls(
+                index,
+                visit.received,
+                if visit.is_queued {
+                    trail.now
+                } else {
+                    visit.received
+                },
+            );
+        }
+    }
+    let began = trail.request.began;
+    Waterfall {
+        began,
+        latency: trail.finished.map(|(at, _)| at.since(began)),
+        segments: builder.segments,
+    }
+}
+
+struct Builder<'a> {
+    trail: &'a Trail,
+    replay: &'a Replay,
+    faults: Faults,
+    segments: Vec<Segment>,
+    depth: usize,
+    /// The first of the callers above to time out, and when.
+    gave_up: Option<(Time, NodeId)>,
+}
+
+impl Builder<'_> {
+    fn kind(&self, node: NodeId) -> Kind {
+        self.replay.run().config().kind_of(node)
+    }
+
+    fn push(&mut self, phase: Phase, from: Time, to: Time, label: String, note: Option<String>) {
+        self.segments.push(Segment {
+            phase,
+            from,
+            to,
+            label,
+            note,
+            message: None,
+            depth: self.depth,
+        });
+    }
+
+    /// Time at a machine, apart from its pauses, which are shown as such.
+    fn stay(
+        &mut self,
+        phase: Phase,
+        node: NodeId,
+        (mut from, to): (Time, Time),
+        label: &str,
+        note: Option<String>,
+    ) {
+        let pauses: Vec<_> = self
+            .faults
+            .pauses(node)
+            .filter(|&(start, end)| start.max(from) < end.min(to))
+            .collect();
+        for (start, end) in pauses {
+            if from < start {
+                self.push(phase, from, start, label.into(), None);
+            }
+            self.push(
+                Phase::Held,
+                start.max(from),
+                end.min(to),
+                format!("{} is paused", self.replay.name(node)),
+                None,
+            );
+            from = end;
+        }
+        if from < to {
+            self.push(phase, from, to, label.into(), note);
+        }
+    }
+
+    /// A message from its sending until it was `read`, or else as far as it got.
+    fn travel(&mut self, id: MessageId, sent: Time, read: Option<Time>, note: Option<String>) {
+        let Some(packet) = self.trail.packets.get(id) else {
+            return;
+        };
+        let receiver = self.replay.name(packet.to);
+        let (phase, to, note) = match packet.lost {
+            Some((at, loss)) => (Phase::Lost, at, Some(words::loss(loss, &receiver))),
+            None => (
+                Phase::Network,
+                packet.arrives.min(read.unwrap_or(self.trail.now)),
+                note,
+            ),
+        };
+        let label = format!("{} → {receiver}", self.replay.name(id.from));
+        let message = Some(self.replay.message_name(id));
+        self.segments.push(Segment {
+            phase,
+            from: sent,
+            to,
+            label: label.clone(),
+            note,
+            message,
+            depth: self.depth,
+        });
+        self.stay(
+            Phase::Network,
+            packet.to,
+            (to, read.unwrap_or(to)),
+            &label,
+            None,
+        );
+    }
+
+    fn visit(&mut self, index: usize) {
+        let visit = &self.trail.visits[index];
+        let (node, name) = (visit.node, self.replay.name(visit.node));
+        if let Some((done, worked)) = visit.served {
+            let pauses = self
+                .faults
+                .pauses(node)
+                .rev()
+                .filter(|(_, end)| *end <= done);
+            let start = pauses.fold(done - worked, |start, (from, to)| {
+                if to > start {
+                    start - to.since(from)
+                } else {
+                    start
+                }
+            });
+            let start = start.max(visit.received);
+            self.stay(
+                Phase::Queueing,
+                node,
+                (visit.received, start),
+                &format!("Queueing at {name}"),
+                None,
+            );
+            let note = match self.gave_up.filter(|(at, _)| *at < done) {
+                Some((_, caller)) => {
+                    Some(format!("done after {} gave up", self.replay.name(caller)))
+                }
+                None => visit
+                    .is_deduplicated
+                    .then(|| "recognised as a repeat".into()),
+            };
+            self.stay(
+                Phase::Work,
+                node,
+                (start, done),
+                &format!("Work at {name}"),
+                note,
+            );
+        }
+        if self.kind(node) != Kind::Queue {
+            self.calls(
+                index,
+                visit.served.map_or(visit.received, |(done, _)| done),
+                visit.ended.unwrap_or(self.trail.now),
+            );
+        }
+        let is_answered = visit.reply.is_some() || index == 0 && self.trail.finished.is_some();
+        if let Some(at) = visit.ended.filter(|_| !is_answered) {
+            self.push(Phase::Lost, at, at, format!("{name} crashes"), None);
+        }
+    }
+
+    /// A visit's attempts, and the waits around them.
+    fn calls(&mut self, index: usize, mut from: Time, until: Time) {
+        let (trail, mut previous) = (self.trail, None);
+        for (number, attempt) in trail.attempts_of(index) {
+            self.wait(&trail.visits[index], previous, (from, attempt.sent));
+            from = attempt.ended.map_or(trail.now, |(at, _)| at);
+            self.attempt(number, from);
+            previous = Some(attempt);
+        }
+        self.wait(&trail.visits[index], previous, (from, until));
+    }
+
+    fn wait(&mut self, visit: &Visit, previous: Option<&Attempt>, span: (Time, Time)) {
+        let name = self.replay.name(visit.node);
+        let failure = previous
+            .and_then(Attempt::answer)
+            .and_then(|answer| answer.outcome.failure());
+        let (phase, label) = match (self.kind(visit.node), previous) {
+            (Kind::Queue, _) => (Phase::Queueing, format!("Waiting in {name}")),
+            (_, Some(attempt)) if self.kind(attempt.to) == Kind::Cache => {
+                (Phase::Held, format!("{name} shares another read's fetch"))
+            }
+            _ if matches!(failure, Some(Failure::Moved(_))) => {
+                (Phase::Held, format!("{name} waits for the key to move"))
+            }
+            (_, Some(_)) => (Phase::Backoff, format!("Backoff at {name}")),
+            (Kind::Limiter, _) => (Phase::Held, format!("Held back by {name}")),
+            (Kind::Database, _) if visit.served.is_some() => {
+                (Phase::Replication, format!("{name} waits for a replica"))
+            }
+            _ => (
+                Phase::Queueing,
+                format!("Queueing or unfinished work at {name}"),
+            ),
+        };
+        self.stay(phase, visit.node, span, &label, None);
+    }
+
+    fn attempt(&mut self, index: usize, ended: Time) {
+        let (trail, outer) = (self.trail, self.gave_up);
+        let attempt = &trail.attempts[index];
+        let caller = attempt.message.from;
+        if let Some((visit, reply)) = attempt.reply {
+            self.exchange(visit, Some((reply, ended)));
+        } else {
+            let (from, to) = (self.replay.name(caller), self.replay.name(attempt.to));
+            let (phase, label) = match attempt.timed_out() {
+                true => (Phase::Timeout, format!("{from} times out on {to}")),
+                false => (Phase::Held, format!("{from} waits for {to}")),
+            };
+            self.push(phase, attempt.sent, ended, label, self.purpose(attempt));
+            self.gave_up = outer
+                .into_iter()
+                .chain(attempt.timed_out().then_some((ended, caller)))
+                .min();
+        }
+        self.depth += 1;
+        if trail.visits_of(index).next().is_none() {
+            self.travel(attempt.message, attempt.sent, None, None);
+        }
+        for (visit, _) in trail
+            .visits_of(index)
+            .filter(|(visit, _)| attempt.reply.is_none_or(|(used, _)| used != *visit))
+        {
+            self.exchange(visit, None);
+        }
+        (self.depth, self.gave_up) = (self.depth - 1, outer);
+    }
+
+    fn purpose(&self, attempt: &Attempt) -> Option<String> {
+        match (attempt.retry, self.kind(attempt.message.from)) {
+            (0, _) => (self.kind(attempt.to) == Kind::Cache && !self.trail.request.is_read())
+                .then(|| "invalidation".into()),
+            (retry, Kind::Queue) => Some(format!("redelivery {retry}")),
+            (retry, _) => Some(format!("retry {retry}")),
+        }
+    }
+
+    /// A call, its visit and its reply, with the message that the caller `used` and when, if it did.
+    fn exchange(&mut self, index: usize, used: Option<(MessageId, Time)>) {
+        let visit = &self.trail.visits[index];
+        let Some((attempt, call)) = visit.arrival else {
+            return;
+        };
+        let attempt = &self.trail.attempts[attempt];
+        let note = if call.is_copy() {
+            Some("duplicate".into())
+        } else {
+            used.and(self.purpose(attempt))
+        };
+        self.travel(call, attempt.sent, Some(visit.received), note);
+        self.visit(index);
+        let (Some((answer, reply)), Some(sent)) = (visit.reply, visit.ended) else {
+            return;
+        };
+        let note = match answer.outcome {
+            _ if used.is_none() => Some("too late".into()),
+            Outcome::Failed(_) if answer.by != visit.node => Some("error".into()),
+            Outcome::Failed(_) | Outcome::Miss => Some(answer.to_string()),
+            Outcome::Value(_) if self.kind(visit.node) == Kind::Cache => Some("hit".into()),
+            _ => None,
+        };
+        self.travel(
+            used.map_or(reply, |(id, _)| id),
+            sent,
+            used.map(|(_, at)| at),
+            note,
+        );
+    }
+}

@@ -1,0 +1,132 @@
+//! Times, outcomes and faults in words.
+
+use faultline_design::Kind;
+use faultline_runtime::commands::{Names, fault_text};
+use faultline_sim::{Fault, NodeId, Span, Time};
+
+use super::Category;
+use super::trail::{Loss, Trail};
+use crate::message::{Failure, Outcome, Request, Value};
+use crate::plan::Plan;
+use crate::status::Anomaly;
+
+/// A span to about three digits: "0.8 ms", "124 ms" or "1.25 s".
+pub fn duration(span: Span) -> String {
+    match span.as_millis_f64() {
+        ..0.05 => "< 0.1 ms".into(),
+        ms @ ..99.95 => format!("{ms:.1} ms"),
+        ms @ ..999.5 => format!("{ms:.0} ms"),
+        _ => format!("{:.2} s", span.as_secs_f64()),
+    }
+}
+
+/// A time to the millisecond, rounded down so that what precedes a fault never seems to follow it.
+pub fn moment(at: Time) -> String {
+    let ms = at.as_nanos() / 1_000_000;
+    format!("{}.{:03} s", ms / 1_000, ms % 1_000)
+}
+
+/// "write 4182".
+pub(super) fn request(request: Request) -> String {
+    format!(
+        "{} {}",
+        request.operation.label().to_ascii_lowercase(),
+        request.id
+    )
+}
+
+pub(super) fn value(value: Value) -> String {
+    match value.version {
+        0 => "the key's initial value".into(),
+        _ => format!("the value of write {}", value.write),
+    }
+}
+
+pub(super) fn title(request: Request, anomaly: Option<&Anomaly>) -> String {
+    let verdict = match anomaly.map(Category::of) {
+        Some(Category::Lost) => " was lost",
+        Some(Category::Duplicate) => " was repeated",
+        Some(Category::Stale) => " was stale",
+        Some(Category::Ghost) => " saw a lost write",
+        _ => "",
+    };
+    format!("{} {}{verdict}", request.operation.label(), request.id)
+}
+
+pub(super) fn summary(trail: &Trail, plan: &Plan) -> String {
+    let Request { key, began, .. } = trail.request;
+    let start = format!("It was sent at {} for key {key}, and", moment(began));
+    let Some((at, answer)) = trail.finished else {
+        return match trail.visits.first().and_then(|client| client.ended) {
+            Some(_) => format!("{start} its client crashed before it had an answer."),
+            None => format!("{start} still had no answer at {}.", moment(trail.now)),
+        };
+    };
+    let (by, latency) = (plan.name(answer.by), duration(at.since(began)));
+    let why = match answer.outcome {
+        Outcome::Failed(Failure::TimedOut) => format!("no reply came from {by} in time"),
+        Outcome::Failed(Failure::Shed) if plan.kind_of(answer.by) == Kind::Queue => {
+            format!("{by} was full")
+        }
+        Outcome::Failed(Failure::Shed) => format!("the queue at {by} was full"),
+        Outcome::Failed(Failure::Limited) => format!("it was over the limit at {by}"),
+        Outcome::Failed(Failure::BreakerOpen) => format!("{by} was open"),
+        Outcome::Failed(Failure::NotPrimary) => format!("{by} was not the primary"),
+        Outcome::Failed(_) if plan.kind_of(answer.by) == Kind::Balancer => {
+            format!("{by} had no healthy instance")
+        }
+        Outcome::Failed(_) => "no machine was ready to serve that key".into(),
+        _ if trail.request.is_read() => return format!("{start} answered from {by} in {latency}."),
+        _ => return format!("{start} confirmed by {by} in {latency}."),
+    };
+    let stored = trail.visits.iter().find(|visit| visit.stored.is_some());
+    let effect = stored.map(|visit| format!(" {} applied it all the same.", plan.name(visit.node)));
+    format!(
+        "{start} failed after {latency} because {why}.{}",
+        effect.unwrap_or_default()
+    )
+}
+
+/// What completes "It is" for a message to this machine.
+pub(super) fn loss(loss: Loss, receiver: &str) -> String {
+    match loss {
+        Loss::Down => format!("lost because {receiver} is down"),
+        Loss::Cut => "lost in the partition".into(),
+        Loss::Dropped => "lost in the network".into(),
+    }
+}
+
+pub(super) fn fault(fault: &Fault, names: Names) -> String {
+    let list = |group: &Vec<NodeId>| {
+        group
+            .iter()
+            .map(|node| names.of(*node))
+            .collect::<Vec<_>>()
+            .join(", ")
+    };
+    match *fault {
+        Fault::Crash { node } => format!("{} crashes.", names.of(node)),
+        Fault::Pause { node } => format!("{} pauses.", names.of(node)),
+        Fault::Restart {
+            node,
+            empty_disk: true,
+        } => format!("{} restarts with an empty disk.", names.of(node)),
+        Fault::Partition { ref groups } => {
+            format!(
+                "A partition cuts off {}.",
+                groups
+                    .iter()
+                    .min_by_key(|group| group.len())
+                    .map(list)
+                    .unwrap_or_default()
+            )
+        }
+        Fault::Link { from, to, .. } => format!(
+            "The link from {} to {} is cut.",
+            names.of(from),
+            names.of(to)
+        ),
+        Fault::Loss { percent } => format!("The network starts to lose {percent}% of messages."),
+        _ => format!("The fault “{}” takes effect.", fault_text(fault, names)),
+    }
+}

@@ -1,6 +1,8 @@
 //! A session that moves in time. Whoever shows it supplies the frames.
 
 mod motion;
+#[cfg(test)]
+mod tests;
 mod viewed;
 
 use std::rc::Rc;

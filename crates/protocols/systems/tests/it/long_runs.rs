@@ -4,6 +4,7 @@
 #![allow(unsafe_code)]
 
 mod playground;
+mod studio;
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
@@ -15,6 +16,8 @@ use faultline_systems::{Lab, Values, find, registry};
 thread_local! {
     /// The bytes that this thread has asked for.
     static TAKEN: Cell<u64> = const { Cell::new(0) };
+    /// The bytes that it has given back.
+    static FREED: Cell<u64> = const { Cell::new(0) };
 }
 
 struct Counting;
@@ -28,6 +31,7 @@ unsafe impl GlobalAlloc for Counting {
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
+        FREED.set(FREED.get() + layout.size() as u64);
         unsafe { System.dealloc(pointer, layout) }
     }
 }

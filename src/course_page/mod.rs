@@ -28,6 +28,7 @@ use crate::app::{Site, dom, journey};
 use crate::content::{self, LessonRef, Unloaded, course, systems};
 use crate::lazy::lazy;
 use crate::lesson_page::node_test::SLUG;
+use crate::lesson_page::studio;
 use crate::lesson_page::tools::Tools;
 use catalogue::Catalogue;
 use glossary::Glossary;
@@ -85,6 +86,12 @@ fn page(site: &Site, address: &Address) -> Html {
         link("lessons", "Lessons", Address::Course),
         articles_link().class("plain wide-only").into(),
         link("playground", "Playground", Address::lesson(SYSTEM)),
+        el("a")
+            .class("plain wide-only")
+            .id("studio")
+            .set("href", studio::ADDRESS)
+            .text("Studio")
+            .into(),
         node_test::header_link(address).into(),
         link("histories", "Check a history", Address::History),
         link("glossary", "Glossary", Address::Glossary(String::new())),
@@ -96,6 +103,7 @@ fn page(site: &Site, address: &Address) -> Html {
         Address::Lesson { .. } => return node_test::page(site, header(site, links), main),
         _ => main
             .child(html! { <Home site={site.clone()} /> })
+            .child(studio_link("open-studio"))
             .child(playgrounds())
             .child(node_test::link())
             .child(history_link()),
@@ -201,6 +209,19 @@ fn playgrounds() -> El {
                 .child(el("summary").class("btn").text("Choose a system"))
                 .child(row),
         )
+}
+
+fn studio_link(id: &'static str) -> El {
+    let about = "Draw a system of your own, load it, and see what happens to the data.";
+    let link = el("a")
+        .class("btn")
+        .id(id)
+        .set("href", studio::ADDRESS)
+        .text("Open the studio");
+    let hint = el("p").text("Combine services, caches, queues and databases, without code.");
+    section("Studio", about)
+        .class("track")
+        .child(el("div").class("row").child(link).child(hint))
 }
 
 fn history_link() -> El {

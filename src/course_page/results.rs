@@ -6,13 +6,16 @@ use faultline_storage::review::Review;
 use yew::Html;
 
 use super::tile::tile;
-use super::{glossary, history_link};
+use super::{glossary, history_link, studio_link};
 use crate::app::Site;
 use crate::app::el::{El, el};
 use crate::content::LessonRef;
 
 /// Words that somebody who is looking for the history checker would type.
 const HISTORY_WORDS: &str = "edn elle histories history jepsen knossos maelstrom porcupine";
+/// Likewise for the studio.
+const STUDIO_WORDS: &str =
+    "architecture bottleneck build capacity design designs draw sandbox studio";
 
 /// The definition of the term that was searched for, if it is one, and the lessons.
 pub fn view(
@@ -24,17 +27,22 @@ pub fn view(
 ) -> Html {
     let is_typed = |word: &str| query.split(' ').any(|one| one.eq_ignore_ascii_case(word));
     let history = HISTORY_WORDS.split(' ').any(is_typed).then(history_link);
+    let studio = STUDIO_WORDS
+        .split(' ')
+        .any(is_typed)
+        .then(|| studio_link("found-studio"));
     let found = hits.iter().filter_map(|hit| {
         let lesson = LessonRef::find(hit.slug)?;
         Some(tile(site, review, lesson, false, None).child(reason(hit)))
     });
-    let hint = (hits.is_empty() && term.is_none() && history.is_none())
+    let hint = (hits.is_empty() && term.is_none() && history.is_none() && studio.is_none())
         .then(|| el("p").text("Try fewer words, or look the topic up in the glossary."));
     el("section")
         .class("results")
         .child(el("h2").class("said").text("Search results"))
         .child_some(term.map(|term| el("dl").child(glossary::entry(term).class("entry chosen"))))
         .child_some(history)
+        .child_some(studio)
         .child(el("ol").children(found))
         .child_some(hint)
         .into()

@@ -161,6 +161,10 @@ pub fn id_of(control: Control) -> &'static str {
         Control::FirstMenuItem => FIRST_ITEM,
         Control::Compare => "compare",
         Control::CodeDoor => "door-code",
+        Control::SelectedItem => "selected-item",
+        Control::Inspector => "item-settings",
+        Control::FollowButton => "follow-request",
+        Control::FollowPanel => "follow-title",
     }
 }
 

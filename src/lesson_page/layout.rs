@@ -59,6 +59,7 @@ impl PageView<'_> {
             };
             (class, self.heading(), self.sentence())
         };
+        let compare_bar = self.compare_bar().filter(|_| activity.stage.is_none());
         let modal = state.panels().modal();
         let main = self
             .main()
@@ -72,12 +73,12 @@ impl PageView<'_> {
                     .class("scene")
                     // The stage keeps its place, and so its canvases, when the editor comes.
                     .child_some(state.has_editor().then(|| self.program()))
-                    .child(self.stage())
+                    .child(activity.stage.unwrap_or_else(|| self.stage().into()))
                     .child(stale)
                     .child(activity.card),
             )
             .child(self.legend())
-            .child_some(self.compare_bar())
+            .child_some(compare_bar)
             .child_some(self.ink())
             .child(beneath)
             .child_some(self.vote())
@@ -137,7 +138,7 @@ impl PageView<'_> {
         el("h1").class("said").text(title)
     }
 
-    fn stage(&self) -> El {
+    pub(super) fn stage(&self) -> El {
         let shows_sweep = self.state.shows_sweep();
         let stage = self.component.stages.view(self.state);
         stage

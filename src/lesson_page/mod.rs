@@ -28,6 +28,7 @@ mod sentence;
 mod speaker;
 mod stages;
 mod step_picker;
+pub mod studio;
 mod sweeps;
 mod text;
 pub mod tools;
@@ -159,7 +160,10 @@ pub async fn prepare(address: Address) {
 async fn opened(lesson: LessonRef, address: Address) -> Opened {
     match open(lesson, &address).await {
         Ok(opened) => {
-            if !lesson.is_in_course() {
+            let ((whole, _), session, _) = &opened;
+            if is_studio(*whole, session, &address) {
+                studio::load().await.map_err(|_| Unopened::Unloaded)?;
+            } else if !lesson.is_in_course() {
                 // A toolbar that arrived after the first frame would push the stage down.
                 let _ = playground::Playground::load().await;
             }
@@ -171,6 +175,12 @@ async fn opened(lesson: LessonRef, address: Address) -> Opened {
             Err(Unopened::Broken(why, pages))
         }
     }
+}
+
+/// Whether a run opens in the studio. Stories and embedded stages show designs like any other system.
+fn is_studio(lesson: LessonRef, session: &Session, address: &Address) -> bool {
+    let is_told = lesson.is_in_course() || lesson.0.story.is_some();
+    session.system().takes_design() && !is_told && !address.embeds()
 }
 
 /// What the component is told.
@@ -385,6 +395,10 @@ impl LessonPage {
             }
         };
         let Props { site, address, .. } = ctx.props();
+        let guest = match is_studio(lesson, &session, address) {
+            true => studio::start(&session, ctx.link()),
+            false => guest,
+        };
         let (guest, draw) = guest.map(|one| (one.activity, one.draw)).unzip();
         let following = journey::of(&site.progress).following(lesson.0);
         let opening = Opening {

@@ -22,12 +22,6 @@ impl PageView<'_> {
     pub(super) fn top(&self) -> Html {
         let (lesson, content) = (self.state.lesson(), self.state.content());
         let session = self.state.session();
-        let home = el("a")
-            .class("logo")
-            .set("href", "#/")
-            .set("aria-label", dom::site_name() + ", all lessons")
-            .child(mark())
-            .child(el("span").class("wide-only").text(dom::site_name()));
         let title = match self.article_link() {
             Some(link) => link.set("title", "Read this lesson as an article"),
             None => el("div"),
@@ -63,7 +57,7 @@ impl PageView<'_> {
             .on_click(self.link.callback(|_| Message::TogglePanel(Door::Words)));
         el("header")
             .class_if("top", !self.state.shows_tools(), "brief")
-            .child(home)
+            .child(home_link())
             .child(title)
             .child(el("span").class("space"))
             .child_some(undo)
@@ -110,12 +104,7 @@ impl PageView<'_> {
     fn more(&self) -> El {
         let link = self.link;
         let item = |id, name, press| button_of("", name).id(id).on_click(self.presses(press));
-        let site = self.site;
-        let theme = format!("Theme: {}", site.choice.name());
-        let letters = match site.letter_keys {
-            true => "Letter shortcuts: on",
-            false => "Letter shortcuts: off",
-        };
+        let [theme, letters, backup] = self.device_items();
         let print = |id, name, paper| {
             button_of("", name)
                 .id(id)
@@ -135,40 +124,48 @@ impl PageView<'_> {
             always(item("speaker", "Speaker view", Press::Speaker)),
             always(print("print", "Print a worksheet", Paper::Sheet)),
             always(print("print-key", "Print the answer key", Paper::Key)),
-            always(
-                button_of("", theme)
-                    .id("theme")
-                    .on_click(site.on_theme.reform(|_| ())),
-            ),
-            always(
-                button_of("", letters)
-                    .id("letter-keys")
-                    .on_click(site.on_letter_keys.reform(|_| ())),
-            ),
-            always(
-                button_of("", "Back up or restore your work")
-                    .id("backup")
-                    .on_click(link.callback(|_| Message::ShowModal(Some(Modal::Backup)))),
-            ),
+            always(theme),
+            always(letters),
+            always(backup),
             always(item("again", "Restart this lesson", Press::Again)),
             always(el("a").set("href", "#/").text("All lessons")),
         ];
-        el("details")
-            .class("menu")
-            .id("more")
-            .child(el("summary").class("plain").id("more-toggle").text("More"))
-            .child(
-                el("ul")
-                    .child_some(
-                        self.playground_link()
-                            .map(|link| narrow(link.id("more-playground"))),
-                    )
-                    .child_some(
-                        (!self.state.content().is_playground())
-                            .then(|| always(self.what_if_button(""))),
-                    )
-                    .children(items),
-            )
+        more_menu(
+            el("ul")
+                .child_some(
+                    self.playground_link()
+                        .map(|link| narrow(link.id("more-playground"))),
+                )
+                .child_some(
+                    (!self.state.content().is_playground())
+                        .then(|| always(self.what_if_button(""))),
+                )
+                .children(items),
+        )
+    }
+
+    /// The menu's items that are about this browser, and not about the run.
+    pub(super) fn device_items(&self) -> [El; 3] {
+        let site = self.site;
+        let theme = format!("Theme: {}", site.choice.name());
+        let letters = match site.letter_keys {
+            true => "Letter shortcuts: on",
+            false => "Letter shortcuts: off",
+        };
+        [
+            button_of("", theme)
+                .id("theme")
+                .on_click(site.on_theme.reform(|_| ())),
+            button_of("", letters)
+                .id("letter-keys")
+                .on_click(site.on_letter_keys.reform(|_| ())),
+            button_of("", "Back up or restore your work")
+                .id("backup")
+                .on_click(
+                    self.link
+                        .callback(|_| Message::ShowModal(Some(Modal::Backup))),
+                ),
+        ]
     }
 
     /// Above the sentence while two runs are compared: to which of them the reader's doings go.
@@ -209,6 +206,23 @@ impl PageView<'_> {
             .children((0..names.len()).map(keep));
         Some(bar.into())
     }
+}
+
+pub(super) fn home_link() -> El {
+    el("a")
+        .class("logo")
+        .set("href", "#/")
+        .set("aria-label", dom::site_name() + ", all lessons")
+        .child(mark())
+        .child(el("span").class("wide-only").text(dom::site_name()))
+}
+
+pub(super) fn more_menu(items: El) -> El {
+    el("details")
+        .class("menu")
+        .id("more")
+        .child(el("summary").class("plain").id("more-toggle").text("More"))
+        .child(items)
 }
 
 fn glossary() -> El {

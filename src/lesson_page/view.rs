@@ -83,6 +83,8 @@ pub struct Screen {
     /// A header in place of the lesson's.
     pub top: Option<Html>,
     pub heading: Html,
+    /// The stage within a frame of its own, which also has the controls of a comparison.
+    pub stage: Option<Html>,
     pub card: Html,
     pub sentence: Html,
     pub menu: Html,

@@ -73,6 +73,7 @@ impl GoalView<'_> {
             top: None,
             strip: None,
             heading: heading.into(),
+            stage: None,
             card: slot(card),
             sentence: html! { <>{ sentence }{ slot(self.ballots()) }</> },
             menu: slot(self.menu(&view.cluster)),

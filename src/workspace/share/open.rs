@@ -16,7 +16,7 @@ use yew::Callback;
 use crate::app::dom;
 use crate::content::course;
 use crate::content::link::note_converted;
-use crate::lesson_page::node_test;
+use crate::lesson_page::{node_test, studio};
 
 /// How much of a file is searched for the signs of a history.
 const HEAD_BYTES: i32 = 1 << 18;
@@ -26,6 +26,7 @@ pub fn open(file: File, refuse: Callback<String>) {
     spawn_local(async move {
         match read(&file).await {
             Ok(address) => dom::go(&address.to_string()),
+            Err(_) if is_design(&file).await => studio::open_file(file),
             Err(_) if is_for_tester(&file).await => hand_to_tester(&file),
             Err(_) if is_history(&file).await => {
                 // static/history/page.js takes it from there.
@@ -52,6 +53,11 @@ async fn head(file: &File) -> String {
     };
     let head = JsFuture::from(head.text()).await.ok();
     head.and_then(|text| text.as_string()).unwrap_or_default()
+}
+
+/// Whether a file is meant as a design for the studio.
+async fn is_design(file: &File) -> bool {
+    file.name().ends_with(".toml") || head(file).await.contains("[[part]]")
 }
 
 /// Whether a file is meant as a WASI module or as the recording of a test.
@@ -99,10 +105,11 @@ fn address_in(bytes: &[u8]) -> Result<Address, Box<dyn Error>> {
         None => (SavedRun::from_file(&text, &|_| None)?, is_older_file(&text)),
     };
     let system = &saved.run.system;
-    if !course()
-        .lessons
-        .iter()
-        .any(|lesson| lesson.opening.system == *system)
+    if system != "studio"
+        && !course()
+            .lessons
+            .iter()
+            .any(|lesson| lesson.opening.system == *system)
     {
         return Err(
             format!("it is a run of the system {system:?}, which no lesson here uses").into(),

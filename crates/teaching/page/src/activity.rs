@@ -1,4 +1,4 @@
-//! Handing the page over to a goal, an incident or a test.
+//! Handing the page over to a goal, an incident, a test or the studio.
 //!
 //! The page reaches these only through [`Activity`], so the published site loads them on demand.
 
@@ -9,6 +9,7 @@ use faultline_curriculum::puzzle::Puzzle;
 use crate::door::Door;
 use crate::incident::briefing;
 use crate::speaker::ActivityCue;
+use crate::state::Placement;
 use crate::{Control, Effect, LessonState, Message, Notice};
 
 /// Something that has the first and the last word on every message.
@@ -21,6 +22,11 @@ pub trait Activity: Any {
 
     /// Prepares a page that opens with it as the [guest](crate::opening::Opening::guest).
     fn take_over(&mut self, _page: &mut LessonState) {}
+
+    /// Where a guest's page is. By default, no address can hold its run, which it records itself.
+    fn placement(&self) -> Placement {
+        Placement::Guest
+    }
 
     /// Whether a guest lets this panel stay open as the page opens.
     fn allows_panel(&self, _door: Door) -> bool {

@@ -96,6 +96,14 @@ pub enum Control {
     Compare,
     /// *Code it*.
     CodeDoor,
+    /// In the studio, the part or connection that was selected last.
+    SelectedItem,
+    /// Its settings.
+    Inspector,
+    /// The button that follows a request.
+    FollowButton,
+    /// The panel that it opens.
+    FollowPanel,
 }
 
 /// Something that can be scrolled into view.
@@ -132,7 +140,7 @@ pub enum Timer {
     Address,
     /// Until a presenter can have seen a question that has just appeared.
     Question,
-    /// Until a goal goes on by itself.
+    /// Until a goal goes on by itself, or the studio with its next slice of work.
     Goal,
 }
 

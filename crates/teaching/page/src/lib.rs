@@ -12,7 +12,7 @@
 //! | what the page says | [`narration`], and [`speaker`] for the speaker view |
 //! | where *Continue* and *Next* lead | [`journey`] |
 //! | how time runs | [`playback`] |
-//! | something that takes the page over | [`activity`], as [`goal`] and [`incident`] do |
+//! | something that takes the page over | [`activity`], as [`goal`], [`incident`] and [`studio`] do |
 
 pub mod activity;
 pub mod clock;
@@ -32,6 +32,7 @@ pub mod playback;
 mod question;
 pub mod speaker;
 pub mod state;
+pub mod studio;
 pub mod tally;
 mod update;
 

@@ -1,5 +1,6 @@
 //! What the state machine is told.
 
+use std::any::Any;
 use std::rc::Rc;
 
 use faultline_curriculum::question::Question;
@@ -49,6 +50,8 @@ pub enum Message {
     Goal(GoalMessage),
     /// Another part of an incident's console was chosen.
     Examine(Evidence),
+    /// An activity's own message, whose type would otherwise be part of every lesson's download.
+    ForActivity(Box<dyn Any>),
     /// The run, its cursor or its playback has changed.
     Changed,
     /// A timer has run out.

@@ -56,7 +56,7 @@ pub struct Opening {
     pub requested_panel: Option<Door>,
     /// What [`Effect::SaveVote`](crate::Effect::SaveVote) kept last.
     pub saved_vote: Option<String>,
-    /// What has the page for good, with a run that no address can hold and that it records itself.
+    /// What has the page for good: a test, or the studio.
     pub guest: Option<Box<dyn Activity>>,
 }
 

@@ -85,7 +85,7 @@ impl LessonState {
         let stands_still =
             is_link || named_step.is_some() || has_sweep || environment.reduces_motion;
         let placement = match &opening.guest {
-            Some(_) => Placement::Guest,
+            Some(guest) => guest.placement(),
             None if address.embeds() => Placement::Embedded,
             None => Placement::Page,
         };
@@ -242,6 +242,7 @@ impl LessonState {
             // These mean something only to an activity.
             Message::ActivityLoaded(_)
             | Message::Goal(_)
+            | Message::ForActivity(_)
             | Message::Examine(_)
             | Message::Timer(Timer::Goal) => {}
         }

@@ -79,6 +79,7 @@ impl Content {
     /// Its title.
     pub fn title(&self) -> String {
         match self.is_playground() {
+            true if self.lesson.opening.system == "studio" => "Studio".to_owned(),
             true => format!("Playground: {}", self.lesson.title),
             false => self.lesson.title.clone(),
         }

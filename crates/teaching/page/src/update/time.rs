@@ -77,7 +77,7 @@ impl LessonState {
     }
 
     /// Lets time run to the end of the timeline, which grows if the cursor is there.
-    pub(super) fn play_on(&mut self) {
+    pub(crate) fn play_on(&mut self) {
         if self.session().now() >= self.session().end() {
             self.playback.change(Session::extend);
         }

@@ -13,6 +13,7 @@ mod pictures;
 mod presenting;
 mod safeguards;
 mod steps;
+mod studio;
 mod support;
 mod time;
 mod tools;

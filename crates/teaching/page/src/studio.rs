@@ -1,0 +1,307 @@
+//! The studio, in which a design is edited while it runs.
+//!
+//! The design lives in the run, so Undo, links and Compare need nothing of their own. After every
+//! message, [`Studio`] reads it back and catches up with whatever has changed.
+
+mod baseline;
+mod edit;
+mod faults;
+pub mod follow;
+mod input;
+pub mod library;
+mod message;
+pub mod placing;
+pub mod results;
+pub mod stepper;
+pub mod test;
+mod text;
+
+use std::rc::Rc;
+
+use faultline_design::{Design, Item};
+use faultline_run::Run;
+use faultline_session::Session;
+use faultline_sharing::Address;
+use faultline_sim::Time;
+use faultline_studio::explain::{Explanation, explain};
+use faultline_studio::{design_of, picture};
+use faultline_systems::Lab;
+use faultline_view::arrangement::Shown;
+use faultline_view::mechanism::Focus;
+
+use crate::activity::Activity;
+use crate::door::Door;
+use crate::state::{Placement, ViewChoice};
+use crate::{Effect, LessonState, Message, Timer};
+use baseline::Baseline;
+pub use faults::{MachineFault, machine_faults};
+use follow::Following;
+use library::{Library, Storage};
+pub use message::{Edit, StudioDialog, StudioMessage};
+use placing::Board;
+use results::Row;
+use test::Test;
+pub use text::TextEditor;
+
+/// A page that is left alone stops here, because every edit reruns all that comes before the cursor.
+const UNATTENDED_END: Time = Time::from_secs(120);
+
+/// See the [module](self).
+pub struct Studio {
+    /// The run as it was last seen, without its cursor.
+    run: Run,
+    /// The pane that is shown and edited, and its design.
+    pane: usize,
+    design: Design,
+    selected: Option<Item>,
+    /// What was selected last, to which the keyboard returns.
+    last_selected: Option<Item>,
+    board: Board,
+    baseline: Option<Baseline>,
+    results: Vec<Row>,
+    explanation: Explanation,
+    /// What the last edit did beyond the obvious.
+    remark: Option<String>,
+    following: Option<Following>,
+    test: Option<Test>,
+    shows_charts: bool,
+    dialog: Option<StudioDialog>,
+    library: Library,
+    editor: TextEditor,
+}
+
+impl Studio {
+    /// The studio around a session of the system `studio`.
+    pub fn new(session: &Session, storage: Rc<dyn Storage>) -> Self {
+        let pane = session.followed_pane();
+        let lab = session.lab(pane);
+        let design = design_of(lab.values());
+        let mut library = Library::new(Rc::clone(&storage));
+        // The one that is shown is opened last.
+        for one in (0..session.pane_count()).chain([pane]) {
+            library.open(&design_of(session.lab(one).values()));
+        }
+        Self {
+            run: without_cursor(session),
+            pane,
+            design,
+            selected: None,
+            last_selected: None,
+            board: Board::default(),
+            baseline: None,
+            results: results::rows(lab, None),
+            explanation: explain(lab),
+            remark: None,
+            following: None,
+            test: None,
+            shows_charts: false,
+            dialog: None,
+            library,
+            editor: TextEditor::new(storage),
+        }
+    }
+
+    /// The design on the stage.
+    pub fn design(&self) -> &Design {
+        &self.design
+    }
+
+    /// The pane that runs it.
+    pub fn pane(&self) -> usize {
+        self.pane
+    }
+
+    /// The part or connection whose settings are shown.
+    pub fn selected(&self) -> Option<Item> {
+        self.selected
+    }
+
+    /// The one that is selected, or was last.
+    pub fn last_selected(&self) -> Option<Item> {
+        self.last_selected
+    }
+
+    /// The stage's size, and what is being dragged over it.
+    pub fn board(&self) -> &Board {
+        &self.board
+    }
+
+    /// The results up to the cursor. During a rerun they stay as they were.
+    pub fn results(&self) -> &[Row] {
+        &self.results
+    }
+
+    /// Likewise, the one sentence.
+    pub fn explanation(&self) -> &Explanation {
+        &self.explanation
+    }
+
+    /// What the last edit did beyond the obvious.
+    pub fn remark(&self) -> Option<&str> {
+        self.remark.as_deref()
+    }
+
+    /// The request that is being followed.
+    pub fn following(&self) -> Option<&Following> {
+        self.following.as_ref()
+    }
+
+    /// *Test my design*, while it runs or its verdict holds.
+    pub fn test(&self) -> Option<&Test> {
+        self.test.as_ref()
+    }
+
+    /// Whether the charts are open.
+    pub fn shows_charts(&self) -> bool {
+        self.shows_charts
+    }
+
+    /// Which of the studio's own dialogs is open.
+    pub fn dialog(&self) -> Option<StudioDialog> {
+        self.dialog
+    }
+
+    /// The saved designs.
+    pub fn library(&self) -> &Library {
+        &self.library
+    }
+
+    /// The design as text.
+    pub fn editor(&self) -> &TextEditor {
+        &self.editor
+    }
+
+    /// What the results are set against: the other pane, or else the design before the last edit.
+    pub fn reference<'a>(&'a self, session: &'a Session) -> Option<&'a Lab> {
+        match self.other_pane(session) {
+            Some(pane) => Some(session.lab(pane)),
+            None => self.baseline.as_ref().map(Baseline::lab),
+        }
+    }
+
+    /// The pane that the shown one is compared with.
+    pub fn other_pane(&self, session: &Session) -> Option<usize> {
+        (0..session.pane_count()).find(|pane| *pane != self.pane)
+    }
+
+    fn follow_run(&mut self, page: &mut LessonState) {
+        let session = page.session();
+        let (run, pane) = (without_cursor(session), page.stage_view.followed(session));
+        if run == self.run && pane == self.pane {
+            return;
+        }
+        let design = design_of(session.lab(pane).values());
+        if design != self.design {
+            self.selected = self
+                .selected
+                .and_then(|item| placing::same_item(&self.design, item, &design));
+            self.last_selected = self.selected;
+            self.library.follow(&design);
+            self.design = design;
+            if self.dialog == Some(StudioDialog::Designs) {
+                self.library.read_list();
+            }
+        }
+        if run.seed != self.run.seed || session.pane_count() > 1 {
+            self.baseline = None;
+        }
+        if let Some(baseline) = &mut self.baseline {
+            baseline.copy_faults(session.lab(pane));
+        }
+        (self.run, self.pane, self.following, self.test) = (run, pane, None, None);
+        write_address(page);
+    }
+
+    /// Does a slice of the work in the background, and reads the run once that is done.
+    fn read_run(&mut self, page: &mut LessonState) {
+        if page.session().is_catching_up() {
+            return;
+        }
+        let session = page.playback.session();
+        let lab = session.lab(self.pane);
+        let has_reference = self
+            .baseline
+            .as_mut()
+            .is_none_or(|baseline| baseline.approach(lab.now()));
+        let rows = results::rows(lab, self.reference(session).filter(|_| has_reference));
+        // While time runs, the baseline is often a slice behind, and its column must not flicker.
+        if has_reference
+            || !self
+                .baseline
+                .as_ref()
+                .is_some_and(|baseline| baseline.is_near(lab.now()))
+        {
+            self.results = rows;
+        }
+        let explanation = explain(lab);
+        if (explanation.topic, explanation.part) != (self.explanation.topic, self.explanation.part)
+        {
+            page.status.announce(&explanation.text);
+        }
+        self.explanation = explanation;
+        if !has_reference || self.following.as_ref().is_some_and(Following::is_busy) {
+            page.emit(Effect::StartTimer(Timer::Goal, 0));
+        }
+    }
+
+    fn mark_stage(&self, page: &mut LessonState) {
+        let mark = self
+            .board
+            .drop_place()
+            .or(self.selected)
+            .map(|item| match item {
+                Item::Part(part) => picture::part_mark(&self.design, part),
+                Item::Connection(connection) => picture::connection_mark(&self.design, connection),
+            });
+        page.playback.set_focus(Focus {
+            marks: Vec::from_iter(mark),
+            ..Focus::default()
+        });
+        page.stage_view.choose(ViewChoice::Show(Shown::Mechanism));
+    }
+}
+
+impl Activity for Studio {
+    fn handle(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
+        self.take(page, message)
+    }
+
+    fn sync(&mut self, page: &mut LessonState) {
+        if page.playback.take_played_out() && page.session().end() < UNATTENDED_END {
+            page.play_on();
+        }
+        self.shows_charts &= page.panels.open().is_none();
+        self.follow_run(page);
+        self.read_run(page);
+        self.mark_stage(page);
+    }
+
+    fn take_over(&mut self, page: &mut LessonState) {
+        // Some message is always in flight, so time would never run at its proper speed.
+        page.playback.set_slow_motion(false);
+        self.mark_stage(page);
+    }
+
+    fn placement(&self) -> Placement {
+        Placement::Page
+    }
+
+    fn allows_panel(&self, _: Door) -> bool {
+        false
+    }
+}
+
+fn without_cursor(session: &Session) -> Run {
+    Run {
+        at: 0,
+        ..session.edits()
+    }
+}
+
+/// Puts the run in the address at once, so that a reload or a visit to a lesson loses nothing. The
+/// page adds the fingerprint later.
+fn write_address(page: &mut LessonState) {
+    if let Ok(address) = Address::of_run(&page.session().edits(), false) {
+        page.emit(Effect::WriteAddress(Some(address.to_string())));
+    }
+}

@@ -1,0 +1,219 @@
+//! Changing the design, and opening another.
+
+use std::error::Error;
+
+use faultline_design::{Design, DesignError, Item};
+use faultline_run::{Panes, Run};
+use faultline_session::Session;
+use faultline_studio::design_of;
+
+use super::baseline::Baseline;
+use super::{Edit, Studio, StudioDialog, faults};
+use crate::keys::Press;
+use crate::{Control, Effect, LessonState};
+
+type Outcome = Result<(), Box<dyn Error>>;
+
+impl Studio {
+    pub(super) fn edited_panes(&self, session: &Session) -> Panes {
+        self.other_pane(session)
+            .map_or(Panes::All, |_| Panes::Only(self.pane))
+    }
+
+    pub(super) fn edit(&mut self, page: &mut LessonState, edit: &Edit) {
+        self.remark = None;
+        page.status.clear_refusal();
+        page.status.set_invalid_parameter(None);
+        match (self.try_edit(page, edit), edit) {
+            (Ok(()), _) => {}
+            (Err(why), Edit::Set(_, name, _)) => page
+                .status
+                .set_invalid_parameter(Some((name, why.to_string()))),
+            (Err(why), _) => page.status.refuse(why.to_string()),
+        }
+    }
+
+    fn try_edit(&mut self, page: &mut LessonState, edit: &Edit) -> Outcome {
+        let (mut design, added) = self.edited(edit)?;
+        if design == self.design {
+            return Ok(());
+        }
+        // The other pane still shows this design, so it has to stay in the list.
+        let other = self
+            .other_pane(page.session())
+            .map(|pane| page.session().lab(pane));
+        let is_fork = other.is_some_and(|lab| design_of(lab.values()) == self.design);
+        if (is_fork || !self.library.is_own()) && !matches!(edit, Edit::Retitle(_)) {
+            design = self.library.with_free_title(design);
+        }
+        match *edit {
+            Edit::Rename(part, _) => self.rename(page, &design, part)?,
+            _ => self.rerun(page, &design)?,
+        }
+        if is_fork {
+            self.library.open(&design);
+        }
+        self.library.save(&design);
+        let before = self.design.clone();
+        self.follow_run(page);
+        if let Some(part) = added.map(Item::Part) {
+            (self.selected, self.last_selected) = (Some(part), Some(part));
+            page.status
+                .announce(format!("Added {}.", design.label(part)));
+            page.emit(Effect::Focus(Control::Inspector));
+        } else if let Edit::Remove(item) = *edit {
+            page.status
+                .announce(format!("Removed {}.", before.label(item)));
+            page.emit(Effect::Focus(Control::Page));
+        }
+        Ok(())
+    }
+
+    /// The design after an edit, and the part that it adds.
+    fn edited(&self, edit: &Edit) -> Result<(Design, Option<usize>), DesignError> {
+        let design = &self.design;
+        let edited = match *edit {
+            Edit::Add(kind, place) => {
+                let selected = self.selected.filter(|item| {
+                    matches!(item, Item::Connection(_)) && design.offers(*item).contains(&kind)
+                });
+                let (edited, part) = match place.or(selected) {
+                    Some(place) => design.insert(kind, place)?,
+                    None => design.add(kind)?,
+                };
+                return Ok((edited, Some(part)));
+            }
+            Edit::Set(item, name, ref text) => design.set(item, name, text),
+            Edit::Rename(part, ref name) => design.rename(part, name),
+            Edit::Retitle(ref title) => design.retitle(title),
+            Edit::Remove(Item::Part(part)) => design.remove(part),
+            Edit::Remove(Item::Connection(connection)) => design.disconnect(connection),
+            Edit::Connect(from, to) => design.connect(from, to),
+        };
+        Ok((edited?, None))
+    }
+
+    /// Runs another design with the same seed, faults and cursor.
+    fn rerun(&mut self, page: &mut LessonState, design: &Design) -> Outcome {
+        let panes = self.edited_panes(page.session());
+        let before = Baseline::of(page.session().lab(self.pane));
+        let dropped = page
+            .playback
+            .change(|session| session.set_design(panes, &design.to_toml()))?;
+        if design.parts != self.design.parts || design.connections != self.design.connections {
+            self.baseline = Some(before);
+        }
+        self.remark = faults::describe_dropped(&dropped);
+        Ok(())
+    }
+
+    /// The same, with the faults on a part's machines under their new names.
+    fn rename(&mut self, page: &mut LessonState, design: &Design, part: usize) -> Outcome {
+        let session = page.session();
+        let designs = (0..session.pane_count()).map(|pane| match pane == self.pane {
+            true => design.clone(),
+            false => design_of(session.lab(pane).values()),
+        });
+        let mut run = with_designs(session.edits(), designs);
+        faults::rename(
+            &mut run,
+            self.pane,
+            &self.design.parts[part],
+            &design.parts[part],
+        );
+        page.playback.change(|session| session.go_to(&run))?;
+        self.baseline = None;
+        Ok(())
+    }
+
+    pub(super) fn undo_or_redo(&mut self, page: &mut LessonState, press: Press) {
+        let before = self.design.clone();
+        page.handle(press.into());
+        self.follow_run(page);
+        if self.design != before {
+            self.baseline = None;
+        }
+        self.select(page, self.selected);
+    }
+
+    /// A file that is not a valid design goes to the text editor, where it can be corrected.
+    pub(super) fn open(&mut self, page: &mut LessonState, file: &[u8]) {
+        match Design::read(file) {
+            Ok(design) => {
+                let outcome = self.start(page, &design);
+                page.status.report(outcome);
+            }
+            Err(why) => {
+                self.editor.show_invalid_file(file, why);
+                self.dialog = Some(StudioDialog::Text);
+            }
+        }
+    }
+
+    /// Runs a design from the start, without faults.
+    fn start(&mut self, page: &mut LessonState, design: &Design) -> Outcome {
+        let blank = Run {
+            panes: Vec::new(),
+            commands: Vec::new(),
+            at: 0,
+            ..page.session().edits()
+        };
+        let run = with_designs(blank, [design.clone()]);
+        page.playback.pause();
+        page.playback
+            .change(|session| session.go_to(&run).map(|()| session.shorten()))?;
+        self.library.open(design);
+        self.select(page, None);
+        (self.baseline, self.dialog) = (None, None);
+        if !page.environment.reduces_motion {
+            page.play_on();
+        }
+        page.status.announce(format!("Opened {}.", design.title));
+        page.emit(Effect::Focus(Control::Page));
+        Ok(())
+    }
+
+    pub(super) fn duplicate(&mut self, page: &mut LessonState) {
+        let copy = self.library.with_free_title(self.design.clone());
+        let outcome = self.rerun(page, &copy);
+        if page.status.report(outcome).is_some() {
+            self.library.open(&copy);
+            self.library.save(&copy);
+        }
+    }
+
+    pub(super) fn apply_text(&mut self, page: &mut LessonState) {
+        let Some(design) = self.editor.read() else {
+            return;
+        };
+        let outcome = match self.editor.is_of(&self.design) {
+            true if design == self.design => Ok(()),
+            true => self.rerun(page, &design),
+            false => self.start(page, &design),
+        };
+        if page.status.report(outcome).is_some() {
+            // With another title, it is probably another design that has been pasted in.
+            if design.title != self.design.title {
+                self.library.open(&design);
+            }
+            self.library.save(&design);
+            self.editor.note_applied(&design);
+            self.dialog = None;
+            page.emit(Effect::Focus(Control::Page));
+        }
+    }
+}
+
+/// A run in which each pane has one of these designs, and no parameter overrides their settings.
+fn with_designs(mut run: Run, designs: impl IntoIterator<Item = Design>) -> Run {
+    for (index, design) in designs.into_iter().enumerate() {
+        let params = vec![("design".to_owned(), design.to_toml())];
+        if let Some(pane) = run.panes.get_mut(index) {
+            pane.set.clone_from(&params);
+        }
+        if index == 0 {
+            run.params = params;
+        }
+    }
+    run
+}

@@ -1,0 +1,109 @@
+//! Faults on a design's machines, which an edit may rename or remove.
+
+use faultline_design::Part;
+use faultline_run::{Panes, Run, TimedCommand};
+use faultline_systems::Lab;
+use faultline_view::NodeStatus;
+
+/// A button that crashes a machine, or restarts it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MachineFault {
+    /// Such as "Crash A1".
+    pub label: String,
+    /// The command.
+    pub command: String,
+    /// Whether the machine is down now.
+    pub is_down: bool,
+}
+
+/// A button for each machine of a part.
+pub fn machine_faults(part: &Part, lab: &Lab) -> Vec<MachineFault> {
+    let fault = |name: String| {
+        let is_down = lab.inspect(&name)?.status == NodeStatus::Down;
+        let (label, verb) = if is_down {
+            ("Restart", "restart")
+        } else {
+            ("Crash", "crash")
+        };
+        Some(MachineFault {
+            label: format!("{label} {name}"),
+            command: format!("{verb} {name}"),
+            is_down,
+        })
+    };
+    (0..part.machines())
+        .map(|index| part.machine_name(index))
+        .filter_map(fault)
+        .collect()
+}
+
+/// Rewrites the commands of one pane for a part's new name.
+pub(super) fn rename(run: &mut Run, pane: usize, old: &Part, new: &Part) {
+    let names: Vec<_> = (0..old.machines())
+        .map(|index| (old.machine_name(index), new.machine_name(index)))
+        .collect();
+    for command in std::mem::take(&mut run.commands) {
+        let text = with_names(&command.text, &names);
+        if run.panes.len() < 2 || text == command.text {
+            run.commands.push(TimedCommand { text, ..command });
+            continue;
+        }
+        for index in (0..run.panes.len()).filter(|index| command.panes.contain(*index)) {
+            let text = if index == pane { &text } else { &command.text };
+            run.commands.push(TimedCommand {
+                at: command.at,
+                text: text.clone(),
+                panes: Panes::Only(index),
+            });
+        }
+    }
+}
+
+fn with_names(command: &str, names: &[(String, String)]) -> String {
+    const SEPARATORS: [char; 5] = [' ', ',', '|', '>', '.'];
+    let mut pieces = command.split_inclusive(SEPARATORS);
+    let mut renamed = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let word = piece.trim_end_matches(SEPARATORS);
+        renamed += names
+            .iter()
+            .find(|(old, _)| old == word)
+            .map_or(word, |(_, new)| new);
+        renamed += &piece[word.len()..];
+    }
+    renamed
+}
+
+/// Tells the reader which commands an edit has taken off the timeline.
+pub(super) fn describe_dropped(dropped: &[TimedCommand]) -> Option<String> {
+    match dropped {
+        [] => None,
+        [only] => Some(format!(
+            "\u{201c}{}\u{201d} was taken off the timeline, because that machine has gone. Undo brings it back.",
+            only.text
+        )),
+        many => Some(format!(
+            "{} faults were taken off the timeline, because their machines have gone. Undo brings them back.",
+            many.len()
+        )),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_whole_names_are_replaced() {
+        let names = [("A1", "Orders1"), ("crash", "Gate")]
+            .map(|(old, new)| (old.to_owned(), new.to_owned()));
+        for (before, after) in [
+            ("partition A1,A10|BA1", "partition Orders1,A10|BA1"),
+            ("cut A2>A1", "cut A2>Orders1"),
+            ("drop A1.17", "drop Orders1.17"),
+            ("crash crash", "crash Gate"),
+        ] {
+            assert_eq!(with_names(before, &names), after);
+        }
+    }
+}

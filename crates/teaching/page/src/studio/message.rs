@@ -1,0 +1,94 @@
+//! What the studio's own controls say.
+
+use faultline_design::{Item, Kind};
+use faultline_run::explore::Explored;
+use faultline_studio::follow::Subject;
+use faultline_view::display::{Point, Size};
+
+use super::follow::FollowIntent;
+use crate::Message;
+
+/// A change to the design. Parts and connections are given by their indexes.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Edit {
+    /// A new part at a place, or else wherever it fits best.
+    Add(Kind, Option<Item>),
+    /// A setting, by its name, and the text that it was given.
+    Set(Item, &'static str, String),
+    /// Another name for a part.
+    Rename(usize, String),
+    /// Another title for the design.
+    Retitle(String),
+    /// A part or a connection is to go.
+    Remove(Item),
+    /// A connection from one part to another.
+    Connect(usize, usize),
+}
+
+/// A dialog that only the studio has.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum StudioDialog {
+    /// The examples and the saved designs.
+    Designs,
+    /// The design as text.
+    Text,
+}
+
+/// Something that has happened in the studio.
+#[derive(Clone)]
+pub enum StudioMessage {
+    /// A part or a connection was chosen, or its settings were closed.
+    Select(Option<Item>),
+    /// The picture was clicked here, beside every part.
+    Click(Point),
+    /// The design is to change.
+    Edit(Edit),
+    /// A part from the palette is over this point of the picture, or outside it.
+    Drag(Kind, Option<Point>),
+    /// It was let go there.
+    Drop(Kind, Option<Point>),
+    /// The room for the picture has this size.
+    Room(Size),
+    /// The picture itself has, which is larger if it scrolls.
+    Canvas(Size),
+    /// A request or an anomaly is to be followed.
+    Follow(Subject),
+    /// The panel that follows it was used.
+    Following(FollowIntent),
+    /// *Test my design* was pressed, or *Stop*.
+    Test,
+    /// How far its search has come.
+    Searched(Result<Explored, String>),
+    /// *Charts* was pressed.
+    ToggleCharts,
+    /// A dialog is to open, or to close.
+    ShowDialog(Option<StudioDialog>),
+    /// The file of an example, of a saved design or from the reader's disk is to be opened.
+    Open(Vec<u8>),
+    /// The design is to stay saved as it is, while the reader goes on with a copy.
+    Duplicate,
+    /// The saved design with this key is to be deleted.
+    Delete(String),
+    /// The one that was deleted last is to come back.
+    Undelete,
+    /// The text editor holds this.
+    Type(String),
+    /// Its text is to become the design.
+    ApplyText,
+    /// It is to show the design on the stage again.
+    DiscardText,
+    /// The reader is following a link to another page.
+    Leave,
+}
+
+impl From<StudioMessage> for Message {
+    fn from(message: StudioMessage) -> Self {
+        Self::ForActivity(Box::new(message))
+    }
+}
+
+impl From<Edit> for Message {
+    fn from(edit: Edit) -> Self {
+        StudioMessage::Edit(edit).into()
+    }
+}

@@ -1,0 +1,120 @@
+//! Where things are on the stage, and where a dragged part would go.
+
+use faultline_design::{Design, Item, Kind};
+use faultline_studio::picture::{self, Layout};
+use faultline_view::display::{Bounds, Point, Size};
+
+/// How far from a connection a click still hits it, and how far a dropped part does.
+const CLICK_REACH: f32 = 10.0;
+const DROP_REACH: f32 = 40.0;
+
+/// The stage's size in the picture's units, and what is being dragged over it.
+#[derive(Default)]
+pub struct Board {
+    pub(super) room: Option<Size>,
+    pub(super) canvas: Option<Size>,
+    /// Where the dragged part may go.
+    places: Option<Vec<Item>>,
+    /// What it is over.
+    under: Option<Item>,
+}
+
+impl Board {
+    /// The picture's size and layout, once the browser has measured it.
+    pub fn layout(&self, design: &Design) -> Option<(Size, Layout)> {
+        self.canvas.map(|size| (size, Layout::new(design, size)))
+    }
+
+    /// The width and the height that the picture needs, where that is more than there is room for.
+    pub fn overflow(&self, design: &Design) -> [Option<f32>; 2] {
+        let Some(room) = self.room else {
+            return [None; 2];
+        };
+        let needed = picture::needed(design, room);
+        [(needed.width, room.width), (needed.height, room.height)]
+            .map(|(needed, room)| (needed > room).then_some(needed.ceil()))
+    }
+
+    /// While a part is being dragged, whether it may go here.
+    pub fn accepts(&self, item: Item) -> Option<bool> {
+        self.places.as_ref().map(|places| places.contains(&item))
+    }
+
+    /// Where it would go if it were dropped now.
+    pub fn drop_place(&self) -> Option<Item> {
+        self.under.filter(|item| self.accepts(*item) == Some(true))
+    }
+
+    pub(super) fn connection_at(&self, design: &Design, at: Point) -> Option<Item> {
+        let (connection, distance) = self.layout(design)?.1.nearest_connection(at)?;
+        (distance <= CLICK_REACH).then_some(Item::Connection(connection))
+    }
+
+    pub(super) fn drag(&mut self, design: &Design, kind: Kind, at: Option<Point>) {
+        self.places.get_or_insert_with(|| {
+            items(design)
+                .into_iter()
+                .filter(|item| design.insert(kind, *item).is_ok())
+                .collect()
+        });
+        self.under = at.and_then(|at| self.item_under(design, at));
+    }
+
+    /// Ends a drag. The place may be one that refuses the part, so that the reader is told why.
+    pub(super) fn release(
+        &mut self,
+        design: &Design,
+        kind: Kind,
+        at: Option<Point>,
+    ) -> Option<Item> {
+        self.drag(design, kind, at);
+        self.places = None;
+        self.under.take()
+    }
+
+    fn item_under(&self, design: &Design, at: Point) -> Option<Item> {
+        let (_, layout) = self.layout(design)?;
+        let part = (0..design.parts.len())
+            .find(|part| Bounds::Rect(layout.part(*part)).distance(at) == 0.0);
+        let connection = layout
+            .nearest_connection(at)
+            .filter(|(_, distance)| *distance <= DROP_REACH);
+        part.map(Item::Part)
+            .filter(|part| self.accepts(*part) == Some(true))
+            .or(connection.map(|(index, _)| Item::Connection(index)))
+    }
+}
+
+/// Every part and connection, in the order in which requests reach them.
+pub fn items(design: &Design) -> Vec<Item> {
+    let tiers = design.tiers();
+    let mut parts: Vec<_> = (0..design.parts.len()).collect();
+    parts.sort_by_key(|part| tiers[*part]);
+    let with_connections =
+        |part| std::iter::once(Item::Part(part)).chain(design.outgoing(part).map(Item::Connection));
+    parts.into_iter().flat_map(with_connections).collect()
+}
+
+/// Finds a part or a connection again in another version of its design.
+pub(super) fn same_item(old: &Design, item: Item, new: &Design) -> Option<Item> {
+    let kinds = |design: &Design| {
+        design
+            .parts
+            .iter()
+            .map(|part| part.kind)
+            .collect::<Vec<_>>()
+    };
+    // If the name has gone and every part is still there, it was renamed.
+    let find = |part: usize| {
+        new.find(&old.parts[part].name)
+            .or((kinds(old) == kinds(new)).then_some(part))
+    };
+    match item {
+        Item::Part(part) => find(part).map(Item::Part),
+        Item::Connection(index) => {
+            let connection = &old.connections[index];
+            new.connection(find(connection.from)?, find(connection.to)?)
+                .map(Item::Connection)
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! What the − and + beside a number lead to.
+
+use faultline_sim::Span;
+use faultline_systems::{ParamKind, Value};
+
+/// The round numbers of one decade, in tenths.
+const ROUND: [u64; 6] = [10, 15, 20, 30, 50, 70];
+/// Whole numbers up to this one are counted singly.
+const COUNTED: u64 = 10;
+
+/// The next value up or down; none at the end of the range, or for what is not a number.
+pub fn step(kind: &ParamKind, value: Value, is_up: bool) -> Option<Value> {
+    let next = match (*kind, value) {
+        (ParamKind::Int { min, max, .. }, Value::Int(now)) => {
+            Value::Int((next_stop(now as u64, 1, is_up) as i64).clamp(min, max))
+        }
+        (ParamKind::Float { min, max, .. }, Value::Float(now)) => {
+            let thousandths = next_stop(
+                (now * 1e3).round() as u64,
+                if max > 10.0 { 1_000 } else { 100 },
+                is_up,
+            );
+            Value::Float((thousandths as f64 / 1e3).clamp(min, max))
+        }
+        (ParamKind::Span { min, max, .. }, Value::Span(now)) => {
+            // A range that starts at zero says by its length how fine its steps should be.
+            let unit = match min == Span::ZERO {
+                true if max > Span::from_secs(60) => Span::from_secs(1),
+                true => Span::from_millis(10),
+                false => Span::from_nanos(1),
+            };
+            let nanos = next_stop(now.as_nanos(), unit.as_nanos(), is_up);
+            Value::Span(Span::from_nanos(nanos).clamp(min, max))
+        }
+        _ => return None,
+    };
+    (next != value).then_some(next)
+}
+
+fn next_stop(now: u64, unit: u64, is_up: bool) -> u64 {
+    let round = (0..14).flat_map(|decade| ROUND.map(|stop| stop * 10_u64.pow(decade)));
+    let mut stops = (0..COUNTED)
+        .chain(round)
+        .map(|stop| stop.saturating_mul(unit));
+    let next = match is_up {
+        true => stops.find(|stop| *stop > now),
+        false => stops.rfind(|stop| *stop < now),
+    };
+    next.unwrap_or(now)
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_design::Kind;
+
+    use super::*;
+
+    #[test]
+    fn every_number_steps_to_both_ends_through_values_that_it_allows() {
+        let specs = Kind::ALL.iter().flat_map(|kind| kind.specs());
+        for spec in specs
+            .filter(|spec| !matches!(spec.kind, ParamKind::Bool { .. } | ParamKind::Choice { .. }))
+        {
+            for (is_up, end) in [false, true].into_iter().zip(spec.kind.extremes()) {
+                let values = std::iter::successors(Some(spec.kind.default_value()), |value| {
+                    step(&spec.kind, *value, is_up)
+                });
+                let values: Vec<_> = values.take(50).collect();
+                assert_eq!(values.last(), Some(&end), "{}", spec.name);
+                for value in values {
+                    assert_eq!(spec.parse(&value.to_string()), Ok(value));
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn small_counts_go_singly_and_large_ones_in_round_numbers() {
+        assert_eq!(
+            [0, 3, 10, 120].map(|now| next_stop(now, 1, true)),
+            [1, 4, 15, 150]
+        );
+        assert_eq!(
+            [0, 3, 10, 120].map(|now| next_stop(now, 1, false)),
+            [0, 2, 9, 100]
+        );
+    }
+}

@@ -1,0 +1,70 @@
+//! The studio, on its own examples.
+
+mod editing;
+mod saving;
+
+use std::rc::Rc;
+
+use faultline_design::{Item, example};
+use faultline_page::studio::library::Storage;
+use faultline_page::studio::results::Row;
+use faultline_page::studio::{Edit, Studio, StudioMessage};
+use faultline_storage::Store;
+
+use crate::support::{Device, Tab, opening};
+
+impl Storage for Device {
+    fn store(&self) -> &dyn Store {
+        self
+    }
+
+    fn now_ms(&self) -> u64 {
+        0
+    }
+}
+
+/// Opens the studio for a reader who wants less motion, so that time stands still.
+fn open_with(address: &str, device: Rc<Device>, storage: Rc<dyn Storage>) -> Tab {
+    let mut opening = opening(address, &device);
+    opening.guest = Some(Box::new(Studio::new(&opening.session, storage)));
+    Tab::start(opening, device, true)
+}
+
+fn open_on(device: &Rc<Device>, address: &str) -> Tab {
+    open_with(address, device.clone(), device.clone())
+}
+
+fn open() -> Tab {
+    open_on(&Rc::default(), "#/studio")
+}
+
+impl Tab {
+    fn studio(&self) -> &Studio {
+        self.state.activity().get().unwrap()
+    }
+
+    fn part(&self, name: &str) -> usize {
+        self.studio().design().find(name).unwrap()
+    }
+
+    fn set(&mut self, part: &str, setting: &'static str, value: &str) -> &mut Self {
+        self.send(Edit::Set(
+            Item::Part(self.part(part)),
+            setting,
+            value.to_owned(),
+        ))
+    }
+
+    fn open_example(&mut self, name: &str) -> &mut Self {
+        self.send(StudioMessage::Open(example(name).unwrap().text.into()))
+    }
+
+    fn row(&self, metric: &str) -> Row {
+        self.studio()
+            .results()
+            .iter()
+            .find(|row| row.metric == metric)
+            .unwrap()
+            .clone()
+    }
+}

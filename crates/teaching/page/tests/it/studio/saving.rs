@@ -1,0 +1,166 @@
+use std::rc::Rc;
+
+use faultline_design::Design;
+use faultline_page::studio::library::Storage;
+use faultline_page::studio::{StudioDialog, StudioMessage};
+use faultline_storage::{Full, Store, studio};
+
+use super::{open, open_on, open_with};
+use crate::support::{Tab, assert_says};
+
+/// The saved designs, told apart by their number of instances.
+fn saved(tab: &Tab) -> Vec<i64> {
+    let designs = studio::list(&*tab.device)
+        .into_iter()
+        .map(|one| Design::parse(&one.text).unwrap());
+    let mut counts: Vec<_> = designs
+        .map(|design| {
+            design.parts[design.find("Shop").unwrap()]
+                .settings
+                .int("instances")
+        })
+        .collect();
+    counts.sort_unstable();
+    counts
+}
+
+#[test]
+fn a_design_has_one_entry_through_edits_undo_and_a_reload() {
+    let mut tab = open();
+    assert!(saved(&tab).is_empty());
+    assert_eq!(
+        saved(
+            tab.set("Shop", "instances", "5")
+                .set("Shop", "instances", "6")
+        ),
+        [6]
+    );
+    assert_eq!(saved(tab.press("z")), [5]);
+    let mut again = open_on(&tab.device, &tab.address);
+    assert_eq!(again.studio().design(), tab.studio().design());
+    assert_eq!(saved(again.set("Shop", "instances", "7")), [7]);
+    assert_eq!(
+        saved(tab.set("Shop", "instances", "8")),
+        [7, 8],
+        "each tab keeps its own"
+    );
+}
+
+#[test]
+fn examples_links_and_copies_overwrite_nothing() {
+    let mut tab = open();
+    let title = tab
+        .set("Shop", "instances", "5")
+        .studio()
+        .design()
+        .title
+        .clone();
+    tab.open_example("starter")
+        .set("Shop", "instances", "5")
+        .set("Shop", "instances", "6");
+    assert_ne!(tab.studio().design().title, title);
+    assert_eq!(saved(tab.press("z z z y y y")), [5, 6]);
+    tab.send(StudioMessage::Duplicate);
+    assert_eq!(saved(tab.set("Shop", "instances", "7")), [5, 6, 7]);
+
+    let link = open().set("Shop", "instances", "8").address.clone();
+    let mut linked = open_on(&tab.device, &link);
+    assert_eq!(saved(&linked), [5, 6, 7]);
+    assert_eq!(saved(linked.set("Shop", "instances", "9")), [5, 6, 7, 9]);
+}
+
+#[test]
+fn a_deleted_design_can_be_brought_back() {
+    let mut tab = open();
+    tab.set("Shop", "instances", "5")
+        .open_example("shop")
+        .send(StudioMessage::ShowDialog(Some(StudioDialog::Designs)));
+    let key = tab.studio().library().entries()[0].saved.key.clone();
+    assert!(saved(tab.send(StudioMessage::Delete(key))).is_empty());
+    assert_eq!(saved(tab.send(StudioMessage::Undelete)), [5]);
+}
+
+#[test]
+fn a_text_with_a_mistake_names_its_line_and_outlasts_a_reload() {
+    let show = StudioMessage::ShowDialog(Some(StudioDialog::Text));
+    let mut tab = open();
+    let design = tab
+        .set("Shop", "instances", "5")
+        .send(show.clone())
+        .studio()
+        .design()
+        .clone();
+    let text = tab
+        .studio()
+        .editor()
+        .text()
+        .replace("instances = 5", "instances = 5000");
+    tab.send(StudioMessage::Type(text.clone()))
+        .send(StudioMessage::ApplyText);
+    let editor = tab.studio().editor();
+    let line = editor.error_range().unwrap();
+    assert_eq!(
+        &text[line.start as usize..line.end as usize],
+        "instances = 5000"
+    );
+    assert_says(&editor.error().unwrap().message, "Shop");
+    assert_eq!(tab.studio().design(), &design);
+    assert_eq!(
+        open_on(&tab.device, &tab.address)
+            .send(show)
+            .studio()
+            .editor()
+            .text(),
+        text
+    );
+
+    tab.send(StudioMessage::Type(
+        text.replace("instances = 5000", "instances = 6"),
+    ))
+    .send(StudioMessage::ApplyText);
+    assert_eq!((saved(&tab), tab.studio().dialog()), (vec![6], None));
+}
+
+struct NoRoom;
+
+impl Store for NoRoom {
+    fn keys(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    fn get(&self, _: &str) -> Option<String> {
+        None
+    }
+
+    fn set(&self, _: &str, _: &str) -> Result<(), Full> {
+        Err(Full)
+    }
+
+    fn remove(&self, _: &str) {}
+}
+
+impl Storage for NoRoom {
+    fn store(&self) -> &dyn Store {
+        self
+    }
+
+    fn now_ms(&self) -> u64 {
+        0
+    }
+}
+
+#[test]
+fn without_storage_the_reader_is_told_and_the_address_keeps_the_design() {
+    let mut tab = open_with("#/studio", Rc::default(), Rc::new(NoRoom));
+    assert!(!tab.studio().library().has_failed());
+    assert!(
+        tab.set("Shop", "instances", "5")
+            .studio()
+            .library()
+            .has_failed()
+    );
+    assert_eq!(
+        open_on(&tab.device, &tab.address).studio().design(),
+        tab.studio().design()
+    );
+}

@@ -1,0 +1,198 @@
+//! The stage, with a real button over each part and connection.
+
+use faultline_design::Item;
+use faultline_page::Message;
+use faultline_page::state::ViewChoice;
+use faultline_page::studio::{StudioMessage, placing};
+use faultline_studio::picture::Layout;
+use faultline_view::display::{Point, Size};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::palette::Palette;
+use super::screen::StudioView;
+use crate::app::dom;
+use crate::app::el::{El, button_of, el};
+use crate::app::icon::outline;
+use crate::lesson_page::Msg;
+use crate::workspace::canvas::picture_size;
+use crate::workspace::compare;
+use crate::workspace::keys::Press;
+use crate::workspace::watch::SizeWatch;
+
+impl StudioView<'_> {
+    pub fn board(&self) -> El {
+        let (studio, sender) = (self.studio, &self.sender);
+        let overflow = studio.board().overflow(studio.design());
+        let [width, height] = overflow.map(Option::unwrap_or_default);
+        let on_click = sender.0.batch_callback(|event: MouseEvent| {
+            let is_on_picture =
+                event.target_unchecked_into::<Element>().matches("canvas") == Ok(true);
+            point_of(&event)
+                .filter(|_| is_on_picture)
+                .map(|at| Msg::State(StudioMessage::Click(at).into()))
+        });
+        let sheet = el("div")
+            .id("sheet")
+            .set("style", format!("--width:{width};--height:{height}"))
+            .on_click(on_click)
+            .child(html! { <Ruler on_size={sender.with(StudioMessage::Canvas)} /> })
+            .child_some(self.buttons())
+            .child(self.page.stage());
+        let viewport = el("div")
+            .id("viewport")
+            .flag("data-scrolls", overflow != [None; 2])
+            .child(html! { <Ruler on_size={sender.with(StudioMessage::Room)} /> })
+            .child(sheet);
+        el("div")
+            .class("board")
+            .child_some(self.pane_switch())
+            .child(viewport)
+            .child(html! { <Palette sender={sender.clone()} /> })
+    }
+
+    fn buttons(&self) -> Option<El> {
+        if self.page.state.selection().is_partitioning() {
+            return None;
+        }
+        let design = self.studio.design();
+        let (size, layout) = self.studio.board().layout(design)?;
+        let buttons = placing::items(design)
+            .into_iter()
+            .map(|item| self.button(item, &layout, size));
+        Some(
+            el("div")
+                .class("items")
+                .set("role", "group")
+                .set("aria-label", "Parts and connections")
+                .set("style", format!("--radius:{}", layout.plus_radius()))
+                .children(buttons),
+        )
+    }
+
+    fn button(&self, item: Item, layout: &Layout, size: Size) -> El {
+        let (studio, design) = (self.studio, self.studio.design());
+        let (across, down) = (100.0 / size.width, 100.0 / size.height);
+        let place = |x: f32, y: f32| format!("left:{:.2}%;top:{:.2}%", x * across, y * down);
+        let button = match item {
+            Item::Part(index) => {
+                let (rect, part) = (layout.part(index), &design.parts[index]);
+                let style = format!(
+                    "{};width:{:.2}%;height:{:.2}%",
+                    place(rect.x, rect.y),
+                    rect.width * across,
+                    rect.height * down
+                );
+                el("button").class("part").set("style", style).set(
+                    "aria-label",
+                    format!("{}: settings and faults", part.label()),
+                )
+            }
+            Item::Connection(index) => {
+                let (at, connection) = (layout.plus(index), &design.connections[index]);
+                let [from, to] =
+                    [connection.from, connection.to].map(|part| design.parts[part].label());
+                el("button")
+                    .class("plus")
+                    .set("style", place(at.x, at.y))
+                    .set("title", "Add a part here, or set timeouts and retries")
+                    .set(
+                        "aria-label",
+                        format!("Connection from {from} to {to}: add a part or change settings"),
+                    )
+                    .child(outline("M12 6v12M6 12h12"))
+            }
+        };
+        let drop = studio.board().accepts(item).map(|accepts| match accepts {
+            _ if studio.board().drop_place() == Some(item) => "here",
+            true => "allowed",
+            false => "refused",
+        });
+        button
+            .set("type", "button")
+            .set("data-item", design.id(item))
+            .set_some("data-drop", drop)
+            .set_some(
+                "id",
+                (studio.last_selected() == Some(item)).then_some("selected-item"),
+            )
+            .state("aria-expanded", studio.selected() == Some(item))
+            .on_click(self.sender.sends(StudioMessage::Select(Some(item))))
+    }
+
+    /// While designs are compared: which of them is shown and edited.
+    fn pane_switch(&self) -> Option<El> {
+        let (session, shown) = (self.page.state.session(), self.studio.pane());
+        self.studio.other_pane(session)?;
+        let choice = |pane| {
+            button_of("", compare::title(session, pane).to_string())
+                .state("aria-pressed", pane == shown)
+                .on_click(
+                    self.sender
+                        .with(move |_| Message::ChooseView(ViewChoice::Follow(pane))),
+                )
+        };
+        let choices = el("div")
+            .set("role", "group")
+            .set("aria-label", "Design to show and edit")
+            .children((0..session.pane_count()).map(choice));
+        Some(
+            el("div")
+                .class("view-switch")
+                .child(choices)
+                .child(
+                    el("span")
+                        .class("muted wide-only")
+                        .text("Edits change the design that is shown. Faults hit both."),
+                )
+                .child(
+                    button_of("why", "Keep this one")
+                        .id("keep")
+                        .on_click(self.page.presses(Press::Keep(shown))),
+                ),
+        )
+    }
+}
+
+/// Where a pointer is in the picture's units; none outside the part of it that is in view.
+pub fn point_of(event: &MouseEvent) -> Option<Point> {
+    let [viewport, sheet] = ["viewport", "sheet"].map(|id| dom::document().get_element_by_id(id));
+    let (view, sheet) = (viewport?.get_bounding_client_rect(), sheet?);
+    let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+    let is_in_view =
+        (view.left()..view.right()).contains(&x) && (view.top()..view.bottom()).contains(&y);
+    let bounds = sheet.get_bounding_client_rect();
+    let scale = f64::from(picture_size(&sheet).width) / bounds.width();
+    is_in_view.then(|| {
+        Point::new(
+            ((x - bounds.left()) * scale) as f32,
+            ((y - bounds.top()) * scale) as f32,
+        )
+    })
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    on_size: Callback<Size>,
+}
+
+/// Fills its parent unseen, and reports its size in the picture's units.
+#[component]
+fn Ruler(props: &Props) -> Html {
+    let node = use_node_ref();
+    let (ruler, on_size) = (node.clone(), props.on_size.clone());
+    use_effect_with((), move |()| {
+        let watch = ruler.cast::<Element>().and_then(|ruler| {
+            let measured = ruler.clone();
+            let report = move || {
+                let (size, on_size) = (picture_size(&measured), on_size.clone());
+                // Resizing the sheet from within an observer would be reported as an error.
+                gloo_timers::callback::Timeout::new(0, move || on_size.emit(size)).forget();
+                dom::show_soon("#viewport[data-scrolls] #selected-item[aria-expanded=true]");
+            };
+            SizeWatch::new(report).inspect(|watch| watch.add(&ruler))
+        });
+        move || drop(watch)
+    });
+    el("div").class("ruler").node(&node).into()
+}

@@ -1,0 +1,28 @@
+//! Throughput, latency and anomalies over time, with the design before the last edit behind them.
+
+use std::rc::Rc;
+
+use faultline_studio::picture::{self, Trend};
+use yew::prelude::*;
+
+use super::screen::StudioView;
+use crate::app::el::{El, el};
+use crate::workspace::charts::drawn::Drawn;
+
+impl StudioView<'_> {
+    pub fn charts(&self) -> El {
+        let (session, theme) = (self.page.state.session(), self.page.site.theme);
+        let previous = self.studio.reference(session).map(Trend::of);
+        let charts = picture::charts(session.lab(self.studio.pane()), previous.as_ref());
+        el("section")
+            .id("trends")
+            .set("aria-label", "Charts")
+            .set("tabindex", "0")
+            .children(
+                charts
+                    .into_iter()
+                    .map(Rc::new)
+                    .map(|chart| html! { <Drawn {chart} {theme} /> }),
+            )
+    }
+}

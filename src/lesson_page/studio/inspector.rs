@@ -1,0 +1,168 @@
+//! The settings of a part or a connection, and what else can be done to it.
+
+use faultline_design::{Design, Item, Kind, Setting};
+use faultline_page::studio::{Edit, MachineFault, StudioMessage};
+use faultline_sharing::Address;
+use yew::prelude::*;
+
+use super::sender::Sender;
+use super::setting::{control, text_field};
+use crate::app::el::{El, button, button_of, el};
+use crate::app::icon::Icon;
+use crate::content::LessonRef;
+use crate::workspace::intent::Intent;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub design: Design,
+    pub item: Item,
+    pub faults: Vec<MachineFault>,
+    /// The setting that was given something that it does not allow, and why not.
+    pub invalid: Option<(&'static str, AttrValue)>,
+    pub sender: Sender,
+}
+
+/// It is a component so that it is not worked out again while time merely runs.
+#[component]
+pub fn Inspector(props: &Props) -> Html {
+    let Props {
+        design,
+        item,
+        sender,
+        ..
+    } = props;
+    let item = *item;
+    let close = button("close-inspector", Icon::Cross, "Close the settings")
+        .class("btn quiet icon")
+        .on_click(sender.sends(StudioMessage::Select(None)));
+    let part = match item {
+        Item::Part(part) => Some(part),
+        Item::Connection(_) => None,
+    };
+    let can_remove = !matches!(item, Item::Connection(index) if design.disconnect(index).is_err());
+    let remove = can_remove.then(|| {
+        button_of("btn quiet", "Remove")
+            .id("remove-item")
+            .on_click(sender.sends(Edit::Remove(item)))
+    });
+    let head = el("div")
+        .class("item-head")
+        .child(el("h2").id("item-title").text(design.label(item)))
+        .child_some(remove)
+        .child(close);
+    let (main, rest): (Vec<_>, Vec<_>) = design
+        .settings(item)
+        .into_iter()
+        .partition(|setting| setting.is_main);
+    let more = (part.is_some() || !rest.is_empty()).then(|| {
+        el("details")
+            .child(el("summary").id("more-settings").text("More settings"))
+            .child_some(part.map(|part| props.name(part)))
+            .children(rest.iter().map(|setting| props.setting(setting)))
+            .child_some(part.and_then(|part| props.targets(part)))
+    });
+    let body = el("div")
+        .class("item-body")
+        .child_some(part.is_none().then(|| props.offers()).flatten())
+        .children(main.iter().map(|setting| props.setting(setting)))
+        .child_some(more);
+    el("section")
+        .id("item-settings")
+        .set("tabindex", "-1")
+        .set("aria-labelledby", "item-title")
+        .child(head)
+        .child(body)
+        .child_some(part.map(|part| props.foot(part)))
+        .into()
+}
+
+impl Props {
+    fn setting(&self, setting: &Setting) -> El {
+        let (item, name) = (self.item, setting.spec.name);
+        let why = self
+            .invalid
+            .clone()
+            .filter(|(invalid, _)| *invalid == name)
+            .map(|(_, why)| why);
+        control(
+            setting,
+            why,
+            &self.sender.with(move |text| Edit::Set(item, name, text)),
+        )
+        .key(name)
+    }
+
+    fn name(&self, part: usize) -> El {
+        let rename = self.sender.with(move |name| Edit::Rename(part, name));
+        text_field("part-name", "Name", &self.design.parts[part].name, &rename)
+    }
+
+    fn offers(&self) -> Option<El> {
+        let offer = |kind: Kind| {
+            button_of("btn", kind.label())
+                .id(format!("insert-{}", kind.name()))
+                .set("title", kind.help())
+                .on_click(self.sender.sends(Edit::Add(kind, Some(self.item))))
+        };
+        choices(
+            "Add here",
+            self.design
+                .offers(self.item)
+                .into_iter()
+                .map(offer)
+                .collect(),
+        )
+    }
+
+    fn targets(&self, part: usize) -> Option<El> {
+        let target = |to: usize| {
+            button_of("btn", self.design.parts[to].label())
+                .on_click(self.sender.sends(Edit::Connect(part, to)))
+        };
+        choices(
+            "Connect to",
+            self.design.targets(part).into_iter().map(target).collect(),
+        )
+    }
+
+    fn foot(&self, part: usize) -> El {
+        let fault = |fault: &MachineFault| {
+            button_of(
+                if fault.is_down { "btn fault" } else { "btn" },
+                fault.label.clone(),
+            )
+            .set("data-command", fault.command.clone())
+            .on_click(self.sender.sends(Intent::Inject(fault.command.clone())))
+        };
+        // An instructor's own course may lack it.
+        let lesson =
+            LessonRef::find(self.design.parts[part].kind.lesson()).map(|LessonRef(lesson)| {
+                el("a")
+                    .id("part-lesson")
+                    .set("href", Address::lesson(&lesson.slug).to_string())
+                    .set("title", lesson.title.as_str())
+                    .set("aria-label", format!("Lesson: {}", lesson.title))
+                    .on_click(self.sender.sends(StudioMessage::Leave))
+                    .text("Lesson")
+            });
+        let faults = el("div")
+            .set("role", "group")
+            .set("aria-label", "Machines")
+            .children(self.faults.iter().map(fault));
+        el("div")
+            .class("item-foot")
+            .child(faults)
+            .child_some(lesson)
+    }
+}
+
+fn choices(name: &'static str, buttons: Vec<El>) -> Option<El> {
+    (!buttons.is_empty()).then(|| {
+        el("div")
+            .class("part-choices")
+            .set("role", "group")
+            .set("aria-label", name)
+            .child(el("span").text(name))
+            .children(buttons)
+    })
+}

@@ -1,0 +1,46 @@
+//! Connecting the studio to the device.
+
+use std::rc::Rc;
+
+use faultline_page::studio::Studio;
+use faultline_page::studio::library::Storage;
+use faultline_session::Session;
+use faultline_storage::Store;
+use yew::html::Scope;
+
+use super::screen::StudioView;
+use super::sender::Sender;
+use super::{DROPPED, designs};
+use crate::app::storage::Local;
+use crate::lesson_page::LessonPage;
+use crate::lesson_page::view::LoadedActivity;
+
+pub fn start(session: &Session, page: &Scope<LessonPage>) -> LoadedActivity {
+    if let Some(file) = DROPPED.take() {
+        designs::open_file(file, Sender(page.clone()));
+    }
+    LoadedActivity {
+        activity: Box::new(Studio::new(session, Rc::new(Local))),
+        draw: |page| {
+            let (studio, sender) = (page.state.activity().get()?, Sender(page.link.clone()));
+            Some(
+                StudioView {
+                    page,
+                    studio,
+                    sender,
+                }
+                .screen(),
+            )
+        },
+    }
+}
+
+impl Storage for Local {
+    fn store(&self) -> &dyn Store {
+        self
+    }
+
+    fn now_ms(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
+}

@@ -1,0 +1,137 @@
+//! The parts that can be added: each is pressed, or dragged onto the picture.
+
+use faultline_design::Kind;
+use faultline_page::studio::{Edit, StudioMessage};
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use super::board::point_of;
+use super::sender::Sender;
+use crate::app::dom;
+use crate::app::el::{button_of, el};
+
+/// A pointer that has moved fewer pixels than this is still pressing.
+const DRAG_FROM: i32 = 8;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub sender: Sender,
+}
+
+#[derive(Default)]
+pub struct Palette {
+    held: Option<Held>,
+}
+
+struct Held {
+    kind: Kind,
+    pointer: i32,
+    from: (i32, i32),
+    /// Where it has been dragged to in the window.
+    to: Option<(i32, i32)>,
+    _listeners: [EventListener; 4],
+}
+
+pub enum Msg {
+    Grab(Kind, PointerEvent),
+    /// Something has happened in the window while a part is held.
+    Window(Event),
+}
+
+impl Component for Palette {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self::default()
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Grab(kind, event) if event.is_primary() && event.button() == 0 => {
+                let listen = |name: &'static str| {
+                    let link = ctx.link().clone();
+                    EventListener::new(&dom::window(), name, move |event| {
+                        link.send_message(Msg::Window(event.clone()))
+                    })
+                };
+                self.held = Some(Held {
+                    kind,
+                    pointer: event.pointer_id(),
+                    from: (event.client_x(), event.client_y()),
+                    to: None,
+                    _listeners: ["pointermove", "pointerup", "pointercancel", "keydown"]
+                        .map(listen),
+                });
+            }
+            Msg::Grab(..) => {}
+            Msg::Window(event) => {
+                self.held = self
+                    .held
+                    .take()
+                    .and_then(|held| held.after(&event, &ctx.props().sender))
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let button = |kind: Kind| {
+            button_of("btn", kind.label())
+                .id(format!("add-{}", kind.name()))
+                .set("title", kind.help())
+                .set("aria-label", format!("Add {}", kind.label().to_lowercase()))
+                .on_pointer_down(ctx.link().callback(move |event| Msg::Grab(kind, event)))
+                .on_click(ctx.props().sender.sends(Edit::Add(kind, None)))
+        };
+        let ghost = self.held.as_ref().and_then(|held| {
+            let (x, y) = held.to?;
+            Some(
+                el("div")
+                    .class("btn ghost")
+                    .set("aria-hidden", "true")
+                    .set("style", format!("left:{x}px;top:{y}px"))
+                    .text(held.kind.label()),
+            )
+        });
+        // Every design has clients already.
+        let mut kinds = Kind::ALL;
+        kinds.rotate_left(1);
+        el("div")
+            .class("palette")
+            .set("role", "group")
+            .set("aria-label", "Add a part")
+            .child(el("b").text("Add"))
+            .children(kinds.map(button))
+            .child_some(ghost)
+            .into()
+    }
+}
+
+impl Held {
+    /// None once it has been let go. Any key cancels a drag.
+    fn after(mut self, event: &Event, sender: &Sender) -> Option<Self> {
+        match (event.type_().as_str(), event.dyn_ref::<PointerEvent>()) {
+            (_, Some(event)) if event.pointer_id() != self.pointer => {}
+            ("pointermove", Some(event)) => {
+                let (x, y) = (event.client_x(), event.client_y());
+                if self.to.is_some()
+                    || (x - self.from.0).abs().max((y - self.from.1).abs()) >= DRAG_FROM
+                {
+                    self.to = Some((x, y));
+                    sender.send(StudioMessage::Drag(self.kind, point_of(event)));
+                }
+            }
+            _ if self.to.is_none() => return None,
+            (name, event) => {
+                let at = event
+                    .filter(|_| name == "pointerup")
+                    .and_then(|event| point_of(event));
+                sender.send(StudioMessage::Drop(self.kind, at));
+                return None;
+            }
+        }
+        Some(self)
+    }
+}

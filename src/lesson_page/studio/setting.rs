@@ -1,0 +1,131 @@
+//! A setting on one line. Every change reruns the design, so numbers have steppers and not sliders.
+
+use faultline_design::Setting;
+use faultline_page::studio::stepper::step;
+use faultline_systems::{ParamKind, Value};
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use crate::app::el::{El, button_of, el};
+
+type Options = &'static [(&'static str, &'static str)];
+
+/// A control with its label, and why what it was given last is not allowed.
+pub fn control(setting: &Setting, why: Option<AttrValue>, set: &Callback<String>) -> El {
+    let spec = setting.spec;
+    let id = AttrValue::from(format!("setting-{}", spec.name));
+    let unit = (!spec.unit.is_empty()).then(|| el("small").text(format!(" {}", spec.unit)));
+    let label = el("label")
+        .set("for", id.clone())
+        .child(el("span").text(spec.label))
+        .child_some(unit);
+    let field = |tag| el(tag).id(id.clone()).set("aria-description", spec.help);
+    let row = el("div")
+        .class("setting")
+        .set("data-setting", spec.name)
+        .set("title", spec.help);
+    let row = match spec.kind {
+        ParamKind::Choice { options, .. } if options.len() == 2 => {
+            row.child(radios(field("fieldset"), setting, options, set))
+        }
+        ParamKind::Choice { options, .. } => {
+            row.child(label)
+                .child(list(field("select"), setting.value, options, set))
+        }
+        ParamKind::Bool { .. } => {
+            let is_on = setting.value == Value::Bool(true);
+            let flip = set.reform(move |_| Value::Bool(!is_on).to_string());
+            row.child(label).child(
+                field("input")
+                    .set("type", "checkbox")
+                    .set("role", "switch")
+                    .checked(is_on)
+                    .on_change(flip),
+            )
+        }
+        _ => row.child(label).child(stepper(
+            field("input").state("aria-invalid", why.is_some()),
+            setting,
+            set,
+        )),
+    };
+    row.child_some(why.map(|why| el("p").class("fault").set("role", "alert").text(why)))
+}
+
+/// A name or a title, which is set when the reader leaves the field or presses Enter.
+pub fn text_field(id: &'static str, label: &'static str, text: &str, set: &Callback<String>) -> El {
+    let field = typed(el("input").class("field").id(id), id, text.to_owned(), set);
+    el("div")
+        .class("setting")
+        .child(el("label").set("for", id).text(label))
+        .child(field)
+}
+
+fn typed(field: El, name: &'static str, text: String, set: &Callback<String>) -> El {
+    field
+        .set("type", "text")
+        .set("autocomplete", "off")
+        .value_until_edited(name, text)
+        .on_change(
+            set.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().value()),
+        )
+}
+
+fn stepper(field: El, setting: &Setting, set: &Callback<String>) -> El {
+    let (spec, value) = (setting.spec, setting.value);
+    let button = |sign: &'static str, verb: &str, is_up| {
+        let next = step(&spec.kind, value, is_up);
+        button_of("", sign)
+            .set("aria-label", format!("{verb}: {}", spec.label))
+            .state("aria-disabled", next.is_none())
+            .on_click(set.reform(move |_| next.unwrap_or(value).to_string()))
+    };
+    let mode = if matches!(value, Value::Span(_)) {
+        "text"
+    } else {
+        "decimal"
+    };
+    el("div")
+        .class("stepper")
+        .child(button("\u{2212}", "Decrease", false))
+        .child(typed(
+            field.set("inputmode", mode),
+            spec.name,
+            value.to_string(),
+            set,
+        ))
+        .child(button("+", "Increase", true))
+}
+
+fn radios(group: El, setting: &Setting, options: Options, set: &Callback<String>) -> El {
+    let radio = |&(name, label): &(&'static str, &'static str)| {
+        let input = el("input")
+            .set("type", "radio")
+            .set("name", setting.spec.name)
+            .value(name)
+            .checked(setting.value == Value::Choice(name))
+            .on_change(set.reform(move |_| name.to_owned()));
+        el("label").child(input).child(el("span").text(label))
+    };
+    group
+        .child(el("legend").text(setting.spec.label))
+        .children(options.iter().map(radio))
+}
+
+fn list(field: El, value: Value, options: Options, set: &Callback<String>) -> El {
+    let option = |&(name, label): &(&'static str, &'static str)| {
+        let is_chosen = value == Value::Choice(name);
+        // An option that the reader has picked ignores its attribute, so Undo needs a new element.
+        el("option")
+            .key(if is_chosen { label } else { name })
+            .set("value", name)
+            .flag("selected", is_chosen)
+            .text(label)
+    };
+    field
+        .class("select")
+        .on_change(
+            set.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value()),
+        )
+        .children(options.iter().map(option))
+}

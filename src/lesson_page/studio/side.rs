@@ -1,0 +1,124 @@
+//! The side panel: the results, and beneath them whatever is selected or followed.
+
+use faultline_design::Item;
+use faultline_page::studio::results::Row;
+use faultline_page::studio::{StudioDialog, StudioMessage, machine_faults};
+use yew::prelude::*;
+
+use super::follow;
+use super::inspector::Inspector;
+use super::screen::StudioView;
+use crate::app::el::{El, button_of, el};
+use crate::workspace::compare;
+
+impl StudioView<'_> {
+    pub fn side(&self) -> El {
+        let detail = match (self.studio.following(), self.studio.selected()) {
+            (Some(following), _) => {
+                let now = self.page.state.session().now();
+                el("div")
+                    .class("following")
+                    .child(follow::panel(
+                        following,
+                        now,
+                        self.sender.with(StudioMessage::Following),
+                    ))
+                    .into()
+            }
+            (None, Some(item)) => self.inspector(item),
+            (None, None) => self.introduction().into(),
+        };
+        el("div")
+            .class("studio-side")
+            .child(self.results())
+            .child(detail)
+    }
+
+    fn results(&self) -> El {
+        let (session, rows) = (self.page.state.session(), self.studio.results());
+        let has_reference = rows.iter().any(|row| row.reference.is_some());
+        let (names, help) = match self.studio.other_pane(session) {
+            Some(other) => (
+                [other, self.studio.pane()].map(|pane| compare::title(session, pane).to_string()),
+                None,
+            ),
+            None => (
+                ["Before", "Now"].map(str::to_owned),
+                Some(
+                    "The design before your last edit, with the same faults and at the same moment",
+                ),
+            ),
+        };
+        let [reference, own] = names.map(|name| {
+            el("th")
+                .set("scope", "col")
+                .child(el("span").class_if("", !has_reference, "said").text(name))
+        });
+        let head = el("tr")
+            .child(
+                el("th")
+                    .set("scope", "col")
+                    .child(el("h2").id("results-title").text("Results so far")),
+            )
+            .child_some(has_reference.then(|| reference.set_some("title", help)))
+            .child(own);
+        el("table")
+            .id("results")
+            .set("aria-labelledby", "results-title")
+            .set_some("aria-busy", session.is_catching_up().then_some("true"))
+            .child(el("thead").child(head))
+            .child(el("tbody").children(rows.iter().map(|row| self.result(row))))
+    }
+
+    fn result(&self, row: &Row) -> El {
+        let [long, short] = row.labels;
+        let name = el("th")
+            .set("scope", "row")
+            .child(el("span").class("wide-only").text(long))
+            .child(el("span").class("narrow-only").text(short));
+        let value = match row.case {
+            Some(case) => button_of("", row.value.clone())
+                .set("title", "Follow the requests behind this figure")
+                .set(
+                    "aria-label",
+                    format!("{long}: {}. Follow a case", row.value),
+                )
+                .on_click(self.sender.sends(StudioMessage::Follow(case))),
+            None => el("span").text(row.value.clone()),
+        };
+        el("tr")
+            .set("data-result", row.metric)
+            .child(name)
+            .child_some(
+                row.reference
+                    .clone()
+                    .map(|value| el("td").class("before").text(value)),
+            )
+            .child(el("td").class_if("now", row.is_bad, "fault").child(value))
+    }
+
+    fn inspector(&self, item: Item) -> Html {
+        let design = self.studio.design().clone();
+        let faults = match item {
+            Item::Part(part) => machine_faults(
+                &design.parts[part],
+                self.page.state.session().lab(self.studio.pane()),
+            ),
+            Item::Connection(_) => Vec::new(),
+        };
+        let (invalid, sender) = (self.page.invalid_parameter(), self.sender.clone());
+        html! { <Inspector key={format!("{item:?}")} {design} {item} {faults} {invalid} {sender} /> }
+    }
+
+    fn introduction(&self) -> El {
+        let note = &self.studio.design().note;
+        // An example's advice may not suit what the reader has made of it.
+        let has_note = !note.is_empty() && !self.studio.library().is_own();
+        el("section")
+            .class("introduction")
+            .child(el("h2").text("Things to try"))
+            .child_some(has_note.then(|| el("p").text(note.clone())))
+            .child(el("p").class("muted").text("Select a part to change it or to crash one of its machines. Press + on a connection to add a part there."))
+            .child(self.opens("btn", "Open another example", StudioDialog::Designs).id("examples"))
+    }
+}

@@ -1,0 +1,83 @@
+//! The design as text.
+
+use std::ops::Range;
+
+use faultline_page::studio::StudioMessage;
+use faultline_systems::text::capitalised;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::screen::StudioView;
+use crate::app::dom;
+use crate::app::el::{El, button_of, el};
+
+const FIELD: &str = "design-text";
+
+impl StudioView<'_> {
+    pub fn text_editor(&self) -> El {
+        let (editor, sender) = (self.studio.editor(), &self.sender);
+        let (about, apply) = match editor.is_of(self.studio.design()) {
+            true => (
+                "This is the design\u{2019}s file, which the command line can run too.",
+                "Apply",
+            ),
+            false => (
+                "This text is not the design on the stage, so it will open as a separate design.",
+                "Open",
+            ),
+        };
+        let on_input = sender.with(|event: InputEvent| {
+            StudioMessage::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+        });
+        let field = el("textarea")
+            .class("field")
+            .id(FIELD)
+            .set("aria-label", "The design, in TOML")
+            .set("spellcheck", "false")
+            .set("autocapitalize", "off")
+            .set("wrap", "off")
+            .state("aria-invalid", editor.error().is_some())
+            .value(editor.text().to_owned())
+            .on_input(on_input);
+        let error = editor.error().map(|error| {
+            let show = editor.error_range().zip(error.line).map(|(range, line)| {
+                button_of("why", "Show the line")
+                    .id("show-line")
+                    .on_click(Callback::from(move |_| show_line(line, &range)))
+            });
+            el("p")
+                .class("fault")
+                .id("text-error")
+                .set("role", "alert")
+                .child(el("span").text(capitalised(&error.to_string())))
+                .child_some(show)
+        });
+        let discard = editor.is_edited().then(|| {
+            button_of("btn", "Discard my changes")
+                .id("discard-text")
+                .on_click(sender.sends(StudioMessage::DiscardText))
+        });
+        let apply = button_of("btn primary", apply)
+            .id("apply-text")
+            .on_click(sender.sends(StudioMessage::ApplyText));
+        el("div")
+            .class("text-editor")
+            .child(el("p").class("muted").text(about))
+            .child(field)
+            .child_some(error)
+            .child(el("div").class("row").child(apply).child_some(discard))
+    }
+}
+
+fn show_line(line: usize, range: &Range<u32>) {
+    if let Some(field) = dom::document().get_element_by_id(FIELD) {
+        let field: HtmlTextAreaElement = field.unchecked_into();
+        let _ = field.focus();
+        let _ = field.set_selection_range(range.start, range.end);
+        let share = line as f64 / field.value().split('\n').count() as f64;
+        field.set_scroll_top(
+            (share * f64::from(field.scroll_height())) as i32 - field.client_height() / 2,
+        );
+    }
+}

@@ -1,0 +1,106 @@
+//! The studio's header.
+
+use faultline_page::Message;
+use faultline_page::state::Modal;
+use faultline_page::studio::{StudioDialog, StudioMessage};
+use yew::Callback;
+
+use super::screen::StudioView;
+use crate::app::el::{El, button_of, el};
+use crate::lesson_page::top::{close_menu, home_link, more_menu};
+use crate::workspace::door::{Door, Tab};
+use crate::workspace::keys::Press;
+
+impl StudioView<'_> {
+    pub fn top(&self) -> El {
+        let (session, library) = (self.page.state.session(), self.studio.library());
+        let title = el("div")
+            .class("title")
+            .id("title")
+            .child(el("h1").text("Studio"))
+            .child(
+                el("small")
+                    .class("wide-only")
+                    .text(self.studio.design().title.clone()),
+            )
+            .child_some(
+                (library.is_own() && !library.has_failed())
+                    .then(|| el("small").class("wide-only").id("saved").text("Saved")),
+            );
+        el("header")
+            .class("top studio-top")
+            .child(home_link())
+            .child(title)
+            .child(el("span").class("space"))
+            .child(
+                self.opens("plain", "Designs", StudioDialog::Designs)
+                    .id("designs"),
+            )
+            .child(
+                self.press("undo", "Undo", Press::Undo)
+                    .class("plain")
+                    .state("aria-disabled", !session.can_undo()),
+            )
+            .child(
+                self.press("redo", "Redo", Press::Redo)
+                    .class("plain wide-only")
+                    .state("aria-disabled", !session.can_redo()),
+            )
+            .child(
+                self.press("share-run", "Share", Press::Share)
+                    .class("plain wide-only"),
+            )
+            .child(self.more())
+    }
+
+    pub fn opens(&self, class: &'static str, words: &'static str, dialog: StudioDialog) -> El {
+        button_of(class, words).on_click(self.sender.sends(StudioMessage::ShowDialog(Some(dialog))))
+    }
+
+    fn press(&self, id: &'static str, words: &'static str, press: Press) -> El {
+        button_of("", words)
+            .id(id)
+            .on_click(self.page.presses(press))
+    }
+
+    fn more(&self) -> El {
+        let panel = |id, words, door| {
+            self.press(id, words, Press::Door(door))
+                .on_click(Callback::from(|_| close_menu()))
+        };
+        let narrow = [
+            self.press("more-redo", "Redo", Press::Redo),
+            self.press("share", "Share", Press::Share),
+            button_of("", "What if?").id("narrow-what-if").on_click(
+                self.sender
+                    .with(|_| Message::ShowModal(Some(Modal::WhatIf))),
+            ),
+        ];
+        let always = [
+            self.opens("", "Edit as text", StudioDialog::Text)
+                .id("edit-text"),
+            self.download_button("").id("download-design"),
+            self.press("compare", "Compare with a copy", Press::Compare),
+            panel("door-break", "More faults", Door::Break),
+            panel("door-change", "Seed and all settings", Door::Change),
+            panel(
+                "door-inside",
+                "Metrics, messages and log",
+                Door::Inside(Tab::Figures),
+            ),
+            panel("words", "In words", Door::Words),
+            self.press("present", "Presenter mode (F)", Press::Present),
+            self.press("help", "Help", Press::Help),
+        ];
+        more_menu(
+            el("ul")
+                .children(narrow.map(|item| el("li").class("narrow-only").child(item)))
+                .children(
+                    always
+                        .into_iter()
+                        .chain(self.page.device_items())
+                        .map(|item| el("li").child(item)),
+                ),
+        )
+    }
+}

@@ -83,12 +83,16 @@ impl Database {
     fn objection(&self, Task { request, .. }: &Task, cx: &Context) -> Option<Failure> {
         let (store, elsewhere) = (cx.store(), migration::other_owner(request.key, cx));
         match &self.role {
+            Role::Primary(_) if elsewhere.is_some() => elsewhere.map(Failure::Moved),
+            // A synchronous primary that lacks a confirmed write has been replaced without knowing it.
+            Role::Primary(primary) if request.is_read() => {
+                let is_behind = primary.waits_for_replicas()
+                    && store.value_at(request.key, primary.visible()).version < request.at_least;
+                is_behind.then_some(Failure::NotPrimary)
+            }
             Role::Primary(primary) => {
-                let is_full = !request.is_read()
-                    && primary.deferred_count() >= self.settings.workers + self.settings.queue;
-                elsewhere
-                    .map(Failure::Moved)
-                    .or(is_full.then_some(Failure::Shed))
+                let limit = self.settings.workers + self.settings.queue;
+                (primary.deferred_count() >= limit).then_some(Failure::Shed)
             }
             Role::Replica(replica) if request.is_read() && self.settings.replica_reads => {
                 let is_current = replica.primary.is_some()

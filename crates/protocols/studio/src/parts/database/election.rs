@@ -63,6 +63,10 @@ impl Replica {
         if has_primary || settings.failover && end < store.end() {
             return;
         }
+        // Two candidates that voted for each other would both have to start again.
+        if !self.votes.is_empty() && end == store.end() && epoch < next_epoch(store.epoch, cx) {
+            return;
+        }
         if epoch < store.epoch || epoch <= store.end().epoch {
             return cx.send(
                 candidate,
@@ -112,10 +116,15 @@ impl Database {
     pub(super) fn learn_epoch(&mut self, epoch: u32, cx: &mut Context) {
         if epoch > cx.store().epoch {
             cx.write_store(|store| store.epoch = epoch);
-            if let Role::Primary(primary) =
-                std::mem::replace(&mut self.role, Role::Replica(Replica::default()))
-            {
-                primary.resign(cx);
+            match std::mem::replace(&mut self.role, Role::Replica(Replica::default())) {
+                Role::Primary(primary) => primary.resign(cx),
+                // A candidate tries again at its next heartbeat, with a later epoch.
+                Role::Replica(Replica { silence, .. }) => {
+                    self.role = Role::Replica(Replica {
+                        silence,
+                        ..Replica::default()
+                    })
+                }
             }
         }
     }

@@ -82,7 +82,7 @@ impl Primary {
             .any(|(_, action)| matches!(action, Deferred::Send(to, _) if *to == node))
     }
 
-    fn waits_for_replicas(&self) -> bool {
+    pub fn waits_for_replicas(&self) -> bool {
         self.settings.replication == Replication::Sync
             && !self.is_alone
             && !self.followers.is_empty()

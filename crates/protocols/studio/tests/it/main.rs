@@ -1,0 +1,3 @@
+//! The studio, tested through its public interface.
+
+mod parts;

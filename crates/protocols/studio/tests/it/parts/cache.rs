@@ -1,0 +1,56 @@
+//! What a cache hides, and what it gets wrong.
+
+use super::*;
+
+fn cached(set: &str, commands: &str, until: &str) -> Lab {
+    let set = format!("Users.rate=200 Users.keys=50 Shop.Cache.timeout=20ms {set}");
+    play("Users>Shop>A Shop>Cache", &set, commands, until)
+}
+
+#[test]
+fn reads_go_to_the_database_while_the_cache_is_down() {
+    let lab = cached("", "2s crash Cache1", "5s");
+    expect_none(&lab, "failed");
+    assert!(status(&lab).parts[2].load.rate > 160.0);
+}
+
+#[test]
+fn the_cache_answers_for_a_database_that_is_down() {
+    let keys = status(&cached("A.replicas=0", "3s crash A1", "6s")).parts[2].keys;
+    assert!(
+        keys.cached_reads > 100.0 && keys.failed_writes > 0.0,
+        "{keys:?}"
+    );
+    assert_eq!((keys.other_reads, keys.writes), (0.0, 0.0));
+}
+
+#[test]
+fn the_cache_goes_on_serving_a_value_that_the_database_has_lost() {
+    expect(
+        &cached("A.replicate_every=10s", "3s crash A1", "7s"),
+        "ghost_reads",
+        20..,
+    );
+}
+
+#[test]
+fn without_invalidation_the_time_to_live_bounds_staleness() {
+    let lab = cached("Cache.invalidate=false Cache.ttl=1s", "", "10s");
+    expect(&lab, "stale_age_ms_max", 800..=1_000);
+}
+
+#[test]
+fn a_slow_fill_can_overtake_an_invalidation() {
+    let lab = cached("Shop.A.latency=50ms Users.writes=30", "", "20s");
+    assert!(is_stale_because(&lab, StaleCause::Cache));
+}
+
+#[test]
+fn single_flight_fetches_a_hot_key_once() {
+    let set = "Users.keys=1 Users.writes=0 Shop.A.latency=200ms";
+    expect(&cached(set, "", "2s"), "part.A.requests", 30..);
+    let lab = cached(&format!("{set} Cache.single_flight=true"), "", "2s");
+    // One more can miss while the fill is on its way.
+    expect(&lab, "part.A.requests", 1..=3);
+    expect_none(&lab, "failed");
+}

@@ -84,7 +84,7 @@ pub enum Topic {
     Overload,
     /// Retries keep a part overloaded.
     RetryStorm,
-    /// A queue's consumers are behind.
+    /// Work arrives faster than it is finished, but none is rejected.
     Backlog,
     /// A rate limiter or a circuit breaker rejects requests.
     Rejection,

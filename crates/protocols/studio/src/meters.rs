@@ -223,6 +223,7 @@ impl Meters {
                     _ => {}
                 }
             }
+            Event::Copied { id } => meter.time_copies(world, node, id),
             Event::Dequeued { .. } => meter.sample(world, node),
             Event::Adopted { keys } => self.keys_moved += u64::from(keys),
             _ => {}

@@ -72,6 +72,8 @@ pub struct Load {
     pub entries: u32,
     /// The age of the oldest write that a replica lacks, or that a queue holds.
     pub lag: Option<Span>,
+    /// The mean age of the writes that a replica copied, which is steadier than its lag.
+    pub copy_delay: Option<Span>,
 }
 
 /// A part.

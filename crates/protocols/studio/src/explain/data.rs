@@ -10,8 +10,8 @@ use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause};
 
 /// For this long, a loss is bigger news than requests that are failing.
 const FRESH: Span = Span::from_secs(5);
-/// With fewer stale reads than one request in so many, they are only a footnote.
-const RARELY_STALE: u64 = 100;
+/// Stale reads are only a footnote until there are so many, and they are one request in so many.
+const OFTEN_STALE: (u64, u64) = (10, 25);
 
 fn about(moment: &Moment, topic: Topic, anomaly: &Anomaly, pieces: [&str; 3]) -> Explanation {
     Explanation::new(topic, moment.part_of(anomaly.machine), pieces).following(Subject::of(anomaly))
@@ -71,17 +71,26 @@ pub(super) fn loss(moment: &Moment) -> Option<Explanation> {
         0 | 1 => ".".to_owned(),
         count => format!(", along with {}.", counted(count - 1, "other", "others")),
     };
-    let failed = Some(moment.so_far(|second| second.failed)).filter(|count| *count > 0);
     match (
-        failed.map(|count| counted(count, "request has", "requests have")),
-        totals.ghost_reads > 0,
+        moment.so_far(|second| second.failed),
+        moment.second().failed,
     ) {
-        (Some(failed), true) => {
-            rest += &format!(" So far {failed} failed, and some reads still returned a lost value.")
+        (0, _) => {}
+        (failed, 0) => {
+            rest += &format!(
+                " Requests are succeeding again, after {} failed.",
+                grouped(failed)
+            )
         }
-        (Some(failed), false) => rest += &format!(" So far {failed} failed."),
-        (None, true) => rest += " Some reads still returned a lost value.",
-        (None, false) => {}
+        (failed, _) => {
+            rest += &format!(
+                " So far {} failed.",
+                counted(failed, "request has", "requests have")
+            )
+        }
+    }
+    if totals.ghost_reads > 0 {
+        rest += " Some reads still saw a lost value.";
     }
     Some(about(
         moment,
@@ -110,7 +119,10 @@ pub(super) fn duplicates(moment: &Moment) -> Option<Explanation> {
 
 pub(super) fn stale_reads(moment: &Moment) -> Option<Explanation> {
     let count = moment.so_far(|second| second.stale);
-    if count < 2 || count * RARELY_STALE < moment.so_far(|second| second.requests) {
+    let is_often = count * OFTEN_STALE.1 >= moment.so_far(|second| second.requests);
+    // Users notice when they miss their own writes, however rare that is.
+    let is_noticed = 4 * moment.status.totals.own_writes_missed >= count;
+    if count < OFTEN_STALE.0 || !(is_often || is_noticed) {
         return None;
     }
     moment.status.anomalies.iter().find_map(|anomaly| {

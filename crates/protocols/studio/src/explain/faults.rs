@@ -82,35 +82,7 @@ fn no_primary(moment: &Moment, part: usize) -> Explanation {
         (true, false) => ("has no primary", ", and failover is off"),
         (false, _) => ("is down", ""),
     };
-    let keys = &moment.status.parts[part].keys;
-    let is_working = |kind| {
-        moment
-            .design
-            .parts_of(kind)
-            .any(|part| !moment.is_out(part))
-    };
-    let (writes, also) = match is_working(Kind::Queue) {
-        true => (
-            "its writes wait in the queue",
-            "and its writes wait in the queue",
-        ),
-        false => ("its writes fail", "as do its writes"),
-    };
-    // Until a whole second of the outage has passed, the figures are from before it.
-    let effect = if moment.reads_from_replica(part) {
-        format!("Replicas still answer reads, but {writes}")
-    } else if keys.cached_reads == 0.0 || !is_working(Kind::Cache) {
-        format!("Reads of its keys fail, {also}")
-    } else if keys.other_reads == 0.0 && keys.failed_reads > 0.0 {
-        let share = percent(keys.cached_reads / (keys.cached_reads + keys.failed_reads));
-        format!(
-            "The cache still answers {share} of the reads of its keys, but the rest fail, {also}"
-        )
-    } else {
-        format!(
-            "The cache still answers for the keys that it holds, but other reads of its keys fail, {also}"
-        )
-    };
+    let effect = fate_of_requests(moment, part);
     let others = || {
         moment
             .design
@@ -136,6 +108,50 @@ fn no_primary(moment: &Moment, part: usize) -> Explanation {
             &format!("{remark}. {effect}.{elsewhere}"),
         ],
     )
+}
+
+/// What becomes of the requests for the keys of a database that has no primary.
+fn fate_of_requests(moment: &Moment, part: usize) -> String {
+    let (design, keys) = (&moment.design, &moment.status.parts[part].keys);
+    let is_working = |kind| design.parts_of(kind).any(|part| !moment.is_out(part));
+    // A long timeout or a retry may yet see them through.
+    let fail = if keys.failed_reads + keys.failed_writes > 0.0 {
+        "fail"
+    } else {
+        "go unanswered"
+    };
+    let (writes, also) = match is_working(Kind::Queue) {
+        true => ("wait in the queue", "and its writes wait in the queue"),
+        false => (fail, "as do its writes"),
+    };
+    if moment.reads_from_replica(part) {
+        return format!("Replicas still answer reads, but writes {writes}");
+    }
+    if keys.cached_reads == 0.0 || !is_working(Kind::Cache) {
+        return format!("Reads of its keys {fail}, {also}");
+    }
+    // Hits end at once and misses only when they time out, so an early share would flatter the cache.
+    let timeouts = design
+        .incoming(part)
+        .map(|index| settings::Link::read(&design.connections[index].settings).timeout);
+    let began = moment
+        .machines(part)
+        .iter()
+        .map(|machine| machine.since)
+        .max()
+        .unwrap_or_default();
+    let failing_for = moment.status.seconds.len() as f64
+        - (began + timeouts.max().unwrap_or_default()).as_secs_f64();
+    let reads = keys.cached_reads + keys.failed_reads + keys.other_reads;
+    let share = match failing_for > 0.85 && keys.failed_reads > 10.0 * keys.other_reads {
+        true => percent(keys.cached_reads / reads),
+        false => "some".to_owned(),
+    };
+    format!("The cache still answers {share} of the reads of its keys, but the rest {fail}, {also}")
+}
+
+fn is_synchronous(moment: &Moment, part: usize) -> bool {
+    settings::Database::read(moment.settings(part)).replication != settings::Replication::Async
 }
 
 /// A synchronous primary that has lost touch with the replicas that it waits for.
@@ -242,11 +258,14 @@ pub(super) fn survived(moment: &Moment) -> Option<Explanation> {
         let (effect, rest) = match primary {
             Some(new) if new.role == Role::NewPrimary => (
                 format!("{} has taken over", new.name),
-                format!(" as primary. So far {failed}, and no confirmed write has been lost."),
+                match is_synchronous(moment, part) {
+true => format!(". So far {failed}, and with synchronous replication no confirmed write was lost."),
+false => format!(". So far {failed}. No confirmed write was lost this time, although asynchronous replication cannot promise that."),
+},
             ),
             Some(old) => (
                 format!("{} is still the primary", old.name),
-                format!(", with fewer copies of each new write. So far {failed}."),
+                format!(". So far {failed}."),
             ),
             None => {
                 let left = machines

@@ -1,6 +1,6 @@
 //! Bottlenecks and their causes, or else the part that is nearest to becoming one.
 
-use faultline_design::{Kind, settings};
+use faultline_design::Kind;
 use faultline_runtime::text::{counted, listed};
 use faultline_sim::Span;
 
@@ -13,6 +13,10 @@ use crate::status::Role;
 const STORM: f64 = 0.3;
 /// A shard is hot if it has so many times as much traffic as any other.
 const HOT: f64 = 2.0;
+/// A lower hit rate is named as a cause of a database's overload.
+const POOR_HITS: f64 = 0.7;
+/// For so many seconds after a restart, that is put down to the restart.
+const WARMING: u64 = 15;
 /// A queue whose oldest message is older than this has a backlog.
 const BEHIND: Span = Span::from_secs(1);
 
@@ -68,7 +72,7 @@ pub(super) fn overload(moment: &Moment) -> Option<Explanation> {
     Some(match storm {
         Some((caller, share)) => {
             let rest = format!(
-                ": {} of the calls from {} are retries, and {effect}.",
+                ": {effect}. Retries make up {} of the calls from {}.",
                 percent(share),
                 moment.called(caller)
             );
@@ -127,12 +131,25 @@ fn cause(moment: &Moment, part: usize) -> Option<String> {
                 "{fault}, so reads that were hits now reach the database"
             ));
         }
-        if let Some(hits) = moment.load(cache).hit_rate.filter(|hits| *hits < 0.7) {
-            return Some(format!(
-                "{} answers only {} of reads",
-                moment.subject(cache),
-                percent(hits)
-            ));
+        let is_cold = moment
+            .machines(cache)
+            .iter()
+            .any(|machine| moment.is_back(machine, WARMING));
+        let name = moment.subject(cache);
+        match moment.load(cache).hit_rate {
+            None if is_cold => return Some(format!("{name} has only just come back")),
+            Some(hits) if hits < POOR_HITS => {
+                let state = if is_cold {
+                    "is still warming up, and "
+                } else {
+                    ""
+                };
+                return Some(format!(
+                    "{name} {state}answers only {} of reads",
+                    percent(hits)
+                ));
+            }
+            _ => {}
         }
     }
     let others = || {
@@ -167,8 +184,9 @@ pub(super) fn backlog(moment: &Moment) -> Option<Explanation> {
         }
         let lag = moment.load(queue).lag.filter(|lag| *lag > BEHIND)?;
         let rest = format!(
-            ": writes are accepted at once, but wait over {} s for {behind} to apply them.",
-            lag.as_secs_f64() as u64
+            ": writes are accepted at once, but wait over {} s for {behind} to apply them. {}.",
+            lag.as_secs_f64() as u64,
+            nearest_limit(moment)?
         );
         Some(Explanation::new(
             Topic::Backlog,
@@ -184,9 +202,7 @@ pub(super) fn moving_keys(moment: &Moment) -> Option<Explanation> {
             .parts()
             .filter(|part| moment.status.parts[*part].moving.is_some())
     };
-    let part = joining()
-        .find(|part| settings::Database::read(moment.settings(*part)).joins_at > Span::ZERO)
-        .or(joining().next())?;
+    let part = joining().next()?;
     let effect = format!(
         "keys are moving to {}",
         listed(joining().take(3).map(|part| moment.called(part)), "and")
@@ -232,7 +248,7 @@ pub(super) fn nearest_limit(moment: &Moment) -> Option<String> {
 
 pub(super) fn healthy(moment: &Moment) -> Explanation {
     let (second, totals) = (moment.second(), &moment.status.totals);
-    if moment.so_far(|second| second.succeeded + second.failed) == 0 {
+    if moment.status.seconds.is_empty() {
         return Explanation::new(
             Topic::Quiet,
             None,
@@ -248,8 +264,20 @@ pub(super) fn healthy(moment: &Moment) -> Explanation {
                 ["No request has finished in the last second.", "", ""],
             );
         }
+        (answered, ..) if second.requests > 2 * answered + 10 => {
+            let counts = format!(
+                ": in the last second, clients made {} and had {} answered.",
+                rounded(second.requests.into()),
+                rounded(answered.into())
+            );
+            return Explanation::new(
+                Topic::Backlog,
+                None,
+                ["", "Requests are piling up", &counts],
+            );
+        }
         (_, 0, 0) => "Every request is being answered".to_owned(),
-        (_, 0, _) => "Requests are succeeding again".to_owned(),
+        (_, 0, _) => "Every request is now being answered".to_owned(),
         _ => format!(
             "{} of requests are being answered",
             availability(1.0 - moment.failing())

@@ -5,14 +5,14 @@ use std::ops::Range;
 
 use faultline_design::{Design, Kind, settings};
 use faultline_runtime::{Scene, Values};
-use faultline_sim::{NodeId, Status as State};
+use faultline_sim::{NodeId, Span, Status as State, Time};
 
 use crate::Studio;
 use crate::status::{Load, MachineStatus, Role, Second, Status};
 
 /// A machine is saturated if it is this busy, and requests wait so many service times. Either
 /// alone happens by chance well below the limit.
-const SATURATED: (f64, f64) = (0.97, 5.0);
+const SATURATED: (f64, f64) = (0.97, 8.0);
 
 pub(crate) struct Moment {
     pub design: Design,
@@ -242,6 +242,13 @@ impl Moment {
             _ => return false,
         };
         load.shed > 0.0 || load.wait > work.scaled(SATURATED.1)
+    }
+
+    /// Whether a machine has restarted or resumed within so many seconds.
+    pub fn is_back(&self, machine: &MachineStatus, seconds: u64) -> bool {
+        machine.state == State::Up
+            && machine.since > Time::ZERO
+            && self.status.now.since(machine.since) < Span::from_secs(seconds)
     }
 
     /// The last whole second.

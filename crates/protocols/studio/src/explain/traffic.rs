@@ -112,12 +112,18 @@ fn timeouts(moment: &Moment, connection: usize) -> Option<Explanation> {
         &moment.design.connections[connection],
         &moment.status.connections[connection],
     );
-    // These are the last of a fault that the design has since worked around.
-    if moment
-        .parts()
-        .any(|part| super::faults::fault(moment, part).is_some())
+    let is_faulty = super::faults::fault(moment, ends.to).is_some();
+    if let Some(back) = moment
+        .machines(ends.to)
+        .iter()
+        .find(|machine| moment.is_back(machine, 2))
     {
-        return None;
+        let rest = ", although requests that were sent while it was away have timed out.";
+        return Some(Explanation::new(
+            Topic::Survived,
+            ends.to,
+            ["", &format!("{} is running again", back.name), rest],
+        ));
     }
     let (link, name) = (settings::Link::read(&ends.settings), |node| {
         &moment.machine(node).name
@@ -126,7 +132,10 @@ fn timeouts(moment: &Moment, connection: usize) -> Option<Explanation> {
         .slow
         .iter()
         .find(|node| moment.part_of(**node) == ends.to);
-    let reason = if let Some((one, other)) = moment.cut_on(connection) {
+    let reason = if let Some((one, other)) = moment
+        .cut_on(connection)
+        .filter(|(one, other)| !moment.is_cut_off(*one) && !moment.is_cut_off(*other))
+    {
         format!(", because {} cannot reach {}.", name(one), name(other))
     } else if link.timeout <= link.latency.scaled(2.0) {
         ", which is no longer than a round trip takes.".to_owned()
@@ -137,6 +146,9 @@ fn timeouts(moment: &Moment, connection: usize) -> Option<Explanation> {
         )
     } else if let Some(slow) = slow {
         format!(", and {} is running slowly.", name(*slow))
+    } else if is_faulty {
+        // These are the last of a fault that the design has since worked around.
+        return None;
     } else {
         ".".to_owned()
     };

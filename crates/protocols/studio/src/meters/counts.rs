@@ -6,7 +6,7 @@ use std::ops::Add;
 use faultline_sim::{NodeId, Span, Status, Time, World};
 
 use crate::Machine;
-use crate::message::Outcome;
+use crate::message::{Change, Outcome, RequestId};
 
 /// Counts over some time, for one machine or several.
 #[derive(Clone, Copy, Default)]
@@ -19,6 +19,9 @@ pub(crate) struct Counts {
     pub misses: u64,
     pub served: u64,
     pub waited_ns: u64,
+    /// The writes that a replica copied, and their total age when it did.
+    copied: u64,
+    copied_age_us: u64,
     /// The time for which workers were busy, and for which they were there.
     busy_ns: u64,
     available_ns: u64,
@@ -56,6 +59,12 @@ impl Counts {
         share(self.busy_ns, self.available_ns).unwrap_or(0.0)
     }
 
+    pub fn copy_delay(&self) -> Option<Span> {
+        self.copied_age_us
+            .checked_div(self.copied)
+            .map(Span::from_micros)
+    }
+
     pub fn mean_wait(&self) -> Span {
         Span(self.waited_ns / self.served.max(1))
     }
@@ -74,6 +83,8 @@ impl Add for Counts {
             misses: self.misses + other.misses,
             served: self.served + other.served,
             waited_ns: self.waited_ns + other.waited_ns,
+            copied: self.copied + other.copied,
+            copied_age_us: self.copied_age_us + other.copied_age_us,
             busy_ns: self.busy_ns + other.busy_ns,
             available_ns: self.available_ns + other.available_ns,
         }
@@ -95,6 +106,8 @@ pub(crate) struct MachineMeter {
     /// How many workers have been busy, of how many, since `sampled`.
     occupancy: (u32, u32),
     sampled: Time,
+    /// The length of a replica's log after the last batch that was timed.
+    timed: u32,
     /// When it last crashed, paused, resumed or started.
     pub since: Time,
 }
@@ -109,6 +122,22 @@ impl MachineMeter {
             } else {
                 (0, 0)
             };
+        }
+    }
+
+    /// Times the batch of writes that a replica has just copied, when it reports the first of them.
+    pub(super) fn time_copies(&mut self, world: &World<Machine>, node: NodeId, first: RequestId) {
+        let store = &world.disk(node).store;
+        let timed = std::mem::replace(&mut self.timed, store.length()).min(store.length());
+        let writes = store
+            .entries_after(timed)
+            .filter_map(|entry| match &entry.change {
+                Change::Write(record) => Some(record),
+                _ => None,
+            });
+        for record in writes.skip_while(|record| record.request.id != first) {
+            self.current.copied += 1;
+            self.current.copied_age_us += world.now().since(record.value.stored).0 / 1_000;
         }
     }
 

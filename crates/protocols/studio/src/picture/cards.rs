@@ -129,6 +129,8 @@ impl Painter<'_, '_> {
         let (mut heading, mut small) = (self.pen.body(Tone::Ink).bold(), self.small(figure.tone));
         if card.is_centred() {
             (heading, small) = (heading.centered(), small.centered());
+        } else if card.detail > Detail::Bars {
+            small = small.centered();
         } else if card.form == Form::Flat {
             small = small.right();
         }

@@ -1,5 +1,6 @@
 //! Connections: as wide as their traffic, with the shares that fail and that are retries.
 
+use faultline_design::Kind;
 use faultline_view::Tone;
 use faultline_view::display::{Bounds, Dash, Point, Rect, Stroke, TargetKind};
 
@@ -34,7 +35,8 @@ impl Painter<'_, '_> {
         let (moment, unit) = (self.moment, self.pen.unit);
         for (index, route) in self.layout.routes.iter().enumerate() {
             let flow = &moment.status.connections[index];
-            let width = width(flow.rate) * unit;
+            // The curves between rows are tighter than those between columns.
+            let width = width(flow.rate) * unit * if self.layout.is_vertical() { 0.8 } else { 1.0 };
             if self.pen.is_marked(&connection_mark(&moment.design, index)) {
                 self.stroke(route, Stroke::new(Tone::Mark, width + unit * 0.6));
                 self.stroke(route, Stroke::new(Tone::Paper, width));
@@ -87,7 +89,10 @@ impl Painter<'_, '_> {
     /// A zigzag across a line, which heals the network when it is clicked.
     pub(super) fn cut(&mut self, (at, heading): (Point, Point), reach: f32) {
         let [from, to] = [-reach, reach].map(|side| at.along(heading.perpendicular(), side));
+        // A short zigzag needs finer teeth.
+        self.pen.unit *= 0.7;
         self.pen.zigzag(from, to);
+        self.pen.unit = self.layout.sizes.unit;
         self.pen.reserve(Rect::around(at, reach, reach));
         let say = |out: &mut String| out.push_str("Click to heal the network");
         self.pen
@@ -101,8 +106,20 @@ impl Painter<'_, '_> {
         for route in routes {
             self.pen.reserve(Rect::around(route.plus, radius, radius));
         }
-        for (route, flow) in routes.iter().zip(&self.moment.status.connections) {
-            for (share, tone, noun) in troubles(flow) {
+        let moment = self.moment;
+        for (index, route) in routes.iter().enumerate() {
+            let (ends, flow) = (
+                &moment.design.connections[index],
+                &moment.status.connections[index],
+            );
+            // Failures are named where they begin and where clients meet them, not on every hop.
+            let names_failures = moment.kind(ends.from) == Kind::Clients
+                || !moment.is_dead(index)
+                    && 2.0 * (flow.timeouts + moment.load(ends.to).shed) > flow.errors;
+            for (share, tone, noun) in troubles(flow)
+                .into_iter()
+                .skip(usize::from(!names_failures))
+            {
                 let Some(share) = share.map(percent) else {
                     continue;
                 };

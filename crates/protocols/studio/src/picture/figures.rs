@@ -3,13 +3,13 @@
 use faultline_design::Kind;
 use faultline_design::settings::{self, Placement, Policy};
 use faultline_runtime::text::{counted, grouped};
-use faultline_sim::Status as State;
+use faultline_sim::{Span, Status as State};
 use faultline_view::Tone;
 
 use super::STRAIN;
 use super::layout::Detail;
 use crate::explain::words::{duration, percent, rounded};
-use crate::explain::{Moment, NEAR_LIMIT};
+use crate::explain::{Moment, NEAR_LIMIT, is_primary};
 use crate::status::{AnomalyKind, LossCause, MachineStatus, Role};
 
 /// A few words, in ever shorter versions for ever smaller cards.
@@ -201,7 +201,17 @@ pub(super) fn role(role: Role) -> &'static str {
 
 /// What stands beneath a cylinder.
 pub(super) fn caption(moment: &Moment, machine: &MachineStatus) -> Figure {
-    match (trouble(moment, machine), machine.role, machine.load.lag) {
+    // The lag itself falls to nothing with every batch, so it is shown only once copying stalls.
+    let stalled = machine
+        .load
+        .lag
+        .map(|lag| Span::from_secs(lag.as_secs_f64() as u64));
+    let has_primary = moment
+        .machines(moment.part_of(machine.node))
+        .iter()
+        .any(is_primary);
+    let lag = stalled.max(machine.load.copy_delay).filter(|_| has_primary);
+    match (trouble(moment, machine), machine.role, lag) {
         (Some(word), ..) => figure(Tone::Bad, &[word]),
         (_, Role::OldPrimary, _) => figure(Tone::Bad, &[role(machine.role)]),
         (_, Role::Replica, Some(lag)) if lag.as_nanos() > 0 => {

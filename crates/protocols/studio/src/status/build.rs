@@ -73,6 +73,7 @@ fn rates(run: &Scene<Studio>, node: NodeId, counts: Counts) -> Load {
         shed: counts.shed as f64,
         utilisation: part.occupancy().map(|_| counts.utilisation()),
         wait: counts.mean_wait(),
+        copy_delay: counts.copy_delay(),
         hit_rate: counts.hit_rate().filter(|_| matches!(part, Part::Cache(_))),
         ..Load::default()
     }

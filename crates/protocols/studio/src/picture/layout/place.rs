@@ -95,8 +95,31 @@ fn across(tiers: &Tiers, plan: &Plan, room: f32) -> Vec<f32> {
             across[node] = across[node].min(edge - after);
             edge = across[node] - before - plan.spacing();
         }
+        straighten(tiers, plan, members, room, &mut across);
     }
     across
+}
+
+/// Lines a node up with its parent where it almost is, because a slight bend looks like a mistake.
+fn straighten(tiers: &Tiers, plan: &Plan, members: &[usize], room: f32, across: &mut [f32]) {
+    for (index, &node) in members.iter().enumerate() {
+        let Some(line) = tiers.parents[node].first().map(|parent| across[*parent]) else {
+            continue;
+        };
+        let (margin, (before, after)) = (plan.margin().y, plan.reach(node));
+        let low = members[..index].last().map_or(margin, |other| {
+            across[*other] + plan.reach(*other).1 + plan.spacing()
+        });
+        let high = members.get(index + 1).map_or(room - margin, |other| {
+            across[*other] - plan.reach(*other).0 - plan.spacing()
+        });
+        if (line - across[node]).abs() < 2.5 * plan.sizes.unit
+            && low <= line - before
+            && line + after <= high
+        {
+            across[node] = line;
+        }
+    }
 }
 
 /// Where the nodes of a tier stand when they are as close as looks good.

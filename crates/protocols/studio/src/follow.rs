@@ -153,7 +153,12 @@ async fn report(mut replay: Replay, subject: Subject) -> Result<Report, String> 
             })?
         }
     };
-    let trail = replay.trail(request, |_| true).await;
+    let repeat = anomaly.filter(|anomaly| Category::of(anomaly) == Category::Duplicate);
+    let trail = replay
+        .trail(request, |trail| {
+            repeat.is_none_or(|repeat| trail.now > repeat.at)
+        })
+        .await;
     let anomaly = match anomaly.or(trail.anomaly) {
         None => replay.find_loss(request, cursor).await,
         known => known,

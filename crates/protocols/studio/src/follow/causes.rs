@@ -50,7 +50,7 @@ impl Story<'_> {
     fn add(&mut self, at: Time, message: Option<MessageId>, text: String, is_fault: bool) {
         let step = Step {
             at,
-            text,
+            text: words::capitalised(text),
             message: message.map(|id| self.replay.message_name(id)),
             is_fault,
         };

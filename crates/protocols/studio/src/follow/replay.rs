@@ -3,6 +3,7 @@
 use std::future::poll_fn;
 use std::task::Poll;
 
+use faultline_design::Kind;
 use faultline_runtime::commands::Names;
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{MessageId, NodeId, Span, Time};
@@ -56,8 +57,12 @@ impl Replay {
         Faults::of(&self.lab)
     }
 
+    /// What a sentence calls a machine. A group's name is usually a plural, and only one of it matters.
     pub fn name(&self, node: NodeId) -> Label {
-        self.run().name(node)
+        match self.run().config().kind_of(node) {
+            Kind::Clients => "the client".into(),
+            _ => self.run().name(node),
+        }
     }
 
     pub fn message_name(&self, id: MessageId) -> String {

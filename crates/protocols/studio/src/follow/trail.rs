@@ -14,6 +14,9 @@ use crate::status::Anomaly;
 use packets::Packets;
 pub(super) use packets::{Content, Loss, Packet};
 
+/// A queue may redeliver for ever, so a request that has its answer is left after so many attempts.
+const ATTEMPTS_MAX: usize = 100;
+
 pub(super) struct Trail {
     pub request: Request,
     pub finished: Option<(Time, Answer)>,
@@ -121,6 +124,7 @@ impl Trail {
 
     pub fn is_over(&self) -> bool {
         !self.is_open && self.packets.have_arrived(self.now)
+            || self.finished.is_some() && self.attempts.len() > ATTEMPTS_MAX
     }
 
     pub fn last_event(&self) -> Time {

@@ -64,7 +64,7 @@ impl Builder<'_> {
             phase,
             from,
             to,
-            label,
+            label: words::capitalised(label),
             note,
             message: None,
             depth: self.depth,
@@ -117,7 +117,9 @@ impl Builder<'_> {
                 note,
             ),
         };
-        let label = format!("{} → {receiver}", self.replay.name(id.from));
+        let label = [id.from, packet.to]
+            .map(|node| self.replay.run().name(node).to_string())
+            .join(" → ");
         let message = Some(self.replay.message_name(id));
         self.segments.push(Segment {
             phase,

@@ -26,6 +26,13 @@ pub fn moment(at: Time) -> String {
     format!("{}.{:03} s", ms / 1_000, ms % 1_000)
 }
 
+/// Capitalises an opening article, but never a machine's name.
+pub(super) fn capitalised(text: String) -> String {
+    text.strip_prefix("the ")
+        .map(|rest| format!("The {rest}"))
+        .unwrap_or(text)
+}
+
 /// "write 4182".
 pub(super) fn request(request: Request) -> String {
     format!(

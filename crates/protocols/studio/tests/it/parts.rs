@@ -49,7 +49,7 @@ fn file(routes: &str) -> String {
     text
 }
 
-fn play_seed(routes: &str, set: &str, commands: &str, until: &str, seed: u64) -> Lab {
+pub(crate) fn play_seed(routes: &str, set: &str, commands: &str, until: &str, seed: u64) -> Lab {
     let file = file(routes);
     let mut params = vec![("design", file.as_str())];
     params.extend(set.split_whitespace().filter_map(|one| one.split_once('=')));
@@ -60,12 +60,12 @@ fn play_seed(routes: &str, set: &str, commands: &str, until: &str, seed: u64) ->
     run::<Studio>(&params, &commands, until, seed)
 }
 
-fn play(routes: &str, set: &str, commands: &str, until: &str) -> Lab {
+pub(crate) fn play(routes: &str, set: &str, commands: &str, until: &str) -> Lab {
     play_seed(routes, set, commands, until, 1)
 }
 
 #[track_caller]
-fn expect(lab: &Lab, metric: &str, range: impl RangeBounds<u64> + Debug) {
+pub(crate) fn expect(lab: &Lab, metric: &str, range: impl RangeBounds<u64> + Debug) {
     let value = number(lab, metric);
     let replay = replay(lab).replace('\n', " ");
     assert!(
@@ -88,7 +88,7 @@ fn expect_healthy(lab: &Lab) {
     expect(lab, "recent_throughput", 1..);
 }
 
-fn status(lab: &Lab) -> Status {
+pub(crate) fn status(lab: &Lab) -> Status {
     Status::of(lab.scene())
 }
 

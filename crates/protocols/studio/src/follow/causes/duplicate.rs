@@ -87,8 +87,8 @@ impl Story<'_> {
         let known = trail.attempts[hops[0].0]
             .ended
             .map_or(Time::MAX, |(at, _)| at);
-        for &(attempt, _, visit) in hops.iter().rev() {
-            let (attempt, visit) = (&trail.attempts[attempt], &trail.visits[visit]);
+        for &(attempt, _, index) in hops.iter().rev() {
+            let (attempt, visit) = (&trail.attempts[attempt], &trail.visits[index]);
             let (caller, name) = (self.name(attempt.message.from), self.name(visit.node));
             match (visit.ended.filter(|at| *at <= known), visit.reply) {
                 (Some(at), None) => self.blame(
@@ -130,6 +130,14 @@ impl Story<'_> {
                         None,
                         format!("After {waited}, {caller} stops waiting for {name}{state}."),
                     );
+                }
+                Some((at, Some(answer))) if answer.outcome.failure().is_some() => {
+                    if let Some((_, reply)) = attempt.reply.filter(|(other, _)| *other != index) {
+                        let text = format!(
+                            "The network has delivered the payment to {name} twice, and {caller} hears that one of the two failed: {answer}."
+                        );
+                        self.blame(at, Some(reply), text);
+                    }
                 }
                 _ => {}
             }

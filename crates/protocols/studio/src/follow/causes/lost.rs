@@ -30,9 +30,14 @@ impl Story<'_> {
             LossCause::NotCopied { successor, .. } => {
                 let plan = self.replay.run().config();
                 let settings = plan.parts[plan.part_of(machine)].database;
-                let remark = settings.filter(|settings| settings.replication == Replication::Async).map(|settings| {
-                    format!(" and replies at once. It copies new writes to its replicas only every {}", words::duration(settings.replicate_every))
-                });
+                let remark = settings
+                    .filter(|settings| settings.replication == Replication::Async)
+                    .map(|settings| {
+                        format!(
+                            " and replies at once. It replicates new writes only every {}",
+                            words::duration(settings.replicate_every)
+                        )
+                    });
                 self.write(&trail, &remark.unwrap_or_default());
                 let promoted = self.failover(machine, at).await.unwrap_or(at);
                 self.missing_copy(&trail, successor, promoted);

@@ -1,0 +1,265 @@
+//! The audit against brute force, under random faults.
+//!
+//! The check knows only what clients saw, and what the databases contain in the end. It reads that
+//! off the network, as a replica with an empty disk is sent its primary's whole log.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use faultline_runtime::Lab;
+use faultline_runtime::testing::{number, replay, troubles};
+use faultline_sim::{Span, Time};
+use faultline_studio::Studio;
+use faultline_studio::event::Event;
+use faultline_studio::message::{LogEntry, Message, Operation, Outcome, RequestId};
+use faultline_studio::status::{AnomalyKind, Finished, Role};
+use faultline_testing::seeds;
+
+use crate::parts::{play_seed, status};
+use crate::watch::watch;
+
+const TRAFFIC: &str =
+    "Users.rate=40 Users.keys=12 Users.popularity=uniform Users.writes=25 Users.payments=25";
+const RETRIES: &str =
+    "Users.Shop.retries=2 Users.Shop.timeout=300ms A.failover_after=400ms A.replicate_every=300ms";
+const SHARDS: &str = "Users>Shop>Router>A Router>B";
+const DESIGNS: [(&str, &str); 6] = [
+    ("Users>Shop>A", "A.replica_reads=true"),
+    (
+        "Users>Shop>A Shop>Cache",
+        "A.replicas=2 Cache.single_flight=true Shop.Cache.timeout=50ms Shop.A.retries=1 Shop.A.timeout=100ms",
+    ),
+    (
+        "Users>Shop>A Shop>Queue>Worker>A",
+        "Worker.instances=2 Queue.redeliver_after=300ms",
+    ),
+    (
+        SHARDS,
+        "B.joins_at=8s B.failover_after=400ms Router.A.retries=3 Router.A.timeout=200ms Router.A.backoff=50ms",
+    ),
+    (
+        "Users>Shop>Limiter>Breaker>A Shop>Cache",
+        "A.replication=sync A.replica_reads=true Limiter.algorithm=leaky-bucket Limiter.rate=80 Limiter.burst=10",
+    ),
+    (
+        "Users>Shop>Balancer>Worker>A Shop>Cache",
+        "Worker.instances=2 Shop.idempotency=true Cache.invalidate=false Cache.ttl=1s Balancer.Worker.retries=1",
+    ),
+];
+
+/// One of several careless designs at time 0, with 20 s of random faults ahead of it.
+pub(crate) fn troubled(seed: u64) -> Lab {
+    let (routes, set) = DESIGNS[seed as usize % DESIGNS.len()];
+    let mut lab = play_seed(
+        routes,
+        &format!("{TRAFFIC} {RETRIES} {set}"),
+        "",
+        "0s",
+        seed,
+    )
+    .untraced();
+    let names = lab.node_names();
+    // The databases are where data is lost, so they get more than their share.
+    let targets: Vec<&str> = names[1..]
+        .iter()
+        .map(|name| &**name)
+        .chain(["A1", "A1", "A2"])
+        .collect();
+    for (index, (at, mut text)) in troubles(seed, &targets, 60).into_iter().enumerate() {
+        let at = Time::from_nanos(at.as_nanos() / 3);
+        // Left alone, outages pile up until nothing gets through, and nothing can go wrong.
+        let repair = match text.split_once(' ') {
+            Some(("crash", node)) if index % 4 == 0 => format!("restart {node} --empty"),
+            Some(("crash", node)) => format!("restart {node}"),
+            Some(("pause", node)) => format!("resume {node}"),
+            Some(("partition", _)) => "heal".into(),
+            Some(("latency", _)) => "latency 1-2ms".into(),
+            _ => "loss 0".into(),
+        };
+        if text.starts_with("partition A") && routes == SHARDS {
+            text += ",B1,B2";
+        }
+        lab.insert(at, &text).unwrap();
+        lab.insert(at + Span::from_millis(900), &repair).unwrap();
+    }
+    lab
+}
+
+/// Each application of a write that the database which serves its key contains.
+fn contents(lab: &mut Lab, owners: &BTreeMap<u32, usize>) -> BTreeSet<(RequestId, Time)> {
+    let machines = status(lab).parts.into_iter().filter_map(|part| {
+        part.machines
+            .into_iter()
+            .find(|machine| machine.role == Role::Replica)
+    });
+    for replica in machines {
+        lab.insert(lab.now(), &format!("restart {} --empty", replica.name))
+            .unwrap();
+    }
+    let mut contents = BTreeSet::new();
+    watch(lab, lab.now() + Span::from_secs(2), |lab, _| {
+        let run = lab.scene::<Studio>();
+        for flight in run.in_flight() {
+            if let Message::Replicate { entries, .. } = flight.message {
+                let records = entries.iter().filter_map(LogEntry::record);
+                let owned = records.filter(|record| {
+                    owners[&record.request.key] == run.system.part_of(flight.from)
+                });
+                contents.extend(owned.map(|record| (record.request.id, record.value.stored)));
+            }
+        }
+    });
+    contents
+}
+
+/// Checks a run whose faults end by 21 s, and returns its lost writes, duplicates and stale reads.
+fn check(mut lab: Lab) -> [usize; 3] {
+    lab.insert(Time::from_secs(36), "crash Users").unwrap();
+    let (mut reads, mut writes, mut payments) = (Vec::new(), BTreeMap::new(), BTreeSet::new());
+    let (mut owners, mut keys, mut stored) = (
+        BTreeMap::new(),
+        BTreeMap::new(),
+        BTreeMap::<_, Vec<Time>>::new(),
+    );
+    let (mut totals, mut last_failure) = (status(&lab).totals, Time::ZERO);
+    // A second failover can bring a write back. Reads may miss it meanwhile, if it was reported lost.
+    let mut once_lost = BTreeSet::new();
+    watch(&mut lab, Time::from_secs(38), |lab, event| match event {
+        Event::Began { request } => {
+            keys.insert(request.id, request);
+            payments.extend((request.operation == Operation::Payment).then_some(request.id));
+        }
+        Event::Stored { id, .. } => stored.entry(id).or_default().push(lab.now()),
+        Event::Replied { id, answer, .. }
+            if !keys[&id].is_read() && matches!(answer.outcome, Outcome::Value(_)) =>
+        {
+            owners.insert(
+                keys[&id].key,
+                lab.scene::<Studio>().system.part_of(answer.by),
+            );
+        }
+        Event::Finished { request, answer } => match answer.outcome {
+            Outcome::Failed(_) => last_failure = lab.now(),
+            Outcome::Value(value) if request.is_read() => {
+                let status = status(lab);
+                let losses = status
+                    .anomalies
+                    .iter()
+                    .filter(|anomaly| matches!(anomaly.kind, AnomalyKind::Lost { .. }));
+                once_lost.extend(losses.map(|anomaly| anomaly.request.id));
+                let before = std::mem::replace(&mut totals, status.totals);
+                reads.push((
+                    request,
+                    value,
+                    totals.stale_reads > before.stale_reads,
+                    totals.ghost_reads > before.ghost_reads,
+                ));
+            }
+            _ => {
+                _ = writes.insert(
+                    request.id,
+                    Finished {
+                        request,
+                        ended: lab.now(),
+                        answer,
+                    },
+                )
+            }
+        },
+        _ => {}
+    });
+    let run = replay(&lab).replace('\n', " ");
+    assert!(
+        last_failure < Time::from_secs(32),
+        "it has not recovered: {run}"
+    );
+    assert_eq!(number(&lab, "pending_writes"), 0.0, "{run}");
+
+    let contents = contents(&mut lab, &owners);
+    let copies = |id: RequestId| contents.range((id, Time::ZERO)..=(id, Time::MAX)).count();
+    let lost = writes.keys().filter(|id| copies(**id) == 0).count();
+    let duplicates = payments
+        .iter()
+        .map(|id| copies(*id).saturating_sub(1))
+        .sum();
+    assert_eq!(
+        number(&lab, "lost_writes"),
+        lost as f64,
+        "lost writes: {run}"
+    );
+    assert_eq!(
+        number(&lab, "duplicate_writes"),
+        duplicates as f64,
+        "duplicates: {run}"
+    );
+
+    // Concurrent writes may be put in either order, so staleness is bounded from both sides.
+    let was_never_lost = |id: RequestId| {
+        !once_lost.contains(&id)
+            && stored
+                .get(&id)
+                .is_some_and(|times| times.len() == copies(id))
+    };
+    for &(read, value, is_stale, is_ghost) in &reads {
+        let others = || {
+            writes.values().filter(|write| {
+                write.request.key == read.key
+                    && write.ended <= read.began
+                    && write.request.id != value.write
+            })
+        };
+        let may_be = others().any(|write| {
+            keys.get(&value.write)
+                .is_none_or(|own| own.began <= write.ended)
+        });
+        let missed = others()
+            .filter(|write| was_never_lost(write.request.id))
+            .find(|write| {
+                value.stored < write.request.began
+                    || writes
+                        .get(&value.write)
+                        .is_some_and(|own| own.ended < write.request.began)
+            });
+        assert!(may_be || !is_stale, "read {} is not stale: {run}", read.id);
+        assert!(
+            missed.is_none() || is_stale || is_ghost,
+            "{read:?} returned {value:?} after {missed:?}: {run}"
+        );
+        assert!(
+            !is_ghost || !was_never_lost(value.write),
+            "read {} saw nothing lost: {run}",
+            read.id
+        );
+    }
+    [lost, duplicates, totals.stale_reads as usize]
+}
+
+#[test]
+fn the_audit_agrees_with_brute_force() {
+    let found: Vec<_> = seeds(18, 600).map(|seed| check(troubled(seed))).collect();
+    let totals = [0, 1, 2].map(|kind| found.iter().map(|counts| counts[kind]).sum::<usize>());
+    println!(
+        "lost, duplicated and stale in {} runs: {totals:?}",
+        found.len()
+    );
+    assert!(found.len() == 1 || !totals.contains(&0), "{totals:?}");
+}
+
+#[test]
+fn no_write_is_lost_unnoticed_when_keys_move_during_a_failover() {
+    for faults in [
+        // The new shard can reach only the primary that has been replaced.
+        "4s partition A1,B1,B2; 10s heal",
+        // The old shard's replica takes over just after the handover, while the router retries.
+        "7500ms cut Router>B1; 7900ms cut Router>A1; 8020ms crash A1; 10s heal; 12s restart A1",
+        // The old shard forgets the handover, and a router with a slow clock has yet to hear of it.
+        "1s clock Router 0.5; 9s restart A1 --empty; 9s restart A2 --empty",
+    ] {
+        check(play_seed(
+            SHARDS,
+            &format!("{TRAFFIC} {RETRIES} {}", DESIGNS[3].1),
+            faults,
+            "0s",
+            1,
+        ));
+    }
+}

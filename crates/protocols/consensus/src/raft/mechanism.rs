@@ -187,7 +187,9 @@ impl Diagram for Replication {
         let logs = self.logs.as_ref().filter(|_| pen.shows("logs"));
         let is_goal = !pen.shows(CONTROLS);
         let has_more = chat.is_some() || self.ring.has_hosts && pen.shows("hosts");
-        if let Some(logs) = logs.filter(|logs| is_goal && !has_more && rows::fit(logs, pen)) {
+        if let Some(logs) =
+            logs.filter(|logs| is_goal && !has_more && rows::fit(cluster, logs, pen))
+        {
             return rows::paint(&revealed(cluster, pen), logs, pen);
         }
         let ring_width = (RING_WIDTH + CLIENT_WIDTH * f32::from(self.ring.has_client)) * unit;

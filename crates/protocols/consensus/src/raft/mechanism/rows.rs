@@ -12,8 +12,11 @@ const PITCH: f32 = 3.1;
 const NOTE: f32 = 1.8;
 
 /// Whether there is room, and a polygon with a corner in each row.
-pub(super) fn fit(logs: &Logs, pen: &Pen) -> bool {
-    matches!(logs.rows.len(), 3 | 5) && pen.area.height >= least_height(logs, pen.unit)
+pub(super) fn fit(cluster: &Topology, logs: &Logs, pen: &Pen) -> bool {
+    let is_crowded = pen.is_narrow() && cluster.nodes.len() > 5;
+    !is_crowded
+        && matches!(logs.rows.len(), 3 | 5)
+        && pen.area.height >= least_height(logs, pen.unit)
 }
 
 fn least_height(logs: &Logs, unit: f32) -> f32 {

@@ -302,6 +302,8 @@ pub enum LossCause {
 pub enum StaleCause {
     /// A cache still held an older value.
     Cache,
+    /// With single flight, a service gave it the answer to an earlier read.
+    SharedFetch,
     /// A replica had not copied it yet.
     Replica,
     /// A primary that had been replaced answered.

@@ -123,20 +123,13 @@ impl Audit {
         by: NodeId,
     ) -> StaleCause {
         let plan = world.config();
-        if missed.stored > read.began {
-            StaleCause::Queued
-        } else if plan.kind_of(by) != Kind::Database {
-            StaleCause::Cache
-        } else if world.node(by).part.is_primary() && self.primary(plan.part_of(by)) != by {
-            StaleCause::OldPrimary
-        } else if plan.parts[plan.part_of(by)]
-            .database
-            .is_some_and(|database| database.replica_reads)
-        {
-            StaleCause::Replica
-        } else {
-            // The primary was right when it answered a fetch, which this read joined afterwards.
-            StaleCause::Cache
+        let is_replaced = world.node(by).part.is_primary() && self.primary(plan.part_of(by)) != by;
+        match plan.parts[plan.part_of(by)].database {
+            _ if missed.stored > read.began => StaleCause::Queued,
+            Some(database) if database.replica_reads && !is_replaced => StaleCause::Replica,
+            Some(_) => StaleCause::OldPrimary,
+            None if plan.kind_of(by) == Kind::Cache => StaleCause::Cache,
+            None => StaleCause::SharedFetch,
         }
     }
 }

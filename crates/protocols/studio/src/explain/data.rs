@@ -89,9 +89,14 @@ pub(super) fn loss(moment: &Moment) -> Option<Explanation> {
             )
         }
     }
-    if totals.ghost_reads > 0 {
-        rest += " Some reads still saw a lost value.";
-    }
+    let ghost = moment
+        .status
+        .anomalies
+        .iter()
+        .find(|one| matches!(one.kind, AnomalyKind::Ghost { .. }));
+    rest.extend(
+        ghost.map(|read| format!(" {} has since served a lost value.", name(read.machine))),
+    );
     Some(about(
         moment,
         Topic::LostWrites,
@@ -135,6 +140,7 @@ pub(super) fn stale_reads(moment: &Moment) -> Option<Explanation> {
         let name = &moment.machine(anomaly.machine).name;
         let why = match cause {
             StaleCause::Cache => format!("{name} still held the old value"),
+            StaleCause::SharedFetch => format!("{name} reused the answer to an earlier read"),
             StaleCause::Replica => format!("{name} had not copied it yet"),
             StaleCause::OldPrimary => format!("{name} did not know that it had been replaced"),
             StaleCause::Queued => "it was still in the queue".to_owned(),

@@ -51,7 +51,7 @@ pub struct Call {
     pub(crate) connection: usize,
     pub(crate) memo: Memo,
     pub(crate) retries: u32,
-    redirects: u8,
+    pub(crate) redirects: u8,
     /// The latest attempt's receiver, time by the caller's clock, and number.
     pub(crate) to: NodeId,
     pub(crate) sent: Time,

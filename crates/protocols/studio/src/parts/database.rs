@@ -74,8 +74,8 @@ impl Database {
 
     pub fn awaiting_replica(&self) -> u32 {
         match &self.role {
-            Role::Primary(primary) => primary.deferred_count(),
-            Role::Replica(_) => 0,
+            Role::Primary(primary) if primary.waits_for_replicas() => primary.deferred_count(),
+            _ => 0,
         }
     }
 
@@ -116,7 +116,7 @@ impl Database {
                 cx.store().value_at(task.request.key, primary.visible())
             }
             Role::Primary(primary) => {
-                return primary.commit(Deferred::Confirm(task, apply(task, cx)), cx);
+                return primary.confirm(task, apply(task, cx), cx);
             }
         };
         cx.reply(task, Outcome::Value(value));

@@ -18,15 +18,33 @@ impl Router {
             connections: connections.collect(),
         }
     }
+
+    fn route(&self, key: u32, cx: &Context) -> usize {
+        let shard = cx
+            .plan
+            .shards
+            .as_ref()
+            .map(|shards| shards.owner_at(cx.out.clock(), key));
+        shard
+            .and_then(|shard| self.connections[shard])
+            .expect("a router is connected to every shard")
+    }
 }
 
 impl Behaviour for Router {
     fn on_request(&mut self, task: Task, cx: &mut Context) {
-        if let Some(shards) = &cx.plan.shards
-            && let Some(connection) =
-                self.connections[shards.owner_at(cx.out.clock(), task.request.key)]
-        {
-            cx.call(Call::new(task, connection, Memo::None));
+        cx.call(Call::new(
+            task,
+            self.route(task.request.key, cx),
+            Memo::None,
+        ));
+    }
+
+    /// A retry forgets where the last attempt was redirected to, as the key may have moved since.
+    fn dispatch(&mut self, mut call: Call, cx: &mut Context) {
+        if call.redirects == 0 {
+            call.connection = self.route(call.task.request.key, cx);
         }
+        cx.call(call);
     }
 }

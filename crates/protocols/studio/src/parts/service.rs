@@ -62,6 +62,8 @@ impl Service {
                 Outcome::Value(value) if value.version < task.request.at_least => {
                     pass_on(task, None, cx)
                 }
+                // The database never saw this read, so the value is the service's own answer.
+                Outcome::Value(_) => cx.reply(task, answer.outcome),
                 _ => cx.relay(task, answer),
             }
         }

@@ -111,7 +111,10 @@ fn describe(plan: &Plan, anomaly: &Anomaly) -> String {
         }
         AnomalyKind::Stale { missed, cause, .. } => {
             let why = match cause {
-                StaleCause::Cache => format!("it gets an older value from {machine}"),
+                StaleCause::Cache => format!("{machine} still holds an older value"),
+                StaleCause::SharedFetch => {
+                    format!("{machine} reuses the answer to an earlier read")
+                }
                 StaleCause::Replica => format!("{machine} has not copied it yet"),
                 StaleCause::OldPrimary => format!("{machine} is no longer the primary"),
                 StaleCause::Queued => "that is still in a queue".into(),

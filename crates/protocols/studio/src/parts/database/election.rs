@@ -15,7 +15,7 @@ use faultline_design::settings;
 use faultline_sim::{NodeId, Span};
 
 use super::replication::Primary;
-use super::{Database, Role, heartbeat_period};
+use super::{Database, Role, heartbeat_period, migration};
 use crate::event::Notice;
 use crate::machine::Context;
 use crate::message::{Change, LogEnd, Message};
@@ -169,10 +169,14 @@ impl Database {
         let has_majority = 2 * votes.iter().filter(|(_, in_sync)| *in_sync).count() > machines;
         let needs_no_peer = cx.store().in_sync && (is_witness || !self.settings.failover);
         if votes.len() == machines || has_majority || needs_no_peer {
+            let is_empty = cx.store().length() == 0;
             cx.write_store(|store| {
                 (store.epoch, store.in_sync) = (epoch, is_witness || !is_pair);
                 store.append(Change::Epoch);
             });
+            if is_empty {
+                migration::release_all(cx);
+            }
             cx.notice(Notice::Promoted(epoch));
             self.role = Role::Primary(Primary::start(self.settings, is_witness, cx));
         }

@@ -3,7 +3,11 @@
 //! The new owner pulls one range of keys at a time. The old owner logs that it has released them,
 //! and only then sends their records, which include the idempotency keys. It keeps its copy, so any
 //! step can be repeated after a lost message or a failover.
+//!
+//! Even an asynchronous primary waits until a release has been replicated. Otherwise its successor
+//! could go on taking writes for those keys, which nobody would ever read.
 
+use faultline_design::Kind;
 use faultline_sim::{NodeId, Span};
 
 use super::replication::{Deferred, Primary};
@@ -90,7 +94,7 @@ pub(super) fn release(
 ) {
     let Some(shards) = changing(cx) else { return };
     let (stage, taker, me) = (handover.stage, usize::from(handover.shard), cx.part());
-    if !outstanding(shards, stage - 1, cx).is_empty() || primary.owes(to) {
+    if !outstanding(shards, stage - 1, cx).is_empty() || primary.owes(to) || !primary.can_commit() {
         return;
     }
     if cx.store().released(stage, taker) < handover.below {
@@ -116,6 +120,27 @@ pub(super) fn release(
         ),
         cx,
     );
+}
+
+/// Releases every key that should have left by now: a shard that starts again from empty disks has
+/// forgotten which of them did.
+pub(super) fn release_all(cx: &mut Context) {
+    let Some(shards) = changing(cx) else { return };
+    for stage in 1..=shards.stage_at(cx.out.clock()) {
+        for taker in cx.plan.design.parts_of(Kind::Database) {
+            if shards
+                .sources(stage, taker)
+                .any(|source| source == cx.part())
+            {
+                let handover = Handover {
+                    stage,
+                    shard: taker as u16,
+                    below: cx.plan.keys,
+                };
+                cx.write_store(|store| store.append(Change::Release(handover)));
+            }
+        }
+    }
 }
 
 /// Takes over a range of keys, whose records come newest first.

@@ -83,9 +83,7 @@ impl Primary {
     }
 
     pub fn waits_for_replicas(&self) -> bool {
-        self.settings.replication == Replication::Sync
-            && !self.is_alone
-            && !self.followers.is_empty()
+        self.settings.replication == Replication::Sync && self.quorum() > 0
     }
 
     /// The last position that reads may see.
@@ -96,17 +94,40 @@ impl Primary {
         }
     }
 
-    /// Does something once the whole log, as it is now, is as safe as the settings ask.
+    /// Confirms a write once it is as safe as the settings ask.
+    pub fn confirm(&mut self, task: Task, value: Value, cx: &mut Context) {
+        match self.settings.replication {
+            Replication::Sync => self.commit(Deferred::Confirm(task, value), cx),
+            Replication::Async => cx.reply(task, Outcome::Value(value)),
+        }
+    }
+
+    /// Does something once the whole log, as it is now, would survive a failover.
     pub fn commit(&mut self, action: Deferred, cx: &mut Context) {
         self.deferred.push_back((cx.store().length(), action));
-        if self.settings.replication == Replication::Sync {
-            self.replicate(cx);
-        }
+        self.replicate(cx);
         self.perform_committed(cx);
     }
 
+    /// Whether enough replicas have been heard from lately for a commit to be likely to succeed.
+    pub fn can_commit(&self) -> bool {
+        let heard = self
+            .followers
+            .iter()
+            .filter(|follower| follower.silence < self.settings.failover_after);
+        heard.count() >= self.quorum()
+    }
+
+    /// How many replicas, together with the primary, overlap every majority that could replace it.
+    fn quorum(&self) -> usize {
+        match self.is_alone || self.followers.is_empty() {
+            true => 0,
+            false => (self.followers.len() / 2).max(1),
+        }
+    }
+
     fn perform_committed(&mut self, cx: &mut Context) {
-        let safe = if self.waits_for_replicas() {
+        let safe = if self.quorum() > 0 {
             self.committed
         } else {
             u32::MAX
@@ -228,15 +249,11 @@ impl Primary {
         if sent == length && sent < self.due {
             self.send_batch(index, cx);
         }
-        // With the primary, so many overlap every majority that could elect another.
-        let needed = (self.followers.len() / 2).max(1);
-        if self
+        let holders = self
             .followers
             .iter()
-            .filter(|follower| follower.acknowledged >= length)
-            .count()
-            >= needed
-        {
+            .filter(|follower| follower.acknowledged >= length);
+        if holders.count() >= self.quorum() {
             self.committed = self.committed.max(length);
             self.perform_committed(cx);
         }

@@ -54,3 +54,14 @@ fn single_flight_fetches_a_hot_key_once() {
     expect(&lab, "part.A.requests", 1..=3);
     expect_none(&lab, "failed");
 }
+
+#[test]
+fn a_read_that_joins_an_earlier_fetch_can_be_stale() {
+    let lab = cached(
+        "Shop.A.latency=50ms Users.writes=30 Cache.single_flight=true",
+        "",
+        "10s",
+    );
+    assert!(is_stale_because(&lab, StaleCause::SharedFetch));
+    assert!(!is_stale_because(&lab, StaleCause::OldPrimary));
+}

@@ -75,3 +75,13 @@ fn a_crate_that_is_built_with_other_features_is_noticed() {
         "{found:?}"
     );
 }
+
+#[test]
+fn the_workers_leave_the_studio_out() {
+    let has_studio = |packages| {
+        let [all, _] = builds(packages, false);
+        all.iter()
+            .any(|(name, _)| name.starts_with("faultline-studio "))
+    };
+    assert!(has_studio("-p faultline-cli") && !has_studio(crate::site::WORKERS));
+}

@@ -35,7 +35,8 @@ const NONCE: &str = " 'nonce-LIVE-RELOAD-NONCE'";
 pub const DEVELOPMENT: &str = "site";
 
 /// What runs in Web Workers.
-const WORKERS: &str = "-p faultline-worker -p faultline-history-worker -p faultline-nodes-worker";
+pub const WORKERS: &str =
+    "-p faultline-worker -p faultline-history-worker -p faultline-nodes-worker";
 /// With the workers, every development build names these, so that cargo resolves the same features
 /// each time and compiles shared crates once.
 const OTHERS: &str = "-p faultline -p faultline-assembler-wasm -p faultline-conformance";

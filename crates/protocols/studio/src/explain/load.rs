@@ -131,6 +131,9 @@ fn cause(moment: &Moment, part: usize) -> Option<String> {
                 "{fault}, so reads that were hits now reach the database"
             ));
         }
+        let keys = &moment.status.parts[part].keys;
+        let is_mostly_read =
+            keys.other_reads + keys.failed_reads > keys.writes + keys.failed_writes;
         let is_cold = moment
             .machines(cache)
             .iter()
@@ -138,7 +141,7 @@ fn cause(moment: &Moment, part: usize) -> Option<String> {
         let name = moment.subject(cache);
         match moment.load(cache).hit_rate {
             None if is_cold => return Some(format!("{name} has only just come back")),
-            Some(hits) if hits < POOR_HITS => {
+            Some(hits) if hits < POOR_HITS && is_mostly_read => {
                 let state = if is_cold {
                     "is still warming up, and "
                 } else {
@@ -152,6 +155,11 @@ fn cause(moment: &Moment, part: usize) -> Option<String> {
             _ => {}
         }
     }
+    hot_shard(moment, part)
+}
+
+fn hot_shard(moment: &Moment, part: usize) -> Option<String> {
+    let design = &moment.design;
     let others = || {
         design
             .parts_of(Kind::Database)
@@ -247,7 +255,13 @@ pub(super) fn nearest_limit(moment: &Moment) -> Option<String> {
 }
 
 pub(super) fn healthy(moment: &Moment) -> Explanation {
-    let (second, totals) = (moment.second(), &moment.status.totals);
+    // Light traffic has idle seconds, which are no news.
+    let mut recent = moment.status.seconds.iter().rev().take(10);
+    let second = recent
+        .find(|second| second.requests + second.succeeded > 0)
+        .copied()
+        .unwrap_or_default();
+    let totals = &moment.status.totals;
     if moment.status.seconds.is_empty() {
         return Explanation::new(
             Topic::Quiet,
@@ -280,7 +294,7 @@ pub(super) fn healthy(moment: &Moment) -> Explanation {
         (_, 0, _) => "Every request is now being answered".to_owned(),
         _ => format!(
             "{} of requests are being answered",
-            availability(1.0 - moment.failing())
+            availability(f64::from(second.succeeded) / f64::from(second.succeeded + second.failed))
         ),
     };
     let mut rest = format!(", with a p99 latency of {}.", duration(second.p99));

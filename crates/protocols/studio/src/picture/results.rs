@@ -68,12 +68,15 @@ fn all(
     let skipped = seconds.len().saturating_sub(LONGEST + 1);
     let points =
         |seconds: &SharedVec<Second>, value: &mut dyn FnMut(&Second) -> f64| -> Vec<(f64, f64)> {
-            let mut points: Vec<_> = seconds
+            // A running total needs to see the seconds that have scrolled away too.
+            let values = seconds
                 .iter()
-                .zip(0..)
-                .map(|(second, index)| (f64::from(index) + 0.5, value(second)))
-                .collect();
-            points.split_off(skipped.min(points.len()))
+                .map(value)
+                .enumerate()
+                .filter(|(index, _)| *index >= skipped);
+            values
+                .map(|(index, value)| (index as f64 + 0.5, value))
+                .collect()
         };
     let faint = |label: &str, points| Line::new(label, Tone::Area(6), points).dashed(Dash::Dotted);
 
@@ -118,7 +121,7 @@ fn all(
     for (kind, (label, tone)) in [
         ("Lost", Tone::Bad),
         ("Duplicated", Tone::Series(3)),
-        ("Stale", STRAIN),
+        ("Stale", FLOW),
     ]
     .into_iter()
     .enumerate()

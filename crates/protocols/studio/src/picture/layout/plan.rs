@@ -46,8 +46,9 @@ pub(super) struct Plan {
     is_uniform: bool,
 }
 
+/// A phone's stage counts as upright however low it is, so that it never turns when a panel opens.
 fn is_upright(canvas: Size) -> bool {
-    canvas.width < canvas.height * 1.5
+    canvas.width < (canvas.height * 1.5).max(440.0 * canvas.scale)
 }
 
 impl Plan {

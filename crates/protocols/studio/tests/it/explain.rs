@@ -1,0 +1,144 @@
+//! The sentence names the cause, tells the truth, and can be read during playback.
+
+use faultline_design::{Item, Kind};
+use faultline_runtime::testing::{number, seek, troubles};
+use faultline_studio::Studio;
+use faultline_studio::explain::{Topic, explain};
+use faultline_studio::follow::{Category, Subject};
+use faultline_studio::status::Status;
+
+use crate::picture::{edited, play, variant};
+
+/// An example, its settings, commands, a time, the part to blame, and words of the sentence.
+const CASES: &str = "
+starter | | | 3s | | Shop is nearest its limit
+starter | Customers.rate=900 A.workers=64 | | 4s | Shop | Shop is the bottleneck
+starter | A.workers=1 A.read_time=20ms | | 4s | A | Database A is the bottleneck
+starter | A.workers=1 A.read_time=20ms Customers.LoadBalancer.retries=3 | | 6s | A | a retry storm
+starter | Customers.rate=280 | 1s crash Shop1 | 8s | Shop | leaves more for the rest
+starter | Shop.instances=5 | 1s crash Shop1 | 6s | Shop | with 4 of its 5 instances
+starter | LoadBalancer.health_checks=false | 1s crash Shop1 | 6s | Shop | it has no health checks
+starter | | 1s crash LoadBalancer | 3s | Load balancer | The load balancer has crashed
+starter | A.failover=false | 1s crash A1 | 6s | A | failover is off
+starter | A.replicas=2 | 1s crash A1; 1s crash A2 | 6s | A | too few machines to elect one
+starter | A.replication=sync | 1s crash A1 | 6s | A | no confirmed write was lost
+starter | A.replication=sync | 1s crash A2 | 3s | A | cannot confirm writes
+starter | A.replicas=0 | 1s crash A1; 3s restart A1 | 3s | A | A1 is running again
+starter | A.replica_reads=true Customers.read_back=100 | | 4s | A | A2 had not copied it yet
+starter | Shop.A.loss=10 | | 3s | A | drops 10% of messages
+starter | Shop.A.loss=20 | 1s crash A2 | 4s | A | drops 20% of messages
+starter | Shop.A.timeout=1ms | | 3s | A | no longer than a round trip
+shop | | 2s partition A1 | 3s | A | A1 is cut off
+shop | Customers.popularity=hot Customers.hot_share=90 Customers.writes=80 | | 3s | B | a hot shard
+shop | B.joins_at=3s | | 3s | B | keys are moving to Database B
+retry-storm | | | 20s | Shop | of the calls from Customers
+duplicate-payments | | | 8s | A | charged twice
+cold-cache | | 16s crash Cache1; 17s restart Cache1 | 18s | A | still warming up
+flash-sale | | | 15s | Orders | Orders has a backlog
+noisy-neighbour | | | 10s | Rate limiter | the others suffer too
+noisy-neighbour | RateLimiter.per_group=true | | 10s | Rate limiter | other clients are unaffected";
+
+#[test]
+fn the_sentence_blames_the_cause() {
+    let mut wrong = Vec::new();
+    for case in CASES.trim().lines() {
+        let fields: Vec<&str> = case.split('|').map(str::trim).collect();
+        let [name, settings, commands, at, part, words] = fields.try_into().unwrap();
+        let design = variant(name, settings);
+        let said = explain(&play(&design, commands, at));
+        if said.part != design.find(part) || !said.text.contains(words) {
+            wrong.push(format!("{case}\n    {:?}: {}", said.part, said.text));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_dead_shard_is_told_during_the_outage_and_afterwards() {
+    let design = variant("shop", "A.replicate_every=1s A.failover_after=4s");
+    let mut lab = play(&design, "3900ms crash A1", "4s");
+    assert!(
+        explain(&lab)
+            .text
+            .contains("still answers some of the reads")
+    );
+
+    seek(&mut lab, "6s");
+    let keys = Status::of(lab.scene::<Studio>()).parts[design.find("A").unwrap()].keys;
+    let share = (100.0 * keys.cached_reads / (keys.cached_reads + keys.failed_reads)).round();
+    assert!(keys.writes == 0.0 && keys.failed_writes > 0.0);
+    let during = explain(&lab);
+    assert_eq!(during.pieces()[1], "Database A has no primary");
+    let fate = format!(
+        "answers {share}% of the reads of its keys, but the rest fail, as do its writes. The other shard is unaffected."
+    );
+    assert!(during.text.ends_with(&fate), "{}", during.text);
+
+    seek(&mut lab, "15s");
+    let (after, others, failed) = (
+        explain(&lab),
+        number(&lab, "lost_writes") - 1.0,
+        number(&lab, "failed"),
+    );
+    let toll = format!(
+        "A1 crashed before copying it to A2, so the write is gone, along with {others} others. Requests are succeeding again, after {failed} failed."
+    );
+    assert!(after.text.contains(&toll), "{}", after.text);
+    assert_eq!(after.follow, Some(Subject::Case(Category::Lost, 0)));
+}
+
+#[test]
+fn an_open_breaker_is_not_blamed_for_the_outage_behind_it() {
+    let design = variant("starter", "A.replicas=0");
+    let database = design.find("A").unwrap();
+    let before_it = Item::Connection(design.incoming(database).next().unwrap());
+    let lab = play(
+        &design.insert(Kind::Breaker, before_it).unwrap().0,
+        "1s crash A1",
+        "5s",
+    );
+    assert!(number(&lab, "shed") > 0.0);
+    assert_eq!(explain(&lab).part, Some(database));
+}
+
+#[test]
+fn the_sentence_stands_still_within_a_second() {
+    for name in [
+        "starter",
+        "retry-storm",
+        "duplicate-payments",
+        "noisy-neighbour",
+    ] {
+        let mut lab = play(&variant(name, ""), "", "14s");
+        let first = explain(&lab);
+        for tenth in 1..10 {
+            seek(&mut lab, &format!("14{tenth}00ms"));
+            assert_eq!(explain(&lab), first, "{name}");
+        }
+    }
+}
+
+#[test]
+fn random_faults_never_get_false_comfort() {
+    for seed in faultline_testing::seeds(6, 150) {
+        let mut lab = play(&edited(seed), "", "0s");
+        let names = lab.node_names();
+        let names: Vec<&str> = names.iter().map(|name| &**name).collect();
+        for (at, command) in troubles(seed, &names, 8) {
+            lab.insert(at, &command).unwrap();
+        }
+        for second in 1..12 {
+            seek(&mut lab, &format!("{second}s"));
+            let (said, status) = (explain(&lab), Status::of(lab.scene::<Studio>()));
+            assert!(
+                said.text.ends_with('.') && said.text.chars().count() <= 260,
+                "{said:?}"
+            );
+            if matches!(said.topic, Topic::Healthy | Topic::Quiet) {
+                let (last, totals) = (status.seconds[second - 1], status.totals);
+                assert_eq!(totals.lost_writes + totals.duplicate_writes, 0, "{said:?}");
+                assert!(last.failed * 99 <= last.succeeded, "{said:?}");
+            }
+        }
+    }
+}

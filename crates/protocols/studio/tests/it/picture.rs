@@ -1,0 +1,319 @@
+//! The stage is tidy and legible for any design, and shows what the run measures.
+
+use faultline_design::{Design, EXAMPLES, Item, Kind, example};
+use faultline_runtime::{Lab, testing::seek};
+use faultline_sim::{Purpose, Stream};
+use faultline_studio::INFO;
+use faultline_studio::picture::{Layout, Trend, charts, needed, part_mark};
+use faultline_view::display::{
+    Bounds, Dash, DisplayList, Geometry, Rect, Size, Stroke, TargetKind,
+};
+use faultline_view::mechanism::{self, Focus};
+use faultline_view::picture::Stage;
+use faultline_view::{Tone, legibility};
+
+const LAPTOP: Size = Size::new(960.0, 380.0);
+const PHONE: Size = Size::new(358.0, 330.0);
+/// Those two, a taller phone, a pane of Compare, an embedded figure and a projector.
+const ROOMS: [Size; 6] = [
+    LAPTOP,
+    PHONE,
+    Size::new(358.0, 400.0),
+    Size::new(470.0, 380.0),
+    Size::new(700.0, 280.0),
+    Size {
+        scale: 1.5,
+        ..Size::new(1_800.0, 700.0)
+    },
+];
+
+/// An example with settings such as "A.replicas=2 Shop.workers=1".
+pub fn variant(name: &str, settings: &str) -> Design {
+    let settings: Vec<_> = settings
+        .split(' ')
+        .filter_map(|one| one.split_once('='))
+        .collect();
+    example(name)
+        .unwrap()
+        .design()
+        .with_parameters(&settings)
+        .unwrap()
+}
+
+/// A run with commands such as "2s crash A1; 5s heal".
+pub fn play(design: &Design, commands: &str, until: &str) -> Lab {
+    let mut lab = (INFO.start)(
+        &INFO
+            .values(&[("design", design.to_toml().as_str())])
+            .unwrap(),
+        1,
+    );
+    for (at, text) in commands.split("; ").filter_map(|one| one.split_once(' ')) {
+        lab.insert(at.parse().unwrap(), text).unwrap();
+    }
+    seek(&mut lab, until);
+    lab
+}
+
+fn paint(lab: &Lab, size: Size, marks: &[String]) -> DisplayList {
+    let (mut list, focus) = (
+        DisplayList::new(),
+        Focus {
+            marks: marks.to_vec(),
+            ..Focus::default()
+        },
+    );
+    mechanism::paint(&lab.view(), size, &focus, &mut list);
+    list
+}
+
+fn says(list: &DisplayList, words: &str) -> bool {
+    list.texts().into_iter().any(|text| text.contains(words))
+}
+
+/// An example after up to 30 random edits.
+pub fn edited(seed: u64) -> Design {
+    const NAMES: [&str; 5] = [
+        "Order history and returns",
+        "注文履歴サービス",
+        "Рекомендации",
+        "WWWWWWWWWWWWWWWWWWWW",
+        "x",
+    ];
+    let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
+    let mut design = EXAMPLES[random.index(EXAMPLES.len())].design();
+    for _ in 0..=random.index(30) {
+        let (part, kind) = (
+            random.index(design.parts.len()),
+            Kind::ALL[random.index(Kind::ALL.len())],
+        );
+        let edit = match random.index(8) {
+            0 | 1 => design.add(kind).map(|(design, _)| design),
+            2 | 3 => design
+                .insert(
+                    kind,
+                    Item::Connection(random.index(design.connections.len())),
+                )
+                .map(|(design, _)| design),
+            4 => design.connect(part, random.index(design.parts.len())),
+            5 => design.rename(part, NAMES[random.index(NAMES.len())]),
+            6 => design.set(
+                Item::Part(part),
+                "instances",
+                &(1 + random.index(20)).to_string(),
+            ),
+            _ => design.set(Item::Part(part), "replicas", &random.index(6).to_string()),
+        };
+        design = edit.unwrap_or(design);
+    }
+    design
+}
+
+fn untidiness(design: &Design, size: Size) -> Vec<String> {
+    let (layout, mut found) = (Layout::new(design, size), Vec::new());
+    let mut expect = |holds: bool, item: Item, fault: &str| {
+        found.extend((!holds).then(|| format!("{} {fault}", design.label(item))));
+    };
+    let cards: Vec<Rect> = (0..design.parts.len())
+        .map(|part| layout.part(part))
+        .collect();
+    for (part, card) in cards.iter().enumerate() {
+        expect(
+            Rect::new(0.0, 0.0, size.width, size.height).contains(card),
+            Item::Part(part),
+            "leaves the canvas",
+        );
+        expect(
+            !cards[..part].iter().any(|other| other.overlaps(card)),
+            Item::Part(part),
+            "overlaps a part",
+        );
+    }
+    for (index, connection) in design.connections.iter().enumerate() {
+        let (item, plus, radius) = (
+            Item::Connection(index),
+            layout.plus(index),
+            layout.plus_radius(),
+        );
+        for (part, card) in cards.iter().enumerate() {
+            let crosses = layout
+                .connection(index)
+                .windows(2)
+                .any(|ends| card.inset(0.5, 0.5).is_crossed_by((ends[0], ends[1])));
+            expect(
+                part == connection.from || !crosses,
+                item,
+                "passes through a part",
+            );
+            expect(
+                Bounds::Rect(*card).distance(plus) >= radius * 0.85,
+                item,
+                "has its + on a part",
+            );
+        }
+        expect(
+            (0..index).all(|other| layout.plus(other).distance(plus) >= 2.0 * radius),
+            item,
+            "has its + on another",
+        );
+    }
+    found
+}
+
+fn check(design: &Design, lab: &Lab, case: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    for room in ROOMS {
+        let size = needed(design, room);
+        let list = paint(lab, size, &[]);
+        let faults = [
+            untidiness(design, size),
+            untidiness(design, room),
+            legibility::faults(&list, size),
+        ];
+        found.extend(
+            faults
+                .concat()
+                .iter()
+                .map(|fault| format!("{case}, {}x{}: {fault}", room.width, room.height)),
+        );
+        for name in design.machine_names() {
+            assert!(
+                list.find(TargetKind::Node, &name).is_some(),
+                "{case}: {name} is no target"
+            );
+        }
+    }
+    found
+}
+
+#[test]
+fn the_examples_are_legible_through_a_failover() {
+    let mut found = Vec::new();
+    for example in EXAMPLES {
+        let design = example.design();
+        assert_eq!(needed(&design, LAPTOP), LAPTOP, "{}", example.name);
+        let mut lab = play(&design, "2090ms crash A1", "0s");
+        for at in ["0s", "2s", "4s", "7s", "14s"] {
+            seek(&mut lab, at);
+            found.extend(check(&design, &lab, &format!("{} at {at}", example.name)));
+            for size in ROOMS {
+                let mut list = DisplayList::new();
+                Stage::new([(&lab.view(), size)], &[]).paint([&mut list]);
+                found.extend(legibility::faults(&list, size).iter().map(|fault| {
+                    format!("results of {} at {at}, {size:?}: {fault}", example.name)
+                }));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn edited_designs_are_tidy_and_legible() {
+    let mut found = Vec::new();
+    for seed in faultline_testing::seeds(30, 400) {
+        let design = edited(seed);
+        let names = design.machine_names();
+        let fault = ["crash", "pause", "partition"][seed as usize % 3];
+        let lab = play(
+            &design,
+            &format!("500ms {fault} {}", names[seed as usize % names.len()]),
+            "2s",
+        );
+        found.extend(check(&design, &lab, &format!("seed {seed}")));
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn the_shop_fits_a_phone_from_top_to_bottom() {
+    let design = variant("shop", "");
+    let layout = Layout::new(&design, PHONE);
+    assert_eq!(needed(&design, PHONE), PHONE);
+    assert_eq!(needed(&design, Size::new(358.0, 200.0)).width, 358.0);
+    assert!(layout.is_vertical() && !Layout::new(&design, LAPTOP).is_vertical());
+    assert!((0..design.parts.len()).all(|part| layout.part(part).height >= 30.0));
+    for connection in 0..design.connections.len() {
+        assert_eq!(
+            layout
+                .nearest_connection(layout.plus(connection))
+                .unwrap()
+                .0,
+            connection
+        );
+    }
+}
+
+#[test]
+fn an_insertion_keeps_the_other_parts_in_order() {
+    let before = variant("shop", "");
+    let is_above = |design: &Design| {
+        let layout = Layout::new(design, LAPTOP);
+        let y = |name| layout.part(design.find(name).unwrap()).y;
+        [y("Cache") < y("Shop"), y("A") < y("B")]
+    };
+    for item in before.items() {
+        for kind in before.offers(item) {
+            assert_eq!(
+                is_above(&before.insert(kind, item).unwrap().0),
+                [true; 2],
+                "{kind:?} at {item:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_failover_is_plain_to_see() {
+    let design = variant("shop", "A.replicate_every=1s");
+    let layout = Layout::new(&design, LAPTOP);
+    let [router, a] = ["Shard router", "A"].map(|name| design.find(name).unwrap());
+    let to_a = design.connection(router, a).unwrap();
+    let stroke = |list: &DisplayList, connection| -> Stroke {
+        let is_it = |geometry| matches!(geometry, Geometry::Polyline { points, .. } if list.points(points) == layout.connection(connection));
+        list.shapes()
+            .iter()
+            .find(|shape| is_it(shape.geometry))
+            .unwrap()
+            .stroke
+            .unwrap()
+    };
+    let is_lit = |list: &DisplayList, part| {
+        let mut halos = list
+            .shapes()
+            .iter()
+            .filter(|shape| shape.fill == Some(Tone::Mark.into()));
+        halos.any(|shape| matches!(shape.geometry, Geometry::Rect { rect, .. } if rect.contains(&layout.part(part))))
+    };
+    let mut lab = play(&design, "2700ms crash A1", "2500ms");
+    let calm = paint(&lab, LAPTOP, &[]);
+    assert!(stroke(&calm, 0).width > stroke(&calm, to_a).width && !is_lit(&calm, a));
+
+    seek(&mut lab, "3s");
+    let outage = paint(&lab, LAPTOP, &[]);
+    assert!(says(&outage, "crashed") && says(&outage, "no primary") && is_lit(&outage, a));
+    assert_eq!(stroke(&outage, to_a).dash, Dash::Dashed);
+
+    seek(&mut lab, "8s");
+    let after = paint(&lab, LAPTOP, &[part_mark(&design, router)]);
+    let lost = faultline_runtime::testing::number(&lab, "lost_writes");
+    assert!(says(&after, "new primary") && says(&after, &format!("{lost} writes were not copied")));
+    assert!(
+        stroke(&after, to_a).dash == Dash::Solid && is_lit(&after, router) && !is_lit(&after, a)
+    );
+}
+
+#[test]
+fn the_previous_design_stays_on_the_charts() {
+    let run = |settings| play(&variant("starter", settings), "2700ms crash A1", "7s");
+    let (before, after) = (run("A.replicate_every=1s"), run("A.replication=sync"));
+    assert_eq!(charts(&after, None).len(), 2);
+    let charts = charts(&after, Some(&Trend::of(&before)));
+    let ends: Vec<_> = charts[2]
+        .lines()
+        .iter()
+        .map(|line| (line.label(), line.points().last().unwrap().1))
+        .collect();
+    let lost = faultline_runtime::testing::number(&before, "lost_writes");
+    assert_eq!(ends, [("Lost before", lost), ("Lost", 0.0)]);
+}

@@ -2,6 +2,7 @@
 //!
 //! Each struct is read with, for example, `Service::read(&part.settings)`. A field's comment is its
 //! help in the inspector and on the command line. Settings are causes, never results.
+//! Files and links leave defaults out, so changing a released default needs a new format.
 
 use faultline_derive::Params;
 use faultline_sim::Span;

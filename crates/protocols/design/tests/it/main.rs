@@ -4,6 +4,7 @@ use faultline_design::{Design, Item};
 
 mod edits;
 mod files;
+mod manual;
 mod mistakes;
 mod properties;
 mod settings;

@@ -1,9 +1,11 @@
 //! The studio, tested through its public interface.
 
 mod audit;
+mod examples;
 mod explain;
 mod follow;
 mod parts;
 mod picture;
+mod random;
 mod theory;
 mod watch;

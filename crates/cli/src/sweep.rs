@@ -142,6 +142,10 @@ fn of_flags(args: &Args, run: Run, program: String) -> Result<Asked, Failure> {
         .metric
         .as_deref()
         .ok_or_else(|| missing("--metric NAME", "metrics"))?;
+    if system.takes_design() {
+        // Otherwise --vary would get the blame for a mistake in --set.
+        system.values(&run.params).map_err(Failure::refused)?;
+    }
     let mut plan = Plan::new(system, run, (param, values), metric);
     if let Some((param, values)) = by {
         plan = plan.and_then(|plan| plan.by(system, (param, values)));

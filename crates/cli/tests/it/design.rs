@@ -153,6 +153,10 @@ fn a_mistake_gets_one_line_of_help() {
     folder.write("typo.toml", SHOP.replace("writes", "wrytes"));
     folder.write("long.toml", "#".repeat(70_000));
     for (line, help) in [
+        (
+            "sweep studio --set A.x=1 --vary A.workers=1,2 --metric shed",
+            "error: 'A.x'",
+        ),
         ("run studio --design typo.toml", "typo.toml:7: Users"),
         ("check studio --design long.toml", "the limit for a design"),
         ("run studio --design startr", "did you mean \"starter\"?"),

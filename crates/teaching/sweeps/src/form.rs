@@ -1,6 +1,6 @@
 //! The fields of *What if?*, and the sweep that they describe.
 
-use faultline_run::Run;
+use faultline_run::{Panes, Run, TimedCommand};
 use faultline_session::Session;
 use faultline_sim::{Span, Time};
 use faultline_systems::{
@@ -62,7 +62,12 @@ impl Form {
         let last = run.commands.last().map(|last| Time::from_nanos(last.at));
         let usual_end =
             (Time::ZERO + session.duration()).max(last.map_or(Time::ZERO, |at| at + AFTERMATH));
-        let end = designs::trial_end(values, last.unwrap_or(Time::ZERO)).unwrap_or(usual_end);
+        let end_of =
+            |pane| designs::trial_end(session.lab(pane).values(), last.unwrap_or(Time::ZERO));
+        let end = (0..session.pane_count())
+            .filter_map(end_of)
+            .max()
+            .unwrap_or(usual_end);
         let first = Plan {
             seeds: if run.code.is_empty() && !system.takes_design() {
                 SEEDS
@@ -72,6 +77,7 @@ impl Form {
             run: Run {
                 at: end.as_nanos(),
                 steps: 0,
+                commands: accepted_commands(session),
                 ..run
             },
             ..Plan::default()
@@ -134,7 +140,7 @@ impl Form {
         Self {
             system: session.system(),
             load,
-            metrics: metrics(session, &plan.metric),
+            metrics: metrics(session, &plan),
             texts: [
                 plan.metric.clone(),
                 param.to_owned(),
@@ -379,18 +385,37 @@ impl Form {
     }
 }
 
+/// The session's commands, each only for the panes that have the nodes it names.
+fn accepted_commands(session: &Session) -> Vec<TimedCommand> {
+    let mut commands = Vec::new();
+    for (command, placed) in session.edits().commands.into_iter().zip(session.commands()) {
+        let panes =
+            (0..session.pane_count()).filter(|pane| session.id_in_pane(placed.id, *pane).is_some());
+        match panes.clone().count() == session.pane_count() {
+            true => commands.push(command),
+            false => commands.extend(panes.map(|pane| TimedCommand {
+                panes: Panes::Only(pane),
+                ..command.clone()
+            })),
+        }
+    }
+    commands
+}
+
 fn joined(values: &[Value]) -> String {
     Vec::from_iter(values.iter().map(Value::to_string)).join(", ")
 }
 
 /// The name and label of every metric that can be plotted.
-fn metrics(session: &Session, chosen: &str) -> Vec<(String, String)> {
-    let now = session.lab(0).metrics();
-    // A design's parts all differ, unlike a cluster's nodes.
-    let most = if session.system().takes_design() {
-        usize::MAX
-    } else {
-        MAX_NODES
+fn metrics(session: &Session, plan: &Plan) -> Vec<(String, String)> {
+    let (system, chosen) = (session.system(), plan.metric.as_str());
+    let (now, most) = match system.takes_design() {
+        // A link may sweep another design than the stage's. Unlike a cluster's nodes, its parts all differ.
+        true => (
+            (system.start)(&plan.pane_values(system, 0), 1).metrics(),
+            usize::MAX,
+        ),
+        false => (session.lab(0).metrics(), MAX_NODES),
     };
     let of_spec = |spec: &MetricSpec| {
         let found = || now.iter().filter(|(name, _)| spec.describes(name));
@@ -410,5 +435,5 @@ fn metrics(session: &Session, chosen: &str) -> Vec<(String, String)> {
             .into_iter()
             .map(move |name| (name.clone(), with_unit(&metric_label(&name, unit), unit)))
     };
-    session.system().metrics.iter().flat_map(of_spec).collect()
+    system.metrics.iter().flat_map(of_spec).collect()
 }

@@ -71,6 +71,12 @@ fn time_label(span: Span) -> String {
 
 /// A metric's name as a heading, without its unit: "Latency p95" for `latency_ms_p95`.
 pub(crate) fn metric_label(name: &str, unit: &str) -> String {
+    if let Some((part, metric)) = name
+        .strip_prefix("part.")
+        .and_then(|rest| rest.split_once('.'))
+    {
+        return format!("{part}: {}", metric_label(metric, unit));
+    }
     let name = name
         .strip_suffix("_per_s")
         .filter(|_| !unit.is_empty())

@@ -120,7 +120,11 @@ fn panes_may_differ_in_a_setting_or_in_their_whole_design() {
         .unwrap();
     assert_eq!(machines(&session), [5, 3]);
     assert_replays(&session);
-    let shared = Form::suggested(&session).choices(Field::Param);
+    let mut form = Form::suggested(&session);
+    form.set(Field::Values, "10");
+    // The second pane has no A1 to crash.
+    assert_eq!(Curves::compute(form.plan().unwrap(), None).err(), None);
+    let shared = form.choices(Field::Param);
     assert!(shared.iter().all(|(name, _)| name != "A.replicas"));
 
     session.keep(1).unwrap();
@@ -202,6 +206,8 @@ fn what_if_opens_on_the_load_and_offers_the_settings_that_matter() {
     );
 
     let plan = Plan::from_link(&form.plan().unwrap().to_link().unwrap()).unwrap();
+    let metrics = Form::of(&session_of(&design("B"), &[]), plan.clone()).choices(Field::Metric);
+    assert!(metrics.contains(&("part.A.lag_ms".into(), "A: Lag (ms)".into())));
     let curves = Curves::compute(plan, None).unwrap();
     let [idle, saturated] = [0, 5].map(|stop| curves.point(0, stop).unwrap().mean);
     assert!(saturated > 1.5 * idle, "{idle}, {saturated}");

@@ -75,7 +75,7 @@ pub(crate) fn metric_label(name: &str, unit: &str) -> String {
         .strip_prefix("part.")
         .and_then(|rest| rest.split_once('.'))
     {
-        return format!("{part}: {}", metric_label(metric, unit));
+        return format!("{part} · {}", metric_label(metric, unit));
     }
     let name = name
         .strip_suffix("_per_s")

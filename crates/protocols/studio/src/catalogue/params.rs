@@ -124,7 +124,7 @@ fn specs_of(design: &Design, settings: &[Parameter]) -> &'static [ParamSpec] {
     let spec = |setting: &Parameter| ParamSpec {
         name: intern(&setting.name),
         label: intern(&format!(
-            "{}: {}",
+            "{} · {}",
             design.label(setting.item),
             setting.spec.label
         )),

@@ -198,7 +198,7 @@ fn what_if_opens_on_the_load_and_offers_the_settings_that_matter() {
         ["Users.rate", "50, 100, 150, 200, 300, 400", "10s"]
     );
     let choices = form.choices(Field::Param);
-    assert!(choices.contains(&("A.replicas".into(), "Database A: Replicas".into())));
+    assert!(choices.contains(&("A.replicas".into(), "Database A · Replicas".into())));
     assert!(
         choices
             .iter()
@@ -207,7 +207,7 @@ fn what_if_opens_on_the_load_and_offers_the_settings_that_matter() {
 
     let plan = Plan::from_link(&form.plan().unwrap().to_link().unwrap()).unwrap();
     let metrics = Form::of(&session_of(&design("B"), &[]), plan.clone()).choices(Field::Metric);
-    assert!(metrics.contains(&("part.A.lag_ms".into(), "A: Lag (ms)".into())));
+    assert!(metrics.contains(&("part.A.lag_ms".into(), "A · Lag (ms)".into())));
     let curves = Curves::compute(plan, None).unwrap();
     let [idle, saturated] = [0, 5].map(|stop| curves.point(0, stop).unwrap().mean);
     assert!(saturated > 1.5 * idle, "{idle}, {saturated}");

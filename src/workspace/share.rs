@@ -411,9 +411,9 @@ impl Share {
                  step."
             }
             None => {
-                "This link contains the whole run: the lesson, parameters, seed, your changes \
-                 and the current time. Anyone who opens it sees what you see, or is warned if an \
-                 update has changed the run."
+                "This link contains the whole run: the lesson or design, parameters, seed, your \
+                 changes and the current time. Anyone who opens it sees what you see, or is warned \
+                 if an update has changed the run."
             }
         });
         let row = el("p").class("row link-row").child(field).child(button);

@@ -39,7 +39,7 @@ impl Stages {
         };
         let panes = || 0..session.pane_count();
         let mechanism = |pane: usize| {
-            let hidden = pane != followed || shown == Shown::Result;
+            let hidden = pane != followed && !view.shows_every_pane() || shown == Shown::Result;
             let words = (!hidden).then(|| sentences::mechanism(&playback.view(pane)).join(" "));
             text(pane, words.unwrap_or_default(), hidden)
         };

@@ -14,6 +14,7 @@ mod setting;
 mod side;
 mod text;
 mod top;
+mod undo_keys;
 
 use std::cell::Cell;
 

@@ -30,6 +30,10 @@ const GROUP_WITHIN: f64 = 48.0;
 
 /// What no longer holds, up to the cursor, and since when.
 fn broken(session: &Session) -> Vec<(u64, &'static str)> {
+    // The studio counts violations in its results. Here they would hide the fault just before them.
+    if session.system().takes_design() {
+        return Vec::new();
+    }
     let panes = (0..session.pane_count()).map(|pane| session.lab(pane));
     let rules = panes.flat_map(|lab| lab.properties());
     let broken = rules.filter_map(|rule| match rule.state {

@@ -17,6 +17,7 @@ use crate::app::icon::outline;
 use crate::lesson_page::Msg;
 use crate::workspace::canvas::picture_size;
 use crate::workspace::compare;
+use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
 use crate::workspace::watch::SizeWatch;
 
@@ -32,12 +33,28 @@ impl StudioView<'_> {
                 .filter(|_| is_on_picture)
                 .map(|at| Msg::State(StudioMessage::Click(at).into()))
         });
+        let edited = el("div")
+            .id("edited")
+            .child(html! { <Ruler on_size={sender.with(StudioMessage::Canvas)} /> })
+            .child_some(self.buttons());
+        let state = self.page.state;
+        let other = studio
+            .other_pane(state.session())
+            .filter(|_| state.stage_view().shows_every_pane());
+        let edit_other = |pane: usize| {
+            el("button")
+                .id("edit-other")
+                .set("type", "button")
+                .set("title", "Edit this design instead")
+                .on_click(sender.with(move |_| Message::ChooseView(ViewChoice::Follow(pane))))
+        };
         let sheet = el("div")
             .id("sheet")
             .set("style", format!("--width:{width};--height:{height}"))
             .on_click(on_click)
-            .child(html! { <Ruler on_size={sender.with(StudioMessage::Canvas)} /> })
-            .child_some(self.buttons())
+            .set_some("data-half", other.map(|_| studio.pane().to_string()))
+            .child(edited)
+            .child_some(other.map(edit_other))
             .child(self.page.stage());
         let viewport = el("div")
             .id("viewport")
@@ -52,7 +69,9 @@ impl StudioView<'_> {
     }
 
     fn buttons(&self) -> Option<El> {
-        if self.page.state.selection().is_partitioning() {
+        let state = self.page.state;
+        // These work on single machines and messages, which the buttons would cover.
+        if state.selection().is_partitioning() || state.panels().open() == Some(Door::Break) {
             return None;
         }
         let design = self.studio.design();
@@ -143,7 +162,7 @@ impl StudioView<'_> {
                 .child(
                     el("span")
                         .class("muted wide-only")
-                        .text("Edits change the design that is shown. Faults hit both."),
+                        .text("Edits change the chosen design. Faults hit both."),
                 )
                 .child(
                     button_of("why", "Keep this one")
@@ -154,9 +173,14 @@ impl StudioView<'_> {
     }
 }
 
+/// Scrolls a picture that is too large to what is selected.
+pub fn reveal_selected() {
+    dom::show_soon("#viewport[data-scrolls] #selected-item[aria-expanded=true]");
+}
+
 /// Where a pointer is in the picture's units; none outside the part of it that is in view.
 pub fn point_of(event: &MouseEvent) -> Option<Point> {
-    let [viewport, sheet] = ["viewport", "sheet"].map(|id| dom::document().get_element_by_id(id));
+    let [viewport, sheet] = ["viewport", "edited"].map(|id| dom::document().get_element_by_id(id));
     let (view, sheet) = (viewport?.get_bounding_client_rect(), sheet?);
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     let is_in_view =
@@ -188,7 +212,7 @@ fn Ruler(props: &Props) -> Html {
                 let (size, on_size) = (picture_size(&measured), on_size.clone());
                 // Resizing the sheet from within an observer would be reported as an error.
                 gloo_timers::callback::Timeout::new(0, move || on_size.emit(size)).forget();
-                dom::show_soon("#viewport[data-scrolls] #selected-item[aria-expanded=true]");
+                reveal_selected();
             };
             SizeWatch::new(report).inspect(|watch| watch.add(&ruler))
         });

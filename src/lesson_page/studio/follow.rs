@@ -49,12 +49,16 @@ pub(super) fn panel(following: &Following, now: Time, send: Callback<FollowInten
 
 fn chooser(following: &Following, send: &Callback<FollowIntent>) -> El {
     let menu = following.menu();
-    let options = menu.iter().map(|&(name, _, is_current)| {
-        el("option")
-            .key(name)
-            .flag("selected", is_current)
-            .text(name)
-    });
+    // A browser ignores `selected` on an option that has been chosen by hand, so it is made anew.
+    let options = menu
+        .iter()
+        .zip(0_u64..)
+        .map(|(&(name, _, is_current), place)| {
+            el("option")
+                .number_key(2 * place + u64::from(is_current))
+                .flag("selected", is_current)
+                .text(name)
+        });
     let list = el("select")
         .id("follow-category")
         .class("select")
@@ -156,7 +160,7 @@ fn waterfall(waterfall: &Waterfall, now: Time, send: &Callback<FollowIntent>) ->
             segment
                 .note
                 .as_ref()
-                .map(|note| el("small").text(format!(" {note}"))),
+                .map(|note| el("small").text(format!(" · {note}"))),
         );
         let length = (segment.to > segment.from).then(|| el("span").text(duration(segment.span())));
         let style = format!(

@@ -5,6 +5,7 @@ use faultline_page::studio::{Edit, MachineFault, StudioMessage};
 use faultline_sharing::Address;
 use yew::prelude::*;
 
+use super::board::reveal_selected;
 use super::sender::Sender;
 use super::setting::{control, text_field};
 use crate::app::el::{El, button, button_of, el};
@@ -32,6 +33,7 @@ pub fn Inspector(props: &Props) -> Html {
         ..
     } = props;
     let item = *item;
+    use_effect_with(item, |_| reveal_selected());
     let close = button("close-inspector", Icon::Cross, "Close the settings")
         .class("btn quiet icon")
         .on_click(sender.sends(StudioMessage::Select(None)));

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::search::Search;
 use super::sender::Sender;
+use super::undo_keys::UndoKeys;
 use crate::app::dialog::Dialog;
 use crate::app::el::{El, button_of, el};
 use crate::lesson_page::view::{PageView, Screen};
@@ -30,7 +31,7 @@ impl StudioView<'_> {
         Screen {
             class: "lesson playground studio",
             top: Some(self.top().into()),
-            heading: Html::default(),
+            heading: html! { <UndoKeys sender={self.sender.clone()} /> },
             stage: Some(self.board().into()),
             card: self.side().into(),
             sentence: html! { <>{ charts.unwrap_or_default() }{ self.sentence() }{ self.dialog() }</> },
@@ -83,12 +84,23 @@ impl StudioView<'_> {
             .child_some(unsaved)
             .child_some(remark)
             .child_some(verdict)
-            .child(say);
+            .child(say)
+            .child_some(self.phone_hint());
         el("section")
             .class("studio-sentence")
             .set("aria-label", "What is happening")
             .child(words)
             .child(self.actions())
+    }
+
+    /// A phone has no room for *Things to try*.
+    fn phone_hint(&self) -> Option<El> {
+        let is_new = self.studio.last_selected().is_none() && !self.page.state.session().can_undo();
+        is_new.then(|| {
+            el("p")
+                .class("muted narrow-only")
+                .text("Tap a part to change it or to crash it.")
+        })
     }
 
     fn actions(&self) -> El {

@@ -80,6 +80,10 @@ fn stepper(field: El, setting: &Setting, set: &Callback<String>) -> El {
             .state("aria-disabled", next.is_none())
             .on_click(set.reform(move |_| next.unwrap_or(value).to_string()))
     };
+    let mut text = value.to_string();
+    if let Some(unit) = text.find(char::is_alphabetic) {
+        text.insert(unit, ' ');
+    }
     let mode = if matches!(value, Value::Span(_)) {
         "text"
     } else {
@@ -91,8 +95,8 @@ fn stepper(field: El, setting: &Setting, set: &Callback<String>) -> El {
         .child(typed(
             field.set("inputmode", mode),
             spec.name,
-            value.to_string(),
-            set,
+            text,
+            &set.reform(|text: String| text.replace(' ', "")),
         ))
         .child(button("+", "Increase", true))
 }

@@ -82,7 +82,8 @@ impl StudioView<'_> {
             self.download_button("").id("download-design"),
             self.press("compare", "Compare with a copy", Press::Compare),
             panel("door-break", "More faults", Door::Break),
-            panel("door-change", "Seed and all settings", Door::Change),
+            panel("door-change", "Random seed", Door::Change),
+            panel("door-type", "Terminal", Door::Type),
             panel(
                 "door-inside",
                 "Metrics, messages and log",

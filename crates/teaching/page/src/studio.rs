@@ -10,6 +10,7 @@ pub mod follow;
 mod input;
 pub mod library;
 mod message;
+mod pace;
 pub mod placing;
 pub mod results;
 pub mod stepper;
@@ -38,6 +39,7 @@ pub use faults::{MachineFault, machine_faults};
 use follow::Following;
 use library::{Library, Storage};
 pub use message::{Edit, StudioDialog, StudioMessage};
+use pace::Pace;
 use placing::Board;
 use results::Row;
 use test::Test;
@@ -57,6 +59,7 @@ pub struct Studio {
     /// What was selected last, to which the keyboard returns.
     last_selected: Option<Item>,
     board: Board,
+    pace: Pace,
     baseline: Option<Baseline>,
     results: Vec<Row>,
     explanation: Explanation,
@@ -88,6 +91,7 @@ impl Studio {
             selected: None,
             last_selected: None,
             board: Board::default(),
+            pace: Pace::default(),
             baseline: None,
             results: results::rows(lab, None),
             explanation: explain(lab),
@@ -258,6 +262,13 @@ impl Studio {
             ..Focus::default()
         });
         page.stage_view.choose(ViewChoice::Show(Shown::Mechanism));
+        let session = page.session();
+        let fits = |pane| {
+            self.board
+                .fits_in_half(&design_of(session.lab(pane).values()))
+        };
+        let shows_both = session.pane_count() == 2 && (0..2).all(fits);
+        page.stage_view.set_shows_every_pane(shows_both);
     }
 }
 
@@ -270,6 +281,7 @@ impl Activity for Studio {
         if page.playback.take_played_out() && page.session().end() < UNATTENDED_END {
             page.play_on();
         }
+        self.pace.follow(&mut page.playback);
         self.shows_charts &= page.panels.open().is_none();
         self.follow_run(page);
         self.read_run(page);

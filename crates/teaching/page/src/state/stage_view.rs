@@ -14,6 +14,7 @@ pub struct StageView {
     is_live: bool,
     chosen: Option<Shown>,
     pane: Option<usize>,
+    shows_every_pane: bool,
 }
 
 /// A press on the switch above the stage.
@@ -50,6 +51,15 @@ impl StageView {
     pub fn followed(&self, session: &Session) -> usize {
         let chosen = self.pane.filter(|pane| *pane < session.pane_count());
         chosen.unwrap_or_else(|| session.followed_pane())
+    }
+
+    /// Whether the other panes' mechanisms stand beside that one.
+    pub fn shows_every_pane(&self) -> bool {
+        self.shows_every_pane
+    }
+
+    pub(crate) fn set_shows_every_pane(&mut self, shows: bool) {
+        self.shows_every_pane = shows;
     }
 
     /// Whether the stage shows another picture than the one that the step's text is about.

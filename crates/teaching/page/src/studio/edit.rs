@@ -2,10 +2,11 @@
 
 use std::error::Error;
 
-use faultline_design::{Design, DesignError, Item};
+use faultline_design::{Design, DesignError, Item, Part};
 use faultline_run::{Panes, Run};
 use faultline_session::Session;
 use faultline_studio::design_of;
+use faultline_systems::text::listed;
 
 use super::baseline::Baseline;
 use super::{Edit, Studio, StudioDialog, faults};
@@ -62,6 +63,17 @@ impl Studio {
                 .announce(format!("Added {}.", design.label(part)));
             page.emit(Effect::Focus(Control::Inspector));
         } else if let Edit::Remove(item) = *edit {
+            let gone = before
+                .parts
+                .iter()
+                .filter(|part| design.find(&part.name).is_none());
+            let gone: Vec<_> = gone.map(Part::label).collect();
+            if gone.len() > usize::from(matches!(item, Item::Part(_))) {
+                self.remark = Some(format!(
+                    "That removed {}. You can undo it.",
+                    listed(gone, "and")
+                ));
+            }
             page.status
                 .announce(format!("Removed {}.", before.label(item)));
             page.emit(Effect::Focus(Control::Page));

@@ -27,6 +27,11 @@ impl Studio {
             }
             Message::Intent(Intent::Inject(ref text) | Intent::Place { ref text, .. }) => {
                 self.prepare_fault(page, text);
+                if matches!(message, Message::Intent(Intent::Inject(_)))
+                    && text.starts_with("crash ")
+                {
+                    self.pace.slow_down(&mut page.playback);
+                }
                 return Some(message);
             }
             Message::SetParameter(..) | Message::Intent(Intent::Set(..)) => {
@@ -65,6 +70,10 @@ impl Studio {
                 page.handle(press.into());
                 page.stage_view.choose(ViewChoice::Follow(1));
                 page.emit(Effect::CloseMenu);
+                page.emit(Effect::Focus(Control::Page));
+            }
+            (Press::Keep(_), _) => {
+                page.handle(press.into());
                 page.emit(Effect::Focus(Control::Page));
             }
             // There are no steps, and going back to the first would throw the design away.

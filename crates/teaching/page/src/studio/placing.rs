@@ -7,6 +7,8 @@ use faultline_view::display::{Bounds, Point, Size};
 /// How far from a connection a click still hits it, and how far a dropped part does.
 const CLICK_REACH: f32 = 10.0;
 const DROP_REACH: f32 = 40.0;
+/// A narrower picture keeps this height and scrolls, or it would turn sideways when a sheet opens.
+const PHONE: Size = Size::new(500.0, 290.0);
 
 /// The stage's size in the picture's units, and what is being dragged over it.
 #[derive(Default)]
@@ -30,9 +32,21 @@ impl Board {
         let Some(room) = self.room else {
             return [None; 2];
         };
-        let needed = picture::needed(design, room);
+        let least = if room.width < PHONE.width {
+            PHONE.height
+        } else {
+            0.0
+        };
+        let needed = picture::needed(design, Size::new(room.width, room.height.max(least)));
         [(needed.width, room.width), (needed.height, room.height)]
             .map(|(needed, room)| (needed > room).then_some(needed.ceil()))
+    }
+
+    /// Whether a design is legible beside another.
+    pub(super) fn fits_in_half(&self, design: &Design) -> bool {
+        let room = self.room.filter(|room| room.width >= PHONE.width);
+        let half = room.map(|room| Size::new(room.width / 2.0, room.height));
+        half.is_some_and(|half| picture::needed(design, half) == half)
     }
 
     /// While a part is being dragged, whether it may go here.

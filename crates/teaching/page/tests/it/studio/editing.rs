@@ -1,6 +1,7 @@
 use faultline_design::{Item, Kind};
 use faultline_page::Control;
 use faultline_page::intent::Intent;
+use faultline_page::playback::HasPlayback as _;
 use faultline_page::studio::{Edit, StudioMessage};
 use faultline_run::explore::{Counterexample, Explored};
 use faultline_view::display::Size;
@@ -127,6 +128,8 @@ fn a_page_that_is_left_running_stops_and_a_fault_starts_it_again() {
     tab.set("Customers", "rate", "1").press("k").rest();
     assert_eq!(tab.time(), "120.0 s");
     assert!(tab.choose("crash A1").is_playing());
+    assert_eq!(tab.state.playback().speed(), 0.25);
+    assert_eq!(tab.wait(11_000).state.playback().speed(), 1.0);
 }
 
 #[test]

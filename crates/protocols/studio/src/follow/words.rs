@@ -10,20 +10,20 @@ use crate::message::{Failure, Outcome, Request, Value};
 use crate::plan::Plan;
 use crate::status::Anomaly;
 
-/// A span to about three digits: "0.8 ms", "124 ms" or "1.25 s".
+/// A span to about three digits: "0.8 ms", "124 ms" or "1.25 s". No line breaks before the unit.
 pub fn duration(span: Span) -> String {
     match span.as_millis_f64() {
         ..0.05 => "< 0.1 ms".into(),
-        ms @ ..99.95 => format!("{ms:.1} ms"),
-        ms @ ..999.5 => format!("{ms:.0} ms"),
-        _ => format!("{:.2} s", span.as_secs_f64()),
+        ms @ ..99.95 => format!("{ms:.1}\u{a0}ms"),
+        ms @ ..999.5 => format!("{ms:.0}\u{a0}ms"),
+        _ => format!("{:.2}\u{a0}s", span.as_secs_f64()),
     }
 }
 
 /// A time to the millisecond, rounded down so that what precedes a fault never seems to follow it.
 pub fn moment(at: Time) -> String {
     let ms = at.as_nanos() / 1_000_000;
-    format!("{}.{:03} s", ms / 1_000, ms % 1_000)
+    format!("{}.{:03}\u{a0}s", ms / 1_000, ms % 1_000)
 }
 
 /// Capitalises an opening article, but never a machine's name.

@@ -66,7 +66,7 @@ fn text(report: &Report) -> String {
             duration(segment.span())
         );
     }
-    text
+    text.replace('\u{a0}', " ")
 }
 
 /// Expects one of the first cases to say these things, in this order.
@@ -254,6 +254,28 @@ fn a_lost_write_is_followed_to_its_failover_or_its_disk() {
 }
 
 #[test]
+fn a_split_brain_is_followed_to_its_partition() {
+    let (routes, partition) = ("Users>Shop>A Bots>Worker>A", "0s partition Users,Shop1,A1");
+    let lab = play(
+        routes,
+        "Users.writes=0 Users.keys=3 Bots.keys=3",
+        partition,
+        "4s",
+    );
+    expect_told(
+        &lab,
+        Category::Stale,
+        "A partition | A2 takes over | A2 stores | A1 answers | does not know",
+    );
+    let lab = play(routes, "Users.writes=3", partition, "6s");
+    expect_told(
+        &lab,
+        Category::Lost,
+        "A partition | A2 takes over | believing | has succeeded | so it is lost",
+    );
+}
+
+#[test]
 fn a_duplicate_is_followed_to_both_of_its_attempts() {
     for (routes, set, faults, phrases) in [
         (
@@ -315,6 +337,12 @@ fn a_stale_read_is_followed_to_where_its_value_came_from() {
             "Cache.single_flight=true Cache.ttl=10ms Shop.A.latency=100ms Users.rate=300 Users.read_back=100 Shop.service_time=1ms",
             "",
             "A1 answers | a new value | single flight",
+        ),
+        (
+            PLAIN,
+            "A.workers=64 A.write_time=80ms Shop.A.timeout=20ms Shop.A.retries=10",
+            "",
+            "a new value | late attempt at the older | A1 answers",
         ),
         (
             PLAIN,
@@ -389,7 +417,7 @@ fn a_number_that_no_request_has_is_refused() {
         let refusal = try_follow(&lab, Subject::Request(RequestId(id))).unwrap_err();
         assert_eq!(
             refusal,
-            format!("No client had made request {id} by 2.000 s.")
+            format!("No client had made request {id} by 2.000\u{a0}s.")
         );
     }
 }

@@ -78,7 +78,7 @@ fn no_primary(moment: &Moment, part: usize) -> Explanation {
     ) {
         _ if machines.iter().any(is_primary) => ("has no primary within reach", ""),
         (true, true) if lacks_majority => ("has no primary", ", and too few machines to elect one"),
-        (true, true) => ("has no primary", " until a replica takes over"),
+        (true, true) => ("has no primary", " for now"),
         (true, false) => ("has no primary", ", and failover is off"),
         (false, _) => ("is down", ""),
     };
@@ -127,8 +127,11 @@ fn fate_of_requests(moment: &Moment, part: usize) -> String {
     if moment.reads_from_replica(part) {
         return format!("Replicas still answer reads, but writes {writes}");
     }
-    if keys.cached_reads == 0.0 || !is_working(Kind::Cache) {
+    if !is_working(Kind::Cache) {
         return format!("Reads of its keys {fail}, {also}");
+    }
+    if keys.cached_reads == 0.0 {
+        return format!("Reads of its keys that miss the cache {fail}, {also}");
     }
     // Hits end at once and misses only when they time out, so an early share would flatter the cache.
     let timeouts = design

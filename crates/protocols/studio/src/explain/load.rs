@@ -291,13 +291,13 @@ pub(super) fn healthy(moment: &Moment) -> Explanation {
             );
         }
         (_, 0, 0) => "Every request is being answered".to_owned(),
-        (_, 0, _) => "Every request is now being answered".to_owned(),
+        (_, 0, _) => "Requests are succeeding again".to_owned(),
         _ => format!(
-            "{} of requests are being answered",
+            "{} of the last second's requests were answered",
             availability(f64::from(second.succeeded) / f64::from(second.succeeded + second.failed))
         ),
     };
-    let mut rest = format!(", with a p99 latency of {}.", duration(second.p99));
+    let mut rest = ".".to_owned();
     rest.extend(nearest_limit(moment).map(|nearest| format!(" {nearest}.")));
     let stale = moment.so_far(|second| second.stale);
     let own = if totals.own_writes_missed > 0 {

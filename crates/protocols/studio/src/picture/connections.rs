@@ -51,7 +51,7 @@ impl Painter<'_, '_> {
             } else if flow.rate == 0.0 {
                 self.stroke(route, Stroke::new(Tone::Muted, unit * 0.1).faded(0.5));
             } else {
-                self.stroke(route, Stroke::new(FLOW, width).faded(0.3));
+                self.stroke(route, Stroke::new(FLOW, width).faded(0.38));
                 let mut cores = troubles(flow);
                 if cores[0].0 < cores[1].0 {
                     cores.reverse();

@@ -149,6 +149,12 @@ fn usual(moment: &Moment, part: usize) -> Figure {
             let at = duration(settings::Database::read(values).joins_at);
             figure(quiet, &[&format!("joins at {at}"), "joins later"])
         }
+        // There are no rates until a whole second has passed.
+        (Kind::Clients | Kind::Limiter | Kind::Cache | Kind::Service | Kind::Database, _)
+            if moment.status.seconds.is_empty() =>
+        {
+            figure(quiet, &["starting"])
+        }
         (Kind::Clients | Kind::Limiter, _) => {
             let rate = rounded(load.rate);
             figure(quiet, &[&format!("{rate} req/s"), &format!("{rate}/s")])

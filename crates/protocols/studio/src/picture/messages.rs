@@ -55,8 +55,8 @@ impl Painter<'_, '_> {
     }
 
     fn message(&mut self, message: &TopologyMessage, connection: usize, forwards: bool) {
-        let is_sparse =
-            self.moment.status.connections[connection].rate < SPARSE && message.tone != Tone::Muted;
+        let is_sparse = (1.0..SPARSE).contains(&self.moment.status.connections[connection].rate)
+            && message.tone != Tone::Muted;
         let radius = self.pen.unit
             * if is_sparse || message.is_held() {
                 0.52

@@ -285,7 +285,9 @@ fn a_failover_is_plain_to_see() {
             .filter(|shape| shape.fill == Some(Tone::Mark.into()));
         halos.any(|shape| matches!(shape.geometry, Geometry::Rect { rect, .. } if rect.contains(&layout.part(part))))
     };
-    let mut lab = play(&design, "2700ms crash A1", "2500ms");
+    let mut lab = play(&design, "2700ms crash A1", "500ms");
+    assert!(!says(&paint(&lab, LAPTOP, &[]), "0 req/s"));
+    seek(&mut lab, "2500ms");
     let calm = paint(&lab, LAPTOP, &[]);
     assert!(stroke(&calm, 0).width > stroke(&calm, to_a).width && !is_lit(&calm, a));
 

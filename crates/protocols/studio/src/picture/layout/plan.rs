@@ -26,7 +26,7 @@ const TOP_TO_BOTTOM: &[Level] = &[
     (14.0, Form::Compact, Detail::Captions, 2.2),
     (13.0, Form::Compact, Detail::Captions, 2.2),
     (13.0, Form::Flat, Detail::Captions, 1.65),
-    (13.0, Form::Flat, Detail::Cylinders, 1.65),
+    (13.0, Form::Flat, Detail::Cylinders, 1.5),
     (13.0, Form::Flat, Detail::Bars, 1.65),
 ];
 /// The levels for a canvas that has to scroll anyway, in those two directions.
@@ -84,7 +84,7 @@ impl Plan {
 
     /// The first plan that fits, or else the factor by which the nearest would have to shrink.
     fn fitting(tiers: &Tiers, canvas: Size) -> Result<Self, f32> {
-        let largest = (canvas.width / 64.0).min(canvas.height / 26.0) / canvas.scale;
+        let largest = (canvas.width / 54.0).min(canvas.height / 21.0) / canvas.scale;
         let mut nearest = 0.0_f32;
         for vertical in [is_upright(canvas), !is_upright(canvas)] {
             let levels = if vertical {

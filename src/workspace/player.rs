@@ -428,8 +428,11 @@ impl Inner {
             is_stepped: self.is_stepped,
         };
         playback.advance(tick, dom::clock_ms);
-        let is_replaying = playback.session().is_catching_up() && !self.dirty;
-        if (playback.is_searching() || is_replaying) && has_just_painted {
+        if playback.session().is_catching_up() && !self.dirty && has_just_painted {
+            // The clock already shows the destination, and any rendering would hold up the replay.
+            return FrameOutcome::default();
+        }
+        if playback.is_searching() && has_just_painted {
             // What flies by is not looked at: the slider shows how far the search is.
             self.show_time(playback);
             return FrameOutcome {

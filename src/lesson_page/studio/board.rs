@@ -131,6 +131,13 @@ impl StudioView<'_> {
             .set("type", "button")
             .set("data-item", design.id(item))
             .set_some("data-drop", drop)
+            .flag(
+                "data-in-view",
+                studio
+                    .selected()
+                    .or(studio.explanation().part.map(Item::Part))
+                    == Some(item),
+            )
             .set_some(
                 "id",
                 (studio.last_selected() == Some(item)).then_some("selected-item"),
@@ -173,9 +180,9 @@ impl StudioView<'_> {
     }
 }
 
-/// Scrolls a picture that is too large to what is selected.
+/// Scrolls a picture that is too large to what is selected, or else to what the sentence is about.
 pub fn reveal_selected() {
-    dom::show_soon("#viewport[data-scrolls] #selected-item[aria-expanded=true]");
+    dom::show_soon("#viewport[data-scrolls] [data-in-view]");
 }
 
 /// Where a pointer is in the picture's units; none outside the part of it that is in view.

@@ -32,6 +32,9 @@ impl Board {
         let Some(room) = self.room else {
             return [None; 2];
         };
+        if picture::needed(design, room) == room {
+            return [None; 2];
+        }
         let least = if room.width < PHONE.width {
             PHONE.height
         } else {

@@ -1,5 +1,6 @@
 //! *Test my design*. The browser runs the fault search, and reports here how far it has come.
 
+use faultline_design::{Design, Kind};
 use faultline_run::Run;
 use faultline_run::explore::{Counterexample, Explored};
 use faultline_systems::text::{counted, listed};
@@ -80,10 +81,7 @@ impl Studio {
     fn conclude_test(&mut self, page: &mut LessonState, explored: &Explored) {
         let words = match &explored.found {
             None if explored.runs == 0 => return,
-            None => format!(
-                "No write was lost and no payment was duplicated in {} with faults. That is evidence, but not proof.",
-                counted(explored.runs, "run", "runs")
-            ),
+            None => describe_pass(&self.design, explored.runs),
             Some(found) => {
                 let session = page.session();
                 let run = Run {
@@ -120,5 +118,25 @@ fn describe(found: &Counterexample) -> String {
             listed(found.commands.iter().map(fault), "and")
         ),
         count => format!("The test broke the design with the {count} faults on the timeline."),
+    }
+}
+
+/// Claims nothing about traffic that the design does not have.
+fn describe_pass(design: &Design, runs: u64) -> String {
+    let sends = |setting| {
+        design
+            .parts_of(Kind::Clients)
+            .any(|part| design.parts[part].settings.int(setting) > 0)
+    };
+    let has_database = design.parts_of(Kind::Database).next().is_some();
+    let runs = counted(runs, "run", "runs");
+    match (has_database, sends("writes"), sends("payments")) {
+        (true, _, true) => {
+            format!("In {runs} with faults, no write was lost and no payment was duplicated.")
+        }
+        (true, true, false) => format!(
+            "In {runs} with faults, no write was lost. The clients send no payments, so duplicates were not tested."
+        ),
+        _ => "This design stores no writes, so the test had nothing to check.".to_owned(),
     }
 }

@@ -155,3 +155,23 @@ fn a_test_shows_what_it_found_unless_the_design_has_changed() {
     assert_says(tab.studio().test().unwrap().words(), "crash A1");
     assert_eq!([tab.commands(), tab.time()], ["crash A1", "4.0 s"]);
 }
+
+#[test]
+fn a_passed_test_says_what_it_did_not_exercise() {
+    let mut tab = open();
+    for (writes, payments, words) in [
+        ("10", "5", "no payment was duplicated"),
+        ("10", "0", "were not tested"),
+        ("0", "0", "nothing to check"),
+    ] {
+        tab.set("Customers", "writes", writes)
+            .set("Customers", "payments", payments);
+        let explored = Explored {
+            runs: 100,
+            ..Explored::default()
+        };
+        tab.send(StudioMessage::Test)
+            .send(StudioMessage::Searched(Ok(explored)));
+        assert_says(tab.studio().test().unwrap().words(), words);
+    }
+}

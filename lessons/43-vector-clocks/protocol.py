@@ -1,6 +1,7 @@
 """A group chat with logical clocks, which delivers posts in causal order."""
 
-from itertools import zip_longest
+from bisect import bisect
+from itertools import takewhile, zip_longest
 
 from faultline import *
 
@@ -105,32 +106,34 @@ def written(clock: Timestamp) -> str | None:
     return None if clock is None else str(clock).replace(" ", "")
 
 
-def latest(events: list[Event]) -> list[Event]:
-    """The events of the last instant. The others have been checked already."""
-    first = len(events)
-    while first and events[first - 1].time == events[-1].time:
-        first -= 1
-    return events[first:]
+@fold(list)
+def ticks_at(ticks: list[Event], new: NewEvents, node: str) -> None:
+    ticks.extend(new.events("tick", by=node))
 
 
 def neighbours(cluster: Cluster, tick: Event) -> list[Event]:
-    """Each node's ticks, back to the last that happened before this one.
+    """The ticks at the edge of this one's past, and any with a higher clock.
 
-    Both orders are transitive, so older ticks need no comparison with it.
+    Both orders are transitive, so the others need no comparison with it,
+    unless they are just as new.
     """
-    found = []
+
+    def is_unknown(other: Event) -> bool:
+        return not cluster.happened_before(other, tick)
+
+    found = list(filter(is_unknown, cluster.events("tick", recent=0)))
     for name in Member.names:
-        for other in reversed(cluster.events("tick", by=name)):
-            found.append(other)
-            if cluster.happened_before(other, tick):
-                break
+        ticks = ticks_at(cluster, name)
+        past = bisect(ticks, False, key=is_unknown)
+        found += ticks[max(past - 1, 0) : past + 1]
+        found += takewhile(lambda e: less(tick.clock, e.clock), reversed(ticks))
     return sorted(found, key=lambda event: event.index)
 
 
 @invariant(survives="latency crash pause partition loss duplicate slow clock")
 def clocks_match_causality(cluster: Cluster) -> None:
     """V(a) < V(b) exactly when a happened before b."""
-    new = latest(cluster.events("tick")) if CLOCK != "none" else []
+    new = cluster.events("tick", recent=0) if CLOCK != "none" else []
     pairs = [(a, b) for b in new for a in neighbours(cluster, b) if a is not b]
     for a, b in pairs + [(b, a) for a, b in pairs]:
         before = cluster.happened_before(a, b)
@@ -143,90 +146,148 @@ def clocks_match_causality(cluster: Cluster) -> None:
             )
 
 
+@fold(dict)
+def originals(first: dict[str, Event], new: NewEvents) -> None:
+    """Each post's first delivery, which is at its author, by the post's id."""
+    for event in new.events("deliver"):
+        first.setdefault(event.id, event)
+
+
+class Backlog:
+    """How one node's deliveries compare with those of the others."""
+
+    def __init__(self) -> None:
+        self.has: set[str] = set()
+        # Each node's deliveries of posts that this one lacks, oldest first.
+        self.lacks = {name: {} for name in Member.names}
+        self.mistakes: list[str] = []
+
+
+@fold(Backlog)
+def backlog(own: Backlog, new: NewEvents, node: str) -> None:
+    for e in new.events("deliver"):
+        if e.node != node:
+            if e.id not in own.has:
+                own.lacks[e.node].setdefault(e.id, e)
+            continue
+        first = originals(new.cluster)[e.id]
+        oldest = next(iter(own.lacks[first.node].values()), first)
+        if e.id in own.has:
+            own.mistakes.append(f"“{e.text}” twice")
+        elif oldest.index < first.index:
+            own.mistakes.append(f"“{e.text}” before “{oldest.text}”")
+        own.has.add(e.id)
+        for missing in own.lacks.values():
+            missing.pop(e.id, None)
+
+
 @invariant(survives="latency crash pause partition loss duplicate slow clock")
 def causal_order(cluster: Cluster) -> None:
     """A node delivers a post once, after all that its author had delivered."""
-
-    def chat_before(event: Event) -> dict[str, str]:
-        own = cluster.events("deliver", by=event.node)
-        return {e.id: e.text for e in own[: own.index(event)]}
-
-    deliveries = cluster.events("deliver")
-    for event in latest(deliveries):
-        node = event.node
-        text = event.text
-        chat = chat_before(event)
-        assert event.id not in chat, f"{node} shows “{text}” twice."
-        # A post's first delivery is at its author.
-        first = next(e for e in deliveries if e.id == event.id)
-        for id, cause in chat_before(first).items():
-            assert id in chat, f"{node} shows “{text}” before “{cause}”."
+    for name in Member.names:
+        mistakes = backlog(cluster, name).mistakes
+        assert not mistakes, f"{name} shows {mistakes[0]}."
 
 
 # Nothing is resent until the exercise, so a lost message violates this.
 @eventually(within=12 + 4 * QUESTIONS, survives="latency pause duplicate")
 def all_delivered(cluster: Cluster) -> None:
     """A post that a running node has delivered reaches every running node."""
-    chats = {
-        name: {e.id: e.text for e in cluster.events("deliver", by=name)}
-        for name in running(cluster)
-    }
-    for name, chat in chats.items():
-        for other in chats.values():
-            missing = set(other).difference(chat)
-            assert not missing, f"{name} lacks “{other[min(missing)]}”."
+    up = running(cluster)
+    for name in up:
+        for other in up:
+            missing = backlog(cluster, name).lacks[other]
+            assert not missing, f"{name} lacks “{missing[min(missing)].text}”."
+
+
+@fold(dict)
+def last_faults(kinds: dict[str, str], new: NewEvents) -> None:
+    kinds.update({fault.node: fault.kind for fault in new.faults()})
 
 
 def running(cluster: Cluster) -> list[str]:
     """Unlike cluster.running, this does not rerun its caller at each change."""
-    last = {fault.node: fault.kind for fault in cluster.faults()}
+    last = last_faults(cluster)
     return [name for name in Member.names if last.get(name) != "crash"]
 
 
 @metric
 def posts(cluster: Cluster) -> int:
     """How many posts have been written."""
-    return len({event.id for event in cluster.events("deliver")})
+    return len(originals(cluster))
 
 
 @metric
 def undelivered(cluster: Cluster) -> int:
     """How many posts are missing from the chats of the running nodes."""
     up = running(cluster)
-    shown = sum(len(cluster.events("deliver", by=name)) for name in up)
+    shown = sum(cluster.count("deliver", by=name) for name in up)
     return len(up) * posts(cluster) - shown
+
+
+@fold(int)
+def copies_sent(count: int, new: NewEvents) -> int:
+    return count + len(new.sent("post"))
 
 
 @metric
 def copies(cluster: Cluster) -> float:
     """How many messages have carried a post, per post."""
-    return len(cluster.sent("post")) / max(posts(cluster), 1)
+    return copies_sent(cluster) / max(posts(cluster), 1)
 
 
-def fates(cluster: Cluster, node: str) -> dict[tuple, str]:
+class Fates:
     """What a node has done with each post that has reached it."""
-    ticks = cluster.events("tick", by=node)
-    shown = [0, 0, 0]
-    arrived = {(e.author, *e.deps): e.time for e in reversed(ticks)}
-    found = dict.fromkeys(arrived, "held back")
-    for e in cluster.events("deliver", by=node):
+
+    def __init__(self) -> None:
+        self.arrived: dict[tuple, float] = {}
+        self.shown: dict[tuple, float] = {}
+        self.held: set[tuple] = set()
+        self.early: set[tuple] = set()
+        self.counts = [0, 0, 0]  # Of the posts shown, by author.
+        self.needed = [0, 0, 0]  # What those posts depend on.
+
+    def of(self, post: tuple) -> str:
+        if post in self.early:
+            return "too early"
+        if post not in self.shown:
+            return "held back" if post in self.held else "not arrived"
+        wait = self.shown[post] - self.arrived.get(post, self.shown[post])
+        return f"waited {wait:.1f} s" if wait else "shown"
+
+
+@fold(Fates)
+def fates(chat: Fates, new: NewEvents, node: str) -> None:
+    for e in new.events("tick", by=node):
         post = (e.author, *e.deps)
-        wait = e.time - arrived.get(post, e.time)
-        found[post] = f"waited {wait:.1f} s" if wait else "shown"
-        if not at_most(e.deps, shown):
-            found[post] = "too early"
-        shown[e.author] += 1
-    return found
+        chat.arrived.setdefault(post, e.time)
+        if post not in chat.shown:
+            chat.held.add(post)
+    for e in new.events("deliver", by=node):
+        post = (e.author, *e.deps)
+        chat.shown[post] = e.time
+        chat.held.discard(post)
+        if at_most(e.deps, chat.counts):
+            chat.early.discard(post)
+        else:
+            chat.early.add(post)
+        chat.counts[e.author] += 1
+        chat.needed = [max(chat.needed[i], e.deps[i]) for i in range(3)]
 
 
-def post_table(cluster: Cluster, chats: list[dict]) -> Table:
+@fold(list)
+def latest_posts(latest: list[Event], new: NewEvents) -> list[Event]:
+    own = [e for e in new.events("deliver") if Member.names[e.author] == e.node]
+    return (latest + own)[-10:]
+
+
+def post_table(cluster: Cluster, chats: list[Fates]) -> Table:
     rows = []
     colours = {"too early": "bad", "not arrived": "grey"}
-    for e in cluster.events("deliver"):
-        if Member.names[e.author] == e.node:
-            row = [one.get((e.author, *e.deps), "not arrived") for one in chats]
-            cells = [Text(fate, colours.get(fate)) for fate in row]
-            rows.append([Text(f"{e.node}: {e.text}", e.author), *cells])
+    for e in latest_posts(cluster):
+        row = [chat.of((e.author, *e.deps)) for chat in chats]
+        cells = [Text(fate, colours.get(fate)) for fate in row]
+        rows.append([Text(f"{e.node}: {e.text}", e.author), *cells])
     caption = "Too early: shown before an earlier post that it depends on."
     if CAUSAL:
         caption = "A post waits for all those that its author had read."
@@ -234,18 +295,16 @@ def post_table(cluster: Cluster, chats: list[dict]) -> Table:
     return Table(headings, rows, scrolls=True, caption=caption)
 
 
-def chat_chart(cluster: Cluster, chats: list[dict]) -> Chart:
+def chat_chart(cluster: Cluster, chats: list[Fates]) -> Chart:
     chart = Chart("Each chat over time", length=24)
     total = posts(cluster)
     for name, chat in zip(Member.names, chats, strict=True):
-        shown = cluster.events("deliver", by=name)
-        counts = [sum(e.author == i for e in shown) for i in range(3)]
         state = "up to date", "grey"
-        if not all(at_most(e.deps, counts) for e in shown):
+        if not at_most(chat.needed, chat.counts):
             state = "reply without its cause", "bad"
-        elif "held back" in chat.values():
+        elif chat.held:
             state = "holding back", "purple"
-        elif len(shown) < total:
+        elif sum(chat.counts) < total:
             state = "behind", "sky"
         chart.state(f"Node {name}", *state)
     return chart
@@ -259,15 +318,14 @@ def diagram(cluster: Cluster) -> Timeline:
         "vector": "A clock of [2,1,0] knows of 2 events at A, 1 at B, 0 at C.",
     }[CLOCK]
     lines = Timeline(Member.names, title=title, caption=caption)
-    arrived = {}
-    for e in cluster.events("tick"):
-        arrived.setdefault((e.node, e.author, *e.deps), e.time)
+    for e in cluster.events("tick", recent=10):
         is_own = Member.names[e.author] == e.node
         lines.mark(e.node, e.time, written(e.clock) or e.text, e.author, is_own)
-    for e in cluster.events("deliver"):
-        if (start := arrived.get((e.node, e.author, *e.deps), e.time)) < e.time:
+    for e in cluster.events("deliver", recent=10):
+        arrived = fates(cluster, e.node).arrived
+        if (start := arrived.get((e.author, *e.deps), e.time)) < e.time:
             lines.span(e.node, start, e.time, "held", "grey", solid=False)
-    for e in cluster.received("post"):
+    for e in cluster.received("post", recent=10):
         lines.arrow(e.src, e.cause.time, e.dest, e.time, e.post["author"])
     return lines
 
@@ -275,7 +333,7 @@ def diagram(cluster: Cluster) -> Timeline:
 @results
 def summary(cluster: Cluster) -> list[object]:
     chats = [fates(cluster, name) for name in Member.names]
-    early = {post for one in chats for post in one if one[post] == "too early"}
+    early = set().union(*(chat.early for chat in chats))
     held = sum(len(node.held) for node in cluster.running(Member))
     figure = Figure(
         f"{len(early)} of {posts(cluster)}",
@@ -290,15 +348,17 @@ def summary(cluster: Cluster) -> list[object]:
 
 def screen(chat: list[dict]) -> Slots:
     """A chat, with a cross on each post that came before one of its causes."""
-    bubbles = []
-    shown = [0, 0, 0]
-    for post in chat:
+    size = 4 if CAUSAL else 3
+    bubbles = chat[:-size]  # These have scrolled away, and are only counted.
+    authors = [post["author"] for post in bubbles]
+    shown = [authors.count(author) for author in range(3)]
+    for post in chat[-size:]:
         if at_most(post["deps"], shown):
             bubbles.append(Tile(post["text"], post["author"]))
         else:
             bubbles.append(Tile(post["text"], "bad", sign="cross"))
         shown[post["author"]] += 1
-    return Slots(bubbles, size=4 if CAUSAL else 3, upright=True)
+    return Slots(bubbles, size=size, upright=True)
 
 
 def hold_back_queue(node: NodeView) -> Tray:
@@ -349,14 +409,6 @@ def story(cluster: Cluster, e: Event) -> str | None:
 
 # The exercise's checkers. Its tests set questions=0, so every post is either
 # a command or an answer.
-
-
-def originals(cluster: Cluster) -> dict[str, Event]:
-    """Each post's first delivery, by the post's id."""
-    first = {}
-    for event in cluster.events("deliver"):
-        first.setdefault(event.id, event)
-    return first
 
 
 def posts_due(cluster: Cluster) -> list[tuple[float, str, str, bool]]:

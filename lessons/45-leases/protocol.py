@@ -168,25 +168,22 @@ class Store(Node):
         return Look(file=Slots(file, size=3), fence=self.disk.get("fence"))
 
 
-@fold(dict)
-def accepted_entries(entries: dict[str, str], new: NewEvents) -> None:
-    """What the writes have added to the file, in order and without repeats."""
-    for e in new.events("write", by=Store):
-        entries[repr(e.entry)] = e.entry
+@fold(set)
+def accepted_entries(entries: set[str], new: NewEvents) -> None:
+    """What the writes have added to the file."""
+    entries.update(repr(e.entry) for e in new.events("write", by=Store))
 
 
 @invariant(survives="pause latency clock crash partition loss duplicate offset")
 def no_stale_write(cluster: Cluster) -> None:
     """Storage never accepts an older token, and never loses an update."""
-    file = cluster["Store"].disk.get("file")
+    file = cluster["Store"].disk.get("file", [])
     # While no entry is missing, only the newest write is left to check.
-    is_complete = file == list(accepted_entries(cluster).values())
+    is_complete = accepted_entries(cluster) <= set(map(repr, file))
     writes = cluster.events("write", by=Store, last=2 if is_complete else None)
     for old, new in zip(writes, writes[1:], strict=False):
         assert new.token >= old.token, f"{new.entry} overwrote {old.entry}."
-        assert old.entry in (file or []), (
-            f"{writes[-1].entry} erased {old.entry}."
-        )
+        assert old.entry in file, f"{writes[-1].entry} erased {old.entry}."
 
 
 @eventually(
@@ -218,9 +215,14 @@ def release_times(times: set[float], new: NewEvents) -> None:
     times.update(e.time for e in new.received("release"))
 
 
+@fold(dict)
+def revocations(by_index: dict[int, Event], new: NewEvents) -> None:
+    by_index.update({e.index: e for e in new.commands("free")})
+
+
 def ending(cluster: Cluster, free: Event) -> str:
     """Why a lease ended."""
-    if any(e.index == free.index for e in cluster.commands("free")):
+    if free.index in revocations(cluster):
         return "revoked"
     return "released" if free.time in release_times(cluster) else "expired"
 
@@ -304,7 +306,7 @@ def story(cluster: Cluster, e: Event) -> str | None:
             return f"Lock grants {e.dest} a lease with token {e.token}."
         case "release":
             return f"Client {e.node} gives back token {e.token}."
-        case "free" if e in cluster.commands("free"):
+        case "free" if e is revocations(cluster).get(e.index):
             return "Lock is told to revoke the lease."
         case "free":
             earlier = cluster.events("lease", "free", last=2)[:-1]

@@ -206,10 +206,16 @@ def anomaly(cluster: Cluster) -> Anomaly | None:
     return check_isolation(transactions(cluster).values(), "serializable")
 
 
+@fold(lambda: None)
+def first_anomaly(found: Anomaly | None, new: NewEvents) -> Anomaly | None:
+    """No later transaction can undo an anomaly, so the search ends there."""
+    return found or anomaly(new.cluster)
+
+
 @invariant(survives="crash partition pause loss latency duplicate slow clock")
 def serializable(cluster: Cluster) -> None:
     """Some serial order explains what the committed transactions read."""
-    found = anomaly(cluster)
+    found = first_anomaly(cluster)
     assert not found, f"Not serializable: {found.name}."
 
 
@@ -305,7 +311,7 @@ def summary(cluster: Cluster) -> list[object]:
     figure = Figure(count, "transactions aborted")
     if clashing:
         figure = next(reversed(clashing.values()))
-    elif found := anomaly(cluster):
+    elif found := first_anomaly(cluster):
         figure = Figure(found.name.capitalize(), "", "bad")
     return [figure, timeline(cluster, clashing)]
 

@@ -279,28 +279,74 @@ class Replica(Node):
 # One read can break all three invariants, and the stage names only the first.
 
 
-def posts(cluster: Cluster) -> dict[str, Event]:
-    return {e.key: e for e in cluster.sent("post")}
+@fold(dict)
+def posts(by_key: dict[str, Event], new: NewEvents) -> None:
+    by_key.update({e.key: e for e in new.sent("post")})
 
 
-def past(cluster: Cluster, event: Event, *kinds: str) -> set[str]:
-    """The posts that a laptop had posted or shown before one of its events."""
-    events = cluster.events(*kinds, by=event.node)
-    return {key for e in events if e.index < event.index for key in e.keys}
+class Session:
+    """What one laptop has posted and been shown."""
+
+    def __init__(self) -> None:
+        self.posted: set[str] = set()
+        self.shown: set[str] = set()
+        self.past: list[str] = []  # Both, in the order in which they came.
+        self.sent: list[tuple[str, int]] = []  # With the past's length then.
+        self.screen: set[str] = set()
+        # What its latest read lacked, of the posts above.
+        self.lacks_posted: set[str] = set()
+        self.lacks_shown: set[str] = set()
+
+    def add(self, e: Event) -> None:
+        if e.kind == "send":
+            self.sent.append((e.key, len(self.past)))
+            return
+        keys = set(e.keys)
+        self.past += keys - self.shown - self.posted
+        if e.kind == "posted":
+            self.posted |= keys
+            self.screen |= keys
+        else:
+            self.lacks_posted = self.posted - keys
+            self.lacks_shown = self.shown - keys
+            self.shown |= keys
+            self.screen = keys
+
+    def before(self, keys: set[str]) -> list[str]:
+        """Its past only grows, so its last post among these has all causes."""
+        lengths = (length for key, length in reversed(self.sent) if key in keys)
+        return self.past[: next(lengths, 0)]
 
 
-def causes(cluster: Cluster, read: Event) -> set[str]:
-    """What the authors of a read's posts had written or seen beforehand."""
-    # A laptop's past only grows, so its last post has all the causes.
-    last = {e.node: e for e in cluster.sent("post") if e.key in read.keys}
-    found: set[str] = set()
-    for post in last.values():
-        found |= past(cluster, post, "posted", "shown")
-    return found
+class Sessions:
+    """Both laptops' sessions, and the reads that broke a guarantee."""
+
+    def __init__(self) -> None:
+        self.of = {name: Session() for name in Laptop.names}
+        self.gaps: dict[int, set[str]] = {}  # Missing posts, by a read's index.
+        self.missed_own = 0
+
+    def causes(self, read: Event) -> set[str]:
+        """What the authors of a read's posts had written or seen beforehand."""
+        keys = set(read.keys)
+        return set().union(*(one.before(keys) for one in self.of.values()))
 
 
-def require(cluster: Cluster, read: Event, keys: set[str], why: str) -> None:
-    for key in sorted(keys - set(read.keys)):
+@fold(Sessions)
+def sessions(both: Sessions, new: NewEvents) -> None:
+    events = new.sent("post") + new.events("posted", "shown")
+    for e in sorted(events, key=lambda event: event.index):
+        own = both.of[e.node]
+        own.add(e)
+        if e.kind == "shown":
+            both.missed_own += bool(own.lacks_posted)
+            if gap := both.causes(e).union(own.past) - own.screen:
+                both.gaps[e.index] = gap
+
+
+def report(cluster: Cluster, read: Event, keys: set[str], why: str) -> None:
+    """Fails with the first of the posts that a read lacks, if there is one."""
+    for key in sorted(keys):
         text = posts(cluster)[key].text
         raise AssertionError(f"{read.node} {why} “{text}”.")
 
@@ -308,25 +354,41 @@ def require(cluster: Cluster, read: Event, keys: set[str], why: str) -> None:
 @invariant(survives="crash pause partition loss latency duplicate")
 def causes_included(cluster: Cluster) -> None:
     """A read with a post includes all that its author had written or read."""
-    for read in cluster.events("shown")[-1:]:
-        needed = causes(cluster, read)
-        require(cluster, read, needed, "sees a post without its cause,")
+    for read in cluster.events("shown", last=1):
+        needed = sessions(cluster).causes(read) - set(read.keys)
+        report(cluster, read, needed, "sees a post without its cause,")
 
 
 @invariant(survives="crash pause partition loss latency duplicate")
 def monotonic_reads(cluster: Cluster) -> None:
     """A read includes every post that its laptop has read before."""
-    for read in cluster.events("shown")[-1:]:
-        seen = past(cluster, read, "shown")
-        require(cluster, read, seen, "can no longer see")
+    for read in cluster.events("shown", last=1):
+        seen = sessions(cluster).of[read.node].lacks_shown
+        report(cluster, read, seen, "can no longer see")
 
 
 @invariant(survives="crash pause partition loss latency duplicate")
 def read_your_writes(cluster: Cluster) -> None:
     """A read includes every acknowledged post of its own laptop."""
-    for read in cluster.events("shown")[-1:]:
-        own = past(cluster, read, "posted")
-        require(cluster, read, own, "posted but cannot see")
+    for read in cluster.events("shown", last=1):
+        own = sessions(cluster).of[read.node].lacks_posted
+        report(cluster, read, own, "posted but cannot see")
+
+
+@fold(set)
+def copies(stored: set[tuple[str, str]], new: NewEvents) -> None:
+    stored.update((e.node, e.key) for e in new.events("stored"))
+
+
+@fold(dict)
+def copies_due(authors: dict[tuple[str, str], str], new: NewEvents) -> None:
+    """Who wrote each acknowledged post that a replica has yet to store."""
+    for e in new.events("posted"):
+        for replica in Replica.names:
+            if (replica, e.keys[0]) not in copies(new.cluster):
+                authors[replica, e.keys[0]] = e.node
+    for e in new.events("stored"):
+        authors.pop((e.node, e.key), None)
 
 
 @eventually(
@@ -334,12 +396,8 @@ def read_your_writes(cluster: Cluster) -> None:
 )
 def posts_spread(cluster: Cluster) -> None:
     """Every acknowledged post reaches every replica."""
-    stored = {(e.node, e.key) for e in cluster.events("stored")}
-    for e in cluster.events("posted"):
-        for replica in Replica.names:
-            assert (replica, e.keys[0]) in stored, (
-                f"{replica} lacks a post by {e.node}."
-            )
+    for (replica, _), author in copies_due(cluster).items():
+        raise AssertionError(f"{replica} lacks a post by {author}.")
 
 
 @eventually(
@@ -348,8 +406,8 @@ def posts_spread(cluster: Cluster) -> None:
 def reads_answered(cluster: Cluster) -> None:
     """Every read is answered."""
     for laptop in Laptop.names:
-        ends = cluster.events("shown", "crash", by=laptop)
-        for read in cluster.sent("read", by=laptop)[-1:]:
+        ends = cluster.events("shown", "crash", by=laptop, last=1)
+        for read in cluster.sent("read", by=laptop, last=1):
             assert ends and ends[-1].time >= read.time, (
                 f"{laptop} is still waiting for the thread."
             )
@@ -358,22 +416,19 @@ def reads_answered(cluster: Cluster) -> None:
 @metric
 def reads(cluster: Cluster) -> int:
     """Reads that have been answered."""
-    return len(cluster.events("shown"))
+    return cluster.count("shown")
 
 
 @metric
 def missed_own(cluster: Cluster) -> int:
     """Reads that lacked one of the reader's own posts."""
-    return sum(
-        not past(cluster, read, "posted") <= set(read.keys)
-        for read in cluster.events("shown")
-    )
+    return sessions(cluster).missed_own
 
 
 @metric
 def postponed(cluster: Cluster) -> int:
     """Requests that had to wait for a replica to catch up."""
-    return len(cluster.events("postponed"))
+    return cluster.count("postponed")
 
 
 # The pictures.
@@ -384,17 +439,14 @@ def as_text(vector: Vector) -> str:
 
 
 def missing(cluster: Cluster, read: Event) -> set[str]:
-    needed = past(cluster, read, "posted", "shown") | causes(cluster, read)
-    return needed - set(read.keys)
+    return sessions(cluster).gaps.get(read.index, set())
 
 
 def screen(cluster: Cluster, laptop: str) -> tuple[set[str], set[str]]:
     """The posts on a laptop's screen, and those that it wrongly lacks."""
-    visible: set[str] = set()
-    for e in reversed(cluster.events("posted", "shown", by=laptop)):
-        visible.update(e.keys)
-        if e.kind == "shown":
-            return visible, missing(cluster, e)
+    visible = sessions(cluster).of[laptop].screen
+    for read in cluster.events("shown", by=laptop, last=1):
+        return visible, missing(cluster, read)
     return visible, set()
 
 
@@ -402,7 +454,7 @@ def screen(cluster: Cluster, laptop: str) -> tuple[set[str], set[str]]:
 def threads(cluster: Cluster) -> list[object]:
     """A column for each recent post, so that a gap stands out."""
     columns = 4 if POSTS else 2
-    recent = cluster.sent("post")[-columns:]
+    recent = cluster.sent("post", last=columns)
 
     def row(name: str, has: set[str], lacks: set[str], gap: Tile) -> list:
         tiles = [Tile(solid=False)] * columns
@@ -449,8 +501,7 @@ def style(cluster: Cluster, msg: Event) -> Style:
 
 @results
 def summary(cluster: Cluster) -> list[object]:
-    shown = cluster.events("shown")
-    broken = [e.index for e in shown if missing(cluster, e)]
+    shown, broken = reads(cluster), sessions(cluster).gaps
     lines = Timeline(
         ["Alice", *Replica.names, "Bob"],
         10 if POSTS else 6,
@@ -458,19 +509,19 @@ def summary(cluster: Cluster) -> list[object]:
         caption="A replica's marks are posts arriving. Arrows answer reads.",
     )
     known = posts(cluster)
-    for e in cluster.events("stored"):
+    for e in cluster.events("stored", recent=10):
         lines.mark(e.node, e.time, e.text, COLOURS[known[e.key].node])
-    for e in cluster.received("read_ok"):
+    for e in cluster.received("read_ok", recent=10):
         lines.arrow(e.src, e.cause.time, e.node, e.time, COLOURS[e.node])
-    for e in shown:
+    for e in cluster.events("shown", recent=10):
         if e.index in broken:
             lines.mark(e.node, e.time, "gap", "bad")
         else:
             lines.mark(e.node, e.time, "fine", COLOURS[e.node])
-    for e in cluster.events("timeout"):
+    for e in cluster.events("timeout", recent=10):
         lines.mark(e.node, e.time, "timeout", "grey", solid=False)
     figure = Figure(
-        f"{len(broken)} of {len(shown)}" if shown else 0,
+        f"{len(broken)} of {shown}" if shown else 0,
         "reads broke a guarantee",
         "bad" if broken else None,
     )

@@ -214,30 +214,65 @@ class Replica(Node):
         )
 
 
-def keys_at(cluster: Cluster, replica: str) -> list[str]:
-    return [e.key for e in cluster.events("delivered", by=replica)]
+class Logs:
+    """What the replicas have delivered, checked one command at a time."""
+
+    def __init__(self) -> None:
+        self.issued: set[str] = set()
+        self.order = {name: [] for name in Replica.names}
+        self.has = {name: set() for name in Replica.names}
+        self.lacks = {name: {} for name in Replica.names}  # Oldest first.
+        self.disagreement = ""
+        self.mistake = ""
+
+    def issue(self, e: Event) -> None:
+        self.issued.add(e.key)
+        for replica in Replica.names:
+            if e.key not in self.has[replica]:
+                self.lacks[replica].setdefault(e.key, e)
+
+    def deliver(self, e: Event) -> None:
+        if e.key not in self.issued:
+            self.mistake = f"{e.node} made up a command."
+        elif e.key in self.has[e.node] and not self.mistake:
+            self.mistake = f"{e.node} repeated a command."
+        self.order[e.node].append(e)
+        self.has[e.node].add(e.key)
+        self.lacks[e.node].pop(e.key, None)
+        if not self.disagreement:
+            self.disagreement = self.compare(len(self.order[e.node]))
+
+    def compare(self, place: int) -> str:
+        first, *others = [
+            log[place - 1] for log in self.order.values() if len(log) >= place
+        ]
+        for e in others:
+            if e.key != first.key:
+                return f"{first.node} and {e.node} disagree on command {place}."
+        return ""
+
+
+@fold(Logs)
+def logs(known: Logs, new: NewEvents) -> None:
+    for e in new.events("issued", "delivered"):
+        if e.kind == "issued":
+            known.issue(e)
+        else:
+            known.deliver(e)
 
 
 @invariant(survives="crash pause partition loss latency duplicate")
 def same_order(cluster: Cluster) -> None:
     """Of any two delivered sequences, one is a prefix of the other."""
-    first: dict[int, Event] = {}
-    for replica in Replica.names:
-        for place, e in enumerate(cluster.events("delivered", by=replica), 1):
-            other = first.setdefault(place, e)
-            assert e.key == other.key, (
-                f"{other.node} and {e.node} disagree on command {place}."
-            )
+    disagreement = logs(cluster).disagreement
+    assert not disagreement, disagreement
 
 
 @invariant(survives="crash pause partition loss latency duplicate")
 def delivered_once(cluster: Cluster) -> None:
     """A replica delivers only commands that were issued, and each only once."""
-    issued = {e.key for e in cluster.events("issued")}
-    for replica in Replica.names:
-        keys = keys_at(cluster, replica)
-        assert set(keys) <= issued, f"{replica} made up a command."
-        assert len(set(keys)) == len(keys), f"{replica} repeated a command."
+    mistake = logs(cluster).mistake
+    assert not mistake, mistake
 
 
 @eventually(
@@ -245,15 +280,14 @@ def delivered_once(cluster: Cluster) -> None:
 )
 def all_delivered(cluster: Cluster) -> None:
     """Every replica delivers every command."""
-    for replica in Replica.names:
-        keys = keys_at(cluster, replica)
-        for e in cluster.events("issued"):
-            assert e.key in keys, f"{replica} lacks {e.node}'s {e.operation}."
+    for replica, missing in logs(cluster).lacks.items():
+        for e in missing.values():
+            raise AssertionError(f"{replica} lacks {e.node}'s {e.operation}.")
 
 
 def balances(cluster: Cluster) -> list[int]:
-    latest = {e.node: e.balance for e in cluster.events("delivered")}
-    return [latest.get(name, OPENING_BALANCE) for name in Replica.names]
+    delivered = logs(cluster).order.values()
+    return [log[-1].balance if log else OPENING_BALANCE for log in delivered]
 
 
 @metric
@@ -271,13 +305,13 @@ def lowest_balance(cluster: Cluster) -> int:
 @metric
 def deliveries(cluster: Cluster) -> int:
     """Commands delivered, summed over the replicas."""
-    return len(cluster.events("delivered"))
+    return cluster.count("delivered")
 
 
 @metric
 def held_back(cluster: Cluster) -> int:
     """How often a command has had to wait in a hold-back queue."""
-    return len(cluster.events("held"))
+    return cluster.count("held")
 
 
 # The pictures.
@@ -299,20 +333,20 @@ def short_label(entry: Command) -> str:
 @stage
 def queues(cluster: Cluster) -> list[object]:
     # Longer logs get shorter labels, so that their columns still line up.
-    is_long = len(cluster.events("issued")) > 2
+    is_long = cluster.count("issued") > 2
     name, size = (short_label, 5) if is_long else (label, 2)
 
     def chips(entries: list[Command], solid: bool) -> list[Chip]:
         return [Chip(name(e), COLOURS[e["operation"]], solid) for e in entries]
 
-    rows = [
-        [
-            node.id,
-            Tray(chips(getattr(node, "held", []), solid=False), size=2),
-            Slots(chips(node.disk.get("delivered", []), solid=True), size=size),
-        ]
-        for node in cluster.all(Replica)
-    ]
+    rows = []
+    for node in cluster.all(Replica):
+        # The entries that do not fit are only counted.
+        held = list(getattr(node, "held", []))
+        held[:2] = chips(held[:2], solid=False)
+        log = list(node.disk.get("delivered", []))
+        log[-size:] = chips(log[-size:], solid=True)
+        rows.append([node.id, Tray(held, size=2), Slots(log, size=size)])
     legend = Legend({"deposit": "blue", "interest": "green"})
     return [legend, Table(["", "Hold-back queue", "Delivered"], rows)]
 
@@ -338,24 +372,23 @@ def summary(cluster: Cluster) -> list[object]:
         title="Balance after each delivery",
         caption="Blue is a deposit and green is interest.",
     )
-    for e in cluster.received("command", "submit"):
+    for e in cluster.received("command", "submit", recent=5):
         is_command = e.type == "command"
         entry = e.entry if is_command else e.entries[-1]
         colour = COLOURS[entry["operation"]]
         lines.arrow(e.src, e.cause.time, e.dest, e.time, colour, is_command)
-    for e in cluster.events("held"):
+    for e in cluster.events("held", recent=5):
         lines.mark(e.node, e.time, "held", COLOURS[e.operation], solid=False)
     # A queue empties in an instant, so only its last balance has room.
-    latest = {(e.node, e.time): e for e in cluster.events("delivered")}
+    delivered = cluster.events("delivered", recent=5)
+    latest = {(e.node, e.time): e for e in delivered}
     for e in latest.values():
         lines.mark(e.node, e.time, f"${e.balance:,}", COLOURS[e.operation])
 
     low, high = lowest_balance(cluster), highest_balance(cluster)
     if low == high:
         return [Figure(f"${low:,}", "at every replica"), lines]
-    try:
-        same_order(cluster)
-    except AssertionError:
+    if logs(cluster).disagreement:
         return [Figure(f"${high - low:,}", "apart: diverged", "bad"), lines]
     return [Figure(f"${high - low:,}", "apart: a replica is behind"), lines]
 

@@ -7,6 +7,7 @@ leaves open how its pieces are collected.
 """
 
 import random
+from bisect import bisect
 
 from faultline import *
 
@@ -208,69 +209,116 @@ def is_report(msg: Message | Event) -> bool:
     return all(isinstance(n, int) for n in [*numbers, *channels.values()])
 
 
+def reports(new: NewEvents) -> list[Event]:
+    sent = new.sent("report", by=Bank)
+    return [e for e in sent if e.dest == "Auditor" and is_report(e)]
+
+
+@fold(dict)
+def by_audit(groups: dict[int, list], new: NewEvents, kind: str) -> None:
+    """The events of one kind, by the number of their audit."""
+    match kind:
+        case "marker":
+            events = new.received("marker")
+        case "recorded":
+            events = new.events("recorded")
+        case "report":
+            events = reports(new)
+        case "finished":
+            events = new.events("finished", by=Auditor)
+    for e in events:
+        if isinstance(getattr(e, "audit", None), (int, float)):
+            groups.setdefault(e.audit, []).append(e)
+
+
+def in_audit(cluster: Cluster, audit: int, kind: str) -> list[Event]:
+    return by_audit(cluster, kind).get(audit, [])
+
+
 def cut_of(cluster: Cluster, audit: int) -> dict[str, Event]:
     """The event at which each bank recorded its balance, if it has."""
-    return {e.node: e for e in cluster.events("recorded") if e.audit == audit}
+    return {e.node: e for e in in_audit(cluster, audit, "recorded")}
 
 
 def is_before(cut: dict[str, Event], e: Event) -> bool:
     return e.node not in cut or e.index < cut[e.node].index
 
 
+@fold(list)
+def receipts(received: list[Event], new: NewEvents) -> None:
+    received.extend(new.received("coins"))
+
+
+def received_during(cluster: Cluster, cut: dict[str, Event]) -> list[Event]:
+    """The payments that arrived once some banks had recorded, but not all."""
+    received = receipts(cluster)
+    places = [
+        bisect(received, at.index, key=lambda e: e.index) for at in cut.values()
+    ]
+    if len(cut) < len(Bank.names):
+        places.append(len(received))
+    return received[min(places) : max(places)]
+
+
 @invariant(survives="latency pause")
 def coins_conserved(cluster: Cluster) -> None:
     """The recorded balances and channels of an audit total 300 coins."""
-    for e in cluster.events("finished", by=Auditor):
+    for e in cluster.events("finished", by=Auditor, recent=0):
         assert e.total == TOTAL, f"The audit found {e.total} coins, not 300."
 
 
 @invariant(survives="latency pause")
 def consistent_cut(cluster: Cluster) -> None:
     """A payment received before an audit's cut was also sent before it."""
-    for end in cluster.events("finished", by=Auditor)[-1:]:
+    for end in cluster.events("finished", by=Auditor, last=1):
         cut = cut_of(cluster, end.audit)
-        for e in cluster.received("coins"):
+        for e in received_during(cluster, cut):
             assert is_before(cut, e.cause) or not is_before(cut, e), (
                 f"Both {e.src} and {e.dest} counted the same {e.amount} coins."
             )
 
 
+@fold(dict)
+def unfinished(starts: dict[int, Event], new: NewEvents) -> None:
+    for e in new.events("started", "finished", by=Auditor):
+        if in_audit(new.cluster, e.audit, "finished"):
+            starts.pop(e.audit, None)
+        else:
+            starts[e.audit] = e
+
+
 @eventually(within=10, survives="latency pause")
 def audits_finish(cluster: Cluster) -> None:
     """Every audit gets a report from every bank."""
-    finished = [e.audit for e in cluster.events("finished", by=Auditor)]
-    for e in cluster.events("started", by=Auditor):
-        assert e.audit in finished, f"Audit {e.audit} still lacks a report."
+    for audit in unfinished(cluster):
+        raise AssertionError(f"Audit {audit} still lacks a report.")
 
 
 @metric
 def audits(cluster: Cluster) -> int:
     """Audits that have finished."""
-    return len(cluster.events("finished", by=Auditor))
+    return cluster.count("finished", by=Auditor)
 
 
 @metric
 def coins_found(cluster: Cluster) -> int:
     """The total of the last audit to finish, or 0."""
-    finished = cluster.events("finished", by=Auditor)
+    finished = cluster.events("finished", by=Auditor, last=1)
     return finished[-1].total if finished else 0
 
 
 @metric
-def coins_in_channels(cluster: Cluster) -> int:
+@fold(int)
+def coins_in_channels(count: int, new: NewEvents) -> int:
     """Coins that the banks have reported as in flight, over all audits."""
-    return sum(sum(e.channels.values()) for e in reports(cluster))
+    return count + sum(sum(e.channels.values()) for e in reports(new))
 
 
 @metric
-def markers_sent(cluster: Cluster) -> int:
+@fold(int)
+def markers_sent(count: int, new: NewEvents) -> int:
     """Markers sent, over all audits."""
-    return len(cluster.sent("marker"))
-
-
-def reports(cluster: Cluster) -> list[Event]:
-    sent = cluster.sent("report", by=Bank)
-    return [e for e in sent if e.dest == "Auditor" and is_report(e)]
+    return count + len(new.sent("marker"))
 
 
 # The pictures.
@@ -281,12 +329,11 @@ def headline(cluster: Cluster, audit: int) -> str:
     if not audit:
         return "No audit has begun."
     terms = [str(cut[b].balance) if b in cut else "?" for b in Bank.names]
-    own = [e for e in reports(cluster) if e.audit == audit]
+    own = in_audit(cluster, audit, "report")
     if in_flight := sum(sum(e.channels.values()) for e in own):
         terms.append(f"{in_flight} in flight")
-    for e in cluster.events("finished", by=Auditor):
-        if e.audit == audit:
-            return f"{' + '.join(terms)} = {e.total}"
+    for e in in_audit(cluster, audit, "finished"):
+        return f"{' + '.join(terms)} = {e.total}"
     return f"Audit {audit}: {' + '.join(terms)}"
 
 
@@ -299,16 +346,24 @@ def draw_cut(
         lines.mark(bank, e.time, e.balance, colour)
 
 
+@fold(dict)
+def on_their_way(payments: dict[int, Event], new: NewEvents) -> None:
+    payments.update({e.index: e for e in new.sent("coins")})
+    for e in new.received("coins"):
+        payments.pop(e.cause.index, None)
+
+
 def timeline(cluster: Cluster, audit: int) -> Timeline:
     # A short story gets the whole width, and a long one scrolls.
-    times = [e.time for e in cluster.received(by=Bank)]
+    times = [e.time for e in cluster.received(by=Bank, last=1)]
     lines = Timeline(Bank.names, 8 if AUTO else min(8, max([3, *times]) + 0.5))
     cut = cut_of(cluster, audit)
-    for e in cluster.received("marker"):
-        if getattr(e, "audit", None) == audit:
-            lines.arrow(e.src, e.cause.time, e.dest, e.time, "grey", False)
-    arrivals = {e.cause.index: e for e in cluster.received("coins")}
-    for e in cluster.sent("coins"):
+    for e in in_audit(cluster, audit, "marker"):
+        lines.arrow(e.src, e.cause.time, e.dest, e.time, "grey", False)
+    arrivals = {e.cause.index: e for e in cluster.received("coins", recent=8)}
+    sent = [e.cause for e in arrivals.values()]
+    sent += on_their_way(cluster).values()
+    for e in sorted(sent, key=lambda event: event.index):
         if end := arrivals.get(e.index):
             is_backwards = is_before(cut, end) and not is_before(cut, e)
             colour = "bad" if is_backwards else "orange"
@@ -319,11 +374,16 @@ def timeline(cluster: Cluster, audit: int) -> Timeline:
     return lines
 
 
+@fold(int)
+def current_audit(audit: int, new: NewEvents) -> int:
+    """The audit that was last started or reported on."""
+    news = new.events("started", by=Auditor) + reports(new)
+    return max(news, key=lambda e: e.index).audit if news else audit
+
+
 @stage
 def picture(cluster: Cluster) -> list[object]:
-    """Follows the audit that was last started or reported on."""
-    news = cluster.events("started", by=Auditor) + reports(cluster)
-    audit = max(news, key=lambda e: e.index).audit if news else 0
+    audit = current_audit(cluster)
     return [headline(cluster, audit), timeline(cluster, audit)]
 
 
@@ -339,9 +399,9 @@ def style(cluster: Cluster, msg: Event) -> Style:
 
 def recent_cuts(cluster: Cluster) -> Timeline:
     lines = Timeline(Bank.names, 12 if AUTO else 6, title="Recorded balances")
-    for e in cluster.received("coins"):
+    for e in cluster.received("coins", recent=12):
         lines.arrow(e.src, e.cause.time, e.dest, e.time, "orange")
-    for start in cluster.events("started", by=Auditor)[-2:]:
+    for start in cluster.events("started", by=Auditor, last=2):
         colour = "purple" if start.audit % 2 else "blue"
         cut = cut_of(cluster, start.audit)
         draw_cut(lines, cut, f"audit {start.audit}", colour)
@@ -350,13 +410,13 @@ def recent_cuts(cluster: Cluster) -> Timeline:
 
 @results
 def summary(cluster: Cluster) -> list[object]:
-    totals = {e.audit: e.total for e in cluster.events("finished", by=Auditor)}
+    ends = by_audit(cluster, "finished")
     rows = []
-    for start in cluster.events("started", by=Auditor):
-        own = {e.src: e for e in reports(cluster) if e.audit == start.audit}
+    for start in cluster.events("started", by=Auditor, last=10):
+        own = {e.src: e for e in in_audit(cluster, start.audit, "report")}
         balances = [own[b].balance if b in own else None for b in Bank.names]
         in_flight = sum(sum(e.channels.values()) for e in own.values())
-        total = totals.get(start.audit)
+        total = ends[start.audit][-1].total if start.audit in ends else None
         is_wrong = total not in (None, TOTAL)
         text = "unfinished" if total is None else total
         verdict = Text(text, "bad" if is_wrong else None)
@@ -364,16 +424,17 @@ def summary(cluster: Cluster) -> list[object]:
     headings = ["Audit", *Bank.names, "In flight", "Total"]
     table = Table(headings, rows, scrolls=True)
     if OVERLAP:
-        figure = Figure(f"{len(totals)} of {len(rows)}", "audits finished")
+        started = cluster.count("started", by=Auditor)
+        figure = Figure(f"{len(ends)} of {started}", "audits finished")
         return [figure, table, recent_cuts(cluster)]
 
     chart = Chart("Coins that are in no bank", length=12)
     held = sum(bank.disk.get("balance", 0) for bank in cluster.all(Bank))
     chart.line("Coins", TOTAL - held, "orange", filled=True)
     found = coins_found(cluster)
-    colour = "bad" if totals and found != TOTAL else None
+    colour = "bad" if ends and found != TOTAL else None
     return [
-        Figure(found if totals else None, "coins found, of 300", colour),
+        Figure(found if ends else None, "coins found, of 300", colour),
         table,
         chart,
     ]
@@ -459,7 +520,7 @@ def mismatches(cut: dict[str, Ledger], own: dict[str, Event]) -> list[str]:
 def true_snapshots(cluster: Cluster) -> None:
     """An audit's reports describe a consistent cut of what really happened."""
     for start in cluster.events("started", by=Auditor):
-        own = {e.src: e for e in reports(cluster) if e.audit == start.audit}
+        own = {e.src: e for e in in_audit(cluster, start.audit, "report")}
         if len(own) < len(Bank.names):
             continue
         cuts: list[dict[str, Ledger]] = [{}]
@@ -497,7 +558,7 @@ def prompt_reports(cluster: Cluster, within: float) -> None:
     """Every bank reports soon after an audit has begun."""
     for start in cluster.events("started", by=Auditor):
         due = start.time + within
-        own = [e for e in reports(cluster) if e.audit == start.audit]
+        own = in_audit(cluster, start.audit, "report")
         late = set(Bank.names) - {e.src for e in own if e.time <= due}
         if late and due <= cluster.now:
             raise Violation(
@@ -527,7 +588,7 @@ def few_messages(cluster: Cluster, limit: float) -> None:
     """Apart from payments and reports, an audit takes only a few messages."""
     sent = cluster.sent(by=Bank)
     count = sum(e.type not in ("coins", "report") for e in sent)
-    allowed = limit * len(cluster.events("started", by=Auditor))
+    allowed = limit * cluster.count("started", by=Auditor)
     assert count <= allowed, (
         f"The banks sent {count} such messages, and may send {allowed:g}."
     )

@@ -304,39 +304,72 @@ class Stock(Service):
 # Properties. They trust only what Payments and Stock have recorded.
 
 
-def placed(cluster: Cluster) -> dict[int, str]:
-    """The item of each order, by its number."""
-    items = [getattr(e, "item", "book") for e in cluster.commands("place")]
-    return dict(enumerate([item for item in items if item in PRICES], start=1))
+class Accounts:
+    """What has been ordered, paid and shipped, by each order's number."""
 
+    def __init__(self) -> None:
+        self.placed: dict[int, str] = {}
+        self.charges: dict[int, Event] = {}  # Each order's first.
+        self.paid: dict[int, int] = {}  # After any refund.
+        self.shipped: dict[int, int] = {}  # How many times.
+        self.spent = 0
+        self.goods = 0  # The price of all that has shipped.
+        self.unsettled: dict[int, Event] = {}
+        self.charged_twice: list[int] = []
+        self.unpaid: list[int] = []
 
-def paid(cluster: Cluster) -> dict[int, int]:
-    """What each order has cost the customer, after any refund."""
-    totals: dict[int, int] = {}
-    for e in cluster.events("charged", "refunded", by=Payments):
+    def place(self, item: str) -> None:
+        order = len(self.placed) + 1
+        self.placed[order] = item
+        self.goods += PRICES[item] * self.shipped.get(order, 0)
+
+    def pay(self, e: Event) -> None:
+        if e.kind == "charged" and self.charges.setdefault(e.order, e) is not e:
+            self.charged_twice.append(e.order)
         change = e.price if e.kind == "charged" else -e.price
-        totals[e.order] = totals.get(e.order, 0) + change
-    return totals
+        self.paid[e.order] = self.paid.get(e.order, 0) + change
+        self.spent += change
+
+    def ship(self, order: int) -> None:
+        self.shipped[order] = self.shipped.get(order, 0) + 1
+        if order in self.placed:
+            self.goods += PRICES[self.placed[order]]
+
+    def review(self, order: int) -> None:
+        self.unsettled.pop(order, None)
+        if self.paid.get(order) and order not in self.shipped:
+            self.unsettled[order] = self.charges[order]
+        elif order in self.shipped and not self.paid.get(order):
+            self.unpaid.append(order)
 
 
-def shipped(cluster: Cluster) -> list[int]:
-    return [e.order for e in cluster.events("shipped", by=Stock)]
+@fold(Accounts)
+def accounts(shop: Accounts, new: NewEvents) -> None:
+    for e in new.commands("place"):
+        if (item := getattr(e, "item", "book")) in PRICES:
+            shop.place(item)
+    events = new.events("charged", "refunded", by=Payments)
+    events += new.events("shipped", by=Stock)
+    for e in sorted(events, key=lambda event: event.index):
+        if e.kind == "shipped":
+            shop.ship(e.order)
+        else:
+            shop.pay(e)
+        shop.review(e.order)
 
 
 @invariant(survives="crash pause partition loss duplicate latency")
 def charged_once(cluster: Cluster) -> None:
     """No order is charged twice."""
-    orders = [e.order for e in cluster.events("charged", by=Payments)]
-    for order in orders:
-        assert orders.count(order) == 1, f"Order {order} was charged twice."
+    orders = accounts(cluster).charged_twice
+    assert not orders, f"Order {orders[0]} was charged twice."
 
 
 @invariant(survives="crash pause partition loss duplicate latency")
 def paid_for(cluster: Cluster) -> None:
     """An order that ships has been charged, and is never refunded."""
-    totals = paid(cluster)
-    for order in shipped(cluster):
-        assert totals.get(order), f"Order {order} has shipped for free."
+    orders = accounts(cluster).unpaid
+    assert not orders, f"Order {orders[0]} has shipped for free."
 
 
 @eventually(
@@ -345,17 +378,12 @@ def paid_for(cluster: Cluster) -> None:
 )
 def settled(cluster: Cluster) -> None:
     """Every order that is charged is shipped or refunded."""
-    totals, gone = paid(cluster), shipped(cluster)
-    waiting = [
-        e
-        for e in cluster.events("charged", by=Payments)
-        if totals[e.order] and e.order not in gone
-    ]
+    waiting = accounts(cluster).unsettled.values()
     if not waiting:
         return
     # A busy shop always has a charge waiting, so the deadline starts afresh
     # at the moment when an older order ships.
-    oldest, latest = waiting[0], cluster.history[-1]
+    oldest, latest = min(waiting, key=lambda e: e.index), cluster.history[-1]
     has_shipped = (latest.node, latest.kind) == ("Stock", "shipped")
     if has_shipped and latest.order < oldest.order:
         return
@@ -368,27 +396,26 @@ def settled(cluster: Cluster) -> None:
 @metric
 def orders_shipped(cluster: Cluster) -> int:
     """Orders that Stock has shipped."""
-    return len(shipped(cluster))
+    return cluster.count("shipped", by=Stock)
 
 
 @metric
 def overpaid(cluster: Cluster) -> int:
     """Dollars that the customer has paid beyond the price of what shipped."""
-    items = placed(cluster)
-    goods = sum(PRICES[items[n]] for n in shipped(cluster) if n in items)
-    return sum(paid(cluster).values()) - goods
+    shop = accounts(cluster)
+    return shop.spent - shop.goods
 
 
 @metric
 def compensations(cluster: Cluster) -> int:
     """Steps that were undone: charges refunded and orders cancelled."""
-    return len(cluster.events("refunded", "cancelled"))
+    return cluster.count("refunded", "cancelled")
 
 
 @metric
 def repeats_ignored(cluster: Cluster) -> int:
     """Messages that a service recognised as duplicates."""
-    return len(cluster.events("repeat"))
+    return cluster.count("repeat")
 
 
 # The exercise's checkers.
@@ -411,9 +438,9 @@ def cancelled_in_time(cluster: Cluster) -> None:
 def others_ship(cluster: Cluster) -> None:
     """Every book that the customer has not cancelled is shipped."""
     cancelled = [e.order for e in cluster.commands("cancel")]
-    for order, item in placed(cluster).items():
+    for order, item in accounts(cluster).placed.items():
         if item == "book" and order not in cancelled:
-            assert order in shipped(cluster), (
+            assert order in accounts(cluster).shipped, (
                 f"Nobody cancelled order {order}, but it has not shipped."
             )
 
@@ -460,27 +487,34 @@ def service_look(node: Service, **parts: object) -> Look:
     return Look(durable=OUTBOX, timer=False, **parts)
 
 
+@fold(dict)
+def outcomes(by_order: dict[str, list[str]], new: NewEvents) -> None:
+    for e in new.events(*OUTCOMES):
+        by_order.setdefault(repr(e.order), []).append(e.kind)
+
+
 def saga_row(cluster: Cluster, order: int, item: str) -> list[object]:
     tiles = {
         "Orders": Tile("placed", "green", sign="check"),
         "Payments": Tile(solid=False),
         "Stock": Tile(solid=False),
     }
-    kinds = [e.kind for e in cluster.events(*OUTCOMES) if e.order == order]
+    kinds = outcomes(cluster).get(repr(order), [])
     for kind in kinds:
         service, word, colour, sign = OUTCOMES[kind]
         if kind == "charged" and "nothing_to_refund" in kinds:
             colour, sign = "bad", "cross"  # Its refund has come and gone.
         tiles[service] = Tile(word, colour, sign=sign)
-    if (total := paid(cluster).get(order, 0)) > PRICES[item]:
+    if (total := accounts(cluster).paid.get(order, 0)) > PRICES[item]:
         tiles["Payments"] = Tile(f"${total}", "bad", sign="cross")
     return [item.capitalize(), *tiles.values()]
 
 
 @stage
 def sagas(cluster: Cluster) -> list[object]:
-    latest = list(placed(cluster).items())[-2:]
-    rows = [saga_row(cluster, order, item) for order, item in latest]
+    items = accounts(cluster).placed
+    latest = range(1, len(items) + 1)[-2:]
+    rows = [saga_row(cluster, order, items[order]) for order in latest]
     blank = ["", *[Tile(solid=False)] * 3]
     headings = ["", "1. Order", "2. Charge", "3. Ship"]
     return [Table(headings, rows or [blank], title="Each order's steps")]
@@ -498,26 +532,32 @@ def style(cluster: Cluster, msg: Event) -> Style:
     return Style(msg.type, topic_colour(msg.type))
 
 
+@fold(list)
+def recent_orders(orders: list[Event], new: NewEvents) -> list[Event]:
+    orders += new.commands("place")
+    return [e for e in orders if e.time >= orders[-1].time - 10]
+
+
 @results
 def summary(cluster: Cluster) -> list[object]:
-    spent, extra = sum(paid(cluster).values()), overpaid(cluster)
-    words = f"paid, for goods worth ${spent - extra}"
+    shop = accounts(cluster)
+    words = f"paid, for goods worth ${shop.goods}"
     lines = Timeline(
         ["Orders", "Broker", "Payments", "Stock"],
         title="What each service has committed",
         caption="Arrows are messages, without their acknowledgements.",
     )
-    for m in cluster.received(*SUBSCRIBERS)[-24:]:
+    for m in cluster.received(*SUBSCRIBERS, last=24):
         lines.arrow(m.src, m.cause.time, m.dest, m.time, topic_colour(m.type))
-    for e in cluster.commands("place"):
+    for e in recent_orders(cluster):
         lines.mark("Orders", e.time, "placed", "green")
-    for e in cluster.events(*OUTCOMES):
+    kinds = [kind for kind in OUTCOMES if kind != "packing"]
+    for e in cluster.events(*kinds, recent=10):
         service, word, colour, _ = OUTCOMES[e.kind]
-        if e.kind != "packing":
-            lines.mark(service, e.time, word, colour)
-    for e in cluster.events("repeat"):
+        lines.mark(service, e.time, word, colour)
+    for e in cluster.events("repeat", recent=10):
         lines.mark(e.node, e.time, "ignored", "grey", solid=False)
-    return [Figure(f"${spent}", words), lines]
+    return [Figure(f"${shop.spent}", words), lines]
 
 
 SENTENCES = {

@@ -104,6 +104,63 @@ fn the_work_of_every_protocol_is_in_proportion_to_its_run() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
+/// A lesson, its parameters, and the commands that somebody types every five seconds.
+const TYPED: [(&str, &str, &[&str]); 6] = [
+    ("52-total-order", "", &["deposit A", "interest B"]),
+    ("57-outbox", "", &["place Orders lamp"]),
+    // Reads soon miss their own posts, so this one carries on after an anomaly.
+    (
+        "51-sessions",
+        "posts=0 design=any",
+        &["post Alice Hi", "refresh Alice"],
+    ),
+    (
+        "53-snapshots",
+        "auto=false",
+        &["pay A B 1", "audit Auditor"],
+    ),
+    (
+        "43-vector-clocks",
+        "questions=1",
+        &["post A Hi", "post B Yo"],
+    ),
+    ("45-leases", "fencing=false", &["free Lock"]),
+];
+
+fn typing(params: &str, commands: &[&str]) -> Scenario {
+    let params = params.split_whitespace().map(|setting| {
+        let (name, value) = setting.split_once('=').unwrap();
+        (name.to_owned(), value.to_owned())
+    });
+    let seconds = (1..WARM_UP + 10 * SHORT).step_by(5);
+    let round = |second: u64| {
+        commands
+            .iter()
+            .map(move |&text| (second * 1_000, text.to_owned()))
+    };
+    Scenario {
+        title: commands.join(", "),
+        seed: 1,
+        params: params.collect(),
+        commands: seconds.flat_map(round).collect(),
+    }
+}
+
+/// Most of these protocols go quiet when left alone. A full sweep tries them all.
+#[test]
+fn the_work_stays_in_proportion_while_commands_keep_coming() {
+    let protocols = protocols();
+    let mut faults = Vec::new();
+    let count = faultline_testing::seeds(3, TYPED.len() as u64).count();
+    for (slug, params, commands) in TYPED.into_iter().take(count) {
+        match protocols.iter().find(|one| one.name.ends_with(slug)) {
+            Some(protocol) => faults.extend(excess(protocol, &typing(params, commands))),
+            None => assert!(env::var("FAULTLINE_LESSONS").is_ok(), "no lesson {slug}"),
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
 const TICKER: &str = r#""""A node ticks."""
 from faultline import *
 

@@ -175,7 +175,11 @@ impl Playback {
         self.pause();
         let to = to.min(self.session.end()).max(self.session.beginning());
         if !self.session.needs_recording() {
-            self.session.seek(to, EVENTS_PER_FRAME);
+            let at_once = match self.session.lab(0).is_heavy() {
+                true => CATCH_UP_EVENTS,
+                false => EVENTS_PER_FRAME,
+            };
+            self.session.seek(to, at_once);
         }
     }
 

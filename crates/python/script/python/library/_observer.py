@@ -167,7 +167,10 @@ class Cluster(_Queries):
         # Each query's answer, and how many events of each key it has examined.
         self._indexes: dict[object, tuple[list[Event], list[int]]] = {}
         self._folds: dict[object, _Fold] = {}
-        self._sends: dict[tuple[str, int], Event] = {}
+        self._sends: dict[str, dict[int, Event]] = {}
+        # One copy of each name and each tuple of field names. The host makes
+        # new strings for every event, and the history would keep them all.
+        self._shared: dict[Any, Any] = {}
         # Losses become events only if somebody asks.
         self._losses: list[tuple[float, int, list[Any]]] = []
         # Each event's true vector clock, computed only if somebody asks.
@@ -286,10 +289,12 @@ class Cluster(_Queries):
         return fold.value
 
     def _new(self, node: str, kind: str, fields: dict[str, Any]) -> Event:
+        share, names = self._shared.setdefault, tuple(fields)
         event = Event()
-        event.__dict__ = fields
+        event.__dict__ = dict.fromkeys(share(names, names))
+        event.__dict__.update(fields)
         event.index, event.time = len(self._history), self._now
-        event.node, event.kind = node, kind
+        event.node, event.kind = share(node, node), share(kind, kind)
         self._fresh.append(event)
         return event
 
@@ -309,14 +314,17 @@ class Cluster(_Queries):
     def _add_message(
         self, node: str, kind: str, fields: Any, other: str, serial: int
     ) -> None:
+        share = self._shared.setdefault
+        fields["type"] = share(fields["type"], fields["type"])
         event = self._add(node, kind, fields)
+        fields, node, other = event.__dict__, event.node, share(other, other)
         self._file((kind, fields["type"]), event)
         if kind == "send":
-            fields.update(src=node, dest=other)
-            self._sends[node, serial] = event
+            fields["src"], fields["dest"] = node, other
+            self._sends.setdefault(node, {})[serial] = event
         else:
-            cause = self._sends[other, serial]
-            fields.update(src=other, dest=node, cause=cause)
+            fields["src"], fields["dest"] = other, node
+            fields["cause"] = self._sends[other][serial]
 
     def _update(
         self, name: str, status: str, life: int, state: Any, disk: Any
@@ -510,7 +518,7 @@ class Observer:
         if self.roles["message_style"]:
             *_, one = self.roles["message_style"].values()
             sends = [
-                (event[4], cluster._sends[event[0], event[4]])
+                (event[4], cluster._sends[event[0]][event[4]])
                 for event in events
                 if event[1] == "send"
             ]

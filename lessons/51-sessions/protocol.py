@@ -325,11 +325,16 @@ class Sessions:
         self.of = {name: Session() for name in Laptop.names}
         self.gaps: dict[int, set[str]] = {}  # Missing posts, by a read's index.
         self.missed_own = 0
+        self.reads: list[Event] = []
 
     def causes(self, read: Event) -> set[str]:
         """What the authors of a read's posts had written or seen beforehand."""
         keys = set(read.keys)
         return set().union(*(one.before(keys) for one in self.of.values()))
+
+    def require(self, read: Event, keys: set[str]) -> None:
+        if gap := keys - set(read.keys):
+            self.gaps.setdefault(read.index, set()).update(gap)
 
 
 @fold(Sessions)
@@ -340,8 +345,14 @@ def sessions(both: Sessions, new: NewEvents) -> None:
         own.add(e)
         if e.kind == "shown":
             both.missed_own += bool(own.lacks_posted)
-            if gap := both.causes(e).union(own.past) - own.screen:
-                both.gaps[e.index] = gap
+            both.reads.append(e)
+            both.require(e, both.causes(e).union(own.past))
+        elif e.kind == "send" and any(
+            e.key in one.shown for one in both.of.values()
+        ):
+            # A laptop that has lost its disk reuses a key, with new causes.
+            for read in both.reads:
+                both.require(read, both.causes(read))
 
 
 def report(cluster: Cluster, read: Event, keys: set[str], why: str) -> None:

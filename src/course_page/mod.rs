@@ -68,7 +68,7 @@ fn page(site: &Site, address: &Address) -> Html {
     let link = |id: &'static str, words: &'static str, to: Address| {
         let is_current = std::mem::discriminant(&to) == std::mem::discriminant(address)
             && !matches!(to, Address::Lesson { .. });
-        // A phone's header has room for two links.
+        // A phone's header has room for two links beside the studio's.
         let is_spare = match (address, &to) {
             (_, Address::History)
             | (Address::History | Address::Lesson { .. }, Address::Glossary(_)) => true,
@@ -87,7 +87,7 @@ fn page(site: &Site, address: &Address) -> Html {
         articles_link().class("plain wide-only").into(),
         link("playground", "Playground", Address::lesson(SYSTEM)),
         el("a")
-            .class("plain wide-only")
+            .class("plain")
             .id("studio")
             .set("href", studio::ADDRESS)
             .text("Studio")
@@ -147,13 +147,15 @@ fn Home(props: &Props) -> Html {
 }
 
 fn hero(site: &Site, next: Option<LessonRef>) -> El {
-    let playground = el("a")
-        .set("href", Address::lesson(SYSTEM).to_string())
-        .text("Open the playground");
+    let studio = el("a")
+        .class("btn")
+        .id("begin-studio")
+        .set("href", studio::ADDRESS)
+        .text("Design a system in the studio");
     let begin = el("div")
         .class("begin")
         .child_some(next.map(|lesson| begin(site, lesson)))
-        .child(playground);
+        .child(studio);
     let title = dom::course_text("data-title", "Learn distributed systems by breaking them.");
     let description = dom::course_text(
         "data-description",
@@ -194,14 +196,16 @@ fn section(title: &'static str, about: &'static str) -> El {
 }
 
 fn playgrounds() -> El {
-    let link = |(name, title): &'static (String, String)| {
+    let link = |(name, title): (&'static str, &'static str)| {
         el("a")
             .class("btn")
             .set("href", Address::lesson(name).to_string())
-            .text(title.as_str())
+            .text(title)
     };
     let about = "Any system without a script: change it, break it and share the run.";
-    let row = el("div").class("row").children(systems().iter().map(link));
+    let row = el("div")
+        .class("row")
+        .children(studio::before(systems()).map(link));
     section("Playgrounds", about)
         .class("track playgrounds")
         .child(
@@ -218,7 +222,9 @@ fn studio_link(id: &'static str) -> El {
         .id(id)
         .set("href", studio::ADDRESS)
         .text("Open the studio");
-    let hint = el("p").text("Combine services, caches, queues and databases, without code.");
+    let hint = el("p").text(
+        "Combine services, caches, queues and shards without code, or start from an example.",
+    );
     section("Studio", about)
         .class("track")
         .child(el("div").class("row").child(link).child(hint))

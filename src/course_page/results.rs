@@ -13,9 +13,10 @@ use crate::content::LessonRef;
 
 /// Words that somebody who is looking for the history checker would type.
 const HISTORY_WORDS: &str = "edn elle histories history jepsen knossos maelstrom porcupine";
-/// Likewise for the studio.
-const STUDIO_WORDS: &str =
-    "architecture bottleneck build capacity design designs draw sandbox studio";
+/// Likewise for the studio, its parts and its examples. Their plurals count too.
+const STUDIO_WORDS: &str = "architecture balancer bottleneck breaker build cache caching capacity \
+    charged circuit client cold database design draw flash limiter neighbor neighbour noisy payment \
+    queue retries retry router sale sandbox service shard sharded sharding shop storm studio";
 
 /// The definition of the term that was searched for, if it is one, and the lessons.
 pub fn view(
@@ -29,7 +30,7 @@ pub fn view(
     let history = HISTORY_WORDS.split(' ').any(is_typed).then(history_link);
     let studio = STUDIO_WORDS
         .split(' ')
-        .any(is_typed)
+        .any(|word| is_typed(word) || is_typed(&format!("{word}s")))
         .then(|| studio_link("found-studio"));
     let found = hits.iter().filter_map(|hit| {
         let lesson = LessonRef::find(hit.slug)?;

@@ -121,19 +121,17 @@ fn list(id: &'static str, label: &'static str) -> El {
 }
 
 fn system_list(current: &'static str) -> Html {
-    let option = |(name, title): &'static (String, String)| {
-        el("option")
-            .flag("selected", name == current)
-            .text(title.as_str())
+    let option = |(name, title): (&'static str, &'static str)| {
+        el("option").flag("selected", name == current).text(title)
     };
     let go = |event: Event| {
-        if let Some((name, _)) = systems().get(chosen(&event)) {
+        if let Some((name, _)) = super::studio::before(systems()).nth(chosen(&event)) {
             dom::go(&Address::lesson(name).to_string());
         }
     };
     list("system", "System")
         .on_change(Callback::from(go))
-        .children(systems().iter().map(option))
+        .children(super::studio::before(systems()).map(option))
         .into()
 }
 

@@ -67,3 +67,10 @@ pub fn open_file(file: File) {
     DROPPED.set(Some(file));
     dom::go(ADDRESS);
 }
+
+/// The names and titles of systems, with the studio at their head.
+pub fn before(systems: &[(String, String)]) -> impl Iterator<Item = (&str, &str)> {
+    let others = systems.iter().filter(|(name, _)| name != "studio");
+    std::iter::once(("studio", "Studio: design your own"))
+        .chain(others.map(|(name, title)| (name.as_str(), title.as_str())))
+}

@@ -76,16 +76,20 @@ impl StudioView<'_> {
         }
         let design = self.studio.design();
         let (size, layout) = self.studio.board().layout(design)?;
-        let buttons = placing::items(design)
-            .into_iter()
-            .map(|item| self.button(item, &layout, size));
+        let highlighted = self.studio.highlighted(state.session().now());
+        let in_view = highlighted.or(self.studio.explanation().part.map(Item::Part));
+        let buttons = placing::items(design).into_iter().map(|item| {
+            self.button(item, &layout, size)
+                .flag("data-in-view", in_view == Some(item))
+        });
         Some(
             el("div")
                 .class("items")
                 .set("role", "group")
                 .set("aria-label", "Parts and connections")
                 .set("style", format!("--radius:{}", layout.plus_radius()))
-                .children(buttons),
+                .children(buttons)
+                .child(html! { <Reveal item={highlighted} /> }),
         )
     }
 
@@ -102,10 +106,20 @@ impl StudioView<'_> {
                     rect.width * across,
                     rect.height * down
                 );
-                el("button").class("part").set("style", style).set(
-                    "aria-label",
-                    format!("{}: settings and faults", part.label()),
-                )
+                // A part from the palette may be passing over it.
+                let is_free = studio.board().accepts(item).is_none();
+                let on_leave = self.sender.0.batch_callback(move |event: PointerEvent| {
+                    (is_free && event.buttons() == 1)
+                        .then(|| Msg::State(StudioMessage::DragPlaced.into()))
+                });
+                el("button")
+                    .class("part")
+                    .on_pointer_leave(on_leave)
+                    .set("style", style)
+                    .set(
+                        "aria-label",
+                        format!("{}: settings and faults", part.label()),
+                    )
             }
             Item::Connection(index) => {
                 let (at, connection) = (layout.plus(index), &design.connections[index]);
@@ -131,13 +145,6 @@ impl StudioView<'_> {
             .set("type", "button")
             .set("data-item", design.id(item))
             .set_some("data-drop", drop)
-            .flag(
-                "data-in-view",
-                studio
-                    .selected()
-                    .or(studio.explanation().part.map(Item::Part))
-                    == Some(item),
-            )
             .set_some(
                 "id",
                 (studio.last_selected() == Some(item)).then_some("selected-item"),
@@ -180,9 +187,25 @@ impl StudioView<'_> {
     }
 }
 
-/// Scrolls a picture that is too large to what is selected, or else to what the sentence is about.
-pub fn reveal_selected() {
+/// Scrolls a picture that is too large to what is highlighted, or else to what the sentence is about.
+fn reveal_selected() {
     dom::show_soon("#viewport[data-scrolls] [data-in-view]");
+}
+
+#[derive(PartialEq, Properties)]
+struct RevealProps {
+    item: Option<Item>,
+}
+
+/// Does so whenever the highlight moves.
+#[component]
+fn Reveal(props: &RevealProps) -> Html {
+    use_effect_with(props.item, |item| {
+        if item.is_some() {
+            reveal_selected();
+        }
+    });
+    Html::default()
 }
 
 /// Where a pointer is in the picture's units; none outside the part of it that is in view.

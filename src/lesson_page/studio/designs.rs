@@ -101,7 +101,7 @@ impl StudioView<'_> {
             ),
         };
         let action = match self.studio.library().is_open(entry) {
-            true => el("span").class("muted").text("Open now"),
+            true => el("span").class("muted").text("Current"),
             false => button_of("btn quiet", "Delete")
                 .set("aria-label", format!("Delete {title}"))
                 .on_click(

@@ -125,12 +125,10 @@ fn row(at: Time, now: Time, send: &Callback<FollowIntent>) -> El {
 
 fn causes(steps: &[Step], now: Time, send: &Callback<FollowIntent>) -> El {
     let item = |step: &Step| {
-        let mut detail = moment(step.at);
-        if let Some(id) = &step.message {
-            detail += &format!(" · message {id}");
-        }
+        let hint = step.message.as_ref().map(|id| format!("Message {id}"));
         let row = row(step.at, now, send)
-            .child(el("small").text(detail))
+            .set_some("title", hint)
+            .child(el("small").text(moment(step.at)))
             .child(el("span").text(step.text.clone()));
         el("li").flag("data-fault", step.is_fault).child(row)
     };

@@ -5,7 +5,6 @@ use faultline_page::studio::{Edit, MachineFault, StudioMessage};
 use faultline_sharing::Address;
 use yew::prelude::*;
 
-use super::board::reveal_selected;
 use super::sender::Sender;
 use super::setting::{control, text_field};
 use crate::app::el::{El, button, button_of, el};
@@ -33,7 +32,6 @@ pub fn Inspector(props: &Props) -> Html {
         ..
     } = props;
     let item = *item;
-    use_effect_with(item, |_| reveal_selected());
     let close = button("close-inspector", Icon::Cross, "Close the settings")
         .class("btn quiet icon")
         .on_click(sender.sends(StudioMessage::Select(None)));
@@ -50,6 +48,7 @@ pub fn Inspector(props: &Props) -> Html {
     let head = el("div")
         .class("item-head")
         .child(el("h2").id("item-title").text(design.label(item)))
+        .child_some(part.and_then(|part| props.lesson(part)))
         .child_some(remove)
         .child(close);
     let (main, rest): (Vec<_>, Vec<_>) = design
@@ -67,6 +66,7 @@ pub fn Inspector(props: &Props) -> Html {
         .class("item-body")
         .child_some(part.is_none().then(|| props.offers()).flatten())
         .children(main.iter().map(|setting| props.setting(setting)))
+        .child_some(part.and_then(|part| props.additions(part)))
         .child_some(more);
     el("section")
         .id("item-settings")
@@ -74,7 +74,7 @@ pub fn Inspector(props: &Props) -> Html {
         .set("aria-labelledby", "item-title")
         .child(head)
         .child(body)
-        .child_some(part.map(|part| props.foot(part)))
+        .child_some(part.map(|_| props.foot()))
         .into()
 }
 
@@ -100,12 +100,7 @@ impl Props {
     }
 
     fn offers(&self) -> Option<El> {
-        let offer = |kind: Kind| {
-            button_of("btn", kind.label())
-                .id(format!("insert-{}", kind.name()))
-                .set("title", kind.help())
-                .on_click(self.sender.sends(Edit::Add(kind, Some(self.item))))
-        };
+        let offer = |kind: Kind| self.offer(kind, kind.label(), Some(self.item));
         choices(
             "Add here",
             self.design
@@ -114,6 +109,56 @@ impl Props {
                 .map(offer)
                 .collect(),
         )
+    }
+
+    /// The usual next steps for a database or a service. The palette has the rest.
+    fn additions(&self, part: usize) -> Option<El> {
+        let kinds: &[(Kind, &'static str)] = match self.design.parts[part].kind {
+            Kind::Database => &[
+                (Kind::Router, "Sharding"),
+                (Kind::Database, "Another shard"),
+                (Kind::Cache, "Cache"),
+            ],
+            Kind::Router => &[(Kind::Database, "Another shard")],
+            Kind::Service => &[
+                (Kind::Cache, "Cache"),
+                (Kind::Queue, "Queue"),
+                (Kind::Balancer, "Load balancer"),
+            ],
+            _ => &[],
+        };
+        let is_database = self.design.parts[part].kind == Kind::Database;
+        let addition = |&(kind, label): &(Kind, &'static str)| {
+            // A database's cache goes beside a service that reads from it.
+            let place = (!is_database || kind != Kind::Cache).then_some(self.item);
+            let edited = match place {
+                Some(place) => self.design.insert(kind, place),
+                None => self.design.add(kind),
+            };
+            edited.is_ok().then(|| self.offer(kind, label, place))
+        };
+        choices("Add", kinds.iter().filter_map(addition).collect()).map(|row| row.id("additions"))
+    }
+
+    fn offer(&self, kind: Kind, label: &'static str, place: Option<Item>) -> El {
+        button_of("btn", label)
+            .id(format!("insert-{}", kind.name()))
+            .set("title", kind.help())
+            .on_click(self.sender.sends(Edit::Add(kind, place)))
+    }
+
+    /// Crashes every machine that is still up, or restarts them once all are down.
+    fn all_machines(&self) -> El {
+        let is_down = self.faults.iter().all(|fault| fault.is_down);
+        let faults = self.faults.iter().filter(|fault| fault.is_down == is_down);
+        let commands = faults.map(|fault| fault.command.clone()).collect();
+        let button = match is_down {
+            true => button_of("btn fault", "Restart all"),
+            false => button_of("btn", "Crash all"),
+        };
+        button
+            .id("all-machines")
+            .on_click(self.sender.sends(StudioMessage::InjectAll(commands)))
     }
 
     fn targets(&self, part: usize) -> Option<El> {
@@ -127,7 +172,7 @@ impl Props {
         )
     }
 
-    fn foot(&self, part: usize) -> El {
+    fn foot(&self) -> El {
         let fault = |fault: &MachineFault| {
             button_of(
                 if fault.is_down { "btn fault" } else { "btn" },
@@ -136,25 +181,25 @@ impl Props {
             .set("data-command", fault.command.clone())
             .on_click(self.sender.sends(Intent::Inject(fault.command.clone())))
         };
-        // An instructor's own course may lack it.
-        let lesson =
-            LessonRef::find(self.design.parts[part].kind.lesson()).map(|LessonRef(lesson)| {
-                el("a")
-                    .id("part-lesson")
-                    .set("href", Address::lesson(&lesson.slug).to_string())
-                    .set("title", lesson.title.as_str())
-                    .set("aria-label", format!("Lesson: {}", lesson.title))
-                    .on_click(self.sender.sends(StudioMessage::Leave))
-                    .text("Lesson")
-            });
-        let faults = el("div")
-            .set("role", "group")
-            .set("aria-label", "Machines")
-            .children(self.faults.iter().map(fault));
         el("div")
             .class("item-foot")
-            .child(faults)
-            .child_some(lesson)
+            .set("role", "group")
+            .set("aria-label", "Machines")
+            .children(self.faults.iter().map(fault))
+            .child_some((self.faults.len() > 1).then(|| self.all_machines()))
+    }
+
+    /// An instructor's own course may lack it.
+    fn lesson(&self, part: usize) -> Option<El> {
+        LessonRef::find(self.design.parts[part].kind.lesson()).map(|LessonRef(lesson)| {
+            el("a")
+                .id("part-lesson")
+                .set("href", Address::lesson(&lesson.slug).to_string())
+                .set("title", lesson.title.as_str())
+                .set("aria-label", format!("Lesson: {}", lesson.title))
+                .on_click(self.sender.sends(StudioMessage::Leave))
+                .text("Lesson")
+        })
     }
 }
 

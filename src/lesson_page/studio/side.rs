@@ -37,17 +37,18 @@ impl StudioView<'_> {
     fn results(&self) -> El {
         let (session, rows) = (self.page.state.session(), self.studio.results());
         let has_reference = rows.iter().any(|row| row.reference.is_some());
-        let (names, help) = match self.studio.other_pane(session) {
-            Some(other) => (
-                [other, self.studio.pane()].map(|pane| compare::title(session, pane).to_string()),
-                None,
-            ),
-            None => (
-                ["Before", "Now"].map(str::to_owned),
-                Some(
-                    "The design before your last edit, with the same faults and at the same moment",
-                ),
-            ),
+        let names = match self.studio.other_pane(session) {
+            Some(other) => {
+                [other, self.studio.pane()].map(|pane| compare::title(session, pane).to_string())
+            }
+            None => ["Before", "Now"].map(str::to_owned),
+        };
+        let caption = match self.studio.other_pane(session) {
+            Some(_) if self.studio.shows_charts() => Some(format!(
+                "The charts show \u{201c}{}\u{201d} as \u{201c}before\u{201d}.",
+                names[0]
+            )),
+            _ => self.studio.baseline_description().map(str::to_owned),
         };
         let [reference, own] = names.map(|name| {
             el("th")
@@ -60,12 +61,13 @@ impl StudioView<'_> {
                     .set("scope", "col")
                     .child(el("h2").id("results-title").text("Results so far")),
             )
-            .child_some(has_reference.then(|| reference.set_some("title", help)))
+            .child_some(has_reference.then_some(reference))
             .child(own);
         el("table")
             .id("results")
             .set("aria-labelledby", "results-title")
             .set_some("aria-busy", session.is_catching_up().then_some("true"))
+            .child_some(caption.map(|words| el("caption").text(words)))
             .child(el("thead").child(head))
             .child(el("tbody").children(rows.iter().map(|row| self.result(row))))
     }
@@ -118,7 +120,7 @@ impl StudioView<'_> {
             .class("introduction")
             .child(el("h2").text("Things to try"))
             .child_some(has_note.then(|| el("p").text(note.clone())))
-            .child(el("p").class("muted").text("Select a part to change it or to crash one of its machines. Press + on a connection to add a part there."))
+            .child(el("p").class("muted").text("Select a part to change it or to crash one of its machines. Press + on a connection to add a part there. The layout is automatic."))
             .child(self.opens("btn", "Open another example", StudioDialog::Designs).id("examples"))
     }
 }

@@ -13,6 +13,8 @@ use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 
 const FIELD: &str = "design-text";
+/// No design has as many, but anything may be pasted.
+const NUMBERED_LINES_MAX: usize = 5_000;
 
 impl StudioView<'_> {
     pub fn text_editor(&self) -> El {
@@ -31,20 +33,36 @@ impl StudioView<'_> {
             StudioMessage::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
         let field = el("textarea")
-            .class("field")
             .id(FIELD)
             .set("aria-label", "The design, in TOML")
             .set("spellcheck", "false")
             .set("autocapitalize", "off")
-            .set("wrap", "off")
             .state("aria-invalid", editor.error().is_some())
             .value(editor.text().to_owned())
             .on_input(on_input);
+        // An invisible copy of the text wraps as the field does, and so places the line numbers.
+        let faulty = editor.error().and_then(|error| error.line);
+        let lines = editor
+            .text()
+            .split('\n')
+            .zip(1..=NUMBERED_LINES_MAX)
+            .map(|(line, number)| {
+                el("div")
+                    .flag("data-faulty", faulty == Some(number))
+                    .text(line.to_owned())
+            });
+        let lines = el("div")
+            .class("design-lines")
+            .set("aria-hidden", "true")
+            .children(lines);
+        let field = el("div")
+            .class("field design-source")
+            .child(el("div").child(lines).child(field));
         let error = editor.error().map(|error| {
-            let show = editor.error_range().zip(error.line).map(|(range, line)| {
+            let show = editor.error_range().map(|range| {
                 button_of("why", "Show the line")
                     .id("show-line")
-                    .on_click(Callback::from(move |_| show_line(line, &range)))
+                    .on_click(Callback::from(move |_| show_line(&range)))
             });
             el("p")
                 .class("fault")
@@ -70,14 +88,11 @@ impl StudioView<'_> {
     }
 }
 
-fn show_line(line: usize, range: &Range<u32>) {
+fn show_line(range: &Range<u32>) {
     if let Some(field) = dom::document().get_element_by_id(FIELD) {
         let field: HtmlTextAreaElement = field.unchecked_into();
         let _ = field.focus();
         let _ = field.set_selection_range(range.start, range.end);
-        let share = line as f64 / field.value().split('\n').count() as f64;
-        field.set_scroll_top(
-            (share * f64::from(field.scroll_height())) as i32 - field.client_height() / 2,
-        );
+        dom::show_soon(".design-lines [data-faulty]");
     }
 }

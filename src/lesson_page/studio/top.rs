@@ -47,6 +47,11 @@ impl StudioView<'_> {
                     .state("aria-disabled", !session.can_redo()),
             )
             .child(
+                self.press("compare", "Compare", Press::Compare)
+                    .class("plain wide-only")
+                    .set("title", "Compare this design with a copy"),
+            )
+            .child(
                 self.press("share-run", "Share", Press::Share)
                     .class("plain wide-only"),
             )
@@ -70,6 +75,7 @@ impl StudioView<'_> {
         };
         let narrow = [
             self.press("more-redo", "Redo", Press::Redo),
+            self.press("more-compare", "Compare with a copy", Press::Compare),
             self.press("share", "Share", Press::Share),
             button_of("", "What if?").id("narrow-what-if").on_click(
                 self.sender
@@ -80,7 +86,6 @@ impl StudioView<'_> {
             self.opens("", "Edit as text", StudioDialog::Text)
                 .id("edit-text"),
             self.download_button("").id("download-design"),
-            self.press("compare", "Compare with a copy", Press::Compare),
             panel("door-break", "More faults", Door::Break),
             panel("door-change", "Random seed", Door::Change),
             panel("door-type", "Terminal", Door::Type),

@@ -162,7 +162,7 @@ impl Component for Editor {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { player, story, .. } = ctx.props();
-        let words = "A story replaces the lesson's steps with your own. Pause the run at an interesting \
+        let words = "A story is your own guided tour of a run. Pause the run at an interesting \
              moment, add it here and write its narration. Then close this dialog, move to the next \
              moment and press S to come back. Stories are saved on this device.";
         let title = field(ctx, &story.title, MAX_TITLE, Msg::Title).id("story-title");

@@ -183,6 +183,17 @@ impl Studio {
         }
     }
 
+    /// What *Before* means, while the results have that column.
+    pub fn baseline_description(&self) -> Option<&'static str> {
+        self.baseline.as_ref().map(Baseline::description)
+    }
+
+    /// What the picture highlights: the selection, or the part that a followed request is at.
+    pub fn highlighted(&self, now: Time) -> Option<Item> {
+        let followed = || self.following.as_ref()?.part(&self.design, now);
+        self.selected.or_else(|| followed().map(Item::Part))
+    }
+
     /// The pane that the shown one is compared with.
     pub fn other_pane(&self, session: &Session) -> Option<usize> {
         (0..session.pane_count()).find(|pane| *pane != self.pane)
@@ -252,7 +263,7 @@ impl Studio {
         let mark = self
             .board
             .drop_place()
-            .or(self.selected)
+            .or(self.highlighted(page.session().now()))
             .map(|item| match item {
                 Item::Part(part) => picture::part_mark(&self.design, part),
                 Item::Connection(connection) => picture::connection_mark(&self.design, connection),
@@ -281,7 +292,9 @@ impl Activity for Studio {
         if page.playback.take_played_out() && page.session().end() < UNATTENDED_END {
             page.play_on();
         }
-        self.pace.follow(&mut page.playback);
+        if !page.session().is_catching_up() {
+            self.pace.follow(&mut page.playback);
+        }
         self.shows_charts &= page.panels.open().is_none();
         self.follow_run(page);
         self.read_run(page);

@@ -111,7 +111,14 @@ async fn a_phone_shows_the_picture_with_the_sentence_and_the_settings() -> Resul
             page.wait_for("#viewport:not([data-scrolls])").await?;
             in_view(
                 page,
-                &["#results", "#sheet", "#say", "#test-design", "#press-play"],
+                &[
+                    "#results",
+                    "#sheet",
+                    "#say",
+                    "#add-shard-router",
+                    "#test-design",
+                    "#press-play",
+                ],
             )
             .await?;
             layout::assert_sound(page, ".top", false, "the header").await?;
@@ -120,7 +127,13 @@ async fn a_phone_shows_the_picture_with_the_sentence_and_the_settings() -> Resul
             page.wait_for("#item-settings").await?;
             in_view(
                 page,
-                &["#results", "#selected-item", "#say", "#item-settings"],
+                &[
+                    "#results",
+                    "#selected-item",
+                    "#say",
+                    "#press-play",
+                    "#item-settings",
+                ],
             )
             .await?;
             page.assert_accessible().await?;

@@ -8,7 +8,7 @@ use faultline_session::Session;
 use faultline_studio::design_of;
 use faultline_systems::text::listed;
 
-use super::baseline::Baseline;
+use super::baseline::{Baseline, SettingId};
 use super::{Edit, Studio, StudioDialog, faults};
 use crate::keys::Press;
 use crate::{Control, Effect, LessonState};
@@ -49,7 +49,8 @@ impl Studio {
         }
         match *edit {
             Edit::Rename(part, _) => self.rename(page, &design, part)?,
-            _ => self.rerun(page, &design)?,
+            Edit::Set(item, name, _) => self.rerun(page, &design, Some((item, name)))?,
+            _ => self.rerun(page, &design, None)?,
         }
         if is_fork {
             self.library.open(&design);
@@ -106,14 +107,20 @@ impl Studio {
     }
 
     /// Runs another design with the same seed, faults and cursor.
-    fn rerun(&mut self, page: &mut LessonState, design: &Design) -> Outcome {
+    fn rerun(
+        &mut self,
+        page: &mut LessonState,
+        design: &Design,
+        setting: Option<SettingId>,
+    ) -> Outcome {
         let panes = self.edited_panes(page.session());
-        let before = Baseline::of(page.session().lab(self.pane));
+        let before = Baseline::of(page.session().lab(self.pane), setting);
         let dropped = page
             .playback
             .change(|session| session.set_design(panes, &design.to_toml()))?;
         if design.parts != self.design.parts || design.connections != self.design.connections {
-            self.baseline = Some(before);
+            let kept = self.baseline.take().filter(|one| one.is_before(setting));
+            self.baseline = kept.or(Some(before));
         }
         self.remark = faults::describe_dropped(&dropped);
         Ok(())
@@ -187,7 +194,7 @@ impl Studio {
 
     pub(super) fn duplicate(&mut self, page: &mut LessonState) {
         let copy = self.library.with_free_title(self.design.clone());
-        let outcome = self.rerun(page, &copy);
+        let outcome = self.rerun(page, &copy, None);
         if page.status.report(outcome).is_some() {
             self.library.open(&copy);
             self.library.save(&copy);
@@ -200,7 +207,7 @@ impl Studio {
         };
         let outcome = match self.editor.is_of(&self.design) {
             true if design == self.design => Ok(()),
-            true => self.rerun(page, &design),
+            true => self.rerun(page, &design, None),
             false => self.start(page, &design),
         };
         if page.status.report(outcome).is_some() {

@@ -1,5 +1,6 @@
 //! The panel that follows one request or anomaly.
 
+use faultline_design::Design;
 use faultline_sim::Time;
 use faultline_studio::follow::{Category, Follower, Report, Subject};
 use faultline_studio::message::RequestId;
@@ -67,6 +68,36 @@ impl Following {
     /// What was found, once the work is done.
     pub fn report(&self) -> Option<&Report> {
         self.follower.result()?.ok()
+    }
+
+    /// The first part that is named by the step at the cursor, or else by the step that went wrong
+    /// or took longest.
+    pub(super) fn part(&self, design: &Design, now: Time) -> Option<usize> {
+        let report = self.report()?;
+        let (causes, segments) = (&report.causes, &report.waterfall.segments);
+        let steps = [
+            causes.iter().find(|one| one.at == now).map(|one| &one.text),
+            segments
+                .iter()
+                .find(|one| one.from == now)
+                .map(|one| &one.label),
+            causes.iter().find(|one| one.is_fault).map(|one| &one.text),
+            segments
+                .iter()
+                .max_by_key(|one| one.span())
+                .map(|one| &one.label),
+        ];
+        let owner = |word: &str| {
+            design
+                .parts
+                .iter()
+                .position(|part| part.machine_names().any(|name| name == word))
+        };
+        steps
+            .into_iter()
+            .flatten()
+            .flat_map(|text| text.split(|c: char| !c.is_alphanumeric()))
+            .find_map(owner)
     }
 
     /// Why the reader's last choice cannot be shown.

@@ -1,7 +1,7 @@
 //! What each message means in the studio.
 
 use faultline_design::Item;
-use faultline_run::Panes;
+use faultline_run::{Panes, TimedCommand};
 use faultline_sim::Span;
 use faultline_view::display::Size;
 
@@ -15,6 +15,8 @@ use crate::{Control, Effect, LessonState, Message, Timer};
 
 /// The timeline goes on for at least this long after a new fault, so that its effects are seen.
 const AFTERMATH: Span = Span::from_secs(15);
+const AUTOMATIC_LAYOUT: &str =
+    "The layout is automatic. To put a part elsewhere, remove it and add it there.";
 
 impl Studio {
     /// Returns the message if the page is to handle it.
@@ -106,6 +108,8 @@ impl Studio {
                     self.edit(page, &Edit::Add(kind, place));
                 }
             }
+            StudioMessage::DragPlaced => self.remark = Some(AUTOMATIC_LAYOUT.to_owned()),
+            StudioMessage::InjectAll(commands) => self.inject_all(page, &commands),
             StudioMessage::Room(size) => self.board.room = Some(size).filter(is_shown),
             StudioMessage::Canvas(size) => self.board.canvas = Some(size).filter(is_shown),
             StudioMessage::Follow(_) if page.session().is_catching_up() => {}
@@ -165,6 +169,25 @@ impl Studio {
         }
         page.status.clear_refusal();
         self.dialog = dialog;
+    }
+
+    fn inject_all(&mut self, page: &mut LessonState, commands: &[String]) {
+        let mut run = page.session().edits();
+        for text in commands {
+            self.prepare_fault(page, text);
+            let command = TimedCommand {
+                panes: page.selection.target(page.session()),
+                ..TimedCommand::new(run.at, text)
+            };
+            run.place(command);
+        }
+        if commands.iter().any(|text| text.starts_with("crash ")) {
+            self.pace.slow_down(&mut page.playback);
+        }
+        let outcome = page.playback.change(|session| session.go_to(&run));
+        if page.status.report(outcome).is_some() {
+            page.play_on();
+        }
     }
 
     /// Designs are compared under the same faults, as far as they have the same machines.

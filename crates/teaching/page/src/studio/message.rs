@@ -47,6 +47,10 @@ pub enum StudioMessage {
     Drag(Kind, Option<Point>),
     /// It was let go there.
     Drop(Kind, Option<Point>),
+    /// The reader tried to drag a part that is already in the picture.
+    DragPlaced,
+    /// These commands are to happen together at the cursor, and be undone in one step.
+    InjectAll(Vec<String>),
     /// The room for the picture has this size.
     Room(Size),
     /// The picture itself has, which is larger if it scrolls.

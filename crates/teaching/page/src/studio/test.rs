@@ -96,6 +96,9 @@ impl Studio {
                 {
                     return;
                 }
+                // The faults are timed for this design, and the cursor is at the very instant of its
+                // failure. The earlier design would look sound even if it failed a moment later.
+                self.baseline = None;
                 self.follow_run(page);
                 describe(found)
             }

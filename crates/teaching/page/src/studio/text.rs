@@ -63,7 +63,7 @@ impl TextEditor {
         Some(start..start + lengths.next()?)
     }
 
-    /// A design's text with the reader's own comments, if it was last edited here.
+    /// A design's text exactly as the reader laid it out, if it was last edited here.
     pub fn applied_text(&self, design: &Design) -> Option<&str> {
         (self.is_of(design) && !self.is_edited).then_some(&self.text)
     }

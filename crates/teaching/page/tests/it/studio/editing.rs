@@ -137,7 +137,7 @@ fn a_test_shows_what_it_found_unless_the_design_has_changed() {
     let found = Counterexample {
         property: "no_lost_writes".to_owned(),
         at: 4_000_000_000,
-        seed: 2,
+        seed: open().session().edits().seed,
         commands: vec![(1_000_000_000, "crash A1".to_owned())],
     };
     let report = StudioMessage::Searched(Ok(Explored {
@@ -154,6 +154,7 @@ fn a_test_shows_what_it_found_unless_the_design_has_changed() {
     tab.send(StudioMessage::Test).send(report).rest();
     assert_says(tab.studio().test().unwrap().words(), "crash A1");
     assert_eq!([tab.commands(), tab.time()], ["crash A1", "4.0 s"]);
+    assert_eq!(tab.row("lost_writes").reference, None);
 }
 
 #[test]
@@ -174,4 +175,37 @@ fn a_passed_test_says_what_it_did_not_exercise() {
             .send(StudioMessage::Searched(Ok(explored)));
         assert_says(tab.studio().test().unwrap().words(), words);
     }
+}
+
+#[test]
+fn changes_to_one_setting_are_compared_with_its_first_value() {
+    let mut tab = open();
+    let first = tab.row("cost_usd").value;
+    tab.set("Shop", "instances", "3")
+        .set("Shop", "instances", "4")
+        .rest();
+    let second = tab.row("cost_usd");
+    assert_eq!(second.reference, Some(first));
+    crash(&mut tab, "Shop4");
+    assert_says(tab.studio().baseline_description().unwrap(), "new machines");
+    tab.set("A", "replicas", "2").rest();
+    assert_eq!(tab.row("cost_usd").reference, Some(second.value));
+    assert_eq!(
+        tab.open_example("shop").rest().row("cost_usd").reference,
+        None
+    );
+}
+
+#[test]
+fn machines_that_crash_together_are_undone_together() {
+    let mut tab = open();
+    tab.seek(1_000).rest();
+    tab.send(StudioMessage::InjectAll(vec![
+        "crash A1".to_owned(),
+        "crash A2".to_owned(),
+    ]));
+    let commands = tab.session().edits().commands;
+    let times: Vec<_> = commands.iter().map(|one| one.at).collect();
+    assert_eq!(times, [1_000_000_000; 2]);
+    assert_eq!(tab.press("z").commands(), "");
 }

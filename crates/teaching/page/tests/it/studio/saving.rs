@@ -1,8 +1,8 @@
 use std::rc::Rc;
 
-use faultline_design::Design;
+use faultline_design::{Design, Kind};
 use faultline_page::studio::library::Storage;
-use faultline_page::studio::{StudioDialog, StudioMessage};
+use faultline_page::studio::{Edit, StudioDialog, StudioMessage};
 use faultline_storage::{Full, Store, studio};
 
 use super::{open, open_on, open_with};
@@ -119,6 +119,36 @@ fn a_text_with_a_mistake_names_its_line_and_outlasts_a_reload() {
     ))
     .send(StudioMessage::ApplyText);
     assert_eq!((saved(&tab), tab.studio().dialog()), (vec![6], None));
+}
+
+#[test]
+fn typed_and_opened_comments_outlast_edits_and_a_reload() {
+    let show = StudioMessage::ShowDialog(Some(StudioDialog::Text));
+    let [mut typed, mut opened] = [open(), open()];
+    let text = typed
+        .studio()
+        .design()
+        .to_toml()
+        .replace("instances = 2", "# Above\ninstances = 2 # Beside");
+    let text = format!("# First\n{text}# Last\n");
+    typed
+        .send(show.clone())
+        .send(StudioMessage::Type(text.clone()))
+        .send(StudioMessage::ApplyText);
+    opened.send(StudioMessage::Open(text.into_bytes()));
+    for tab in [typed, opened] {
+        let mut tab = open_on(&tab.device, &tab.address);
+        tab.set("Shop", "instances", "1")
+            .send(Edit::Add(Kind::Cache, None));
+        tab.send(Edit::Rename(tab.part("Shop"), "Till".to_owned()));
+        let mut again = open_on(&tab.device, &tab.address);
+        let download = again.studio().design().to_toml();
+        for comment in ["# First", "# Above\ninstances = 1 # Beside", "# Last"] {
+            assert!(download.contains(comment), "{download}");
+        }
+        assert_eq!(again.send(show.clone()).studio().editor().text(), download);
+        assert_eq!(studio::list(&*tab.device)[0].text, download);
+    }
 }
 
 struct NoRoom;
